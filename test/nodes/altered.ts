@@ -1,21 +1,21 @@
-/** Messages that are wrong in one place: a member is missing, or something is of another type than it should be. */
+/** Messages with a single defect: a field is missing or has the wrong type. */
 import type { Json } from '../../nodes/kernel/wire.ts';
 
 type Path = readonly (string | number)[];
 type Holder = readonly Json[] | { readonly [name: string]: Json };
 
 export interface Altered {
-  /** Where, as in "entries.0.index". */
+  /** The path of the defect, as in "entries.0.index". */
   readonly place: string;
   readonly message: Json;
 }
 
-/** Members that may be missing. */
+/** Optional fields. */
 const optional = new Set(['serial', 'standsFor', 'isHandoff', 'params', 'changes', 'key']);
-/** The members of these have names of their own, any of which may be missing. */
+/** These are maps, so any of their keys may be missing. */
 const vectors = new Set(['applied', 'dependencies']);
 
-/** Here any JSON will do: what clients store, ask for or are answered. */
+/** Whether any JSON is valid here: values that clients store, send or receive. */
 function isFree(path: Path, holder: Holder): boolean {
   const name = path.at(-1);
   const kind = Array.isArray(holder) ? (holder as readonly Json[])[0] : null;
@@ -30,20 +30,20 @@ function isFree(path: Path, holder: Holder): boolean {
 function mayBeMissing(path: Path, holder: Holder): boolean {
   const [name, inside] = [path.at(-1), path.at(-2)];
   if (Array.isArray(holder) || vectors.has(String(inside))) return true;
-  // A key may be missing in a refusal, and the number of changes in a statement, nowhere else.
+  // `key` is optional only in a rejection, and `changes` only in a statement.
   if (name === 'key') return (holder as { readonly type?: Json }).type === 'refused';
   if (name === 'changes') return inside !== 'results' && path.includes('statements');
   return optional.has(String(name));
 }
 
-/** Something of another type. */
+/** A value of a different type. */
 function another(value: Json): Json {
   if (typeof value === 'string') return 7;
-  // Where one of these may be, others may be, too: a number or a list.
+  // Some of these fields accept several types, such as a number or a list, so use one that none accepts.
   return typeof value === 'object' && value !== null ? false : 'x';
 }
 
-/** All alterations of a message, each in one place. */
+/** All variants of a message that have one defect. */
 export function alterations(message: Json): readonly Altered[] {
   return alteredAt(message, [], (altered) => altered);
 }

@@ -1,6 +1,6 @@
 /**
- * Bad requests to every route of every model: each is answered 400 with what is wrong with it, and changes nothing. The
- * node runs for real, on a disk in memory: what it keeps and what it shows are compared before and after.
+ * Sends bad requests to every route of every model. Each must get a 400 that lists its problems, and change nothing.
+ * A real node runs on an in-memory disk, and its journal and reads are compared before and after.
  */
 import assert from 'node:assert/strict';
 import { Ajv } from 'ajv';
@@ -14,7 +14,7 @@ import { Subject } from './subject.ts';
 
 const ajv = new Ajv({ strict: false });
 
-/** Everything that JSON can be, and what is nearly right. */
+/** A value of every JSON type, and some that are nearly valid. */
 const oddValues: readonly Json[] = [null, true, -1, 0.5, 2 ** 60, '', 'a', [], [1], ['a'], {}, { a: 1 }];
 
 type Members = Readonly<Record<string, Json>>;
@@ -23,7 +23,7 @@ function nested(depth: number): Json {
   return depth === 0 ? 1 : [nested(depth - 1)];
 }
 
-/** Bodies that break the schema in one place each, as text. */
+/** Serialized bodies that each violate the schema in one place. */
 function badBodies({ schema = {}, example, fromPeers }: Route<Protocol>): string[] {
   const good = (example.body ?? {}) as Members;
   const {
@@ -51,7 +51,7 @@ function badBodies({ schema = {}, example, fromPeers }: Route<Protocol>): string
   ];
 }
 
-/** What no schema says by itself. */
+/** Further invalid requests, which cannot be derived from the schemas. */
 const more: Readonly<Record<string, readonly (readonly [path: string, body: Json])[]>> = {
   eventual: [
     ['/put', { key: 'k', value: 1, vector_clock: { a: 1 } }],
@@ -96,7 +96,7 @@ const cases = models.flatMap((model) => {
 
 describe('bad requests', () => {
   for (const { model, type } of cases) {
-    it(`to every route of ${model.name} ${type ?? ''} are 400, and change nothing`, async () => {
+    it(`to every route of ${model.name} ${type ?? ''} get a 400 and change nothing`, async () => {
       const options = { ...defaultOptions(model), ...(type !== null && { type }) };
       const routes = model.servedRoutes?.(options) ?? model.routes;
       const subject = await Subject.start(model, options);
@@ -110,7 +110,7 @@ describe('bad requests', () => {
             method === 'POST' ? JSON.stringify(example.body) : undefined,
           );
         const before = await subject.state(routes);
-        assert.notEqual(before, fresh, 'good requests change something, so that a change would be seen');
+        assert.notEqual(before, fresh, 'valid requests must change the state, or the test proves nothing');
         await refuseAll(subject, type ?? model.name, routes);
         assert.equal(await subject.state(routes), before);
       } finally {

@@ -1,12 +1,12 @@
 /**
- * A stand-in for a program that somebody wrote for the course: it speaks the course's routes and nothing else, and sends
- * all that it has to everybody at every interval. Answers come in chunks, and close the connection.
+ * A stand-in for a program written for the course. It implements only the course's routes, and sends its whole state
+ * to every peer at each interval. Responses are chunked, and close the connection.
  */
 import { createServer, request as httpRequest, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 export abstract class CourseServer {
-  /** How many times it was sent something. */
+  /** The number of syncs received. */
   syncs = 0;
   private readonly server: Server;
   private peers: readonly string[] = [];

@@ -1,6 +1,6 @@
 /**
- * The schemas of messages: whatever nodes say in simulated runs fits them, and whatever differs from that in one place is
- * answered 400 by a node, which takes nothing of the batch.
+ * Every message sent in simulated runs matches its schema. A node rejects a message with any single defect with 400,
+ * and delivers nothing from its batch.
  */
 import assert from 'node:assert/strict';
 import { messageCheckOf, type MessageCheck } from '../../nodes/host/messageCheck.ts';
@@ -12,7 +12,7 @@ import { alterations } from './altered.ts';
 import { listenTo, type Message } from './overheard.ts';
 import { Subject } from './subject.ts';
 
-/** Seldom said. */
+/** Messages that simulated runs rarely produce. */
 const seldom: Readonly<Record<string, readonly Message[]>> = {
   raft: [{ type: 'timeout-now', term: 3 }],
   'leader-follower': [
@@ -28,11 +28,11 @@ const seldom: Readonly<Record<string, readonly Message[]>> = {
   ],
 };
 
-/** So many messages of each type are altered, no two of which look alike; and so many alterations are sent to a node. */
+/** The maximum numbers of distinct shapes to alter per message type, and of alterations to send to a node. */
 const samplesMax = 40;
 const sentMax = 150;
 
-/** The members of a message and their types: what differs in values alone looks alike. */
+/** The fields of a message and their types. Messages that differ only in values have the same shape. */
 function shapeOf(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return `[${[...new Set(value.map(shapeOf))].sort().join('|')}]`;
@@ -43,7 +43,7 @@ function shapeOf(value: unknown): string {
   return `{${members.sort().join()}}`;
 }
 
-/** Messages as they arrive, a few of each type. */
+/** A few sample messages of each type. */
 class Samples {
   private readonly byType = new Map<string, Map<string, Message>>();
 
@@ -62,7 +62,7 @@ class Samples {
   }
 }
 
-/** What its nodes say, as it arrives, each message checked. */
+/** Collects and validates the messages that the model's nodes send. */
 async function samplesOf(model: NodeModel): Promise<Samples> {
   const samples = new Samples();
   const checks = new Map<string, MessageCheck>();
@@ -87,7 +87,7 @@ function spread<T>(items: readonly T[], count: number): readonly T[] {
   return Array.from({ length: Math.min(count, items.length) }, (_, at) => items[Math.floor(at * step)] as T);
 }
 
-describe('messages of peers', () => {
+describe('peer messages', () => {
   for (const model of models) {
     describe(`of ${model.name}`, () => {
       let samples: Samples;
@@ -95,12 +95,12 @@ describe('messages of peers', () => {
         schema === null ? [] : [type],
       );
 
-      it('fit their schemas, and none of these goes without a message', async () => {
+      it('match their schemas, and cover every schema', async () => {
         samples = await samplesOf(model);
         assert.deepEqual(samples.types, expected.sort());
       });
 
-      it('do not fit them any more when they are wrong in one place', () => {
+      it('fail validation if they have a single defect', () => {
         const check = messageCheckOf(model);
         for (const message of samples.all) {
           for (const { place, message: altered } of alterations(message as unknown as Json)) {
@@ -110,7 +110,7 @@ describe('messages of peers', () => {
         }
       });
 
-      it('are answered 400 when one of them is wrong, and none is taken', async () => {
+      it('are rejected as a whole batch with 400 if one is invalid', async () => {
         const altered = samples.all.flatMap((message) =>
           alterations(message as unknown as Json).map(({ place, message: bad }) => ({ message, place, bad })),
         );
@@ -134,7 +134,7 @@ describe('messages of peers', () => {
   }
 
   for (const model of [...models, ...frontModels]) {
-    it(`of ${model.name} that nobody sends are refused: of no type, or of one that comes in no batch`, () => {
+    it(`of ${model.name} are rejected if their type is missing, unknown or never batched`, () => {
       const check = messageCheckOf(model);
       const carried = Object.entries(model.messageSchemas).flatMap(([type, schema]) =>
         schema === null ? [{ type }] : [],

@@ -1,4 +1,4 @@
-/** What nodes say to each other in simulated runs: of every model, with its workloads and options, in every profile. */
+/** Captures the messages of simulated runs, for every model across workloads, options and fault profiles. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../harness/runtime/sim/trial.ts';
@@ -45,10 +45,10 @@ const settings: Readonly<Record<string, readonly Setting[]>> = {
   causal: [['session'], ['register', 'keptWrites=1'], ['register', 'sessions=roaming']],
 };
 
-/** They take turns with the profiles, from setting to setting. */
+/** Consecutive seeds rotate through the fault profiles. */
 const seedsPerSetting = Number(process.env['ORDEAL_FUZZ_RUNS'] ?? 2);
 
-/** The model, and those in front of it: `listen` is told what their nodes send. */
+/** Wraps the model and its front, so that `listen` receives every message that their nodes send. */
 function overheard(model: NodeModel, listen: Listener): NodeModel {
   return {
     ...model,
@@ -69,7 +69,7 @@ function overheard(model: NodeModel, listen: Listener): NodeModel {
 
 export async function listenTo(model: NodeModel, listen: Listener): Promise<void> {
   const chosen = settings[model.name];
-  assert(chosen !== undefined, `${model.name} is listened to with no options`);
+  assert(chosen !== undefined, `no settings are listed for ${model.name}`);
   for (const [at, [workload, ...set]] of chosen.entries()) {
     const campaign = campaignOf({ model: model.name, workload, set, timeLimit: 1.5 });
     await model.prepare?.(campaign.options);

@@ -1,6 +1,6 @@
 /**
- * A handful of nodes in memory, moved by hand: nothing is delivered, fires or goes by unless the test says so. Records
- * are durable at once, so every step is released at its end, and all invariants look at it then.
+ * A few in-memory nodes, stepped manually: messages are delivered, timers fire and time advances only when the test
+ * says so. Records are durable immediately, so every step is released, and checked by all invariants, as it ends.
  */
 import assert from 'node:assert/strict';
 import { nodeId, requestId, type NodeId, type RequestId } from '../../nodes/kernel/ids.ts';
@@ -27,7 +27,7 @@ export interface Setup {
   readonly options?: OptionValues;
   readonly bug?: string | null;
   readonly seed?: string;
-  /** So many more nodes know no other ones. */
+  /** The number of additional nodes that start without peers. */
   readonly joining?: number;
   /** These wait for `start`. */
   readonly late?: readonly NodeId[];
@@ -35,9 +35,9 @@ export interface Setup {
 
 export class ModelStepper<P extends Protocol> {
   nowMs = 1000;
-  /** What is under way, in order of sending. */
+  /** The messages in flight, in the order in which they were sent. */
   letters: Letter<P>[] = [];
-  /** Sentences of invariants that are broken. */
+  /** Descriptions of violated invariants. */
   readonly violations: string[] = [];
   readonly probes = new Map<string, number>();
   readonly nodes: readonly NodeId[];
@@ -81,7 +81,7 @@ export class ModelStepper<P extends Protocol> {
       peers: this.nodes.includes(node) ? this.nodes.filter((other) => other !== node) : [],
       prng: createPrng(`${seed}/${node}/${member.incarnation}`),
       incarnation: member.incarnation,
-      // Through JSON, as a real journal would: nothing is shared between lives.
+      // Round-trip through JSON like a real journal, so that incarnations share no objects.
       recovered: JSON.parse(JSON.stringify(member.journal)) as P['record'][],
       options,
       bug,
@@ -89,7 +89,7 @@ export class ModelStepper<P extends Protocol> {
     this.step(node, { kind: 'start' });
   }
 
-  /** For the lives that begin from now on. */
+  /** Applies to incarnations that start from now on. */
   setOptions(options: OptionValues): void {
     this.setup = { ...this.setup, options };
   }
@@ -113,7 +113,7 @@ export class ModelStepper<P extends Protocol> {
     return this.member(node).core !== null;
   }
 
-  /** Its wall clock is wrong by so much. */
+  /** Sets the skew of the node's wall clock. */
   setClock(node: NodeId, offsetMs: number): void {
     this.member(node).wallOffsetMs = offsetMs;
   }
@@ -129,7 +129,7 @@ export class ModelStepper<P extends Protocol> {
     return id;
   }
 
-  /** What a request was answered; null while it is open. */
+  /** The response to a request, or null while it is pending. */
   response(id: RequestId): P['response'] | null {
     return this.responses.get(id) ?? null;
   }
@@ -148,14 +148,14 @@ export class ModelStepper<P extends Protocol> {
     this.cutLinks.clear();
   }
 
-  /** Delivers what is under way now, in order; what it causes stays under way. */
+  /** Delivers the messages now in flight, in order. Messages that they cause stay in flight. */
   deliver(which: Which<P> = () => true): void {
     const due = this.letters.filter(which);
     this.drop(which);
     for (const letter of due) this.hand(letter);
   }
 
-  /** Delivers until nothing is under way any more. */
+  /** Delivers messages until none is in flight. */
   settle(which: Which<P> = () => true): void {
     for (let rounds = 0; this.letters.some(which); rounds++) {
       assert(rounds < 1000, 'the messages never end');
@@ -167,19 +167,19 @@ export class ModelStepper<P extends Protocol> {
     this.letters = this.letters.filter((letter) => !which(letter));
   }
 
-  /** Hands over a message, as the network would, in whatever order the test likes. */
+  /** Delivers one message as the network would, so that tests can choose the order. */
   hand({ from, to, message }: Letter<P>): void {
     const member = this.members.get(to);
     if (member === undefined || member.core === null || this.cutLinks.has(`${from}→${to}`)) return;
     this.step(to, { kind: 'message', from, message: JSON.parse(JSON.stringify(message)) as P['message'] });
   }
 
-  /** Time goes by, with nothing else: no timer fires. */
+  /** Advances time without firing timers. */
   wait(ms: number): void {
     this.nowMs += ms;
   }
 
-  /** Time goes by, timers fire, and messages arrive at once. */
+  /** Advances time, fires timers, and delivers messages immediately. */
   run(ms: number): void {
     const endMs = this.nowMs + ms;
     for (;;) {
@@ -249,7 +249,7 @@ export class ModelStepper<P extends Protocol> {
 
 export const [n1, n2, n3, n4, n5] = [1, 2, 3, 4, 5].map(nodeId) as [NodeId, NodeId, NodeId, NodeId, NodeId];
 
-/** Letters by sender, receiver or type. */
+/** Filters messages by sender, receiver or type. */
 export const from =
   (node: NodeId) =>
   (letter: { readonly from: NodeId }): boolean =>

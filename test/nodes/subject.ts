@@ -1,4 +1,4 @@
-/** A node that is asked for nonsense: what it keeps and what it shows can be compared before and after. */
+/** A node under test for invalid input, whose journal and reads can be compared before and after. */
 import assert from 'node:assert/strict';
 import { startNode, type RunningNode } from '../../nodes/host/node.ts';
 import { nodeId } from '../../nodes/kernel/ids.ts';
@@ -13,7 +13,7 @@ export interface Answer {
   readonly body: { readonly code?: number; readonly error?: string; readonly problems?: readonly string[] };
 }
 
-/** A node that runs alone, on a disk in memory. */
+/** A single node on an in-memory disk. */
 export class Subject {
   private readonly node: RunningNode<Protocol>;
   private readonly disk: MemoryDisk;
@@ -45,18 +45,18 @@ export class Subject {
     return { status: response.status, body: (await response.json()) as Answer['body'] };
   }
 
-  /** What a peer says in one batch. */
+  /** Sends one batch of peer messages. */
   tell(messages: readonly Json[]): Promise<Answer> {
     return this.ask('POST', '/peer', JSON.stringify({ from: nodeId(2), messages }));
   }
 
-  /** How many messages of peers its core has seen. */
+  /** The number of peer messages that the core has received. */
   async messagesTaken(): Promise<number> {
     const { body } = await this.ask('GET', '/status');
     return (body as { readonly host: { readonly messages: number } }).host.messages;
   }
 
-  /** Waits until somebody leads, where somebody has to: an election changes what a node keeps. */
+  /** Waits for a leader if the model has one, because an election changes the journal. */
   async isReady(): Promise<void> {
     await eventually('a leader', async () => {
       const { body } = await this.ask('GET', '/leader');
@@ -64,7 +64,7 @@ export class Subject {
     });
   }
 
-  /** What the node keeps, and what it answers to those who read. */
+  /** The node's journal, and its responses to all GET routes. */
   async state(routes: readonly Route<Protocol>[]): Promise<string> {
     const shown: string[] = [];
     for (const { method, example } of routes)

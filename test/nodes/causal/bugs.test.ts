@@ -1,4 +1,4 @@
-/** What causal does not claim breaks in the simulator. Its planted bugs are in ../pinnedBugs.ts. */
+/** The simulator refutes the guarantees that causal does not claim. Its planted bugs are in ../pinnedBugs.ts. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../../harness/runtime/sim/trial.ts';
@@ -9,7 +9,7 @@ describe('planted bugs of causal', () => {
     assert.throws(() => rulesOf('no-such-bug'), /causal has no bug named no-such-bug/);
   });
 
-  it('are not needed to break what is not claimed: one total order that all sessions agree on', () => {
+  it('are not needed to violate linearizable, sequential and cm, which are not claimed', () => {
     for (const guarantee of ['linearizable', 'sequential', 'cm']) {
       const campaign = campaignOf({
         model: 'causal',

@@ -1,10 +1,10 @@
-/** Causal+ by scripted events: dependencies, sessions, what is sent again, states, restarts, bounds. */
+/** Scripted tests of the causal core: dependencies, sessions, retransmission, state transfer, restarts and limits. */
 import { counterOf } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
 import { n1, n2, n3, nodes, Stepper } from './stepper.ts';
 
 describe('a write (Lloyd et al. 2011, §3)', () => {
-  it('is shown at its node at once, and pushed to all others', () => {
+  it('is visible at its node immediately, and is pushed to all peers', () => {
     const cluster = new Stepper();
     assert.deepEqual(cluster.response(cluster.put(n1, 'k', 1)), {
       type: 'written',
@@ -18,7 +18,7 @@ describe('a write (Lloyd et al. 2011, §3)', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('waits where what was read before it is missing', () => {
+  it('is buffered until its dependencies are applied', () => {
     const cluster = new Stepper();
     cluster.put(n1, 'photo', 1);
     cluster.deliver(({ to }) => to === n2);
@@ -32,7 +32,7 @@ describe('a write (Lloyd et al. 2011, §3)', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('waits for the earlier ones of its node, and is applied once', () => {
+  it('waits for earlier writes from its origin, and is applied once', () => {
     const cluster = new Stepper();
     for (const value of [1, 2, 3]) cluster.put(n1, 'k', value);
     const letters = cluster.letters.filter(({ to }) => to === n2);
@@ -43,19 +43,19 @@ describe('a write (Lloyd et al. 2011, §3)', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('that did not know of another one loses or wins at all nodes alike', () => {
+  it('is ordered against a concurrent write in the same way on all nodes', () => {
     const cluster = new Stepper();
     cluster.put(n1, 'k', 'one');
     cluster.put(n2, 'k', 'two');
     cluster.settle();
-    for (const node of nodes) assert.equal(cluster.held(node, 'k'), 'two', 'the greater node decides');
+    for (const node of nodes) assert.equal(cluster.held(node, 'k'), 'two', 'the higher node number wins');
     cluster.put(n1, 'k', 'three');
     cluster.settle();
     for (const node of nodes) assert.equal(cluster.held(node, 'k'), 'three', 'what was read is overwritten');
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('of null deletes, and is not undone by an earlier one that comes late', () => {
+  it('of null deletes the key, even if an earlier write arrives later', () => {
     const cluster = new Stepper();
     cluster.put(n1, 'k', 1);
     cluster.deliver(({ to }) => to === n2);
@@ -66,7 +66,7 @@ describe('a write (Lloyd et al. 2011, §3)', () => {
   });
 });
 
-describe('a session that roams (Terry et al. 1994)', () => {
+describe('a roaming session (Terry et al. 1994)', () => {
   const roaming = { options: { sessions: 'roaming', waitTimeout: 100 } };
 
   function wrote(cluster: Stepper): void {
@@ -75,7 +75,7 @@ describe('a session that roams (Terry et al. 1994)', () => {
     assert.deepEqual(response.session, { '1': 1 });
   }
 
-  it('waits at a node that is behind, and is answered when that has caught up', () => {
+  it('waits at a lagging node, and is served once the node catches up', () => {
     const cluster = new Stepper(roaming);
     wrote(cluster);
     const [read, put] = [cluster.get(n2, 'k', '1:1'), cluster.put(n2, 'j', 2, '1:1')];
@@ -92,7 +92,7 @@ describe('a session that roams (Terry et al. 1994)', () => {
     assert.equal(cluster.status(n2).waiting, 0);
   });
 
-  it('is refused after a while, each request in its time, and nothing was started', () => {
+  it('has each request rejected at its own deadline, with no effect', () => {
     const cluster = new Stepper(roaming);
     wrote(cluster);
     cluster.drop();
@@ -114,7 +114,7 @@ describe('a session that roams (Terry et al. 1994)', () => {
     assert.equal(cluster.journal(n2).length, 0);
   });
 
-  it('never has a timer without a delay', () => {
+  it('never sets a timer with a zero delay', () => {
     const cluster = new Stepper(roaming);
     cluster.get(n2, 'k', '1:1');
     cluster.nowMs += 99.9999;
@@ -122,7 +122,7 @@ describe('a session that roams (Terry et al. 1994)', () => {
     assert.equal(cluster.dueInMs(n2, 'wait'), 1);
   });
 
-  it('is refused at once when too many wait, or none may', () => {
+  it('is rejected immediately if too many requests wait, or if waitTimeout is 0', () => {
     const cluster = new Stepper(roaming);
     for (let waiting = 0; waiting < 1000; waiting++) cluster.get(n2, 'k', '1:1');
     assert.equal(cluster.response(cluster.get(n2, 'k', '1:1'))?.type, 'refused');
@@ -133,7 +133,7 @@ describe('a session that roams (Terry et al. 1994)', () => {
 });
 
 describe('anti-entropy', () => {
-  it('sends again what was lost, also what others wrote', () => {
+  it('resends lost writes, including those of other nodes', () => {
     const cluster = new Stepper();
     for (const value of [1, 2, 3]) cluster.put(n1, 'k', value);
     cluster.deliver(({ to }) => to === n2);
@@ -146,7 +146,7 @@ describe('anti-entropy', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('sends nothing to one that has all', () => {
+  it('sends nothing to an up-to-date peer', () => {
     const cluster = new Stepper();
     cluster.put(n1, 'k', 1);
     cluster.settle();
@@ -155,7 +155,7 @@ describe('anti-entropy', () => {
     assert.deepEqual(cluster.letters, []);
   });
 
-  it('sends a long absence in parts, until nothing lacks', () => {
+  it('sends a large backlog in batches', () => {
     const cluster = new Stepper();
     for (let value = 1; value <= 450; value++) cluster.put(n1, 'k', value);
     cluster.drop();
@@ -166,7 +166,7 @@ describe('anti-entropy', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('sends the whole state where writes are not kept; what the other wrote meanwhile stays', () => {
+  it("sends the whole state if the writes are no longer kept, and preserves the peer's newer writes", () => {
     const cluster = new Stepper({ options: { keptWrites: 2 } });
     for (let value = 1; value <= 20; value++) cluster.put(n1, `k${value % 3}`, value);
     cluster.put(n2, 'k0', 'lower');
@@ -184,7 +184,7 @@ describe('anti-entropy', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('does not take writes that are too far ahead, and gets them all the same', () => {
+  it('drops writes beyond the buffer window, and recovers them later', () => {
     const cluster = new Stepper({ options: { keptWrites: 5000 } });
     for (let value = 1; value <= 1100; value++) cluster.put(n1, 'k', value);
     cluster.letters = cluster.letters.filter(({ to }) => to === n2).slice(1);
@@ -195,7 +195,7 @@ describe('anti-entropy', () => {
     assert.equal(cluster.held(n2, 'k'), 1100);
   });
 
-  it('goes on as long as a node runs', () => {
+  it('re-arms its timer after each round', () => {
     const cluster = new Stepper({ options: { syncInterval: 300 } });
     cluster.fire(n1, 'sync');
     assert.equal(cluster.dueInMs(n1, 'sync'), 300);
@@ -204,7 +204,7 @@ describe('anti-entropy', () => {
 
 describe('a restart', () => {
   for (const keptWrites of [1, 1000]) {
-    it(`brings back all that was applied, with ${keptWrites} kept`, () => {
+    it(`recovers all applied writes with keptWrites=${keptWrites}`, () => {
       const cluster = new Stepper({ options: { keptWrites } });
       for (let value = 1; value <= 9; value++) {
         cluster.put(n1, 'k', value);
@@ -225,7 +225,7 @@ describe('a restart', () => {
     });
   }
 
-  it('forgets what was buffered, which comes again', () => {
+  it('drops buffered writes, which anti-entropy redelivers', () => {
     const cluster = new Stepper();
     cluster.put(n1, 'k', 1);
     cluster.drop();
@@ -238,7 +238,7 @@ describe('a restart', () => {
     assert.equal(cluster.held(n2, 'k'), 2);
   });
 
-  it('reads a journal that does not grow for ever', () => {
+  it('has a bounded journal to replay', () => {
     const cluster = new Stepper({ options: { keptWrites: 50 } });
     for (let value = 1; value <= 500; value++) cluster.put(n1, `k${value % 5}`, value);
     assert(cluster.journal(n1).length <= 60, String(cluster.journal(n1).length));

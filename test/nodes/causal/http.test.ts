@@ -1,4 +1,4 @@
-/** The client API: what requests become, what responses look like, and what is refused. */
+/** The client API: request mapping, response format and validation. */
 import assert from 'node:assert/strict';
 import { Ajv } from 'ajv';
 import { toAnswer } from '../../../nodes/causal/http.ts';
@@ -9,7 +9,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 
 const api = new ClientApi(causal);
 
-/** What a request becomes, or the status of its refusal. */
+/** The mapped request, or the status of its rejection. */
 function mapped(method: string, path: string, body?: Json | string): Request | number {
   const text = typeof body === 'string' ? body : JSON.stringify(body ?? null);
   const understood = api.understand({ method, path, requestId: undefined, body: text });
@@ -63,7 +63,7 @@ describe('causal over HTTP', () => {
   }
 
   for (const { path, method, example } of causal.routes) {
-    it(`takes its own example of ${path}`, () => {
+    it(`accepts its own example for ${path}`, () => {
       assert.equal(typeof mapped(method, example.path, example.body), 'object');
     });
   }
@@ -91,12 +91,12 @@ describe('causal over HTTP', () => {
       ],
     ],
   ] as [string, (Json | string)[]][]) {
-    it(`refuses bad requests to ${path} with 400, and they never reach the core`, () => {
+    it(`rejects bad requests to ${path} with 400 before they reach the core`, () => {
       for (const body of bodies) assert.equal(mapped('POST', path, body), 400, JSON.stringify(body));
     });
   }
 
-  it('refuses bad queries of /get with 400', () => {
+  it('rejects bad /get queries with 400', () => {
     for (const session of badSessions)
       assert.equal(mapped('GET', `/get/k?session=${encodeURIComponent(session)}`), 400, session);
     assert.equal(mapped('GET', '/get/k?more=1'), 400);
@@ -124,12 +124,12 @@ describe('causal over HTTP', () => {
     ],
     [{ type: 'refused', error: 'temporarily-unavailable', why: 'so' }, 503, { error: 'so', code: 11 }],
   ] as [Response, number, Json][]) {
-    it(`answers ${JSON.stringify(response)} with ${status}`, () => {
+    it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
       assert.deepEqual(toAnswer(response), { status, body });
     });
   }
 
-  it('has schemas that make sense', () => {
+  it('has schemas that compile in strict mode', () => {
     const ajv = new Ajv({ strict: true, allErrors: true });
     for (const { schema } of causal.routes) if (schema !== undefined) ajv.compile(schema);
   });

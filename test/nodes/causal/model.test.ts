@@ -1,4 +1,4 @@
-/** What the model says of itself, and what its simulated clusters live through. */
+/** The model's claims, and simulated clusters under faults. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../../harness/runtime/sim/trial.ts';
@@ -7,7 +7,7 @@ import { models } from '../../../nodes/index.ts';
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
 
 describe('the causal model', () => {
-  it('claims causal convergence, for sessions that stay or for all', () => {
+  it('claims causal convergence for both sticky and roaming sessions', () => {
     for (const [sessions, expected] of [
       ['sticky', 'one-node'],
       ['roaming', 'roaming'],
@@ -18,14 +18,14 @@ describe('the causal model', () => {
     }
   });
 
-  it('says how soon nodes agree', () => {
+  it('derives its convergence timing from syncInterval', () => {
     const settling = (syncInterval: number): unknown =>
       causal.claim({ ...defaultOptions(causal), syncInterval }).converges;
     assert.deepEqual(settling(100), { intervalMs: 500, deadlineMs: 10_000 });
     assert.deepEqual(settling(5000), { intervalMs: 5000, deadlineMs: 50_000 });
   });
 
-  it('lets a simulation vary only what changes no claim', () => {
+  it('varies only options that do not affect its claim', () => {
     for (const { name, vary = [] } of causal.options) {
       for (const value of vary) {
         const { guarantees, sessions } = causal.claim({ ...defaultOptions(causal), [name]: value });
@@ -41,8 +41,8 @@ describe('the causal model', () => {
   });
 });
 
-describe('clusters of causal', () => {
-  it('keep what they claim in all profiles, and get into every kind of trouble', () => {
+describe('causal clusters', () => {
+  it('uphold their claims under all fault profiles, and hit the expected probes', () => {
     const reached = new Set<string>();
     for (const sessions of ['sticky', 'roaming']) {
       for (const workload of ['register', 'session']) {

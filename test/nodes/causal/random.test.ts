@@ -1,6 +1,6 @@
 /**
- * Random little histories against a slow twin, which remembers every write and the set of all that its node had applied.
- * Messages are lost, doubled and late, nodes restart; few writes are kept, so that whole states go about as well.
+ * Checks small random histories against an oracle that records every write and its causal past. Messages are lost,
+ * duplicated and delayed, and nodes restart. Keeping few writes forces state transfers.
  */
 import { covers, counterOf, type Vector } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
@@ -37,7 +37,7 @@ class Twin {
   readonly writes = new Map<string, Write>();
   private readonly pasts = new Map<string, ReadonlySet<string>>();
 
-  /** A write that a node has just taken, and what it had applied before. */
+  /** Records a newly accepted write, and what its node had applied before. */
   taken(write: Write, before: Vector): void {
     const dot = `${write.origin}:${write.sequence}`;
     assert(!this.writes.has(dot), `${dot} was given twice`);
@@ -82,7 +82,7 @@ function play(acts: readonly Act[], keptWrites: number): Stepper {
       const session = sessions[one.client] ?? '';
       const response = cluster.response(cluster.put(at, one.key, value, session));
       const [write] = cluster.status(at).writes;
-      assert.equal(response !== null, covers(before, vectorOf(session)), 'answered when it may be');
+      assert.equal(response !== null, covers(before, vectorOf(session)), 'served once the session is covered');
       if (write !== undefined) twin.taken(write, before);
       if (response?.type === 'written') sessions[one.client] = textOfVector(response.session ?? {});
     } else if (one.kind === 'sync') cluster.fire(at, 'sync');
@@ -91,7 +91,7 @@ function play(acts: readonly Act[], keptWrites: number): Stepper {
       if (one.kind !== 'double') cluster.drop((other) => other === letter);
       if (one.kind !== 'drop') cluster.hand(letter);
       for (const write of cluster.status(at).writes) {
-        // One that has waited for what came with the letter.
+        // A waiting write that this message has unblocked.
         if (`n${write.origin}` === at) twin.taken(write, write.dependencies);
       }
     }
@@ -101,9 +101,9 @@ function play(acts: readonly Act[], keptWrites: number): Stepper {
   return cluster;
 }
 
-describe('causal nodes, by chance', () => {
+describe('causal nodes under random schedules', () => {
   for (const keptWrites of [1, 1000]) {
-    it(`hold the last of all that they have applied, which is closed, and agree in the end (${keptWrites} kept)`, () => {
+    it(`stay causally closed, hold the latest applied write, and converge (keptWrites=${keptWrites})`, () => {
       fc.assert(
         fc.property(fc.array(act, { maxLength: 60, size: 'max' }), (acts) => {
           const cluster = play(acts, keptWrites);

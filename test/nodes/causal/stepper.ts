@@ -1,4 +1,4 @@
-/** Three causal nodes moved by hand, with its requests and rounds of anti-entropy in short. */
+/** Three manually stepped causal nodes, with shorthands for requests and anti-entropy rounds. */
 import assert from 'node:assert/strict';
 import type { CausalProtocol } from '../../../nodes/causal/messages.ts';
 import { causal } from '../../../nodes/causal/model.ts';
@@ -24,14 +24,14 @@ export class Stepper extends ModelStepper<CausalProtocol> {
     return this.request(node, { type: 'get', key, session: vectorOf(session) });
   }
 
-  /** What a read of a key at a node is answered at once. */
+  /** The value that an immediate read at this node returns. */
   held(node: NodeId, key: string): Json {
     const response = this.response(this.get(node, key));
     assert(response?.type === 'read');
     return response.value;
   }
 
-  /** Rounds of anti-entropy between all nodes, with everything delivered. */
+  /** Runs anti-entropy rounds on all nodes, and delivers all messages. */
   sync(rounds = 1): void {
     for (let round = 0; round < rounds; round++) {
       for (const node of nodes) this.fire(node, 'sync');

@@ -1,4 +1,4 @@
-/** Vectors form a lattice, and their text says all of it. */
+/** Vectors form a lattice, and their text form is lossless. */
 import { covers, counterOf, joined, withEntry, type Vector } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
@@ -7,8 +7,8 @@ import { textOfVector, vectorOf, vectorPattern } from '../../../nodes/causal/vec
 const runs = { numRuns: 300, seed: 7 };
 const vector: fc.Arbitrary<Vector> = fc.dictionary(fc.integer({ min: 1, max: 12 }).map(String), fc.nat(4));
 
-describe('vectors of causal', () => {
-  it('join to the least that covers both', () => {
+describe('causal vectors', () => {
+  it('join to their least upper bound', () => {
     fc.assert(
       fc.property(vector, vector, vector, (a, b, c) => {
         const both = joined(a, b);
@@ -22,7 +22,7 @@ describe('vectors of causal', () => {
     );
   });
 
-  it('cover each other only if they say the same', () => {
+  it('cover each other exactly when they are equal', () => {
     fc.assert(
       fc.property(vector, vector, (a, b) => {
         assert.equal(covers(a, b) && covers(b, a), textOfVector(a) === textOfVector(b));
@@ -31,7 +31,7 @@ describe('vectors of causal', () => {
     );
   });
 
-  it('come back from their text, which the pattern takes', () => {
+  it('round-trip through text that matches the pattern', () => {
     const pattern = new RegExp(vectorPattern);
     fc.assert(
       fc.property(vector, (a) => {
@@ -44,7 +44,7 @@ describe('vectors of causal', () => {
     );
   });
 
-  it('have the larger of two entries for one node', () => {
+  it('keep the larger of two entries for the same node', () => {
     assert.deepEqual(vectorOf('1:5,2:1,1:3'), { '1': 5, '2': 1 });
     assert.deepEqual(withEntry({ '1': 5 }, '2', 3), { '1': 5, '2': 3 });
     assert.equal(counterOf({ '1': 5 }, '9'), 0);

@@ -1,4 +1,4 @@
-/** What crdt does not claim breaks in the simulator. Its planted bugs are in ../pinnedBugs.ts. */
+/** The simulator refutes the guarantees that crdt does not claim. Its planted bugs are in ../pinnedBugs.ts. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../harness/runtime/sim/trial.ts';
@@ -12,8 +12,8 @@ describe('planted bugs of crdt', () => {
   });
 });
 
-describe('what a PN-counter does not claim', () => {
-  it('is that nothing is sold twice', () => {
+describe('a PN-counter', () => {
+  it('violates never-oversold, unlike a bounded counter', () => {
     const flags = { model: 'crdt', workload: 'inventory', timeLimit: 8, guarantee: 'never-oversold' };
     const trialOf = (type: string): Trial =>
       runTrial(campaignOf({ ...flags, set: [`type=${type}`], profile: 'partition' }), 1);

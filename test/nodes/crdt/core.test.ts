@@ -1,4 +1,4 @@
-/** One replica, and a few that exchange what they know, moved by hand. */
+/** Manually stepped tests of one replica, and of several that sync. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Operation } from '../../../nodes/crdt/dataType.ts';
@@ -18,7 +18,7 @@ const write = (value: number, context: unknown = []): Operation => ({
 });
 
 describe('a replica', () => {
-  it('journals what it acknowledges in the same step, and has it after a restart', () => {
+  it('journals an update in the step that acknowledges it, and recovers it after a restart', () => {
     const cores = new Cores({ type: 'g-counter' });
     assert.equal(cores.outcome(cores.operate(n2, 'counter', add(3))), 'done');
     assert.deepEqual(cores.journals.get(n2), [{ entries: [['k', { values: [0, 3] }]] }]);
@@ -36,7 +36,7 @@ describe('a replica', () => {
     assert.deepEqual(crdt.claim({ durable: 'off' }), crdt.claim({}));
   });
 
-  it('refuses what makes no sense to its type, and changes nothing', () => {
+  it('rejects requests that are invalid for its type, and changes nothing', () => {
     const cores = new Cores({ type: 'g-counter' });
     assert.equal(cores.outcome(cores.operate(n1, 'counter', add(-1))), 'malformed-request');
     assert.equal(cores.outcome(cores.operate(n1, 'counter', take(1))), 'malformed-request');
@@ -51,7 +51,7 @@ describe('a replica', () => {
     assert.deepEqual([cores.journals.get(n1), cores.read(n1, 'counter')['value']], [[], 0]);
   });
 
-  it('never gives a dot again: what is added after a restart is not taken for what was removed before', () => {
+  it('never reuses a dot after a restart', () => {
     const cores = new Cores({ type: 'or-set' });
     cores.operate(n1, 'set', { kind: 'add', element: 'a' });
     cores.exchange();
@@ -63,7 +63,7 @@ describe('a replica', () => {
     for (const node of all) assert.deepEqual(cores.read(node, 'set'), { value: ['b'] });
   });
 
-  it('lets an add win over a remove that did not know of it', () => {
+  it('lets an add win over a concurrent remove', () => {
     const cores = new Cores({ type: 'or-set' });
     cores.operate(n1, 'set', { kind: 'add', element: 'a' });
     cores.exchange();
@@ -73,7 +73,7 @@ describe('a replica', () => {
     for (const node of all) assert.deepEqual(cores.read(node, 'set'), { value: ['a'] });
   });
 
-  it('keeps concurrent writes side by side until somebody who has seen them writes', () => {
+  it('keeps concurrent writes as siblings until a write with their context replaces them', () => {
     const cores = new Cores({ type: 'mv-register' });
     cores.operate(n1, 'register', write(1));
     cores.operate(n1, 'register', write(2));
@@ -86,7 +86,7 @@ describe('a replica', () => {
     assert.equal(cores.read(n1, 'register')['value'], 4);
   });
 
-  it('puts a write above all that its client has seen, at whatever node', () => {
+  it('orders a write after everything its client has seen, on any node', () => {
     const cores = new Cores({ type: 'lww-register' });
     for (const value of [1, 2, 3]) cores.operate(n3, 'register', write(value));
     const { context } = cores.read(n3, 'register');
@@ -95,7 +95,7 @@ describe('a replica', () => {
     for (const node of all) assert.equal(cores.read(node, 'register')['value'], 4);
   });
 
-  it('compacts its journal, and comes back the same', () => {
+  it('compacts its journal, and recovers the same state', () => {
     const cores = new Cores({ type: 'pn-counter' });
     for (let turn = 0; turn < 450; turn++) cores.operate(n1, 'counter', add(turn % 3 === 0 ? -1 : 1));
     assert((cores.journals.get(n1)?.length ?? 0) < 250);
@@ -106,14 +106,14 @@ describe('a replica', () => {
   });
 });
 
-describe('rights to take', () => {
+describe('decrement rights', () => {
   function stocked(): Cores {
     const cores = new Cores({ type: 'bounded-counter' });
     cores.operate(n1, 'counter', add(5));
     return cores;
   }
 
-  it('come from others on request, and are gone there from that moment on', () => {
+  it('are transferred on request, and durably deducted from the sender', () => {
     const cores = stocked();
     const sale = cores.operate(n2, 'counter', take(3));
     assert.equal(cores.outcome(sale), null);
@@ -129,7 +129,7 @@ describe('rights to take', () => {
     assert.deepEqual(cores.read(n3, 'counter'), { value: 2, components: [5, -3, 0], rights: [2, 0, 0] });
   });
 
-  it('are waited for no longer than clients wait, and a gift on its way is not lost', () => {
+  it('are awaited only until the deadline, and survive a lost transfer message', () => {
     const cores = stocked();
     cores.exchange();
     const sale = cores.operate(n2, 'counter', take(5));
@@ -146,7 +146,7 @@ describe('rights to take', () => {
     assert.equal(cores.outcome(cores.operate(n1, 'counter', add(-1))), null);
   });
 
-  it('run out at last: clients hear that as soon as all have said so', () => {
+  it('fail a decrement as soon as all peers have responded without enough', () => {
     const cores = stocked();
     const sale = cores.operate(n2, 'counter', take(6));
     cores.deliver();
@@ -154,7 +154,7 @@ describe('rights to take', () => {
     assert.equal(cores.outcome(sale), 'precondition-failed');
   });
 
-  it('are no matter for other types, nor for nodes that there are not, nor are states that speak of such', () => {
+  it('are ignored for other data types, unknown senders, and states that refer to unknown nodes', () => {
     const tell = (type: string, from: NodeId, values: readonly number[]): unknown => {
       const cores = new Cores({ type });
       const state = { values, decrements: [], transfers: [] };
@@ -179,13 +179,13 @@ describe('rights to take', () => {
       if (name !== 'bounded-counter') assert.deepEqual(tell(name, n2, [1]), nothing, name);
   });
 
-  it('are waited for by so many clients and no more', () => {
+  it('are awaited by at most 1000 requests', () => {
     const cores = stocked();
     const sales = Array.from({ length: 1001 }, () => cores.operate(n2, 'counter', take(1)));
     assert.equal(sales.filter((sale) => cores.outcome(sale) === null).length, 1000);
   });
 
-  it('are never used twice, whatever is lost, doubled or late, and whoever restarts', () => {
+  it('are never used twice, despite restarts and lost, duplicated or delayed messages', () => {
     const node = fc.constantFrom(...all);
     const move = fc.oneof(
       fc.record({ kind: fc.constantFrom('take', 'add'), node, amount: fc.integer({ min: 1, max: 3 }) }),
@@ -224,7 +224,7 @@ describe('rights to take', () => {
 });
 
 describe('the invariants of crdt', () => {
-  /** What an invariant says of these states of one object, released by these nodes one after the other. */
+  /** Feeds an invariant these states of one object, in order, and returns whether each passed. */
   function judged(
     name: string,
     dataType: string,
@@ -250,7 +250,7 @@ describe('the invariants of crdt', () => {
   const dot = (value: string): State => ({ dots: [[0, 1, value]], context: { vector: [1], cloud: [] } });
   const sold = (values: number[], decrements: number[]): State => ({ values, decrements, transfers: [] });
 
-  it('see a state that shrinks', () => {
+  it('detect a state that shrinks', () => {
     assert.deepEqual(
       judged('states-inflate', 'g-counter', [
         [1, { values: [2] }],
@@ -267,7 +267,7 @@ describe('the invariants of crdt', () => {
     );
   });
 
-  it('see what a merge invents', () => {
+  it('detect a merge that invents state', () => {
     const [one, two] = [{ values: [1] }, { values: [2] }];
     assert.deepEqual(
       judged('merges-invent-nothing', 'g-counter', [
@@ -285,7 +285,7 @@ describe('the invariants of crdt', () => {
     );
   });
 
-  it('see a stamp that stands for two values', () => {
+  it('detect a stamp that identifies two values', () => {
     assert.deepEqual(
       judged('stamps-are-unique', 'or-set', [
         [1, dot('a')],
@@ -310,7 +310,7 @@ describe('the invariants of crdt', () => {
     );
   });
 
-  it('see that all together took more than there was', () => {
+  it('detect decrements that together exceed the total', () => {
     const states = [sold([2], [2]), sold([2], [0, 1])] as const;
     assert.deepEqual(
       judged('never-below-zero', 'bounded-counter', [
@@ -322,8 +322,8 @@ describe('the invariants of crdt', () => {
   });
 });
 
-describe('the types of crdt', () => {
-  it('claim what they keep', () => {
+describe('the data types of crdt', () => {
+  it('all claim convergence, and only bounded-counter claims never-oversold', () => {
     for (const { name } of dataTypes) {
       const { guarantees, converges } = crdt.claim({ type: name });
       assert.equal(guarantees.includes('never-oversold'), name === 'bounded-counter');

@@ -1,4 +1,4 @@
-/** Replicas moved by hand: records are durable at once, messages wait until somebody delivers them. */
+/** Manually stepped replicas. Records are durable immediately, and messages wait until the test delivers them. */
 import assert from 'node:assert/strict';
 import type { Family, Operation } from '../../../nodes/crdt/dataType.ts';
 import type {
@@ -20,7 +20,7 @@ import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 
 const api = new ClientApi(crdt);
 
-/** What the host of the other node makes of it. */
+/** The request as parsed by the receiver's host. */
 function requestOf({ method, path, body }: WireRequest): Request {
   const text = JSON.stringify(body);
   const understood = api.understand({ method, path, requestId: undefined, body: text });
@@ -35,15 +35,15 @@ export interface Letter {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
-  /** Of an answer: it reaches nobody but the incarnation that has asked. */
+  /** The incarnation that sent the sync. Its response is delivered only to that one. */
   readonly asker?: object;
 }
 
 export class Cores {
   letters: Letter[] = [];
-  /** Is shown every status. */
+  /** Receives every status. */
   watch: (node: NodeId, status: Status) => void = () => undefined;
-  /** By request, each answered once at most. */
+  /** By request number. Each request gets at most one response. */
   readonly answers = new Map<number, Response>();
   readonly journals = new Map<NodeId, JournalRecord[]>();
   nowMs = 0;
@@ -85,7 +85,7 @@ export class Cores {
     return effects;
   }
 
-  /** The number of the request; the answer may come later. */
+  /** Returns the request's number. The response may come later. */
   operate(node: NodeId, family: Family, operation: Operation, key = 'k'): number {
     const id = ++this.requests;
     this.step(node, {
@@ -96,7 +96,7 @@ export class Cores {
     return id;
   }
 
-  /** What a read answers, or why it is refused. */
+  /** The result of a read, or its rejection. */
   read(node: NodeId, family: Family, key = 'k'): Record<string, unknown> {
     const id = ++this.requests;
     this.step(node, { kind: 'request', id: requestId(id), request: { type: 'read', family, key } });
@@ -104,7 +104,7 @@ export class Cores {
     return answer?.type === 'view' ? answer.body : { ...answer };
   }
 
-  /** `done`, the name of the error, or null while it waits. */
+  /** `done`, the name of the error, or null while it is pending. */
   outcome(id: number): string | null {
     const answer = this.answers.get(id);
     return answer === undefined ? null : answer.type === 'refused' ? answer.error : answer.type;
@@ -121,7 +121,7 @@ export class Cores {
     }
   }
 
-  /** As hosts do: the message becomes a request, and its answer a message. */
+  /** Does what hosts do: maps the message to a request, and its response to a message. */
   private carry({ from, to, message, asker }: Letter): void {
     const request = carried(message);
     assert(request !== null);
@@ -133,15 +133,15 @@ export class Cores {
     if (answer !== null) this.letters.push({ from: to, to: from, message: answer, ...(asker && { asker }) });
   }
 
-  /** Everybody tells everybody everything. */
+  /** Runs one sync round on all nodes. */
   exchange(): void {
-    // Whatever was under way before has ended by now.
+    // Fail any syncs that are still in flight.
     for (const to of all)
       for (const from of all)
         for (let open = 0; open < 3; open++)
           this.step(to, { kind: 'message', from, message: { type: 'synced', through: 0, receipt: 'none' } });
     for (const node of all) this.step(node, { kind: 'timeout', timer: 'sync' });
-    // What they say, and that it was received.
+    // Deliver the syncs, then their acknowledgements.
     this.deliver();
     this.deliver();
   }

@@ -1,4 +1,4 @@
-/** A counter of the course: one list of counts in memory, as long as there are nodes; it looks at nothing else it is sent. */
+/** A counter as in the course: one count per node, in memory. It ignores all other fields of a sync. */
 import { CourseServer } from '../courseServer.ts';
 
 export class CourseCounter extends CourseServer {
@@ -11,7 +11,7 @@ export class CourseCounter extends CourseServer {
     this.values = Array.from({ length: nodes }, () => 0);
   }
 
-  /** As after a restart, but for its own count, which nobody could tell it apart from an older one. */
+  /** Simulates a restart, but keeps its own count, because a reused count would look like an older one. */
   forget(): void {
     this.values.forEach((count, at) => (this.values[at] = at === this.index ? count : 0));
   }

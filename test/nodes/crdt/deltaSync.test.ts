@@ -1,4 +1,4 @@
-/** Replicas that exchange deltas, moved by hand and at random: what was lost comes again, and nothing is left out. */
+/** Scripted and random tests of delta replication: lost deltas are resent, and none is skipped. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { type AnyType, dataTypes, type State } from '../../../nodes/crdt/dataTypes.ts';
@@ -16,7 +16,7 @@ function add(cores: Cores, node: NodeId, element: number, key = 'k'): void {
 
 type Sync = Extract<Message, { type: 'sync' }>;
 
-/** What n1 sends to n2 in an interval, by key; null for nothing. */
+/** What n1 sends to n2 in one round, by key; null if it sends nothing. */
 function told(cores: Cores): Readonly<Record<string, readonly unknown[]>> | null {
   cores.letters = [];
   cores.step(n1, { kind: 'timeout', timer: 'sync' });
@@ -28,13 +28,13 @@ function told(cores: Cores): Readonly<Record<string, readonly unknown[]>> | null
   );
 }
 
-/** All that is under way arrives, and the answers, too. */
+/** Delivers the messages in flight, and their responses. */
 function settle(cores: Cores): void {
   cores.deliver();
   cores.deliver();
 }
 
-/** What was under way is lost, and whoever sent it hears no answer. */
+/** Drops the messages in flight, and reports each sync to its sender as failed. */
 function lose(cores: Cores): void {
   const lost = cores.letters.filter(({ message }) => message.type === 'sync');
   cores.letters = [];
@@ -45,7 +45,7 @@ function lose(cores: Cores): void {
 }
 
 describe('deltas', () => {
-  it('are what was added since the other one has acknowledged, joined; after everything at first', () => {
+  it('start with the whole state, then cover the changes since the last acknowledgement', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     add(cores, n1, 1, 'other');
@@ -59,7 +59,7 @@ describe('deltas', () => {
     assert.deepEqual(cores.read(n2, 'set'), { value: [1, 2, 3] });
   });
 
-  it('come again when they were lost, with what has come since', () => {
+  it('are resent after a loss, together with newer changes', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     told(cores);
@@ -71,7 +71,7 @@ describe('deltas', () => {
     assert.deepEqual(told(cores), { k: [2, 3] });
   });
 
-  it('come again when their answer was lost, which does no harm', () => {
+  it('are resent after a lost acknowledgement', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     told(cores);
@@ -80,7 +80,7 @@ describe('deltas', () => {
     assert.deepEqual(told(cores), { k: [1] });
   });
 
-  it('are held as far back as the peer that lacks most needs, whatever the others acknowledge', () => {
+  it('are retained for the slowest peer, whatever the others acknowledge', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     told(cores);
@@ -92,7 +92,7 @@ describe('deltas', () => {
     assert.deepEqual(told(cores), { k: [2] });
   });
 
-  it('of others are passed on: whoever cannot be reached by their replica gets them all the same', () => {
+  it('are forwarded to peers that their origin cannot reach', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     told(cores);
@@ -103,7 +103,7 @@ describe('deltas', () => {
     assert.deepEqual(cores.read(n3, 'set'), { value: [1] });
   });
 
-  it('give way to everything after a restart', () => {
+  it('are replaced by the whole state after a restart', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     told(cores);
@@ -115,7 +115,7 @@ describe('deltas', () => {
     assert.equal(told(cores), null);
   });
 
-  it('give way to everything when there are too many that somebody lacks', () => {
+  it('are replaced by the whole state if a peer is too far behind', () => {
     const cores = new Cores(options);
     add(cores, n1, 0);
     told(cores);
@@ -127,7 +127,7 @@ describe('deltas', () => {
     assert.deepEqual(told(cores), { k: [2000] });
   });
 
-  it('are for nodes that keep what they take: others are sent everything, always', () => {
+  it('are not used for non-durable nodes, which always get the whole state', () => {
     const cores = new Cores({ ...options, durable: 'off' });
     add(cores, n1, 1);
     for (let turn = 0; turn < 3; turn++) {
@@ -140,7 +140,7 @@ describe('deltas', () => {
     assert.deepEqual(cores.read(n2, 'set'), { value: [1] });
   });
 
-  it('are acknowledged to the incarnation that sent them', () => {
+  it('are acknowledged only to the incarnation that sent them', () => {
     const cores = new Cores(options);
     for (const element of [1, 2, 3]) add(cores, n1, element);
     told(cores);
@@ -153,7 +153,7 @@ describe('deltas', () => {
     assert.deepEqual(told(cores), { k: [1, 2, 3, 4] });
   });
 
-  it('are nothing to send while three are under way', () => {
+  it('are not sent while three syncs are in flight', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     for (const expected of [{ k: [1] }, { k: [1] }, { k: [1] }, null])
@@ -178,7 +178,7 @@ const moves = fc.array(
   { maxLength: 60 },
 );
 
-/** What every node knows of everything, joined from what their statuses say; and that no invariant is broken. */
+/** Tracks each node's state from its statuses, and checks the invariants. */
 class Knowledge {
   readonly byNode = new Map<NodeId, Map<string, State>>();
   private readonly type: AnyType;
@@ -200,7 +200,7 @@ class Knowledge {
       known.set(key, this.type.merge(known.get(key) ?? this.type.bottom, state));
   }
 
-  /** All states, joined: what sending everything to everybody makes of them. */
+  /** The join of all states, which a full state exchange would produce. */
   joined(): Map<string, State> {
     const joined = new Map<string, State>();
     for (const [key, state] of [...this.byNode.values()].flatMap((known) => [...known]))
@@ -230,13 +230,13 @@ function playDeltas(type: AnyType, steps: readonly Move[], operations: readonly 
   cores.exchange();
   for (const node of all) {
     cores.step(node, { kind: 'timeout', timer: 'sync' });
-    assert.deepEqual(cores.letters, [], 'whoever has everything is sent nothing');
+    assert.deepEqual(cores.letters, [], 'up-to-date peers are sent nothing');
   }
 }
 
-describe('deltas joined', () => {
+describe('joined deltas', () => {
   for (const type of dataTypes) {
-    it(`are the full state, whatever is lost, late or doubled, and whoever restarts: ${type.name}`, () => {
+    it(`equal the full state, despite restarts and lost, delayed or duplicated messages: ${type.name}`, () => {
       const operations = fc.array(operationsOf(type), { minLength: 1, maxLength: 12 });
       fc.assert(
         fc.property(moves, operations, (steps, some) => playDeltas(type, steps, some)),
@@ -247,7 +247,7 @@ describe('deltas joined', () => {
 });
 
 describe('the invariant kept-is-there', () => {
-  it('sees that a node takes for acknowledged what the other one does not have', () => {
+  it('detects a node that treats a delta as acknowledged although the peer lacks it', () => {
     const invariant = invariants.find(({ name }) => name === 'kept-is-there');
     assert(invariant !== undefined);
     const say = (n2Has: number, kept: number): (string | null)[] => {

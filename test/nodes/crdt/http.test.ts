@@ -1,4 +1,4 @@
-/** The client API: what requests become, what responses look like, and what is refused. */
+/** The client API: request mapping, response format and validation. */
 import assert from 'node:assert/strict';
 import { Ajv } from 'ajv';
 import { apiProfileOf } from '../../../harness/client/profiles/index.ts';
@@ -13,7 +13,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 
 const api = new ClientApi(crdt);
 
-/** What a request becomes, or the status of its refusal. */
+/** The mapped request, or the status of its rejection. */
 function mapped(method: string, path: string, body?: Json | string): Request | number {
   const text = typeof body === 'string' ? body : JSON.stringify(body ?? null);
   const understood = api.understand({ method, path, requestId: undefined, body: text });
@@ -118,18 +118,18 @@ describe('crdt over HTTP', () => {
   }
 
   for (const { path, method, example } of crdt.routes) {
-    it(`takes its own example of ${path}`, () => {
+    it(`accepts its own example for ${path}`, () => {
       assert.equal(typeof mapped(method, example.path, example.body), 'object');
     });
   }
 
   for (const [path, bodies] of refused) {
-    it(`refuses bad requests to ${path} with 400, and they never reach the core`, () => {
+    it(`rejects bad requests to ${path} with 400 before they reach the core`, () => {
       for (const body of bodies) assert.equal(mapped('POST', path, body), 400, JSON.stringify(body));
     });
   }
 
-  it('refuses what it could not send on: values that are nested too deeply', () => {
+  it('rejects values that are nested too deeply to replicate', () => {
     const request = mapped('POST', '/register/r', { value: nested(91) });
     assert.equal(typeof request === 'object' && request.type, 'malformed');
     const value = nested(90);
@@ -150,7 +150,7 @@ describe('crdt over HTTP', () => {
     });
   });
 
-  it('carries the counter without a name as the course has it, and named objects beside it', () => {
+  it('sends the unnamed counter in the course format, alongside named objects', () => {
     const sync = {
       type: 'sync',
       dataType: 'g-counter',
@@ -173,7 +173,7 @@ describe('crdt over HTTP', () => {
     assert.equal(carried({ type: 'synced', through: 0, receipt: 'taken' }), null);
   });
 
-  it('takes what a program of the course sends for any kind of counter', () => {
+  it('accepts the sync of a course program for every counter type', () => {
     const request = mapped('POST', '/sync', { values: [0, 2, 0], color: 'red' });
     assert(typeof request === 'object' && request.type === 'sync');
     assert.deepEqual(request.states, {
@@ -183,7 +183,7 @@ describe('crdt over HTTP', () => {
     });
   });
 
-  it('counts of how many nodes a /sync speaks, in whatever part of it', () => {
+  it('counts the replicas that any part of a /sync refers to', () => {
     const context = { vector: [], cloud: [] };
     const bodies: readonly (readonly [body: Json, width: number])[] = [
       [{ values: [0, 2, 0, 0] }, 4],
@@ -202,7 +202,7 @@ describe('crdt over HTTP', () => {
     }
   });
 
-  it('takes only the answer of the course for a receipt, and only ours for a promise to keep it', () => {
+  it('treats only sync_received as a receipt, and only kept: true as durable', () => {
     const sync = { type: 'sync', dataType: 'g-set', entries: [], size: 3, through: 7 } as const;
     const receipt = (status: number, body: Json): string | null => {
       const told = answered(sync, { status, body });
@@ -229,12 +229,12 @@ describe('crdt over HTTP', () => {
     [{ type: 'refused', error: 'precondition-failed', why: 'so' }, 409, { error: 'so', code: 22 }],
   ];
   for (const [response, status, body] of responses) {
-    it(`answers ${JSON.stringify(response)} with ${status}`, () => {
+    it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
       assert.deepEqual(toAnswer(response), { status, body });
     });
   }
 
-  it('has schemas that make sense', () => {
+  it('has schemas that compile in strict mode', () => {
     const ajv = new Ajv({
       strict: true,
       strictTuples: false,
@@ -245,7 +245,7 @@ describe('crdt over HTTP', () => {
     for (const { schema } of crdt.routes) if (schema !== undefined) ajv.compile(schema);
   });
 
-  it('serves each of its workloads with the type that it has for that', () => {
+  it('supports each workload with its default data type', () => {
     for (const name of ['counter', 'set', 'register', 'inventory']) {
       const service = serviceOf(apiProfileOf(crdt, crdt.defaultsFor?.(name) ?? {}));
       const { needs = [] } = workloadNamed(name) ?? {};

@@ -1,6 +1,6 @@
 /**
- * The laws of join semilattices (Shapiro et al. 2011, §2.3) and of deltas (Almeida et al. 2018, §4), for every type, over
- * states that replicas can come to. For each type something that breaks a law, which the same tests find.
+ * Checks the laws of join semilattices (Shapiro et al. 2011, §2.3) and of deltas (Almeida et al. 2018, §4) for every
+ * type, over reachable states. A broken variant of each type shows that the checks can fail.
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
@@ -85,7 +85,7 @@ function check(type: AnyType, law: Law): void {
   );
 }
 
-/** The first law that is broken, or null. */
+/** The first violated law, or null. */
 function brokenLaw(type: AnyType): string | null {
   return (
     Object.entries(laws).find(([, law]) => {
@@ -103,7 +103,7 @@ function sums(a: readonly number[], b: readonly number[]): number[] {
   return Array.from({ length: Math.max(a.length, b.length) }, (_, at) => (a[at] ?? 0) + (b[at] ?? 0));
 }
 
-/** By type, a merge or a mutation that is not one. */
+/** A broken variant of each type. */
 const nonLaws: Readonly<Record<string, (type: AnyType) => Partial<AnyType>>> = {
   'g-counter': () => ({
     merge: (a, b) => ({
@@ -120,7 +120,7 @@ const nonLaws: Readonly<Record<string, (type: AnyType) => Partial<AnyType>>> = {
   'or-set': (type) => ({
     merge: (a, b) => {
       const joined = type.merge(a, b) as Dotted;
-      // What the other one has removed stays.
+      // Keeps elements that the other replica has removed.
       const kept = (a as Dotted).dots.filter((dot) => !joined.dots.includes(dot));
       return kept.length === 0 ? joined : { ...joined, dots: [...joined.dots, ...kept] };
     },
@@ -151,7 +151,7 @@ describe('the laws of data types', () => {
       it(`${type.name}: ${name}`, () => check(type, law));
     }
 
-    it(`${type.name}: what breaks a law is found`, () => {
+    it(`${type.name}: a broken merge is detected`, () => {
       const planted = nonLaws[type.name]?.(type);
       assert(planted !== undefined, `nothing is planted in ${type.name}`);
       assert.notEqual(brokenLaw({ ...type, ...planted }), null);

@@ -1,4 +1,4 @@
-/** Two of our nodes and a counter of the course in one cluster, on real sockets: all three come to count the same. */
+/** Two reference nodes and a course counter in one cluster, over real sockets. All three must converge. */
 import assert from 'node:assert/strict';
 import type { CrdtProtocol } from '../../../nodes/crdt/messages.ts';
 import { crdt } from '../../../nodes/crdt/model.ts';
@@ -13,7 +13,7 @@ const all = [n1, n2, n3];
 const nowhere = 'http://127.0.0.1:1';
 const intervalMs = 50;
 
-describe('a cluster with a counter of the course', () => {
+describe('a cluster with a course counter', () => {
   const disks = new Map<NodeId, MemoryDisk>();
   const running = new Map<NodeId, RunningNode<CrdtProtocol>>();
   const urls = new Map<NodeId, string>();
@@ -64,7 +64,7 @@ describe('a cluster with a counter of the course', () => {
     await response.arrayBuffer();
   }
 
-  /** Waits until all three answer this. */
+  /** Waits until all three nodes return these counts. */
   async function agree(components: readonly number[]): Promise<void> {
     const value = components.reduce((sum, count) => sum + count, 0);
     const expected = JSON.stringify({ value, components });
@@ -80,7 +80,7 @@ describe('a cluster with a counter of the course', () => {
     );
   }
 
-  it('counts what each of them was told', async () => {
+  it('converges on increments at every node', async () => {
     await increment(n1, 5);
     await increment(n2, 3);
     await increment(n3, 2);
@@ -88,14 +88,14 @@ describe('a cluster with a counter of the course', () => {
     assert(course.syncs > 0);
   });
 
-  it('counts what one of them alone was told, with zeros for the others', async () => {
+  it('converges on increments at one node, with zeros for the others', async () => {
     await increment(n1, 7);
     await agree([7, 0, 0]);
     await increment(n3, 1);
     await agree([7, 0, 1]);
   });
 
-  it('goes on from where it was after one of ours crashed', async () => {
+  it('keeps its count after a reference node crashes', async () => {
     await increment(n1, 1);
     await increment(n1, 1);
     running.get(n1)?.drop();
@@ -105,7 +105,7 @@ describe('a cluster with a counter of the course', () => {
     await agree([3, 0, 4]);
   });
 
-  it('counts as well when ours exchange deltas: one that forgets what it was sent is sent everything', async () => {
+  it('converges with sync=delta, even after the course counter loses its state', async () => {
     stopAll();
     await startAll('delta');
     await increment(n1, 5);

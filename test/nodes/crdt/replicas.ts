@@ -1,4 +1,4 @@
-/** States that replicas of one object can come to: random operations at three replicas that merge now and then. */
+/** Generates reachable states of one object: random operations at three replicas that occasionally merge. */
 import fc from 'fast-check';
 import type { Operation } from '../../../nodes/crdt/dataType.ts';
 import type { AnyType, State } from '../../../nodes/crdt/dataTypes.ts';
@@ -8,7 +8,7 @@ export const replicaCount = 3;
 
 export type Move =
   | { readonly kind: 'operate'; readonly at: number; readonly operation: Operation }
-  /** `at` hears all that `from` knows, or the last thing that it did. */
+  /** `at` merges the whole state of `from`, or its last delta. */
   | { readonly kind: 'merge' | 'hear'; readonly at: number; readonly from: number };
 
 const replica = fc.nat(replicaCount - 1);
@@ -57,7 +57,7 @@ export function movesOf(type: AnyType): fc.Arbitrary<readonly Move[]> {
   );
 }
 
-/** What an operation did: the states before and after, and its delta. */
+/** An applied operation: the states before and after, and its delta. */
 export interface Step {
   readonly at: number;
   readonly operation: Operation;
@@ -71,7 +71,7 @@ export interface Played {
   readonly steps: readonly Step[];
 }
 
-/** Plays the moves. Operations that a replica refuses change nothing. */
+/** Plays the moves. Rejected operations change nothing. */
 export function play(type: AnyType, moves: readonly Move[]): Played {
   const states = Array.from({ length: replicaCount }, () => type.bottom);
   const deltas = [...states];
@@ -95,7 +95,7 @@ export function play(type: AnyType, moves: readonly Move[]): Played {
   return { states, steps };
 }
 
-/** A client has seen no more than some replica has. */
+/** Limits a write's context to what the replica has seen. */
 function seen(operation: Operation, state: State): Operation {
   if (operation.kind !== 'write' || !('context' in state)) return operation;
   const { vector } = state.context;

@@ -1,6 +1,6 @@
 /**
- * What eventual does not claim breaks, under the name of what broke; what it keeps for clients that stay at one node,
- * without claiming it, is kept.
+ * The simulator refutes the guarantees that eventual does not claim. Session guarantees hold for clients that stay on
+ * one node, although they are not claimed.
  */
 import assert from 'node:assert/strict';
 import { runTrial, type Campaign } from '../../../harness/runtime/sim/trial.ts';
@@ -32,7 +32,7 @@ function campaignOf(workload: string, more: Partial<Campaign>): Campaign {
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
-describe('what eventual does not claim', () => {
+describe('guarantees that eventual does not claim', () => {
   for (const [workload, guarantee, explained] of [
     ['register', 'linearizable', /answered .* for k\d+|read of k\d+/],
     ['session', 'monotonic-reads', /process \d+ .*then read \d+ from x\d+/],
@@ -51,7 +51,7 @@ describe('what eventual does not claim', () => {
     });
   }
 
-  it('is kept all the same, as far as it can be, for clients that stay at one node', () => {
+  it('the session guarantees still hold for clients that stay on one node', () => {
     const sticky: NodeModel = {
       ...model,
       claim: (options) => ({

@@ -1,4 +1,4 @@
-/** Each planted bug shows in turmoil with its pinned seed, and those seeds are clean without the bugs. */
+/** The randomized test (turmoil.ts) exposes each planted bug with its pinned seed, and passes without the bugs. */
 import assert from 'node:assert/strict';
 import { bugSpecs, rulesOf } from '../../../nodes/eventual/bugs.ts';
 import { turmoilSeeds } from '../pinnedBugs.ts';
@@ -15,13 +15,13 @@ describe('planted bugs of eventual', () => {
     });
   }
 
-  it('are not there without being asked for', () => {
+  it('reject an unknown name', () => {
     assert.throws(() => rulesOf('no-such-bug'), /eventual has no bug named no-such-bug/);
   });
 });
 
-describe('a cluster of eventual in turmoil', () => {
-  it('agrees, forgets nothing and never goes back; siblings meet, journals shrink, pushes fail, differences are sent', () => {
+describe('an eventual cluster under random faults', () => {
+  it('converges without losing or regressing writes, and hits the expected probes', () => {
     const reached = new Set<string>();
     for (const seed of cleanSeeds) {
       const turmoil = new Turmoil(seed);
@@ -32,7 +32,7 @@ describe('a cluster of eventual in turmoil', () => {
       assert(reached.has(probe), probe);
   });
 
-  it('does so though programs of others meddle', () => {
+  it('converges when external programs also send syncs', () => {
     for (const seed of cleanSeeds)
       assert.deepEqual(new Turmoil(seed, { strangers: true }).run(), [], `seed ${seed}`);
   });

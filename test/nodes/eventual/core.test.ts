@@ -1,4 +1,4 @@
-/** One replica, and a few that exchange what they have, moved by hand. */
+/** Manually stepped tests of one replica, and of several that sync. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { entriesMax, type Clock } from '../../../nodes/eventual/clock.ts';
@@ -25,7 +25,7 @@ interface Letter {
   readonly message: Message;
 }
 
-/** Records are durable at once; a `sync` arrives as a request, as it is carried, and is always received. */
+/** Records are durable immediately. A `sync` is delivered as a request, as hosts do, and is always acknowledged. */
 class Replicas {
   letters: Letter[] = [];
   readonly journals = new Map<NodeId, JournalRecord[]>();
@@ -68,7 +68,7 @@ class Replicas {
     return replies[0]?.response ?? assert.fail();
   }
 
-  /** The clock of the write. */
+  /** Returns the write's clock. */
   put(node: NodeId, key: string, value: Json, context: Clock | null = null): Clock {
     const response = this.ask(node, { type: 'put', key, value, context });
     assert(response.type === 'written');
@@ -81,7 +81,7 @@ class Replicas {
     return { values: response.values, clock: response.clock };
   }
 
-  /** An interval is over for this node. */
+  /** Fires the node's sync timer. */
   tick(node: NodeId): void {
     this.step(node, { kind: 'timeout', timer: 'sync' });
   }
@@ -94,13 +94,13 @@ class Replicas {
     }
   }
 
-  /** Everything under way arrives, and what that causes. */
+  /** Delivers messages until none is in flight. */
   settle(): void {
     for (let letter = this.letters.shift(); letter !== undefined; letter = this.letters.shift())
       this.deliver(letter);
   }
 
-  /** All that a node holds. */
+  /** The node's whole state. */
   stateOf(node: NodeId): Entries {
     this.restart(node);
     const { changed } = this.cores.get(node)?.status() as EventualProtocol['status'] & { changed: Entries };
@@ -108,7 +108,7 @@ class Replicas {
   }
 }
 
-describe('a replica of eventual', () => {
+describe('an eventual replica', () => {
   it('counts its writes of each key in its own entry, as the course does', () => {
     const replicas = new Replicas();
     assert.deepEqual(replicas.put(n1, 'k', 'a'), { '1': 1 });
@@ -119,7 +119,7 @@ describe('a replica of eventual', () => {
     assert.deepEqual(replicas.get(n2, 'k'), { values: [], clock: null });
   });
 
-  it('counts on after a restart, above what a client says of it', () => {
+  it('continues its counter after a restart, above any value from a client context', () => {
     const replicas = new Replicas();
     replicas.put(n1, 'k', 'a');
     replicas.put(n1, 'k', 'b', { '1': 7 });
@@ -128,7 +128,7 @@ describe('a replica of eventual', () => {
     assert.deepEqual(replicas.put(n1, 'k', 'c'), { '1': 9 });
   });
 
-  it('remembers deletions, and writes on top of them', () => {
+  it('keeps tombstones, and orders later writes after them', () => {
     const replicas = new Replicas();
     replicas.put(n1, 'k', 'a');
     replicas.tick(n1);
@@ -144,7 +144,7 @@ describe('a replica of eventual', () => {
     assert.deepEqual(replicas.put(n1, 'k', 'b'), { '1': 2, '2': 1 });
   });
 
-  it('lww: decides the same everywhere, whoever heard of what first', () => {
+  it('lww: picks the same winner on all nodes, in any delivery order', () => {
     for (const order of [
       [n1, n2, n3],
       [n3, n2, n1],
@@ -161,7 +161,7 @@ describe('a replica of eventual', () => {
     }
   });
 
-  it('siblings: keeps what nobody has seen, and tells the writer what stands beside', () => {
+  it('siblings: keeps concurrent values, and returns them to the writer', () => {
     const replicas = new Replicas({ resolve: 'siblings' });
     const first = replicas.put(n1, 'k', 'a');
     const beside = replicas.ask(n1, { type: 'put', key: 'k', value: 'b', context: null });
@@ -178,7 +178,7 @@ describe('a replica of eventual', () => {
     assert.deepEqual(replicas.get(n1, 'k'), { values: ['d'], clock: { '1': 4 } });
   });
 
-  it('siblings: a deletion replaces what its client has seen, not what was written meanwhile', () => {
+  it('siblings: a delete replaces what its client has seen, but not concurrent writes', () => {
     const replicas = new Replicas({ resolve: 'siblings' });
     const seen = replicas.put(n1, 'k', 'a');
     replicas.tick(n1);
@@ -190,14 +190,14 @@ describe('a replica of eventual', () => {
     for (const node of all) assert.deepEqual(replicas.get(node, 'k').values, ['b']);
   });
 
-  it('refuses a write whose number would be too large, and stays as it is', () => {
+  it('rejects a write whose counter would be too large, and changes nothing', () => {
     const replicas = new Replicas();
     const response = replicas.ask(n1, { type: 'put', key: 'k', value: 1, context: { '1': 2 ** 40 } });
     assert.deepEqual([response.type, replicas.get(n1, 'k').values], ['refused', []]);
     assert.deepEqual(replicas.journals.get(n1), []);
   });
 
-  it('refuses a write whose clock would have too many entries for others, and stays as it is', () => {
+  it('rejects a write whose clock would have too many entries, and changes nothing', () => {
     const replicas = new Replicas();
     const entries = Array.from({ length: entriesMax.written }, (_, at) => [String(at + 2), 1] as const);
     const put = (count: number): Response =>
@@ -224,7 +224,7 @@ describe('a replica of eventual', () => {
     assert.deepEqual(replicas.get(n2, 'k').values, ['b']);
   });
 
-  it('journals what it changes in the step that answers, and nothing else', () => {
+  it('journals changes in the step that responds, and nothing else', () => {
     const replicas = new Replicas();
     const sync = { type: 'sync', entries: [['k', [{ value: 1, clock: { '2': 1 } }]]] } as const;
     const journaled = (): number => replicas.journals.get(n1)?.length ?? 0;
@@ -236,7 +236,7 @@ describe('a replica of eventual', () => {
     assert.equal(journaled(), 1);
   });
 
-  it('keeps its journal short, and what it recovers from it whole', () => {
+  it('compacts its journal without losing data', () => {
     const replicas = new Replicas();
     for (let value = 1; value <= 2000; value++) replicas.put(n1, `k${value % 7}`, value);
     const records = replicas.journals.get(n1) ?? [];
@@ -246,7 +246,7 @@ describe('a replica of eventual', () => {
     assert.deepEqual(replicas.get(n1, 'k5').values, [2000]);
   });
 
-  it('pushes at most three times to a peer that does not answer, and on when it does', () => {
+  it('has at most three syncs in flight to a peer, and resumes when one completes', () => {
     const replicas = new Replicas();
     replicas.put(n1, 'k', 1);
     for (let times = 0; times < 5; times++) replicas.tick(n1);
@@ -258,7 +258,7 @@ describe('a replica of eventual', () => {
   });
 });
 
-describe('anti-entropy by digests', () => {
+describe('digest-based anti-entropy', () => {
   const acts = fc.array(
     fc.oneof(
       { weight: 3, arbitrary: fc.tuple(fc.constant('put' as const), fc.nat(2), fc.nat(6)) },
@@ -269,14 +269,14 @@ describe('anti-entropy by digests', () => {
     { maxLength: 60 },
   );
 
-  it('ends where exchanging everything ends', () => {
+  it('converges to the same state as full sync', () => {
     fc.assert(
       fc.property(acts, (script) => {
         const ends = ['full', 'digest'].map((sync) => {
           const replicas = new Replicas({ sync, resolve: 'siblings' });
           let value = 0;
           for (const [what, at, key] of script) {
-            // Only writes are common to both: who hears of what when is left to each.
+            // Only the writes are the same in both modes. The messages differ.
             if (what === 'put') replicas.put(all[at] ?? n1, `k${key}`, ++value, {});
             else if (what === 'tick') replicas.tick(all[at] ?? n1);
             else {
@@ -324,7 +324,7 @@ describe('anti-entropy by digests', () => {
     assert.deepEqual(sync.message.entries.map(([key]) => key).sort(), ['k7', 'late']);
   });
 
-  it('says nothing where nothing differs, and nothing of a digest that it never sent', () => {
+  it('sends no data if nothing differs, and ignores a summary for an unknown digest', () => {
     const replicas = new Replicas({ sync: 'digest' });
     replicas.put(n1, 'k', 1);
     replicas.tick(n1);

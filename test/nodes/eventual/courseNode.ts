@@ -1,6 +1,6 @@
 /**
- * A store of the course: one value and one clock a key, in memory; concurrent values are decided by the first key of the
- * other's clock, and both clocks put together.
+ * A store as in the course: one value and one clock per key, in memory. The first key of the remote clock breaks ties
+ * between concurrent values, and the two clocks are merged.
  */
 import { CourseServer } from '../courseServer.ts';
 

@@ -1,4 +1,4 @@
-/** The client API: what requests become, what responses look like, and what is refused. */
+/** The client API: request mapping, response format and validation. */
 import assert from 'node:assert/strict';
 import { Ajv } from 'ajv';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
@@ -11,7 +11,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 
 const api = new ClientApi(eventual);
 
-/** What a request becomes, or the status of its refusal. */
+/** The mapped request, or the status of its rejection. */
 function mapped(method: string, path: string, body?: Json | string): Request | number {
   const text = typeof body === 'string' ? body : JSON.stringify(body ?? null);
   const understood = api.understand({ method, path, requestId: undefined, body: text });
@@ -44,7 +44,7 @@ describe('eventual over HTTP', () => {
       { k: { value: 1, vector_clock: { '1': 2 }, by: '1', since: 1 } },
       { type: 'sync', entries: [['k', [{ value: 1, clock: { '1': 2 }, by: '1', since: 1 }]]] },
     ],
-    // A dot that makes no sense is no dot.
+    // An invalid dot is dropped.
     [
       'POST',
       '/sync',
@@ -59,7 +59,7 @@ describe('eventual over HTTP', () => {
   }
 
   for (const { path, method, example } of eventual.routes) {
-    it(`takes its own example of ${path}`, () => {
+    it(`accepts its own example for ${path}`, () => {
       assert.equal(typeof mapped(method, example.path, example.body), 'object');
     });
   }
@@ -99,19 +99,19 @@ describe('eventual over HTTP', () => {
       ],
     ],
   ] as [string, (Json | string)[]][]) {
-    it(`refuses bad requests to ${path} with 400, and they never reach the core`, () => {
+    it(`rejects bad requests to ${path} with 400 before they reach the core`, () => {
       for (const body of bodies) assert.equal(mapped('POST', path, body), 400, JSON.stringify(body));
     });
   }
 
-  it('refuses bad paths and methods of all its routes', () => {
+  it('rejects bad paths and methods on all routes', () => {
     for (const path of ['/get/%zz', '/get/%']) assert.equal(mapped('GET', path), 400, path);
     for (const path of ['/put', '/delete', '/sync']) assert.equal(mapped('GET', path), 405, path);
     assert.equal(mapped('POST', '/get/k', {}), 405);
     for (const path of ['/get', '/get/', '/sync/k']) assert.equal(mapped('GET', path), 404, path);
   });
 
-  it('refuses what it could not send on: values that are nested too deeply', () => {
+  it('rejects values that are nested too deeply to replicate', () => {
     const requests = [
       mapped('POST', '/put', { key: 'k', value: nested(91) }),
       mapped('POST', '/sync', { k: { value: nested(91), vector_clock: {} } }),
@@ -125,14 +125,14 @@ describe('eventual over HTTP', () => {
     assert(jsonDepthMax >= 94);
   });
 
-  it('refuses clocks with too many entries, and gets every clock across that a write can come to have', () => {
+  it('rejects clocks with too many entries, but can sync every clock that writes can produce', () => {
     const clockOf = (size: number, first = 1): Clock =>
       Object.fromEntries(Array.from({ length: size }, (_, at) => [String(first + at), 1]));
     const { written, synced } = entriesMax;
     assert.equal(mapped('POST', '/put', { key: 'k', value: 1, vector_clock: clockOf(written + 1) }), 400);
     const tooMany = mapped('POST', '/sync', { k: { value: 1, vector_clock: clockOf(synced + 1) } });
     assert.equal(typeof tooMany === 'object' && tooMany.type, 'malformed');
-    // Together they have more entries than any single one may.
+    // Together they exceed the limit for a single version.
     const versions = Array.from({ length: Math.ceil(synced / written) + 1 }, (_, at) => ({
       value: at,
       clock: clockOf(written, 1 + at * written),
@@ -143,7 +143,7 @@ describe('eventual over HTTP', () => {
     });
   });
 
-  it('carries a sync in the form of the course, and gets all of it across', () => {
+  it('round-trips a sync through the course format', () => {
     const one = { value: 1, clock: { '1': 2 }, by: '1', since: 1 };
     const other = { value: null, clock: { '2': 1 }, by: '2', since: 0 };
     const entries: Entries = [
@@ -161,7 +161,7 @@ describe('eventual over HTTP', () => {
     assert.equal(carried({ type: 'digest', root: '', buckets: [] }), null);
   });
 
-  it('takes only the answer of the course for a receipt', () => {
+  it('treats only sync_received as an acknowledgement', () => {
     const sync = { type: 'sync', entries: [] } as const;
     const taken = (status: number, body: Json): boolean => {
       const told = answered(sync, { status, body });
@@ -204,12 +204,12 @@ describe('eventual over HTTP', () => {
     [{ type: 'sync-received' }, 200, { status: 'sync_received' }],
     [{ type: 'refused', error: 'abort', why: 'so' }, 409, { error: 'so', code: 14 }],
   ] as [Response, number, Json][]) {
-    it(`answers ${JSON.stringify(response)} with ${status}`, () => {
+    it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
       assert.deepEqual(toAnswer(response), { status, body });
     });
   }
 
-  it('has schemas that make sense', () => {
+  it('has schemas that compile in strict mode', () => {
     const ajv = new Ajv({ strict: true, allErrors: true });
     for (const { schema } of eventual.routes) if (schema !== undefined) ajv.compile(schema);
   });

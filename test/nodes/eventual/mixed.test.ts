@@ -1,4 +1,4 @@
-/** Two of our nodes and a program of the course in one cluster, on real sockets: all three come to answer the same. */
+/** Two reference nodes and a course program in one cluster, over real sockets. All three must converge. */
 import assert from 'node:assert/strict';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import type { EventualProtocol } from '../../../nodes/eventual/messages.ts';
@@ -12,7 +12,7 @@ const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
 const nowhere = 'http://127.0.0.1:1';
 const intervalMs = 50;
 
-describe('a cluster with a program of the course', () => {
+describe('a cluster with a course program', () => {
   const disks = new Map<NodeId, MemoryDisk>();
   const running = new Map<NodeId, RunningNode<EventualProtocol>>();
   const urls = new Map<NodeId, string>();
@@ -62,7 +62,7 @@ describe('a cluster with a program of the course', () => {
   const put = (node: NodeId, key: string, value: unknown): Promise<void> =>
     post(node, '/put', { key, value });
 
-  /** What the three nodes answer; null for what is not there. */
+  /** The value at each of the three nodes; null if it is absent. */
   const answers = (key: string): Promise<unknown[]> =>
     Promise.all(
       [n1, n2, n3].map(async (node) => {
@@ -71,7 +71,7 @@ describe('a cluster with a program of the course', () => {
       }),
     );
 
-  /** Waits until all answer the same, which is one of these. */
+  /** Waits until all nodes return the same value, which must be one of these. */
   async function agree(key: string, allowed: readonly unknown[]): Promise<unknown> {
     let seen: unknown[] = [];
     await eventually(
@@ -84,7 +84,7 @@ describe('a cluster with a program of the course', () => {
     return seen[0];
   }
 
-  it('agrees on what each of them wrote', async () => {
+  it('converges on writes at every node', async () => {
     await put(n1, 'a', 'from 1');
     await put(n2, 'b', 'from 2');
     await put(n3, 'c', 'from 3');
@@ -97,7 +97,7 @@ describe('a cluster with a program of the course', () => {
     assert(course.syncs > 0);
   });
 
-  it('agrees on one of the values that were written at the same time, and then on whatever replaced it', async () => {
+  it('converges on one of several concurrent writes, and then on each later write', async () => {
     await Promise.all([put(n1, 'k', 1), put(n2, 'k', 2), put(n3, 'k', 3)]);
     await agree('k', [1, 2, 3]);
     await put(n3, 'k', 4);
@@ -110,7 +110,7 @@ describe('a cluster with a program of the course', () => {
     await agree('k', [6]);
   });
 
-  it('agrees though one of ours crashes between writes, and counts on where it was', async () => {
+  it('converges when a reference node crashes between writes', async () => {
     await put(n1, 'k', 1);
     await put(n1, 'k', 2);
     running.get(n1)?.drop();
@@ -121,7 +121,7 @@ describe('a cluster with a program of the course', () => {
     await agree('other', [1]);
   });
 
-  it('agrees after a hundred writes all over the place', async () => {
+  it('converges after a hundred writes spread over all nodes', async () => {
     const written: number[] = [];
     for (let value = 1; value <= 100; value++) {
       written.push(value);

@@ -1,11 +1,11 @@
 /**
- * A simulated cluster whose clients put, delete and read, with what they have seen as context, while links are cut and
- * nodes crash and pause; perhaps programs of others meddle, which know values and clocks alone. Workloads delete
- * nothing, and judge what any store owes; this judges by the clocks, which say more:
+ * A simulated cluster whose clients put, delete and read with causal contexts, while links are cut and nodes crash
+ * and pause. Optionally, external programs that know only values and clocks also send syncs. The generic checkers
+ * cannot see clocks, so this checks stronger properties:
  *
- * - what a node shows of a key only grows, over restarts too;
- * - in the end all nodes show the same, and it covers every write that was acknowledged;
- * - nothing is shown in the end that somebody had seen when he wrote.
+ * - the clock that a node returns for a key only grows, even across restarts;
+ * - all nodes end with the same state, which covers every acknowledged write;
+ * - no final value had been seen by the client of another write.
  */
 import { SimCluster } from '../../../harness/runtime/sim/cluster.ts';
 import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
@@ -33,7 +33,7 @@ interface Answer {
   readonly vector_clock?: Clock;
 }
 
-/** An acknowledged write: the clock that it got, and the one that its client had. */
+/** An acknowledged write: its clock, and the context that its client sent. */
 interface Acknowledged {
   readonly key: string;
   readonly value: number | null;
@@ -44,7 +44,7 @@ interface Acknowledged {
 export interface TurmoilSetup {
   readonly bug?: string;
   readonly options?: OptionValues;
-  /** Programs that know values and clocks alone send back what they have read, and decide between siblings. */
+  /** External programs that know only values and clocks sync back what they read, after picking one sibling. */
   readonly strangers?: boolean;
 }
 
@@ -58,7 +58,7 @@ export class Turmoil {
     -readonly [name in keyof Personality['network']]: Personality['network'][name];
   };
   private readonly writes: Acknowledged[] = [];
-  /** By node and key: the join of all clocks that it has shown. */
+  /** By node and key: the join of all clocks that the node has returned. */
   private readonly shown = new Map<string, Clock>();
   private readonly strangers: boolean;
   private written = 0;
@@ -94,7 +94,7 @@ export class Turmoil {
         stepping: () => undefined,
         released: (node, incarnation, status) => {
           const broken = watch(node, incarnation, status);
-          // Programs that do not know of each other may well give one clock two values.
+          // Independent programs may give the same clock two values.
           const isAllowed = strangers && broken?.name === 'one-value-per-version';
           if (broken !== null && !isAllowed) this.problems.push(`${broken.name}: ${broken.explanation}`);
         },
@@ -104,7 +104,7 @@ export class Turmoil {
     );
   }
 
-  /** What broke, in sentences. */
+  /** Returns a description of each violation. */
   run(): readonly string[] {
     const { prng, cluster, scheduler } = this;
     cluster.startAll();
@@ -124,7 +124,7 @@ export class Turmoil {
     return this.scheduler.nowUs >= turmoilMs * 1000;
   }
 
-  /** One client: one operation after the other, at its own node or anywhere. */
+  /** One sequential client, which uses its home node or any node. */
   private operate(prng: Prng, contexts: Map<string, Clock>, home: NodeId | null): void {
     if (this.isOver) return;
     const node = home ?? prng.pick(nodes);
@@ -169,7 +169,7 @@ export class Turmoil {
     });
   }
 
-  /** Takes note of what a node has shown, which covers what it had shown before the question. */
+  /** Records a node's response, whose clock must cover what the node had returned before the request. */
   private learn(
     node: NodeId,
     key: string,
@@ -187,7 +187,7 @@ export class Turmoil {
     contexts.set(key, clock);
   }
 
-  /** A program of the course: one value under the clock of all, sent to anybody. */
+  /** Acts as a course program: syncs one value with the merged clock to a random node. */
   private meddle(key: string, { value, values = [], vector_clock: clock }: Answer, prng: Prng): void {
     if (clock === undefined) return;
     const decided = values.length > 0 ? prng.pick(values) : (value ?? null);
@@ -247,7 +247,7 @@ export class Turmoil {
     this.scheduler.after(1000 * prng.int(50, 800), () => this.cluster.host(node).resume());
   }
 
-  /** Sets the rule of each link for which there is one. */
+  /** Sets the rule of each link, unless `ruleOf` returns null. */
   private setLinks(ruleOf: (from: NodeId, to: NodeId) => LinkRule | null): void {
     for (const from of nodes) {
       for (const to of nodes) {

@@ -1,6 +1,6 @@
 /**
- * What is left when versions meet: the same in any order of merging, whatever is split, repeated or left for later, and
- * with versions of programs that send value and clock alone. The slow twin keeps every version that it ever saw.
+ * Merging versions gives the same result regardless of order, batching and duplication, including versions without
+ * dots from external programs. The oracle considers all versions at once.
  */
 import { covers, joined, withEntry } from '../../../nodes/kernel/vector.ts';
 import assert from 'node:assert/strict';
@@ -19,7 +19,7 @@ import {
 
 const runs = { numRuns: 400, seed: 11 };
 
-/** What a replica may do, in a little world of three replicas of one key: the third speaks only the course's routes. */
+/** An action in a cluster of three replicas of one key. The third implements only the course's routes. */
 type Act =
   | { kind: 'put'; at: number; knows: 'all' | 'nothing' | 'some'; value: number | null }
   | { kind: 'sync'; from: number; to: number };
@@ -34,7 +34,7 @@ const actOf: fc.Arbitrary<Act> = fc.oneof(
   fc.record({ kind: fc.constant('sync' as const), from: fc.nat(2), to: fc.nat(2) }),
 );
 
-/** A replica of the course: one value and its clock; of concurrent ones it keeps either, under both clocks. */
+/** The course's merge: one value and clock. It keeps one of two concurrent values, with the merged clock. */
 function courseMerge(local: Versions, { value, clock }: Version): Versions {
   const [mine] = local;
   if (mine === undefined || (covers(clock, mine.clock) && !covers(mine.clock, clock)))
@@ -46,7 +46,7 @@ function courseMerge(local: Versions, { value, clock }: Version): Versions {
 
 const stranger = 2;
 
-/** All versions that were ever held by anybody. */
+/** Every version that any replica has ever held. */
 function versionsOf(acts: readonly Act[]): Version[] {
   const replicas: Versions[] = [[], [], []];
   const seen: Version[] = [];
@@ -80,7 +80,7 @@ function versionsOf(acts: readonly Act[]): Version[] {
 
 const history = fc.array(actOf, { minLength: 1, maxLength: 25 }).map(versionsOf);
 
-/** Of all versions at once: those that nobody obsoletes, the winner first. */
+/** The oracle: the versions that no other obsoletes, winner first. */
 function maximal(versions: readonly Version[]): Versions {
   const texts = new Map(versions.map((version) => [JSON.stringify(Object.entries(version).sort()), version]));
   const distinct = [...texts.values()];
@@ -97,12 +97,12 @@ const dotted = (by: string, clock: Clock, value: number | null, since = (clock[b
 });
 
 describe('versions of a key', () => {
-  it('leave the same, in whatever order they are merged, split and repeated', () => {
+  it('merge to the same result, regardless of order, batching and duplication', () => {
     fc.assert(
       fc.property(history, fc.infiniteStream(fc.nat()), (versions, draws) => {
         const expected = maximal(versions);
         const draw = (below: number): number => (draws.next().value ?? 0) % below;
-        // Replicas that each begin with some of them, and exchange what they have in any order.
+        // Distribute the versions over replicas, which sync in random order.
         const parts: Versions[] = [[], [], []];
         for (const version of [...versions, ...versions]) {
           const at = draw(3);
@@ -121,7 +121,7 @@ describe('versions of a key', () => {
     );
   });
 
-  it('merge by a join: associative, commutative, idempotent, and it only grows', () => {
+  it('have an associative, commutative, idempotent and inflationary merge', () => {
     const pile = fc.tuple(history, fc.array(fc.nat(2), { minLength: 80, maxLength: 80 }));
     fc.assert(
       fc.property(pile, ([versions, places]) => {
@@ -144,7 +144,7 @@ describe('versions of a key', () => {
     );
   });
 
-  it('are ordered totally, and who knew of a version comes after it', () => {
+  it('have a total order that extends causality', () => {
     fc.assert(
       fc.property(history, (versions) => {
         for (const one of versions) {
@@ -160,7 +160,7 @@ describe('versions of a key', () => {
     );
   });
 
-  it('that programs without dots decided differently still leave one', () => {
+  it('merge to one if programs without dots gave the same clock different values', () => {
     const clock = { '1': 1, '3': 1 };
     const [a, b] = [
       { value: 'a', clock },
@@ -171,21 +171,21 @@ describe('versions of a key', () => {
     assert.deepEqual(merged(merged([a], [dotted('1', { '1': 1 }, 1)]), [b]), [b]);
   });
 
-  it('that did not know of each other both stay, at one node too', () => {
+  it('are both kept if they are concurrent, even when written at the same node', () => {
     const [first, second] = [dotted('1', { '1': 1 }, 1, 0), dotted('1', { '1': 2 }, 2, 0)];
     assert.deepEqual(merged([first], [second]), [second, first]);
     const third = dotted('1', { '1': 3 }, 3, 2);
     assert.deepEqual(merged([second, first], [third]), [third]);
   });
 
-  it('come back unharmed from a program that keeps value and clock alone', () => {
+  it('survive a round trip through a program that drops their dots', () => {
     const mine = dotted('1', { '1': 1 }, 1);
     const { value, clock } = mine;
     assert.deepEqual(merged([mine], [{ value, clock }]), [{ value, clock }]);
     assert.deepEqual(merged([{ value, clock }], [mine]), [{ value, clock }]);
   });
 
-  it('of a node that claims nonsense leave something all the same', () => {
+  it('do not all vanish if their clocks form a cycle', () => {
     const circle = [
       dotted('1', { '1': 1, '2': 1 }, 1, 0),
       dotted('2', { '2': 1, '3': 1 }, 2, 0),
@@ -195,20 +195,20 @@ describe('versions of a key', () => {
     assert.notEqual(left.length, 0);
   });
 
-  it('missing entries of clocks are 0, and inherited names are no entries', () => {
+  it('treat missing clock entries as 0, and ignore inherited properties', () => {
     assert.equal(covers({ '1': 1 }, { '1': 1, '2': 0 }), true);
     assert.equal(covers({ '1': 1 }, { '2': 1 }), false);
     assert.equal(covers({}, { constructor: 1 }), false);
     assert.deepEqual(joined({ constructor: 1 }, { '1': 1 }), { constructor: 1, '1': 1 });
   });
 
-  it('show values once, in an order of their own, and no tombstones', () => {
+  it('yield distinct values in canonical order, without tombstones', () => {
     const values = [dotted('1', { '1': 1 }, 2), dotted('2', { '2': 1 }, null), dotted('3', { '3': 1 }, 1)];
     assert.deepEqual(valuesOf(values), [1, 2]);
     assert.deepEqual(valuesOf([dotted('1', { '1': 1 }, 2), dotted('2', { '2': 1 }, 2)]), [2]);
   });
 
-  it('a context that knows of a write knows what its writer knew', () => {
+  it('extend a context that covers a write to everything its writer had seen', () => {
     const write = dotted('1', { '1': 3, '2': 5 }, 1);
     assert.deepEqual(closedContext({ '1': 3 }, [write]), { '1': 3, '2': 5 });
     assert.deepEqual(closedContext({ '1': 2 }, [write]), { '1': 2 });

@@ -1,4 +1,4 @@
-/** Messages as HTTP requests of their own, to servers of any kind: sent once, ended once, bounded. */
+/** Messages as standalone HTTP requests to any server: each is sent once and completes once, within limits. */
 import assert from 'node:assert/strict';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -45,25 +45,25 @@ describe('the carrier', () => {
   const ask = (request: WireRequest = sync, to = origin): void =>
     carrier.ask(to, request, (answer) => answers.push(answer));
 
-  it('asks as the model says, again and again on one connection', async () => {
+  it('sends requests as given, and reuses the connection', async () => {
     ask();
-    await eventually('the first is answered', () => answers.length === 1);
+    await eventually('the first response', () => answers.length === 1);
     ask({ method: 'GET', path: '/read_request/k%2F1', requestId: 'c/1' });
-    await eventually('the second, too', () => answers.length === 2);
+    await eventually('the second response', () => answers.length === 2);
     assert.deepEqual(texts, ['POST /sync?from=1  {"é":1}', 'GET /read_request/k%2F1 c/1 ']);
     assert.deepEqual(answers[0], { status: 200, body: { status: 'sync_received' } });
     assert.equal(sockets, 1);
     assert.deepEqual(carrier.counters, { requests: 2, answered: 2, broken: 0, dropped: 0 });
   });
 
-  it('takes the path as it is, dots and all', async () => {
+  it('does not normalise dots in the path', async () => {
     ask({ method: 'GET', path: '/get/..' });
     ask({ method: 'GET', path: '/get/%2E' });
-    await eventually('both are answered', () => answers.length === 2);
+    await eventually('both responses', () => answers.length === 2);
     assert.deepEqual(texts.toSorted(), ['GET /get/%2E  ', 'GET /get/..  ']);
   });
 
-  it('understands servers that send chunks, refuse, or close after each answer', async () => {
+  it('handles chunked responses, error statuses and Connection: close', async () => {
     onRequest = (_request, response) => {
       response.writeHead(404, { Connection: 'close', 'Content-Type': 'text/html' });
       response.write('{"error":');
@@ -71,13 +71,13 @@ describe('the carrier', () => {
     };
     for (const at of [1, 2]) {
       ask();
-      await eventually('it is answered', () => answers.length === at);
+      await eventually('the response', () => answers.length === at);
     }
     assert.deepEqual(answers[1], { status: 404, body: { error: 'no' } });
     assert.equal(sockets, 2);
   });
 
-  it('has no answer where the body is not JSON, cannot be kept, or is endless', async () => {
+  it('yields null if the body is not JSON, cannot be stored, or is too large', async () => {
     const bodies = ['<html>', '', '[1e999]', 'x'.repeat(3 * 1024 * 1024)];
     for (const [at, body] of bodies.entries()) {
       onRequest = (_request, response) => response.end(body);
@@ -87,40 +87,40 @@ describe('the carrier', () => {
     assert.deepEqual(answers, [null, null, null, null]);
   });
 
-  it('gives up what breaks or has no answer in time, and never sends it again', async () => {
+  it('yields null for a broken or timed-out request, and never resends it', async () => {
     onRequest = (request) => request.socket.destroy();
     ask();
-    await eventually('it broke', () => answers.length === 1);
+    await eventually('the connection broke', () => answers.length === 1);
     onRequest = () => undefined;
     ask();
-    await eventually('it was given up', () => answers.length === 2);
+    await eventually('the request timed out', () => answers.length === 2);
     onRequest = (_request, response) => response.end('1');
     ask();
-    await eventually('the next is answered', () => answers.length === 3);
+    await eventually('the next response', () => answers.length === 3);
     await sleep(50);
     assert.deepEqual(answers, [null, null, { status: 200, body: 1 }]);
     assert.equal(texts.length, 3);
     assert.deepEqual(carrier.counters, { requests: 3, answered: 1, broken: 2, dropped: 0 });
   });
 
-  it('an answer that comes too late counts no second time', async () => {
+  it('ignores a response that arrives after the timeout', async () => {
     const late: ServerResponse[] = [];
     onRequest = (_request, response) => late.push(response);
     ask();
-    await eventually('it was given up', () => answers.length === 1);
+    await eventually('the request timed out', () => answers.length === 1);
     for (const response of late) response.end('1');
     await sleep(50);
     assert.deepEqual(answers, [null]);
   });
 
-  it('asks nobody where there is no address, and says so later, not at once', async () => {
+  it('drops a request without an address, and reports that asynchronously', async () => {
     carrier.ask(undefined, sync, (answer) => answers.push(answer));
     assert.deepEqual(answers, []);
     await eventually('it ended', () => answers.length === 1);
     assert.deepEqual([answers, carrier.counters.dropped], [[null], 1]);
   });
 
-  it('bounds what is open for each peer, and peers do not hold up each other', async () => {
+  it('limits the requests in flight per peer, without blocking other peers', async () => {
     const held: ServerResponse[] = [];
     onRequest = (_request, response) => held.push(response);
     for (let count = 0; count < 20; count++) ask();
@@ -129,17 +129,17 @@ describe('the carrier', () => {
     ask(sync, 'http://127.0.0.1:1');
     await eventually('the other peer refused', () => answers.length === 5);
     for (const response of held) response.end('1');
-    await eventually('all are answered', () => answers.length === 21);
+    await eventually('all responses', () => answers.length === 21);
     onRequest = (_request, response) => response.end('1');
     ask();
-    await eventually('there is room again', () => answers.length === 22);
+    await eventually('a new request completed', () => answers.length === 22);
     assert.deepEqual(carrier.counters, { requests: 18, answered: 17, broken: 1, dropped: 4 });
   });
 
-  it('tells nobody anything once it is stopped, and opens nothing', async () => {
+  it('runs no callbacks and opens no connections once stopped', async () => {
     onRequest = () => undefined;
     for (let count = 0; count < 10; count++) ask();
-    await eventually('they came', () => texts.length === 10);
+    await eventually('the requests arrived', () => texts.length === 10);
     carrier.stop();
     ask();
     await sleep(100);

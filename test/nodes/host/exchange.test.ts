@@ -1,4 +1,4 @@
-/** Answers to peers: they wait for the release, carry what is queued then, and are never held for long. */
+/** Responses to peers wait for the release, carry the messages queued by then, and are never held for long. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -20,9 +20,9 @@ interface Bench {
   /** What is queued for n2, as JSON. */
   readonly queue: string[];
   readonly answers: string[];
-  /** Releases what was taken so far. */
+  /** Releases all steps so far. */
   readonly release: () => void;
-  /** A batch of n2 comes in; returns what happens when its connection breaks. */
+  /** Receives a batch from n2. Returns a function that simulates a disconnect. */
   readonly take: (...messages: number[]) => () => void;
 }
 
@@ -51,14 +51,14 @@ function createBench(): Bench {
   return { exchange, delivered, queue, answers, release, take };
 }
 
-describe('answers to peers', () => {
+describe('responses to peers', () => {
   let bench: Bench;
   beforeEach(() => {
     bench = createBench();
   });
   afterEach(() => bench.exchange.stop());
 
-  it('a batch is delivered at once, and answered at its release with what is queued then', () => {
+  it('a batch is delivered immediately, and its response carries the messages queued at release', () => {
     const { delivered, queue, answers, release, take } = bench;
     take(1, 2);
     assert.deepEqual([delivered, answers], [['n2 1', 'n2 2'], []]);
@@ -67,7 +67,7 @@ describe('answers to peers', () => {
     assert.deepEqual([answers, queue], [['{"messages":["a","b"]}'], []]);
   });
 
-  it('every request is answered once, also when nothing is queued', () => {
+  it('every request gets one response, even if nothing is queued', () => {
     const { queue, answers, release, take } = bench;
     take(1);
     take(2);
@@ -76,7 +76,7 @@ describe('answers to peers', () => {
     assert.deepEqual(answers, ['{"messages":[7]}', '{"messages":[]}']);
   });
 
-  it('nothing is taken from the queue for a connection that is gone', () => {
+  it('nothing is dequeued for a closed connection', () => {
     const { queue, answers, release, take } = bench;
     take(1)();
     queue.push('7');
@@ -84,7 +84,7 @@ describe('answers to peers', () => {
     assert.deepEqual([queue, answers], [['7'], []]);
   });
 
-  it('a node that releases nothing answers empty after 50 to 100 ms, and not again at the release', async () => {
+  it('without a release, one empty response is sent after 50 to 100 ms', async () => {
     const { queue, answers, release, take } = bench;
     queue.push('7');
     take(1);
@@ -94,7 +94,7 @@ describe('answers to peers', () => {
     // A busy machine may sleep for longer.
     if (performance.now() - startMs < 50) assert.deepEqual(early, []);
     take(2);
-    await eventually('both answers', () => answers.length === 2);
+    await eventually('both responses', () => answers.length === 2);
     assert(performance.now() - startMs >= 50);
     assert.deepEqual([answers, queue], [['{"messages":[]}', '{"messages":[]}'], ['7']]);
     release();
@@ -102,7 +102,7 @@ describe('answers to peers', () => {
   });
 });
 
-/** Persists what it hears, and tells it back. */
+/** Persists each message, and echoes it. */
 function echoing(model: NodeModel<LawProtocol>): NodeModel<LawProtocol> {
   return {
     ...model,
@@ -121,8 +121,8 @@ function echoing(model: NodeModel<LawProtocol>): NodeModel<LawProtocol> {
   };
 }
 
-describe('a node that a peer asks', () => {
-  it('answers with what the batch caused, once it is durable, and sends that by no request', async () => {
+describe('a node exchanging batches with a peer', () => {
+  it('piggybacks the messages that a batch caused on its response, once they are durable', async () => {
     let requests = 0;
     const peer = createServer((_, response) => {
       requests += 1;
@@ -151,7 +151,7 @@ describe('a node that a peer asks', () => {
     assert.deepEqual([requests, node.peers.counters.answered], [0, 2]);
   });
 
-  it('goes on when a peer answers with messages that no node sends, and hears none of them', async () => {
+  it('discards a response with an invalid message, and accepts the next', async () => {
     let said: readonly unknown[] = [{ type: 'told', value: 'good' }, { type: 'told' }];
     const peer = createServer((_, response) => {
       response.end(JSON.stringify({ messages: said }));
@@ -170,10 +170,10 @@ describe('a node that a peer asks', () => {
     });
     const tell = (): unknown => node.host.request({ do: 'tell', to: n2, value: 'x' }, () => undefined);
     tell();
-    await eventually('the answer was refused', () => node.peers.counters.broken === 1);
+    await eventually('the response was rejected', () => node.peers.counters.broken === 1);
     said = said.slice(0, 1);
     tell();
-    await eventually('the next one was heard', () => node.host.released?.heard.length === 1);
+    await eventually('the next was delivered', () => node.host.released?.heard.length === 1);
     assert.deepEqual([node.host.released?.heard, node.peers.counters.broken], [['good'], 1]);
     node.drop();
     peer.close();

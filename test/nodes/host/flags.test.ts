@@ -23,7 +23,7 @@ function problemsOf(line: string): string {
 }
 
 describe('the flags of a node', () => {
-  it('become settings, with defaults for what is not given', () => {
+  it('are parsed into settings, with defaults', () => {
     assert.deepEqual(
       parse('--model law --id 1 --port 5001 --data d --peers 2=http://127.0.0.1:5002,3=http://h:1'),
       {
@@ -48,7 +48,7 @@ describe('the flags of a node', () => {
     );
   });
 
-  it('are refused with all their problems at once', () => {
+  it('are rejected with all problems listed', () => {
     const problems = problemsOf(
       '--model law --id 0 --port 70000 --peers 2=ftp://x,5002 --options {"pace":99,"pice":1} --bug lazy',
     ).split('\n');
@@ -64,12 +64,12 @@ describe('the flags of a node', () => {
     ]);
   });
 
-  it('are refused when they are unknown, with a suggestion', () => {
+  it('are rejected with a suggestion if they are unknown', () => {
     assert.match(problemsOf('--modl law'), /--modl.*did you mean --model\?/);
     assert.match(problemsOf('law'), /law/);
   });
 
-  it('must name a model that there is', () => {
+  it('must name an existing model', () => {
     assert.match(problemsOf('--id 1 --port 1 --data d'), /--model is missing: one of law/);
     assert.match(
       problemsOf('--model raft --id 1 --port 1 --data d'),
@@ -77,13 +77,13 @@ describe('the flags of a node', () => {
     );
   });
 
-  it('name no peer twice, and not the node itself', () => {
+  it('must not list a peer twice, or the node itself', () => {
     const line = '--model law --id 1 --port 1 --data d --peers';
     assert.match(problemsOf(`${line} 2=http://a:1,2=http://b:1`), /peer 2 is given twice/);
     assert.match(problemsOf(`${line} 1=http://a:1`), /has the id of this node/);
   });
 
-  it('may make the clock wrong, forwards and back', () => {
+  it('accept a positive or negative clock offset', () => {
     const line = '--model law --id 1 --port 1 --data d';
     assert.equal(parse(`${line} --clock-offset 500`).clockOffsetMs, 500);
     assert.equal(parse(`${line} --clock-offset=-500`).clockOffsetMs, -500);

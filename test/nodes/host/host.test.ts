@@ -1,11 +1,11 @@
-/** The event loop where it must not go on: a core or a disk that broke, and the end of an incarnation. */
+/** The event loop when it must stop: after a failure of the core or the disk, and at the end of an incarnation. */
 import assert from 'node:assert/strict';
 import { Host, type HostJournal } from '../../../nodes/host/host.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { createLawProbe, type LawProtocol, type LawRequest, type LawStep } from './lawModel.ts';
 
-/** A journal whose syncs end when the test says so. */
+/** A journal whose syncs the test completes. */
 class ManualJournal implements HostJournal<string> {
   readonly records: string[] = [];
   private readonly syncs: { end: () => void; fail: (error: Error) => void }[] = [];
@@ -22,7 +22,7 @@ class ManualJournal implements HostJournal<string> {
     return new Promise((end, fail) => this.syncs.push({ end, fail }));
   }
 
-  /** The sync under way, once there is one. */
+  /** Waits for a sync to start, and returns it. */
   async underWay(): Promise<{ end: () => void; fail: (error: Error) => void }> {
     while (this.syncs.length === 0) await turn();
     return this.syncs.shift() ?? assert.fail();
@@ -65,7 +65,7 @@ function createBench(inside: (step: LawStep) => void = () => undefined): Bench {
 const write: LawRequest = { do: 'append-and-tell', to: nodeId(2), value: 'a' };
 
 describe('the event loop', () => {
-  it('goes silent when a sync fails: nobody knows what is on the disk', async () => {
+  it('stops all output when a sync fails, because the state of the disk is unknown', async () => {
     const { host, journal, fatal, answers, sent, ask } = createBench();
     ask(write);
     (await journal.underWay()).fail(new Error('EIO'));
@@ -76,7 +76,7 @@ describe('the event loop', () => {
     assert.deepEqual(host.released?.values, []);
   });
 
-  it('goes silent when a step breaks an assumption', () => {
+  it('stops all output when a step throws', () => {
     const bench = createBench(({ event }) => {
       if (event.kind === 'message') throw new Error('this cannot be');
     });
@@ -88,7 +88,7 @@ describe('the event loop', () => {
     );
   });
 
-  it('stops after everything that was taken is synced and released, and takes no more', async () => {
+  it('syncs and releases accepted steps when stopping, and accepts no new ones', async () => {
     const { host, journal, answers, sent, ask } = createBench();
     ask(write);
     const stopped = host.stop();
@@ -98,7 +98,7 @@ describe('the event loop', () => {
     assert.deepEqual({ answers, sent }, { answers: [['a']], sent: ['n2 a'] });
   });
 
-  it('releases nothing after it was dropped, even if a sync ends then', async () => {
+  it('releases nothing after it is dropped, even if a sync then completes', async () => {
     const { host, journal, answers, sent, ask } = createBench();
     ask(write);
     const sync = await journal.underWay();
@@ -108,7 +108,7 @@ describe('the event loop', () => {
     assert.deepEqual({ answers, sent }, { answers: [], sent: [] });
   });
 
-  it('calls back when what was taken before is released: at once, or with its sync, or never', async () => {
+  it('runs whenReleased callbacks once earlier steps are released, and never after a drop', async () => {
     const { host, journal, sent, ask } = createBench();
     const called: string[] = [];
     const note = (name: string): void => host.whenReleased(() => called.push(`${name} after ${sent.length}`));
@@ -131,7 +131,7 @@ describe('the event loop', () => {
     assert.deepEqual(called.length, 2);
   });
 
-  it('answers nobody whose connection is gone, and everybody else', () => {
+  it('sends no response to an abandoned request, and still serves others', () => {
     const { host, answers } = createBench();
     const id = host.request({ do: 'ignore' }, () => assert.fail('it was abandoned'));
     host.abandon(id);

@@ -1,4 +1,4 @@
-/** The HTTP side of a node: what clients, peers and people get to read. */
+/** The HTTP API of a node, as clients, peers and operators see it. */
 import assert from 'node:assert/strict';
 import { Agent, request as httpRequest, type IncomingHttpHeaders } from 'node:http';
 import { connect } from 'node:net';
@@ -9,7 +9,7 @@ import { eventually } from '../../eventually.ts';
 import { createLawProbe, type LawProtocol } from './lawModel.ts';
 import { MemoryDisk } from './memoryDisk.ts';
 
-/** Also a route with query parameters and a segment, which tells the request id back. */
+/** An extra route with a path parameter and a query, which echoes them and the request id. */
 const lookRoute: Route<LawProtocol> = {
   method: 'GET',
   path: '/look/:key',
@@ -82,7 +82,7 @@ describe('the HTTP server of a node', () => {
       request.end(isJson ? JSON.stringify(body) : (body ?? ''));
     });
 
-  it('answers whole, as JSON with its length, on connections that stay open', async () => {
+  it('responds with JSON and a Content-Length, over persistent connections', async () => {
     const { status, headers, body } = await ask('POST', '/do', { do: 'append', value: 'é€' });
     assert.deepEqual({ status, body }, { status: 200, body: { values: ['é€'] } });
     assert.equal(headers['content-type'], 'application/json');
@@ -93,12 +93,12 @@ describe('the HTTP server of a node', () => {
     assert.equal(sockets.length, 1);
   });
 
-  it('hands path, query and request id to the model', async () => {
+  it('passes the path, query and request id to the model', async () => {
     const { body } = await ask('GET', '/look/a%2Fb?level=ALL', undefined, { 'Request-Id': 'c1/7' });
     assert.deepEqual(body, { values: ['a/b ALL c1/7'] });
   });
 
-  it('answers a bad body with 400 and all its problems', async () => {
+  it('rejects a bad body with 400, and lists all problems', async () => {
     const { status, body } = await ask('POST', '/do', { value: 7, extra: true });
     assert.equal(status, 400);
     assert.equal(body.code, 12);
@@ -111,7 +111,7 @@ describe('the HTTP server of a node', () => {
     assert.match(String(choice.body.error), /"do" must be one of \["append",/);
   });
 
-  it('answers bad query parameters, bad encoding and bad JSON with 400', async () => {
+  it('rejects bad query parameters, bad encoding and bad JSON with 400', async () => {
     const query = await ask('GET', '/look/k?level=SOME&lvl=1');
     assert.deepEqual([...(query.body.problems as string[])].sort(), [
       '"level" must be one of ["ONE","ALL"]',
@@ -127,7 +127,7 @@ describe('the HTTP server of a node', () => {
     }
   });
 
-  it('answers 400 to what it could not keep: numbers beyond a float, and very deep nesting', async () => {
+  it('rejects numbers that overflow a float, and very deep nesting, with 400', async () => {
     const tooLarge = await ask('POST', '/do', '{"do":"append","value":[1,-1e999]}');
     assert.deepEqual([tooLarge.status, tooLarge.body.code], [400, 12]);
     assert.match(String(tooLarge.body.error), /a number is too large/);
@@ -137,13 +137,13 @@ describe('the HTTP server of a node', () => {
     assert.match(String(tooDeep.body.error), /nested more than 100 deep/);
   });
 
-  it('answers 400 to bytes that are no UTF-8', async () => {
+  it('rejects invalid UTF-8 with 400', async () => {
     const body = Buffer.from('{"do":"append","value":"\xff"}', 'latin1');
     const { status, body: answer } = await ask('POST', '/do', body);
     assert.deepEqual([status, answer.problems], [400, ['the body is not UTF-8']]);
   });
 
-  it('answers a body above 1 MiB with 413, and takes one just below', async () => {
+  it('rejects a body above 1 MiB with 413, and accepts one just below', async () => {
     const value = 'x'.repeat(1024 * 1024 - 100);
     assert.equal((await ask('POST', '/do', { do: 'append', value })).status, 200);
     const { status, body } = await ask('POST', '/do', { do: 'append', value: value + value });
@@ -151,7 +151,7 @@ describe('the HTTP server of a node', () => {
     assert.equal((await ask('GET', '/status')).status, 200);
   });
 
-  it('takes a larger body where other nodes ask', async () => {
+  it('accepts a larger body on routes for peers', async () => {
     const { model } = createLawProbe();
     node.drop();
     node = await start({ ...model, routes: model.routes.map((route) => ({ ...route, fromPeers: true })) });
@@ -159,7 +159,7 @@ describe('the HTTP server of a node', () => {
     assert.equal((await ask('POST', '/do', { do: 'append', value })).status, 200);
   });
 
-  it('answers unknown paths with 404, which is not the 404 of a missing key', async () => {
+  it('returns 404 for unknown paths, with a different code than for a missing key', async () => {
     for (const path of ['/nothing', '/status/', '/look/', '/do/it', '/__proto__', '/toString']) {
       const { status, body } = await ask('GET', path);
       assert.deepEqual([status, body.code], [404, 10], path);
@@ -167,7 +167,7 @@ describe('the HTTP server of a node', () => {
     }
   });
 
-  it('answers other methods with 405 and what is allowed', async () => {
+  it('returns 405 and an Allow header for other methods', async () => {
     const cases = [
       ['GET', '/do', 'POST'],
       ['DELETE', '/look/k', 'GET'],
@@ -180,14 +180,14 @@ describe('the HTTP server of a node', () => {
     }
   });
 
-  it('nothing that is refused reaches the core', async () => {
+  it('passes no rejected request to the core', async () => {
     await ask('POST', '/do', { do: 'nonsense' });
     await ask('POST', '/do', '{');
     await ask('GET', '/nothing');
     assert.equal(node.host.counters.requests, 0);
   });
 
-  it('shows the last released status, its incarnation, and what the host counted', async () => {
+  it("reports the last released status, the incarnation and the host's counters", async () => {
     await ask('POST', '/do', { do: 'append', value: 'a' });
     const { body } = await ask('GET', '/status');
     const { status, host, ...about } = body as {
@@ -200,14 +200,14 @@ describe('the HTTP server of a node', () => {
     assert.equal((await ask('GET', '/')).body.model, 'law');
   });
 
-  it('says who leads, as the model reads its released status', async () => {
+  it('reports the leader according to the released status', async () => {
     assert.deepEqual([(await ask('GET', '/leader')).status], [404]);
     node.drop();
     node = await start({ ...createLawProbe().model, leader: () => ({ leader: nodeId(2), term: 3 }) });
     assert.deepEqual((await ask('GET', '/leader')).body, { leader: 'n2', term: 3 });
   });
 
-  it('takes batches of peers, and refuses what is none', async () => {
+  it('accepts peer batches, and rejects malformed ones', async () => {
     const messages = ['x', 'y'].map((value) => ({ type: 'told', value }));
     const batch = { from: 'n2', messages };
     assert.equal((await ask('POST', '/peer', batch)).status, 200);
@@ -223,7 +223,7 @@ describe('the HTTP server of a node', () => {
     }
   });
 
-  it('adds and moves peers at run time, and refuses bad addresses with all problems', async () => {
+  it('adds and updates peer addresses at run time, and rejects bad ones with all problems', async () => {
     const added = await ask('POST', '/host/peers', { '4': 'http://127.0.0.1:7004' });
     assert.deepEqual(added.body, { peers: { n4: 'http://127.0.0.1:7004' } });
     const moved = await ask('POST', '/host/peers', { '4': 'http://127.0.0.1:7005' });
@@ -240,7 +240,7 @@ describe('the HTTP server of a node', () => {
     }
   });
 
-  it('makes the time of day wrong, and nothing else', async () => {
+  it('skews the wall clock but not the monotonic clock', async () => {
     const offBy = (): number => node.clock.read().wallMs - Date.now();
     assert(Math.abs(offBy()) < 1000);
     for (const offsetMs of [5_000_000, -5_000_000, 0]) {
@@ -265,7 +265,7 @@ describe('the HTTP server of a node', () => {
     assert.equal(node.clock.offsetMs, 0);
   });
 
-  it('forgets a request whose client has gone, and goes on', async () => {
+  it('keeps serving after a client disconnects during a request', async () => {
     const socket = connect(node.port, '127.0.0.1');
     const body = '{"do":"ignore"}';
     socket.write(`POST /do HTTP/1.1\r\nHost: x\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
@@ -274,7 +274,7 @@ describe('the HTTP server of a node', () => {
     assert.deepEqual((await ask('POST', '/do', { do: 'append', value: 'a' })).body, { values: ['a'] });
   });
 
-  it('answers pipelined requests in their order', async () => {
+  it('responds to pipelined requests in order', async () => {
     const socket = connect(node.port, '127.0.0.1');
     const bodies = ['a', 'b', 'c'].map((value) => JSON.stringify({ do: 'append', value }));
     socket.write(

@@ -1,4 +1,4 @@
-/** The journal: what was synced is there again, whatever happened to the rest. */
+/** The journal recovers all synced records, whatever happens to the rest. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { Journal, journalFile, promisedBytes, syncedFile } from '../../../nodes/host/journal.ts';
@@ -20,7 +20,7 @@ async function diskWith(...groups: unknown[][]): Promise<MemoryDisk> {
   return disk;
 }
 
-/** The same, but the machine stopped before the sync of the last group ended; all its bytes were written. */
+/** The same, but the power failed after the last group was written and before its sync completed. */
 async function diskTornAfter(groups: unknown[][], last: unknown[]): Promise<MemoryDisk> {
   const disk = await diskWith(...groups);
   const journal = await open(disk);
@@ -33,7 +33,7 @@ async function diskTornAfter(groups: unknown[][], last: unknown[]): Promise<Memo
 
 const bytesOf = (disk: MemoryDisk): Buffer => disk.read(journalFile) ?? Buffer.alloc(0);
 
-/** Where the line that contains this text begins and ends. */
+/** The start and end offsets of the line that contains this text. */
 function lineOf(disk: MemoryDisk, text: string): { from: number; to: number } {
   const bytes = bytesOf(disk);
   const at = bytes.indexOf(text);
@@ -53,7 +53,7 @@ const cutTo = (disk: MemoryDisk, length: number): void =>
   disk.damage(journalFile, (bytes) => bytes.subarray(0, length));
 
 describe('the journal', () => {
-  it('gives back what was synced, in order, whatever the records hold', async () => {
+  it('recovers arbitrary synced records in order', async () => {
     const groups = fc.array(fc.array(fc.jsonValue(), { maxLength: 4 }), { maxLength: 6 });
     await fc.assert(
       fc.asyncProperty(groups, async (written) => {
@@ -65,7 +65,7 @@ describe('the journal', () => {
     );
   });
 
-  it('counts incarnations up at every start, compactions or not', async () => {
+  it('increments the incarnation on every start, with or without compaction', async () => {
     const disk = new MemoryDisk();
     const incarnations: number[] = [];
     for (let life = 0; life < 6; life++) {
@@ -77,7 +77,7 @@ describe('the journal', () => {
     assert.deepEqual(incarnations, [1, 2, 3, 4, 5, 6]);
   });
 
-  it('an incarnation that was cut down in its first step is not given out again', async () => {
+  it('never reuses an incarnation, wherever the power fails during start-up', async () => {
     for (let operation = 1; ; operation++) {
       const disk = await diskWith(['a']);
       disk.failAt(operation);
@@ -89,7 +89,7 @@ describe('the journal', () => {
     }
   });
 
-  it('keeps what a core handed over, even if the core changes it before the sync', async () => {
+  it('stores a record as it was appended, even if it is mutated before the sync', async () => {
     const disk = new MemoryDisk();
     const journal = await open(disk);
     const record = { value: 'as it was' };
@@ -107,18 +107,18 @@ describe('the journal', () => {
     assert.equal(promisedBytes(disk), bytesOf(disk).length);
     disk.failAt(2);
     await journal.sync().catch(expectPowerFailure);
-    // "b" is in the file, but its sync never ended.
+    // "b" is in the file, but its sync never completed.
     assert.equal(promisedBytes(disk), lineOf(disk, '"b"').from);
   });
 
-  it('refuses a folder whose journal is gone', async () => {
+  it('rejects a folder whose journal is missing', async () => {
     const before = await diskWith(['a']);
     const disk = new MemoryDisk();
     disk.damage('journal.synced', () => before.read('journal.synced') ?? assert.fail());
     await assert.rejects(open(disk), /it is missing/);
   });
 
-  it('refuses the journal of another node, of another model, or of what cannot read it', async () => {
+  it('rejects the journal of another node or model, or one written with other options', async () => {
     const disk = await diskWith(['a']);
     const typed = { ...owner, options: { type: 'or-set' } };
     await assert.rejects(Journal.open(disk, typed), /belongs to .*, not to .* with type=or-set$/);
@@ -138,7 +138,7 @@ function expectPowerFailure(error: unknown): null {
 }
 
 describe('a torn tail', () => {
-  it('is cut off, wherever in the last record the write tore', async () => {
+  it('is truncated, wherever in the last record the write tore', async () => {
     const torn = (): Promise<MemoryDisk> => diskTornAfter([['a'], ['b']], ['the last']);
     const { from, to } = lineOf(await torn(), 'the last');
     for (let length = from; length < to; length++) {
@@ -153,7 +153,7 @@ describe('a torn tail', () => {
     }
   });
 
-  it('is cut off, whichever byte of the last record is damaged', async () => {
+  it('is truncated, whichever byte of the last record is damaged', async () => {
     const torn = (): Promise<MemoryDisk> => diskTornAfter([['a'], ['b']], ['the last']);
     const { from, to } = lineOf(await torn(), 'the last');
     for (let at = from; at < to; at++) {
@@ -163,17 +163,17 @@ describe('a torn tail', () => {
     }
   });
 
-  it('is all of an unsynced commit group from the damage on, even if later records of it are intact', async () => {
+  it('includes the rest of an unsynced commit group, even if later records are intact', async () => {
     const disk = await diskTornAfter([['a']], ['b', 'c', 'd']);
     flip(disk, lineOf(disk, '"c"').from + 3);
     assert.deepEqual((await open(disk)).recovered, ['a', 'b']);
   });
 });
 
-describe('a tail that outlived its process', () => {
-  it('is no more durable for the next start, which ended before its first sync', async () => {
+describe('an unsynced tail left by a killed process', () => {
+  it('can still be torn if the next start fails before its first sync', async () => {
     const disk = await diskTornAfter([['a']], ['b']);
-    // Truncated, written, and the power fails before the sync.
+    // The power fails after the truncation and the write, but before the sync.
     disk.failAt(3);
     await open(disk).catch(expectPowerFailure);
     disk.restart({ bytesRatio: 1, keepsRenames: true });
@@ -184,7 +184,7 @@ describe('a tail that outlived its process', () => {
 });
 
 describe('a damaged journal', () => {
-  it('is refused, whichever byte before the last record is damaged', async () => {
+  it('is rejected, whichever byte before the last record is damaged', async () => {
     const groups = [['a'], ['b', 'c'], ['the last']];
     const { from } = lineOf(await diskWith(...groups), 'the last');
     for (let at = 0; at < from; at++) {
@@ -194,7 +194,7 @@ describe('a damaged journal', () => {
     }
   });
 
-  it('is refused when the last record is damaged or gone, and its sync had ended', async () => {
+  it('is rejected if the last record was synced and is damaged or missing', async () => {
     const groups = [['a'], ['b'], ['the last']];
     const { from, to } = lineOf(await diskWith(...groups), 'the last');
     for (let at = from; at < to; at++) {
@@ -207,7 +207,7 @@ describe('a damaged journal', () => {
     }
   });
 
-  it('is refused although the published length is lost', async () => {
+  it('is rejected even if the published length is lost', async () => {
     const disk = await diskWith(['a'], ['b', 'c'], ['the last']);
     for (const text of ['"a"', '"b"', '"c"']) {
       const damaged = await diskWith(['a'], ['b', 'c'], ['the last']);
@@ -217,13 +217,13 @@ describe('a damaged journal', () => {
     }
   });
 
-  it('is refused when a record of a synced group is damaged, and not the last one', async () => {
+  it('is rejected if a record in the middle of a synced group is damaged', async () => {
     const disk = await diskWith(['a'], ['b', 'c', 'd']);
     flip(disk, lineOf(disk, '"c"').from + 12);
     await assert.rejects(open(disk), /bytes were durable/);
   });
 
-  it('is refused when its base is damaged or cut, which was durable before the file had its name', async () => {
+  it('is rejected if its compacted base is damaged or truncated', async () => {
     const compacted = async (): Promise<MemoryDisk> => {
       const disk = await diskWith(['a']);
       const journal = await open(disk);
@@ -242,7 +242,7 @@ describe('a damaged journal', () => {
     }
   });
 
-  it('says where, and touches nothing', async () => {
+  it('is left unmodified, and the error gives the offset', async () => {
     const disk = await diskWith(['a'], ['b']);
     const { from } = lineOf(disk, '"a"');
     flip(disk, from + 12);
@@ -253,7 +253,7 @@ describe('a damaged journal', () => {
 });
 
 describe('a power failure', () => {
-  /** What a journal should hold after each sync, under a plan of appends and compactions. */
+  /** One step of a plan of appends and compactions. Each is followed by a sync. */
   type Action = { readonly kind: 'append' | 'replace'; readonly values: readonly number[] };
   const plan = fc.array(
     fc.record<Action>({
@@ -267,7 +267,7 @@ describe('a power failure', () => {
     keepsRenames: fc.boolean(),
   });
 
-  it('at any operation leaves a prefix that holds at least all that was synced', async () => {
+  it('at any operation leaves a prefix that contains all synced records', async () => {
     await fc.assert(
       fc.asyncProperty(plan, mercy, fc.integer({ min: 1, max: 40 }), async (actions, kept, operation) => {
         const disk = new MemoryDisk();
@@ -307,7 +307,7 @@ describe('a power failure', () => {
     assert.deepEqual([...outcomes].sort(), ['["new"]', '["old 1","old 2"]']);
   });
 
-  /** Performs the plan until the power fails: what was synced last, and what the failed sync was to add. */
+  /** Runs the plan until the power fails. Returns the contents as of the last sync, and those of the failed one. */
   async function perform(
     disk: MemoryDisk,
     actions: readonly Action[],
@@ -329,7 +329,7 @@ describe('a power failure', () => {
     return { before, after };
   }
 
-  /** For an append: every longer prefix of the new. For a compaction: the new one as a whole. */
+  /** For an append, every longer prefix of `after`. For a compaction, only all of `after`. */
   function prefixesBetween(before: readonly number[], after: readonly number[]): (readonly number[])[] {
     const isAppend = before.every((value, at) => after[at] === value) && after.length >= before.length;
     const longer = after

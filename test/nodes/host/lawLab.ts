@@ -1,7 +1,7 @@
 /**
- * Where the host laws are tried. A host takes part by offering a `LawFixture`: a small world of nodes in which syncs can be
- * held, links cut, and nodes crashed. Nothing here waits for a promise without letting the world's time go by, so a world
- * in virtual time can take part.
+ * The test environment for the host laws. A host takes part by providing a `LawFixture`: a small cluster in which
+ * syncs can be held, links cut and nodes crashed. Every wait advances the cluster's time, so a host that runs in
+ * virtual time can take part too.
  */
 import assert from 'node:assert/strict';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
@@ -9,35 +9,35 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { WireAnswer, WireRequest } from '../../../nodes/kernel/wire.ts';
 import { createLawProbe, type LawProbe, type LawProtocol, type LawRequest } from './lawModel.ts';
 
-/** Makes a world of nodes n1 … n`nodes`, every one started and knowing the others. */
+/** Starts a cluster of nodes n1 … n`nodes` that know each other. */
 export type LawFixture = (
   model: NodeModel<LawProtocol>,
   settings: { readonly nodes: number; readonly seed: number },
 ) => Promise<LawWorld>;
 
 export interface LawWorld {
-  /** Sends a client's request; `broken` when the connection ended without an answer. Never rejects. */
+  /** Sends a client request. Resolves to `broken` if the connection closes without a response. Never rejects. */
   request(node: NodeId, request: WireRequest): Promise<WireAnswer | 'broken'>;
-  /** Hands a message to a node's host as if it had just come from the network. May be called inside a step. */
+  /** Delivers a message to a node's host, as if from the network. May be called inside a step. */
   deliver(node: NodeId, from: NodeId, message: LawProtocol['message']): void;
-  /** Lets time go by, and everything happen that is due. */
+  /** Advances time, and runs everything that is due. */
   pass(ms: number): Promise<void>;
-  /** From now on no sync of this node completes. */
+  /** Blocks the completion of this node's syncs. */
   holdSyncs(node: NodeId): void;
-  /** Syncs complete again, the held ones too. */
+  /** Lets syncs complete again, including the blocked ones. */
   releaseSyncs(node: NodeId): void;
-  /** How many syncs of the journal this node has completed since its present start. */
+  /** The number of journal syncs that this node has completed in its current incarnation. */
   syncs(node: NodeId): number;
-  /** Kills the node; every record that was not synced is lost. Ends the hold on its syncs. */
+  /** Kills the node, which loses all unsynced records. Also unblocks its syncs. */
   crash(node: NodeId): Promise<void>;
-  /** The next incarnation, on what is left of the journal. */
+  /** Starts the next incarnation from what remains of the journal. */
   start(node: NodeId): Promise<void>;
-  /** Whatever `from` sends to `to` is lost, until `heal`. */
+  /** Drops everything that `from` sends to `to`, until `heal`. */
   cut(from: NodeId, to: NodeId): void;
   heal(): void;
   /** The status that the node released last; undefined before the first. */
   status(node: NodeId): LawProtocol['status'] | undefined;
-  /** Ends all nodes. */
+  /** Stops all nodes. */
   close(): Promise<void>;
 }
 
@@ -45,12 +45,12 @@ export const n1 = nodeId(1);
 export const n2 = nodeId(2);
 const waitMsMax = 60_000;
 const sliceMs = 5;
-/** Long enough for everything that is going to happen to have happened. */
+/** Long enough for all pending activity to finish. */
 export const quietMs = 60;
-/** A timer that the next request shall stop or replace runs at least so long: a busy machine may take its time. */
+/** The minimum delay of a timer that the next request must cancel or replace, even on a busy machine. */
 export const unhurriedMs = 1000;
 
-/** A world together with the probe inside its nodes, and the verbs of the tests. */
+/** The clusters that a test has opened, and the probe inside their nodes. */
 export class Lab {
   readonly probe: LawProbe = createLawProbe();
   private readonly opened: LawWorld[] = [];
@@ -75,7 +75,7 @@ export interface Asked {
   answer: WireAnswer | 'broken' | 'open';
 }
 
-/** Asks without waiting: the answer appears in what is returned. */
+/** Sends a request without waiting. The response appears in the returned object. */
 export function ask(world: LawWorld, node: NodeId, request: LawRequest): Asked {
   const asked: Asked = { answer: 'open' };
   void world.request(node, { method: 'POST', path: '/do', body: { ...request } }).then((answer) => {
@@ -86,7 +86,7 @@ export function ask(world: LawWorld, node: NodeId, request: LawRequest): Asked {
 
 export async function until(world: LawWorld, what: string, condition: () => boolean): Promise<void> {
   for (let waitedMs = 0; !condition(); waitedMs += sliceMs) {
-    if (waitedMs > waitMsMax) assert.fail(`after ${waitMsMax} ms still not so: ${what}`);
+    if (waitedMs > waitMsMax) assert.fail(`timed out after ${waitMsMax} ms waiting for: ${what}`);
     await world.pass(sliceMs);
   }
 }

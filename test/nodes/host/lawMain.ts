@@ -1,4 +1,4 @@
-/** The node program with the law model in it, for tests that need a process of its own. */
+/** The node program with the law model, for tests that need a separate process. */
 import { runNode } from '../../../nodes/host/program.ts';
 import { createLawProbe } from './lawModel.ts';
 

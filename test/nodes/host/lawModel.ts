@@ -1,6 +1,6 @@
 /**
- * The smallest model that shows whether its host keeps the five laws: it does what each request says, with exactly one
- * kind of effect at a time, and a probe outside records every step as it happens.
+ * A minimal model for testing the five host laws. Each request specifies the effects to produce, and an external
+ * probe records every step.
  */
 import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
 import type { CoreInit, NodeModel, Route } from '../../../nodes/kernel/model.ts';
@@ -10,37 +10,37 @@ import { text, typed } from '../../../nodes/kernel/schemas.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
 export type LawRequest =
-  /** Persists the value, and answers with all values. */
+  /** Persists the value, and responds with all values. */
   | { do: 'append'; value: string }
-  /** Answers with all values, those that are not durable yet included; persists nothing. */
+  /** Responds with all values, including those not yet durable. Persists nothing. */
   | { do: 'read' }
-  /** Persists the value, tells it to a peer, and answers. */
+  /** Persists the value, sends it to a peer, and responds. */
   | { do: 'append-and-tell'; to: NodeId; value: string }
-  /** Tells a peer, persisting nothing, and answers. */
+  /** Sends the value to a peer without persisting it, and responds. */
   | { do: 'tell'; to: NodeId; value: string }
-  /** Has a peer asked to do something by a request of its own, persisting the value if there is one, and answers. */
+  /** Sends a peer a standalone request, persists the value if there is one, and responds. */
   | { do: 'carry'; to: NodeId; request: LawRequest; value?: string }
-  /** Sets or cancels timers, and answers. */
+  /** Sets or cancels timers, and responds. */
   | { do: 'timers'; timers: { timer: string; delayMs: number | null }[] }
-  /** Replaces the journal by one record that joins all values with `+`, and answers. */
+  /** Replaces the journal with one record that joins all values with `+`, and responds. */
   | { do: 'compact' }
-  /** Never answers. */
+  /** Never responds. */
   | { do: 'ignore' };
 
-/** What a node shows of itself. */
+/** The state that a node exposes. */
 export interface LawStatus {
   /** All values, recovered ones first. */
   readonly values: readonly string[];
-  /** What this incarnation was told. */
+  /** The messages that this incarnation has received. */
   readonly heard: readonly string[];
-  /** Names of the timers that ran out in this incarnation. */
+  /** The names of the timers that fired in this incarnation. */
   readonly timeouts: readonly string[];
-  /** The first draw of the incarnation's PRNG. */
+  /** The first number from this incarnation's PRNG. */
   readonly draw: number;
 }
 
 export interface LawProtocol {
-  /** With a `request` it is carried; its answer comes back as a value: what was said, or `none`. */
+  /** A message with a `request` is carried. Its response comes back as a value: the status and body, or `none`. */
   message: { type: 'told'; value: string; request?: LawRequest };
   request: LawRequest;
   response: { values: readonly string[] };
@@ -49,18 +49,18 @@ export interface LawProtocol {
   status: LawStatus;
 }
 
-/** One step, as it happened. */
+/** One recorded step. */
 export interface LawStep {
   readonly node: NodeId;
-  /** How many cores of this node were made before, plus one. */
+  /** The number of this node's core, starting at 1. */
   readonly life: number;
   readonly event: NodeEvent<LawProtocol>;
   readonly now: Now;
-  /** 1, unless a step was taken inside another step of the same core. */
+  /** 1, unless the step ran inside another step of the same core. */
   readonly depth: number;
 }
 
-/** A model together with what it saw. `inside` runs in the middle of every step. */
+/** A model and its recorded steps. `inside` runs in the middle of every step. */
 export interface LawProbe {
   readonly model: NodeModel<LawProtocol>;
   readonly steps: LawStep[];

@@ -3,9 +3,9 @@ import { Lab, type LawFixture } from './lawLab.ts';
 import { carriedLaw, crashLaw, networkLaw } from './lawsOfFaults.ts';
 import { outputCommitLaw, serialLaw, timerLaw } from './lawsOfSteps.ts';
 
-/** The same laws for every host; `name` says which. */
+/** `name` identifies the host in test titles. */
 export function describeHostLaws(name: string, fixture: LawFixture): void {
-  describe(`${name} keeps the host laws`, () => {
+  describe(`${name} obeys the host laws`, () => {
     let lab: Lab;
     beforeEach(() => {
       lab = new Lab(fixture);
@@ -17,6 +17,6 @@ export function describeHostLaws(name: string, fixture: LawFixture): void {
     describe('law 3: timers', () => timerLaw(() => lab));
     describe('law 4: network', () => networkLaw(() => lab));
     describe('law 5: crash', () => crashLaw(() => lab));
-    describe('law 2, 4 and 5: carried messages', () => carriedLaw(() => lab));
+    describe('laws 2, 4 and 5: carried messages', () => carriedLaw(() => lab));
   });
 }

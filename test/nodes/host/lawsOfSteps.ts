@@ -1,10 +1,10 @@
-/** Host laws 1 to 3: steps are serial, output waits for the disk, timers run out as they were set. */
+/** Host laws 1 to 3: steps are serial, output waits for the disk, and timers fire as they were set. */
 import assert from 'node:assert/strict';
 import { answerOf, append, ask, type Lab, n1, n2, quietMs, read, unhurriedMs, until } from './lawLab.ts';
 import type { LawRequest } from './lawModel.ts';
 
 export function serialLaw(lab: () => Lab): void {
-  it('an event that comes in the middle of a step waits for its end', async () => {
+  it('an event that arrives during a step waits for the step to complete', async () => {
     const { probe } = lab();
     const world = await lab().open();
     let insideOuter = false;
@@ -18,7 +18,7 @@ export function serialLaw(lab: () => Lab): void {
       insideOuter = false;
     };
     await answerOf(world, n1, append('outer'));
-    await until(world, 'the message was taken', () => world.status(n1)?.heard.length === 1);
+    await until(world, 'the message arrived', () => world.status(n1)?.heard.length === 1);
     assert.equal(takenInside, false);
     assert.equal(Math.max(...probe.steps.map(({ depth }) => depth)), 1);
   });
@@ -54,11 +54,11 @@ export function serialLaw(lab: () => Lab): void {
 }
 
 export function outputCommitLaw(lab: () => Lab): void {
-  it('no reply, no message and no status leaves before the records of its step are synced', async () => {
+  it('no reply, message or status is released before the records of its step are synced', async () => {
     const world = await lab().open();
     world.holdSyncs(n1);
     const asked = ask(world, n1, { do: 'append-and-tell', to: n2, value: 'a' });
-    await until(world, 'n1 has taken the request', () =>
+    await until(world, 'n1 has received the request', () =>
       lab().probe.steps.some((s) => s.event.kind === 'request'),
     );
     await world.pass(quietMs);
@@ -66,8 +66,8 @@ export function outputCommitLaw(lab: () => Lab): void {
     assert.deepEqual(world.status(n1)?.values ?? [], []);
     assert.deepEqual(world.status(n2)?.heard ?? [], []);
     world.releaseSyncs(n1);
-    await until(world, 'n1 has answered', () => asked.answer !== 'open');
-    await until(world, 'n2 was told', () => world.status(n2)?.heard.length === 1);
+    await until(world, 'n1 has responded', () => asked.answer !== 'open');
+    await until(world, 'n2 got the message', () => world.status(n2)?.heard.length === 1);
     assert.deepEqual(world.status(n1)?.values, ['a']);
   });
 
@@ -75,7 +75,7 @@ export function outputCommitLaw(lab: () => Lab): void {
     const world = await lab().open();
     world.holdSyncs(n1);
     const appended = ask(world, n1, append('a'));
-    await until(world, 'n1 has taken the append', () =>
+    await until(world, 'n1 has received the append', () =>
       lab().probe.steps.some((s) => s.event.kind === 'request'),
     );
     const looked = ask(world, n1, read);
@@ -84,18 +84,18 @@ export function outputCommitLaw(lab: () => Lab): void {
     assert.deepEqual([appended.answer, looked.answer, told.answer], ['open', 'open', 'open']);
     assert.deepEqual(world.status(n2)?.heard ?? [], []);
     world.releaseSyncs(n1);
-    await until(world, 'all is answered', () => ![appended, looked, told].some((a) => a.answer === 'open'));
-    await until(world, 'n2 was told', () => world.status(n2)?.heard.length === 1);
+    await until(world, 'all completed', () => ![appended, looked, told].some((a) => a.answer === 'open'));
+    await until(world, 'n2 got the message', () => world.status(n2)?.heard.length === 1);
   });
 
-  it('a step without records, and with none before it, leaves at once', async () => {
+  it('a step without records is released immediately if no earlier records are pending', async () => {
     const world = await lab().open();
     await answerOf(world, n1, append('a'));
     world.holdSyncs(n1);
     assert.deepEqual(await answerOf(world, n1, read), ['a']);
   });
 
-  it('steps go on during a sync, and one sync covers many of them', async () => {
+  it('steps continue during a sync, and one sync covers many of them', async () => {
     const world = await lab().open();
     await answerOf(world, n1, append('first'));
     const syncsBefore = world.syncs(n1);
@@ -104,7 +104,7 @@ export function outputCommitLaw(lab: () => Lab): void {
     const taken = (): number => lab().probe.steps.filter((s) => s.event.kind === 'request').length;
     await until(world, 'all steps were taken', () => taken() === 21);
     world.releaseSyncs(n1);
-    await until(world, 'all is answered', () => asked.every(({ answer }) => answer !== 'open'));
+    await until(world, 'all completed', () => asked.every(({ answer }) => answer !== 'open'));
     const syncs = world.syncs(n1) - syncsBefore;
     assert(syncs >= 1 && syncs <= 3, `${syncs} syncs for 20 appends that came during one`);
   });
@@ -122,44 +122,44 @@ export function timerLaw(lab: () => Lab): void {
     timers: timers.map(([timer, delayMs]) => ({ timer, delayMs })),
   });
 
-  it('a timer runs out once, and never early', async () => {
+  it('a timer fires once, and never early', async () => {
     const world = await lab().open();
     await answerOf(world, n1, set(['a', 30]));
-    await until(world, 'the timer ran out', () => timeouts().length > 0);
+    await until(world, 'the timer fired', () => timeouts().length > 0);
     await world.pass(quietMs);
     assert.deepEqual(timeouts(), ['a']);
     const [setMs = NaN] = timesOf('request');
     const [ranOutMs = NaN] = timesOf('timeout');
-    assert(ranOutMs - setMs >= 30, `it ran out after ${ranOutMs - setMs} ms`);
+    assert(ranOutMs - setMs >= 30, `it fired after ${ranOutMs - setMs} ms`);
   });
 
-  it('setting a timer again replaces it, later or sooner', async () => {
+  it('setting a timer again replaces it, with a later or an earlier deadline', async () => {
     const world = await lab().open();
     await answerOf(world, n1, set(['later', unhurriedMs], ['sooner', 5000]));
     await answerOf(world, n1, set(['later', 2 * unhurriedMs], ['sooner', 40]));
-    await until(world, 'both ran out', () => timeouts().length >= 2);
+    await until(world, 'both fired', () => timeouts().length >= 2);
     await world.pass(quietMs);
     assert.deepEqual(timeouts(), ['sooner', 'later']);
     const [, setMs = NaN] = timesOf('request');
     const [, ranOutMs = NaN] = timesOf('timeout');
-    assert(ranOutMs - setMs >= 2 * unhurriedMs, `the later one ran out after ${ranOutMs - setMs} ms`);
+    assert(ranOutMs - setMs >= 2 * unhurriedMs, `the later one fired after ${ranOutMs - setMs} ms`);
   });
 
-  it('a cancelled timer never runs out, and the others do', async () => {
+  it('a cancelled timer never fires, and the others still do', async () => {
     const world = await lab().open();
     await answerOf(world, n1, set(['a', unhurriedMs], ['b', unhurriedMs]));
     await answerOf(world, n1, set(['a', null]));
-    await until(world, 'b ran out', () => timeouts().length > 0);
+    await until(world, 'b fired', () => timeouts().length > 0);
     await world.pass(quietMs);
     assert.deepEqual(timeouts(), ['b']);
   });
 
-  it('a timer is set at the step, even while its records wait for a sync', async () => {
+  it('a timer starts at its step, even while records wait for a sync', async () => {
     const world = await lab().open();
     world.holdSyncs(n1);
     ask(world, n1, append('a'));
     ask(world, n1, set(['a', 30]));
-    await until(world, 'the timer ran out', () => timeouts().length > 0);
+    await until(world, 'the timer fired', () => timeouts().length > 0);
   });
 
   it('timers die with the incarnation', async () => {

@@ -1,10 +1,10 @@
 /**
- * A disk in memory that knows what is durable: a crash may keep any part of what was not synced (bytes beyond the
- * synced ones of each file, renames not followed by a sync of the folder), and can be set to come at any operation.
+ * An in-memory disk that tracks what is durable. A crash can be scheduled at any operation, and may keep any part of
+ * the unsynced state: bytes written since a file's last sync, and renames since the folder's last sync.
  */
 import type { Disk, DiskFile } from '../../../nodes/host/disk.ts';
 
-/** The machine stopped here. */
+/** Thrown by the operation at which the power fails. */
 export class PowerFailure extends Error {}
 
 interface Inode {
@@ -13,31 +13,31 @@ interface Inode {
   durable: Buffer;
 }
 
-/** How much of the unsynced a crash keeps: a ratio for the bytes of files, and whether renames survive. */
+/** How much unsynced state survives a crash: a fraction of the bytes, and whether renames do. */
 export interface Mercy {
   readonly bytesRatio: number;
   readonly keepsRenames: boolean;
 }
 
 export class MemoryDisk implements Disk {
-  /** Operations that touch the disk, so far. */
+  /** The number of disk operations so far. */
   operations = 0;
   private failsAt = Infinity;
   private names = new Map<string, Inode>();
   private durableNames = new Map<string, Inode>();
 
-  /** The power fails at operation `operation` (counted from now, from 1), before it does anything. */
+  /** Fails the power just before the given operation, counted from 1 starting now. */
   failAt(operation: number): void {
     this.operations = 0;
     this.failsAt = operation;
   }
 
-  /** The power is back: what is on the disk now is durable. */
+  /** Restores power. Whatever survived is now durable. */
   restart({ bytesRatio, keepsRenames }: Mercy): void {
     this.failsAt = Infinity;
     const names = keepsRenames ? this.names : this.durableNames;
     for (const inode of names.values()) {
-      // Appended bytes survive in part; a file cut or written over in the middle survives as one or the other.
+      // A prefix of appended bytes survives. A truncated or overwritten file survives in its old or new form.
       const isAppended = inode.bytes.subarray(0, inode.durable.length).equals(inode.durable);
       const unsyncedBytes = Math.max(0, inode.bytes.length - inode.durable.length);
       const keptBytes = inode.durable.length + Math.floor(unsyncedBytes * bytesRatio);
@@ -70,7 +70,7 @@ export class MemoryDisk implements Disk {
     let inode = this.names.get(name);
     if (inode === undefined || fresh) {
       this.touch();
-      // A fresh file is a new inode here; the old one lives on under its durable name until the folder is synced.
+      // A fresh file gets a new inode. The old one keeps its durable name until the folder is synced.
       inode = { bytes: Buffer.alloc(0), durable: Buffer.alloc(0) };
       this.names.set(name, inode);
     }

@@ -1,4 +1,4 @@
-/** The connection to a peer: it reads answers however they are cut, and gives up what is none. */
+/** A peer connection parses responses however they are fragmented, and closes on anything else. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
@@ -34,7 +34,7 @@ describe('the connection to a peer', () => {
   const ask = (body = '{}'): Promise<string | null> =>
     new Promise((resolve) => connection.ask('/peer', body, resolve));
 
-  it('asks in one piece, with the length in bytes, again and again on one connection', async () => {
+  it('sends each request in one write, with its length in bytes, and reuses the socket', async () => {
     const texts: string[] = [];
     onRequest = (socket, text) => {
       texts.push(text);
@@ -47,7 +47,7 @@ describe('the connection to a peer', () => {
     assert.equal(closed, 0);
   });
 
-  it('reads an answer that comes byte by byte', async () => {
+  it('reads a response that arrives byte by byte', async () => {
     const trickle = async (socket: Socket): Promise<void> => {
       for (const byte of Buffer.from(answer)) {
         socket.write(Buffer.of(byte));
@@ -59,7 +59,7 @@ describe('the connection to a peer', () => {
     assert.equal(closed, 0);
   });
 
-  it('gives up, and closes, on whatever is not a whole 200 with a length', async () => {
+  it('fails and closes on anything but a complete 200 with a Content-Length', async () => {
     const refusals = [
       answer.replace('200 OK', '400 Bad Request'),
       answer.replace('Content-Length: 4', 'Transfer-Encoding: chunked'),
@@ -78,7 +78,7 @@ describe('the connection to a peer', () => {
     assert.equal(await ask(), null);
   });
 
-  it('closes on bytes that nobody asked for', async () => {
+  it('closes on unsolicited bytes', async () => {
     const sockets: Socket[] = [];
     onRequest = (socket) => {
       sockets.push(socket);
@@ -89,7 +89,7 @@ describe('the connection to a peer', () => {
     while (closed === 0) await turn();
   });
 
-  it('ends a question once, by null, when it is closed or nobody listens', async () => {
+  it('completes a request with null if it is closed or the connection is refused', async () => {
     onRequest = () => connection.close();
     assert.equal(await ask(), null);
     server.close();

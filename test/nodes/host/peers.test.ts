@@ -1,4 +1,4 @@
-/** Messages to peers: batched, in order, bounded, and never sent again; and what comes back in their answers. */
+/** Messages to peers are batched, ordered, bounded and never resent. Responses carry messages back. */
 import assert from 'node:assert/strict';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,13 +10,13 @@ import { eventually } from '../../eventually.ts';
 const n1 = nodeId(1);
 const n2 = nodeId(2);
 
-/** A peer that notes what comes, and answers when it likes. */
+/** A fake peer that records batches, and can hold back its responses. */
 class Listener {
   readonly batches: number[][] = [];
   readonly held: ServerResponse[] = [];
   isHolding = false;
   isBreaking = false;
-  /** What the next answers carry. */
+  /** The body of the next responses. */
   body = '{"messages":[]}';
   private readonly server: Server = createServer((request, response) => {
     let text = '';
@@ -90,13 +90,13 @@ describe('peers', () => {
   const numbers = (from: number, to: number): number[] =>
     Array.from({ length: to - from + 1 }, (_, at) => from + at);
 
-  it('what is sent together shares a request, and arrives in order', async () => {
+  it('messages sent together share a request, and arrive in order', async () => {
     send(1, 100);
     await eventually('all came', () => listener.messages.length === 100);
     assert.deepEqual(listener.batches, [numbers(1, 100)]);
   });
 
-  it('what is sent while a request is under way shares the next one', async () => {
+  it('messages sent while a request is in flight share the next one', async () => {
     listener.isHolding = true;
     const startMs = performance.now();
     send(1, 1);
@@ -108,7 +108,7 @@ describe('peers', () => {
     const tookMs = performance.now() - startMs;
     await eventually('all came', () => listener.messages.length === 5);
     assert.deepEqual(listener.messages, numbers(1, 5));
-    // A request that has no answer for 50 ms holds up nothing any more, as may happen on a busy machine.
+    // After 50 ms without a response a request no longer blocks the next, which can happen on a busy machine.
     if (tookMs < 50) assert.deepEqual(listener.batches, [[1], [2, 3, 4, 5]]);
   });
 
@@ -120,14 +120,14 @@ describe('peers', () => {
     assert(listener.batches.length >= 3);
   });
 
-  it('answers that never come do not stop the messages, and what was under way is not sent again', async () => {
+  it('missing responses do not block later messages, and nothing is resent', async () => {
     listener.isHolding = true;
     const count = 20;
     for (let message = 1; message <= count; message++) {
       send(message, message);
       await sleep(10);
     }
-    await eventually('all came without an answer', () => listener.messages.length === count);
+    await eventually('all came without a response', () => listener.messages.length === count);
     listener.release();
     send(count + 1, count + 1);
     await eventually('the next came', () => listener.messages.includes(count + 1));
@@ -135,17 +135,17 @@ describe('peers', () => {
     assert.deepEqual(listener.messages, numbers(1, count + 1));
   });
 
-  it('gives up a request that stalls for long, and goes on by a new connection', async () => {
+  it('a stalled request times out, and later messages use a new connection', async () => {
     listener.isHolding = true;
     send(1, 1);
-    await eventually('it was given up', () => peers.counters.broken === 1);
+    await eventually('the request timed out', () => peers.counters.broken === 1);
     listener.isHolding = false;
     send(2, 2);
     await eventually('the next came', () => listener.messages.includes(2));
     assert.deepEqual(listener.messages, [1, 2]);
   });
 
-  it('what broke with its connection is lost, and the next goes through', async () => {
+  it('messages on a broken connection are lost, and later ones get through', async () => {
     listener.isBreaking = true;
     send(1, 3);
     await eventually('it broke', () => peers.counters.broken === 1);
@@ -155,7 +155,7 @@ describe('peers', () => {
     assert.deepEqual(listener.messages, [4]);
   });
 
-  it('a dead peer costs few attempts and bounded memory, and is found again at once', async () => {
+  it('a dead peer costs few connection attempts, and is reached again when it returns', async () => {
     const { port } = new URL(peers.addresses()[n2] ?? '');
     listener.close();
     const startMs = performance.now();
@@ -168,13 +168,13 @@ describe('peers', () => {
     assert(attempts <= 2 + passedMs / 20, `${attempts} attempts in ${passedMs} ms`);
     listener = new Listener();
     await listener.open(Number(port));
-    await eventually('it was found', () => {
+    await eventually('the peer was reached', () => {
       send(-1, -1);
       return listener.messages.includes(-1);
     });
   });
 
-  it('drops the oldest when too much is queued', async () => {
+  it('the oldest messages are dropped when the queue is full', async () => {
     listener.isHolding = true;
     send(0, 0);
     await eventually('the first came', () => listener.batches.length === 1);
@@ -185,7 +185,7 @@ describe('peers', () => {
     assert.deepEqual(listener.messages, [0, ...numbers(6, 10_005)]);
   });
 
-  it('bounds the queue by size, too', async () => {
+  it('the queue is also bounded by total size', async () => {
     listener.isHolding = true;
     send(0, 0);
     await eventually('the first came', () => listener.batches.length === 1);
@@ -193,10 +193,10 @@ describe('peers', () => {
     assert(peers.counters.dropped >= 24, `${peers.counters.dropped} dropped`);
   });
 
-  it('what an answer says was said by the peer that was asked, once', async () => {
+  it('piggybacked messages are delivered once, and attributed to the peer that was contacted', async () => {
     listener.body = '{"from":"n3","messages":["a","é"]}';
     send(1, 1);
-    await eventually('the answer came', () => heard.length > 0);
+    await eventually('the response came', () => heard.length > 0);
     listener.body = '{"messages":[]}';
     send(2, 2);
     await eventually('the next came', () => listener.messages.length === 2);
@@ -204,18 +204,18 @@ describe('peers', () => {
     assert.deepEqual(heard, ['n2 a', 'n2 é']);
   });
 
-  it('an answer that comes late is heard all the same', async () => {
+  it('a late response is still delivered', async () => {
     listener.isHolding = true;
     listener.body = '{"messages":["late"]}';
     send(1, 1);
     await eventually('the request came', () => listener.batches.length === 1);
     await sleep(80);
     listener.release();
-    await eventually('the answer came', () => heard.length === 1);
+    await eventually('the response came', () => heard.length === 1);
     assert.deepEqual([heard, peers.counters.broken], [['n2 late'], 0]);
   });
 
-  it('an answer that no peer gives counts as broken, and its connection is not used again', async () => {
+  it('a malformed response counts as a failed request, and delivers nothing', async () => {
     const senseless = ['{}', 'null', '[]', '{"messages":1}', '{"messages":[1', '{"messages":[2,"nonsense"]}'];
     for (const [at, body] of senseless.entries()) {
       listener.body = body;
@@ -225,7 +225,7 @@ describe('peers', () => {
     assert.deepEqual(heard, []);
   });
 
-  it('what an answer took is not sent, and what was sent no answer takes', async () => {
+  it('a message is either piggybacked or sent in a request, never both', async () => {
     listener.isHolding = true;
     send(1, 1);
     await eventually('the first came', () => listener.batches.length === 1);
@@ -239,7 +239,7 @@ describe('peers', () => {
     assert.deepEqual(peers.takeForAnswer(nodeId(9)), []);
   });
 
-  it('answers carry little; what is large goes by request', async () => {
+  it('responses carry only small messages, and large ones go in requests', async () => {
     listener.isHolding = true;
     send(0, 0);
     await eventually('the first came', () => listener.batches.length === 1);
@@ -252,7 +252,7 @@ describe('peers', () => {
     await eventually('the large one came', () => listener.batches.length === 2);
   });
 
-  it('a peer that moved is asked at its new address, and no connection to the old one is left', async () => {
+  it('a new address is used for later messages, and connections to the old one are closed', async () => {
     send(1, 1);
     await eventually('the first came', () => listener.messages.length === 1);
     const moved = new Listener();
@@ -264,7 +264,7 @@ describe('peers', () => {
     assert.deepEqual(listener.messages, [1]);
   });
 
-  it('a message without an address is dropped, until there is one', async () => {
+  it('messages are dropped until the peer has an address', async () => {
     peers.send(nodeId(9), 1);
     assert.equal(peers.counters.dropped, 1);
     peers.setAddress(nodeId(9), peers.addresses()[n2] ?? '');

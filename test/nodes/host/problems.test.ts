@@ -1,4 +1,4 @@
-/** What people are told about a body that breaks a schema: all of it, each problem once, and nothing that contradicts. */
+/** Schema errors are reported completely, once each, and without contradictions. */
 import assert from 'node:assert/strict';
 import { compileSchemas } from '../../../nodes/host/compile.ts';
 import { problemsOf } from '../../../nodes/host/problems.ts';
@@ -56,7 +56,7 @@ function problems(body: Json): readonly string[] {
   return validate(body) ? [] : problemsOf(validate.errors ?? [], 'the body');
 }
 
-describe('what is wrong with a body', () => {
+describe('the problems of a body', () => {
   const told: readonly (readonly [body: Json, problems: readonly string[]])[] = [
     [
       {
@@ -101,7 +101,7 @@ describe('what is wrong with a body', () => {
     [[], ['the body must be object']],
   ];
   for (const [body, expected] of told) {
-    it(`is told of ${JSON.stringify(body)}`, () => {
+    it(`are reported for ${JSON.stringify(body)}`, () => {
       assert.deepEqual([...problems(body)].sort(), [...expected].sort());
     });
   }

@@ -1,4 +1,4 @@
-/** A node as a process of its own, from its bundle: start, crash, recovery, and every way to end. */
+/** A bundled node as a separate process: start-up, crash, recovery, and every way to exit. */
 import assert from 'node:assert/strict';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -22,7 +22,7 @@ interface Ended {
   readonly stderr: string;
 }
 
-/** One process, and what it said. */
+/** One process and its output. */
 class NodeProcess {
   readonly child: ChildProcess;
   private stdout = '';
@@ -104,7 +104,7 @@ describe('a node process', () => {
   });
 
   it('is ready within 200 ms of its spawn', async () => {
-    // Other work on the machine slows every process down: then it may take as long as three that do nothing at all.
+    // On a busy machine, allow three times the start-up time of an empty process.
     let emptyMsMin = Infinity;
     let readyMsMin = Infinity;
     for (let attempt = 0; attempt < 20 && readyMsMin > Math.max(200, 3 * emptyMsMin); attempt++) {
@@ -126,7 +126,7 @@ describe('a node process', () => {
     assert.equal(refused.problems.length, 3);
   });
 
-  it('keeps what it acknowledged through SIGKILL, under load, again and again', async () => {
+  it('keeps acknowledged writes across repeated SIGKILLs under load', async () => {
     const acknowledged: string[] = [];
     for (let life = 1; life <= 3; life++) {
       const node = start();
@@ -155,7 +155,7 @@ describe('a node process', () => {
     }
   });
 
-  it('cuts a torn tail off and says so; refuses a journal damaged in its middle and says why', async () => {
+  it('truncates a torn tail, rejects a journal damaged in the middle, and reports both', async () => {
     const first = start();
     const { port } = await first.ready();
     for (const value of ['a', 'b', 'c']) await append(port, value);
@@ -168,10 +168,10 @@ describe('a node process', () => {
     const { code, stderr } = await start().end();
     assert.equal(code, 255);
     assert.match(stderr, /refusing to start: the journal .* is corrupt: checksum mismatch/);
-    assert.doesNotMatch(stderr, /\n\s+at /, 'a stack trace helps nobody here');
+    assert.doesNotMatch(stderr, /\n\s+at /, 'no stack trace is printed');
   });
 
-  it('ends with 0 on SIGTERM, at once, even under load, and keeps what it acknowledged', async () => {
+  it('exits promptly with 0 on SIGTERM under load, and keeps acknowledged writes', async () => {
     const node = start();
     const { port } = await node.ready();
     const acknowledged: string[] = [];
@@ -199,7 +199,7 @@ describe('a node process', () => {
     );
   });
 
-  it('ends when its stdin closes, if it was told to, and only then', async () => {
+  it('exits when stdin closes, but only with --exit-with-stdin', async () => {
     const orphan = start('--exit-with-stdin');
     const keeper = start('--data', mkdtempSync(join(folder, 'data-')));
     await orphan.ready();
@@ -210,7 +210,7 @@ describe('a node process', () => {
     assert.deepEqual(await append(port, 'still here'), { values: ['still here'] });
   });
 
-  it('says that its port is in use and what to do, with exit 255, and touches no journal', async () => {
+  it('exits with 255 and a hint if its port is in use, without touching the journal', async () => {
     const taken = createServer().listen(0, '127.0.0.1');
     await once(taken, 'listening');
     const { port } = taken.address() as AddressInfo;
@@ -221,14 +221,14 @@ describe('a node process', () => {
     assert.throws(() => statSync(journal()), /ENOENT/);
   });
 
-  it('refuses bad flags with exit 254, all problems and the usage', async () => {
+  it('rejects bad flags with exit code 254, and prints all problems and the usage', async () => {
     const { code, stderr } = await start('--id', 'x', '--port', '70000', '--bug', 'none').end();
     assert.equal(code, 254);
     for (const expected of [/--id must be/, /--port must be/, /no bug "none"/, /usage: /])
       assert.match(stderr, expected);
   });
 
-  it('listens on 127.0.0.1 alone', async () => {
+  it('listens only on 127.0.0.1', async () => {
     const { port } = await start().ready();
     await assert.rejects(fetch(`http://127.0.0.2:${port}/status`));
   });

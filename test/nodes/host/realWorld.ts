@@ -1,6 +1,6 @@
 /**
- * A law fixture of real hosts in this process: real sockets, real files in a temporary folder, real time. Its disk can
- * hold syncs back; a crash cuts the journal to what was promised, as a power failure may.
+ * A law fixture of real in-process hosts, with real sockets, files and time. Its disk can block syncs. A crash
+ * truncates the journal to its durable length, as a power failure may.
  */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
@@ -25,7 +25,7 @@ export const realWorld: LawFixture = async (model, { nodes, seed }) => {
   return world;
 };
 
-/** Nobody listens here: what is sent to it is lost. */
+/** Nothing listens here, so messages sent to it are lost. */
 const nowhere = 'http://127.0.0.1:1';
 
 class RealWorld implements LawWorld {
@@ -48,7 +48,7 @@ class RealWorld implements LawWorld {
     const started = await startNode<LawProtocol>({
       model: this.model,
       self: node,
-      // Not one of those that the system gives to connections: it could be taken while the node is down.
+      // Avoid ephemeral ports, which a connection could take while the node is down.
       port: this.ports.get(node) ?? (await freePort()),
       peers: {},
       disk: gatedDisk(folderDisk(this.dataOf(node)), gate),
@@ -146,7 +146,7 @@ class RealWorld implements LawWorld {
   }
 }
 
-/** Keeps syncs from ending while it is held. */
+/** Blocks syncs while it is held. */
 class SyncGate {
   private opened: Promise<void> = Promise.resolve();
   private open: () => void = () => undefined;
@@ -164,7 +164,7 @@ class SyncGate {
   }
 }
 
-/** A sync begins only once the gate is open, so what is written meanwhile is not promised. */
+/** A sync starts only once the gate is open, so data written meanwhile is not durable. */
 function gatedDisk(disk: Disk, gate: SyncGate): Disk {
   return {
     ...disk,

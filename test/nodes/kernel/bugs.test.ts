@@ -7,16 +7,16 @@ const { bugSpecs, rulesOf } = bugsOf('toy', correct, [
 ]);
 
 describe('planted bugs', () => {
-  it('are listed without what they do', () => {
+  it('are listed without their rules', () => {
     assert.deepEqual(bugSpecs, [{ name: 'off-by-one', mistake: 'the answer is 43', revealedBy: 'counting' }]);
   });
 
-  it('replace some rules, and leave the correct ones as they are', () => {
+  it('override some rules without modifying the correct ones', () => {
     assert.deepEqual(rulesOf('off-by-one'), { greets: true, answer: 43 });
     assert.deepEqual(rulesOf(null), { greets: true, answer: 42 });
   });
 
-  it('are refused when there is none of that name', () => {
+  it('reject an unknown name', () => {
     assert.throws(() => rulesOf('no-such-bug'), /toy has no bug named no-such-bug/);
   });
 });

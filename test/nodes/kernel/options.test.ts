@@ -1,4 +1,4 @@
-/** Options of models, as people write them. */
+/** Parsing and validation of model options. */
 import assert from 'node:assert/strict';
 import { checkOptions, defaultOptions, OptionsError, parseOptions } from '../../../nodes/kernel/options.ts';
 import type { OptionSpec } from '../../../nodes/kernel/model.ts';
@@ -27,7 +27,7 @@ function problemsOf(attempt: () => unknown): readonly string[] {
 }
 
 describe('options', () => {
-  it('have their defaults, and the values that were given', () => {
+  it('combine the given values with defaults', () => {
     assert.deepEqual(defaultOptions(model), { reads: 'read-index', checkQuorum: 'on', heartbeatMs: 50 });
     assert.deepEqual(parseOptions(model, ['reads=lease', 'heartbeatMs=20']), {
       reads: 'lease',
@@ -37,7 +37,7 @@ describe('options', () => {
     assert.deepEqual(checkOptions(model, { heartbeatMs: 20 }), parseOptions(model, ['heartbeatMs=20']));
   });
 
-  it('report every problem at once, with what would be right', () => {
+  it('report all problems at once, with the valid values', () => {
     assert.deepEqual(
       problemsOf(() =>
         parseOptions(model, ['reads=dirty', 'heartbeatMs=0', 'checkquorm=off', 'nonsense', 'zzz=1']),
@@ -52,7 +52,7 @@ describe('options', () => {
     );
   });
 
-  it('take no text for a number that is none', () => {
+  it('reject invalid and out-of-range numbers', () => {
     for (const text of ['', ' ', 'fast', '1e9', 'NaN', 'Infinity', '-1']) {
       assert.equal(problemsOf(() => parseOptions(model, [`heartbeatMs=${text}`])).length, 1, text);
     }
@@ -61,7 +61,7 @@ describe('options', () => {
     }
   });
 
-  it('that are durations may say their unit', () => {
+  it('accept a unit for durations', () => {
     const interval: OptionSpec = {
       name: 'every',
       meaning: '',
@@ -90,7 +90,7 @@ describe('options', () => {
     assert.equal(problemsOf(() => checkOptions(model, { heartbeatMs: '20ms' })).length, 1);
   });
 
-  it('are given once, and may contain an equals sign', () => {
+  it('reject duplicates, and split at the first equals sign', () => {
     assert.deepEqual(
       problemsOf(() => parseOptions(model, ['reads=lease', 'reads=leader'])),
       ['option "reads" is given twice'],
@@ -98,7 +98,7 @@ describe('options', () => {
     assert.match(problemsOf(() => parseOptions(model, ['reads=a=b']))[0] ?? '', /not "a=b"/);
   });
 
-  it('are refused by a model that has none, inherited names included', () => {
+  it('are rejected by a model that has none, even for inherited property names', () => {
     assert.deepEqual(
       problemsOf(() => parseOptions({ name: 'bare', options: [] }, ['toString=1'])),
       ['model bare has no options, but "toString" was given'],

@@ -1,11 +1,11 @@
-/** The outbox: everything that a step puts out, once. */
+/** The outbox returns each effect of a step exactly once. */
 import assert from 'node:assert/strict';
 import { nodeId, requestId } from '../../../nodes/kernel/ids.ts';
 import { Outbox } from '../../../nodes/kernel/outbox.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
 
 describe('the outbox', () => {
-  it('hands over everything of a step, in order, and is empty afterwards', () => {
+  it('returns all effects of a step in order, and is empty afterwards', () => {
     const out = new Outbox<Protocol>();
     out.persist('r1');
     out.persist('r2');
@@ -27,7 +27,7 @@ describe('the outbox', () => {
     assert.deepEqual(out.drain(), { journal: [], sends: [], replies: [], timers: [], probes: [] });
   });
 
-  it('a compaction swallows the records before it, and those after it follow it', () => {
+  it('discards the records before a compaction, and keeps those after it', () => {
     const out = new Outbox<Protocol>();
     out.persist('swallowed');
     out.compact(['snapshot']);
@@ -36,7 +36,7 @@ describe('the outbox', () => {
     assert.deepEqual({ journal, compacted }, { journal: ['after'], compacted: ['snapshot'] });
   });
 
-  it('what was handed over does not change when the next step begins', () => {
+  it('does not modify drained effects in the next step', () => {
     const out = new Outbox<Protocol>();
     out.persist('first');
     const first = out.drain();

@@ -4,13 +4,13 @@ import fc from 'fast-check';
 import { OutputCommit } from '../../../nodes/kernel/outputCommit.ts';
 
 describe('output commit', () => {
-  it('lets a batch without records go at once when nothing waits', () => {
+  it('releases a batch without records immediately if nothing is waiting', () => {
     const commit = new OutputCommit<string>();
     assert.equal(commit.add('read', false), true);
     assert.equal(commit.wantsSync, false);
   });
 
-  it('holds a batch with records until its sync has ended', () => {
+  it('holds a batch with records until its sync completes', () => {
     const commit = new OutputCommit<string>();
     assert.equal(commit.add('write', true), false);
     assert.equal(commit.wantsSync, true);
@@ -19,7 +19,7 @@ describe('output commit', () => {
     assert.deepEqual(commit.endSync(), ['write']);
   });
 
-  it('lets a batch without records share the sync under way, if that covers all before it', () => {
+  it('releases a batch without records with the current sync, if that covers all earlier ones', () => {
     const commit = new OutputCommit<string>();
     commit.add('write', true);
     commit.beginSync();
@@ -27,7 +27,7 @@ describe('output commit', () => {
     assert.deepEqual(commit.endSync(), ['write', 'read']);
   });
 
-  it('holds a batch without records for the next sync, if one before it came too late for this one', () => {
+  it('holds a batch without records for the next sync, if an earlier one missed the current sync', () => {
     const commit = new OutputCommit<string>();
     commit.add('write 1', true);
     commit.beginSync();
@@ -38,7 +38,7 @@ describe('output commit', () => {
     assert.deepEqual(commit.endSync(), ['write 2', 'read']);
   });
 
-  it('covers everything that came during one sync by the next', () => {
+  it('covers all batches added during one sync with the next', () => {
     const commit = new OutputCommit<number>();
     commit.add(0, true);
     commit.beginSync();
@@ -48,7 +48,7 @@ describe('output commit', () => {
     assert.equal(commit.endSync().length, 100);
   });
 
-  it('refuses a second sync, and the end of none', () => {
+  it('throws on overlapping syncs, and on ending one that has not started', () => {
     const commit = new OutputCommit<string>();
     assert.throws(() => commit.endSync(), /must start before it ends/);
     commit.add('write', true);
@@ -56,13 +56,13 @@ describe('output commit', () => {
     assert.throws(() => commit.beginSync(), /only one sync may run at a time/);
   });
 
-  it('releases what the law allows, in order, for any course of events', () => {
+  it('releases exactly what law 2 allows, in order, for any sequence of events', () => {
     const events = fc.array(fc.constantFrom('records', 'no records', 'sync'), { maxLength: 60 });
     fc.assert(
       fc.property(events, (course) => {
         const commit = new OutputCommit<number>();
         const released: number[] = [];
-        // The slow twin: which batches have records, and how many batches the last ended sync covered.
+        // The oracle: which batches have records, and how many batches the last completed sync covered.
         const hasRecords: boolean[] = [];
         let coveredCount = 0;
         let durableCount = 0;

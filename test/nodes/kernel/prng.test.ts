@@ -1,4 +1,4 @@
-/** Seeded randomness: reproducible, and one stream moves no other. */
+/** Seeded randomness is reproducible, and streams are independent. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import seedrandom from 'seedrandom';
@@ -8,7 +8,7 @@ import { corePrng, createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
 const draws = (prng: Prng, count = 20): number[] => Array.from({ length: count }, () => prng.next());
 
 describe('the PRNG', () => {
-  it('draws the same for the same seed and path of forks, today and tomorrow', () => {
+  it('produces the same pinned sequence for the same seed and fork path', () => {
     assert.deepEqual(draws(createPrng(42).fork('a').fork('b')), draws(createPrng('42').fork('a').fork('b')));
     // Pinned: a change of the generator would silently change what every saved seed means.
     assert.deepEqual(
@@ -21,7 +21,7 @@ describe('the PRNG', () => {
     );
   });
 
-  it('draws what Alea draws', () => {
+  it('matches Alea', () => {
     fc.assert(
       fc.property(fc.string(), (seed) => {
         const alea = seedrandom.alea(seed);
@@ -34,7 +34,7 @@ describe('the PRNG', () => {
     );
   });
 
-  it('forks are independent of every draw made elsewhere', () => {
+  it('forks are unaffected by the use of other streams', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), fc.nat(20), fc.nat(20), (seed, name, before, sibling) => {
         const untouched = draws(createPrng(seed).fork(name));
@@ -47,7 +47,7 @@ describe('the PRNG', () => {
     );
   });
 
-  it('forks of different names, and of different parents, differ', () => {
+  it('forks with different names or parents differ', () => {
     const first = ['', 'a', 'b', 'a/b', 'b/a'].map((path) =>
       path
         .split('/')
@@ -76,7 +76,7 @@ describe('the PRNG', () => {
     assert.throws(() => prng.pick([]), RangeError);
   });
 
-  it('shuffle keeps the items, does not touch its argument, and moves every item everywhere', () => {
+  it('shuffle preserves the items and its argument, and can put any item in any position', () => {
     const prng = createPrng('shuffle');
     const items = Object.freeze([0, 1, 2, 3]);
     const seen = new Set<string>();

@@ -6,24 +6,24 @@ describe('quorums', () => {
   it('any two majorities share a member', () => {
     for (let members = 1; members <= 9; members++) {
       assert(2 * majority(members) > members);
-      assert(2 * (majority(members) - 1) <= members, 'and no fewer would do');
+      assert(2 * (majority(members) - 1) <= members, 'a majority is minimal');
     }
   });
 
-  it('agrees with counting, for every set of values', () => {
+  it('the highest value reached by a quorum matches a brute-force count', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { minLength: 1, maxLength: 9 }), (values) => {
         const quorum = majority(values.length);
         const reached = reachedBy(quorum, [...values]);
         const count = (bound: number): number => values.filter((value) => value >= bound).length;
         assert(count(reached) >= quorum, 'a quorum has reached it');
-        assert(count(reached + 1) < quorum, 'and nothing higher');
+        assert(count(reached + 1) < quorum, 'no quorum has reached a higher value');
       }),
       { seed: 1, numRuns: 500 },
     );
   });
 
-  it('is reached by nobody in a cluster of none', () => {
+  it('an empty cluster reaches no value', () => {
     assert.equal(reachedBy(majority(0), []), Number.NEGATIVE_INFINITY);
   });
 });

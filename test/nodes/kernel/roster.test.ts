@@ -1,4 +1,4 @@
-/** Who is who in a cluster: nodes, and the processes in front of them. */
+/** The layout of a cluster: nodes, and the processes in front of them. */
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
@@ -10,7 +10,7 @@ const raft = models.find(({ name }) => name === 'raft') as NodeModel;
 const options = { ...defaultOptions(raft), proxy: 'on' };
 
 describe('roster', () => {
-  it('without anything in front, clients talk to the nodes', () => {
+  it('without proxies, clients connect to the nodes', () => {
     for (const model of models) {
       const { all, nodes, fronts, entrances } = rosterOf(model, defaultOptions(model), 3);
       assert.deepEqual({ all, fronts, entrances }, { all: nodes, fronts: [], entrances: nodes });
@@ -18,7 +18,7 @@ describe('roster', () => {
     }
   });
 
-  it('proxies are numbered after the nodes, and clients talk to them alone', () => {
+  it('proxies are numbered after the nodes, and clients connect only to them', () => {
     const { all, nodes, fronts, entrances } = rosterOf(raft, options, 3);
     assert.deepEqual(nodes, ['n1', 'n2', 'n3']);
     assert.deepEqual(fronts, ['n4', 'n5']);
@@ -26,7 +26,7 @@ describe('roster', () => {
     assert.deepEqual(all, [...nodes, ...fronts]);
   });
 
-  it('seats nodes that know each other, proxies that know all nodes, and whoever joins later alone', () => {
+  it('gives each process its model, peers and bug, and a joining node no peers', () => {
     const roster = rosterOf(raft, options, 3);
     const seat = (number: number, bug: string | null = null): unknown => {
       const { model, peers, bug: planted } = seatOf(raft, { options, bug }, roster, nodeId(number));
@@ -41,7 +41,7 @@ describe('roster', () => {
     assert.deepEqual(seat(4, 'retries-unsafe'), ['proxy', 'n1,n2,n3', 'retries-unsafe']);
   });
 
-  it('tells proxies what the model behind them allows', () => {
+  it('configures proxies for the model behind them', () => {
     const setup = (model: string, more: Record<string, string> = {}): unknown => {
       const behind = models.find(({ name }) => name === model) as NodeModel;
       return behind.front?.of({ ...defaultOptions(behind), proxy: 'on', ...more })?.options;
@@ -52,7 +52,7 @@ describe('roster', () => {
       resend: 'on',
       transport: 'grpc',
     });
-    // What a leader forgets with its entries it cannot recognise.
+    // A failover may lose the deduplication records along with the entries.
     assert.deepEqual(setup('leader-follower', { failover: 'highest-log', ack: '1' }), {
       reads: 'follower',
       resend: 'off',
@@ -60,7 +60,7 @@ describe('roster', () => {
     });
   });
 
-  it('names the bugs of nodes and of what stands in front of them once', () => {
+  it('lists the bugs of nodes and proxies without duplicates', () => {
     const names = plantable(raft).map(({ name }) => name);
     assert(names.includes('retries-unsafe') && names.includes('votes-twice'));
     assert.equal(new Set(names).size, names.length);

@@ -34,7 +34,7 @@ describe('routeOf', () => {
     });
   });
 
-  it('gives back any key that was percent-encoded into a path', () => {
+  it('decodes any percent-encoded key in a path', () => {
     fc.assert(
       fc.property(fc.string({ minLength: 1, unit: 'grapheme' }), (key) => {
         assert.deepEqual(routed('GET', `/get/${encodeURIComponent(key)}`), {
@@ -46,14 +46,14 @@ describe('routeOf', () => {
     );
   });
 
-  it('adds query parameters, which never overrule the path', () => {
+  it('adds query parameters, which never override path parameters', () => {
     assert.deepEqual(routed('GET', '/get/k?level=ALL&key=other'), {
       path: '/get/:key',
       params: { level: 'ALL', key: 'k' },
     });
   });
 
-  it('tells apart no such path, not this method, and bad encoding', () => {
+  it('distinguishes an unknown path, a wrong method and bad encoding', () => {
     assert.equal(routed('GET', '/nothing'), 'not-found');
     assert.equal(routed('GET', '/get/'), 'not-found');
     assert.equal(routed('GET', '/get/a/b'), 'not-found');
@@ -63,7 +63,7 @@ describe('routeOf', () => {
     assert.equal(routed('GET', '/get/%zz'), 'malformed');
   });
 
-  it('goes on looking when a path exists with another method', () => {
+  it('keeps searching after a route that matches only the path', () => {
     assert.deepEqual(routed('POST', '/counter/c'), { path: '/counter/:key', params: { key: 'c' } });
   });
 });

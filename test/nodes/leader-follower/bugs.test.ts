@@ -1,4 +1,6 @@
-/** What leader-follower does not claim breaks in the simulator. Its planted bugs are in ../pinnedBugs.ts. */
+/**
+ * The simulator refutes the guarantees that leader-follower does not claim. Its planted bugs are in ../pinnedBugs.ts.
+ */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Campaign, type Trial } from '../../../harness/runtime/sim/trial.ts';
@@ -9,7 +11,7 @@ function campaign(flags: Partial<CampaignOptions>): Campaign {
   return campaignOf({ model: 'leader-follower', set: [], timeLimit: 5, ...flags });
 }
 
-/** The first trial that fails, if one of the first `seeds` does. */
+/** The first failing trial among the first `seeds` seeds, or null. */
 function firstFailure(what: Campaign, seeds: number): Trial | null {
   for (let seed = 1; seed <= seeds; seed++) {
     const trial = runTrial(what, seed);
@@ -18,7 +20,7 @@ function firstFailure(what: Campaign, seeds: number): Trial | null {
   return null;
 }
 
-describe('what leader-follower does not claim', () => {
+describe('guarantees that leader-follower does not claim', () => {
   for (const [guarantee, flags] of [
     ['linearizable', { set: ['reads=any'] }],
     ['read-your-writes', { set: ['reads=any'] }],
@@ -27,12 +29,12 @@ describe('what leader-follower does not claim', () => {
       { set: [failover, 'ack=1'], nodes: 5, workload: 'append', profile: 'partition', timeLimit: 8 },
     ],
   ] as [string, Partial<CampaignOptions>][]) {
-    it(`breaks: ${guarantee} with ${flags.set?.join(', ') ?? ''}`, () => {
+    it(`${guarantee} is violated with ${flags.set?.join(', ') ?? ''}`, () => {
       assert.equal(firstFailure(campaign({ ...flags, guarantee }), 10)?.kind, guarantee);
     });
   }
 
-  it('loses what a leader that is gone for good had answered, where one confirmation was enough', () => {
+  it('losing the leader permanently loses acknowledged writes with ack=1, but not with ack=majority', () => {
     const flags = {
       nodes: 5,
       concurrency: 10,

@@ -5,7 +5,7 @@ import { n1, n2, n3, n4, n5, Stepper } from './stepper.ts';
 
 const failover = { failover: 'highest-log' } as const;
 
-/** Which node leads, and in which epoch; of several the latest. */
+/** The leader and its epoch. If there are several, the one with the latest epoch. */
 function leaderOf(cluster: Stepper, among = cluster.nodes): string {
   const leaders = among
     .map((node) => ({ node, ...cluster.status(node) }))
@@ -17,7 +17,7 @@ function leaderOf(cluster: Stepper, among = cluster.nodes): string {
 function leaderNode(cluster: Stepper, among = cluster.nodes): (typeof cluster.nodes)[number] {
   const name = leaderOf(cluster, among).split(' ', 1)[0];
   const node = cluster.nodes.find((candidate) => candidate === name);
-  assert(node, 'nobody leads');
+  assert(node, 'there is no leader');
   return node;
 }
 
@@ -30,7 +30,7 @@ describe('leader-follower', () => {
       ['3', 3],
       ['all', 4],
     ] as const) {
-      it(`answers a write after ${confirmations} of four followers have it, with ack=${ack}`, () => {
+      it(`acknowledges a write once ${confirmations} of four followers have it, with ack=${ack}`, () => {
         for (const options of [{ ack }, { ack, ...failover }] as OptionValues[]) {
           const cluster = new Stepper(5, options);
           cluster.run(100);
@@ -38,7 +38,7 @@ describe('leader-follower', () => {
           const followers = [n2, n3, n4, n5];
           for (let confirmed = 0; confirmed < confirmations; confirmed++) {
             assert.equal(cluster.outcome(id), null);
-            // The follower, and then the leader with its confirmation.
+            // Deliver the entry to the follower, then its confirmation to the leader.
             cluster.deliver(({ to }) => to === followers[confirmed]);
             cluster.deliver(({ from }) => from === followers[confirmed]);
           }
@@ -48,7 +48,7 @@ describe('leader-follower', () => {
       });
     }
 
-    it('does not count a confirmation that comes twice', () => {
+    it('does not count a duplicate confirmation', () => {
       const cluster = new Stepper(5, { ack: '2' });
       cluster.run(100);
       const id = cluster.put(n1, 'x', 1);
@@ -58,7 +58,7 @@ describe('leader-follower', () => {
       assert.equal(cluster.outcome(id), null);
     });
 
-    it('leaves the outcome open when too few confirm in time, and keeps the write', () => {
+    it('reports an unknown outcome if too few followers confirm in time, and keeps the write', () => {
       const cluster = new Stepper(3, { ack: 'all' });
       cluster.run(100);
       cluster.isolate(n3);
@@ -72,14 +72,14 @@ describe('leader-follower', () => {
       assert.deepEqual(cluster.status(n1).alive, [n1, n2, n3]);
     });
 
-    it('sends writers to the leader, and tells a follower’s readers, too', () => {
+    it('redirects writes and reads from a follower to the leader', () => {
       const cluster = new Stepper(3);
       cluster.run(100);
       for (const id of [cluster.put(n2, 'x', 1), cluster.get(n2, 'x')])
         assert.deepEqual(cluster.response(id), { type: 'not-leader', leader: n1 });
     });
 
-    it('brings a follower that comes late up to date, by a snapshot where entries are gone', () => {
+    it('catches up a late follower with a snapshot if entries are compacted', () => {
       const cluster = new Stepper(3, { snapshotEntries: 4, reads: 'any' }, [n3]);
       for (let value = 1; value <= 21; value++) {
         cluster.put(n1, 'x', value);
@@ -96,7 +96,7 @@ describe('leader-follower', () => {
       assert.deepEqual(cluster.violations, []);
     });
 
-    it('leads again after a restart without failover, and forgets nothing that it wrote', () => {
+    it('resumes leading after a restart without failover, and loses no writes', () => {
       const cluster = new Stepper(3, { ack: 'none' });
       cluster.run(100);
       cluster.isolate(n1);
@@ -108,7 +108,7 @@ describe('leader-follower', () => {
       assert.equal(cluster.log(n2), '1/1');
     });
 
-    it('does not answer for a node with another name', () => {
+    it('ignores a message addressed to another node', () => {
       const cluster = new Stepper(3);
       cluster.run(100);
       cluster.put(n1, 'x', 1);
@@ -122,8 +122,8 @@ describe('leader-follower', () => {
   });
 
   describe('failover', () => {
-    it('has the most advanced log of a majority lead the next epoch, whoever asks', () => {
-      // n3 lacks the last entries: when it asks first, it names n2.
+    it('promotes the most up-to-date node of a majority, whichever node starts the failover', () => {
+      // n3 lacks the last entries, so if it starts the failover it nominates n2.
       for (let tries = 0; tries < 5; tries++) {
         const cluster = new Stepper(3, failover);
         cluster.run(100 + tries);
@@ -138,7 +138,7 @@ describe('leader-follower', () => {
       }
     });
 
-    it('fences an old leader, which steps down and loses what nobody confirmed', () => {
+    it('fences the old leader, which steps down and loses its unconfirmed entries', () => {
       const cluster = new Stepper(3, { ...failover });
       cluster.run(100);
       cluster.isolate(n1);
@@ -155,7 +155,7 @@ describe('leader-follower', () => {
       assert.deepEqual(cluster.violations, []);
     });
 
-    it('takes back what was shown and answered, where answers do not wait for a majority', () => {
+    it('rolls back visible and acknowledged writes with ack=none', () => {
       const cluster = new Stepper(3, { ...failover, ack: 'none', reads: 'any' });
       cluster.run(100);
       cluster.isolate(n1);
@@ -169,7 +169,7 @@ describe('leader-follower', () => {
       assert.deepEqual(cluster.violations, []);
     });
 
-    it('lets no deposed leader answer a read', () => {
+    it('does not let a deposed leader serve a read', () => {
       const cluster = new Stepper(3, failover);
       cluster.run(100);
       cluster.put(n1, 'x', 1);
@@ -181,7 +181,7 @@ describe('leader-follower', () => {
       assert.equal(cluster.status(n1).role === 'leader', false);
     });
 
-    it('confirms a read by a round that begins after it, not by late answers to an earlier one', () => {
+    it('confirms a read with a round that starts after it, not with late responses to an earlier one', () => {
       const cluster = new Stepper(3, failover);
       cluster.run(100);
       cluster.fire(n1, 'heartbeat');
@@ -196,7 +196,7 @@ describe('leader-follower', () => {
       assert.equal(cluster.response(read)?.type, 'value');
     });
 
-    it('leaves a leader alone whom the others hear, whoever is cut off', () => {
+    it('does not let an isolated follower depose the leader', () => {
       const cluster = new Stepper(3, failover);
       cluster.run(100);
       cluster.isolate(n3);
@@ -207,7 +207,7 @@ describe('leader-follower', () => {
       assert.equal(leaderOf(cluster), 'n1 in 1');
     });
 
-    it('has a first leader that restarts ask like anyone', () => {
+    it('makes the first leader go through a failover after a restart', () => {
       const cluster = new Stepper(3, failover);
       cluster.run(100);
       cluster.restart(n1);
@@ -216,7 +216,7 @@ describe('leader-follower', () => {
       assert.match(leaderOf(cluster), / in 2$/);
     });
 
-    it('begins an epoch once, however late a copy of the request to lead comes', () => {
+    it('starts an epoch only once, even if a duplicate nomination arrives late', () => {
       const cluster = new Stepper(3, failover);
       cluster.run(100);
       cluster.crash(n1);
@@ -228,7 +228,7 @@ describe('leader-follower', () => {
       assert.equal(cluster.status(leader).role, 'follower');
     });
 
-    it('promises an epoch once, a restart included', () => {
+    it('promises an epoch only once, even across a restart', () => {
       const cluster = new Stepper(5, failover);
       cluster.run(100);
       cluster.nowMs += 1000;
@@ -242,7 +242,7 @@ describe('leader-follower', () => {
       }
     });
 
-    it('refuses data of a cluster that has failed over when failover is switched off', () => {
+    it('rejects a journal with a later epoch if failover is disabled', () => {
       const cluster = new Stepper(3, failover);
       cluster.run(100);
       cluster.crash(n1);
@@ -255,7 +255,7 @@ describe('leader-follower', () => {
   describe('a leader without epochs (POST /replicar)', () => {
     const replicate = { type: 'replicate', values: [['x', 7]] } as const;
 
-    it('is copied, durably, and shown by a follower that hears no other', () => {
+    it('has its writes stored durably and served by a follower without another leader', () => {
       const cluster = new Stepper(3, { reads: 'any' }, [n1]);
       for (let count = 0; count < 3000; count++)
         cluster.request(n2, { ...replicate, values: [['y', count]] });
@@ -266,7 +266,7 @@ describe('leader-follower', () => {
       assert.equal(cluster.outcome(cluster.get(n2, 'y')), 2999);
     });
 
-    it('gives way to one with an epoch', () => {
+    it('has its writes discarded once a leader with an epoch appears', () => {
       const cluster = new Stepper(3, { reads: 'any' });
       cluster.run(100);
       cluster.put(n1, 'x', 1);
@@ -280,7 +280,7 @@ describe('leader-follower', () => {
       assert.equal(cluster.status(n2).replicatedKeys, 0);
     });
 
-    it('is not copied by a leader', () => {
+    it('is rejected by a leader', () => {
       const cluster = new Stepper(3);
       assert.deepEqual(cluster.response(cluster.request(n1, replicate)), { type: 'leads-itself' });
     });

@@ -1,4 +1,4 @@
-/** Reads at a node that does not lead, as proxies bring them: with an index of the leader, or of a majority. */
+/** Follower reads through a proxy, using a read index from the leader or from a majority. */
 import assert from 'node:assert/strict';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import type { Message } from '../../../nodes/leader-follower/messages.ts';
@@ -9,7 +9,7 @@ const isOf =
   ({ message }: Letter): boolean =>
     types.includes(message.type);
 
-/** A cluster that n1 leads: x = 1 is shown everywhere, x = 2 is answered, and shown by n1 alone. */
+/** A cluster led by n1. x = 1 is visible everywhere; x = 2 is acknowledged, but visible only at n1. */
 function ahead(options: OptionValues = {}): Stepper {
   const cluster = new Stepper(3, { proxy: 'on', failover: 'highest-log', ...options });
   cluster.run(200);
@@ -24,19 +24,19 @@ function ahead(options: OptionValues = {}): Stepper {
 }
 
 describe('leader-follower reads at followers', () => {
-  it('without a proxy, and with proxyReads=leader, are sent to the leader', () => {
+  it('are redirected to the leader without a proxy, and with proxyReads=leader', () => {
     for (const options of [{ proxy: 'off' }, { proxyReads: 'leader' }]) {
       const cluster = ahead(options);
       assert.deepEqual(cluster.response(cluster.get(n2, 'x')), { type: 'not-leader', leader: n1 });
     }
   });
 
-  it('with reads=any, are answered as the node is', () => {
+  it('are served from local state with reads=any', () => {
     const cluster = ahead({ reads: 'any' });
     assert.equal(cluster.outcome(cluster.get(n2, 'x')), 1);
   });
 
-  it('wait for what the leader shows, confirmed by a round where somebody else may lead', () => {
+  it("wait for the leader's read index, which needs a heartbeat round only with failover", () => {
     for (const failover of ['none', 'highest-log']) {
       const cluster = ahead({ failover });
       const read = cluster.get(n2, 'x');
@@ -44,7 +44,7 @@ describe('leader-follower reads at followers', () => {
       const isConfirmed = cluster.letters.some(isOf('read-index'));
       assert.equal(isConfirmed, failover === 'none');
       cluster.deliver(isOf('read-index'));
-      // Without failover the entries came with the news that they are shown.
+      // Without failover, the entries were already marked as visible when they arrived.
       assert.equal(cluster.outcome(read), failover === 'none' ? 2 : null);
       cluster.run(200);
       assert.equal(cluster.outcome(read), 2);
@@ -52,7 +52,7 @@ describe('leader-follower reads at followers', () => {
     }
   });
 
-  it('are not answered by a leader that nobody follows any more', () => {
+  it('fail if the leader has been deposed', () => {
     const cluster = ahead();
     cluster.run(200);
     const read = cluster.get(n2, 'x');
@@ -62,7 +62,7 @@ describe('leader-follower reads at followers', () => {
     assert.equal(cluster.outcome(read), 'temporarily-unavailable');
   });
 
-  it('are refused at once by a node that does not lead, or is meant by mistake', () => {
+  it('get no read index from a non-leader, and no response if the request is misaddressed', () => {
     const cluster = ahead();
     const ask = { type: 'ask-read-index', incarnation: 1, ticket: 1 } as const;
     cluster.hand({ from: n3, to: n2, message: { ...ask, to: n2 } });
@@ -76,7 +76,7 @@ describe('leader-follower reads at followers', () => {
     assert.equal(cluster.letters.length, 0);
   });
 
-  it('do not take an answer to an earlier life for theirs', () => {
+  it('ignore a response meant for an earlier incarnation', () => {
     const cluster = ahead();
     cluster.run(200);
     cluster.restart(n2);
@@ -91,8 +91,8 @@ describe('leader-follower reads at followers', () => {
     assert.equal(cluster.outcome(read), null);
   });
 
-  describe('with the ends of the logs of a majority', () => {
-    it('see what is answered though the node has not heard of it', () => {
+  describe('with proxyReads=quorum', () => {
+    it('see an acknowledged write that is not yet visible at the node', () => {
       const cluster = ahead({ proxyReads: 'quorum' });
       const read = cluster.get(n2, 'x');
       cluster.deliver(isOf('ask-log-end'));
@@ -102,7 +102,7 @@ describe('leader-follower reads at followers', () => {
       assert.equal(cluster.outcome(read), 2);
     });
 
-    it('are refused where no majority answers', () => {
+    it('are rejected if no majority responds', () => {
       const cluster = ahead({ proxyReads: 'quorum' });
       cluster.isolate(n2);
       const read = cluster.get(n2, 'x');

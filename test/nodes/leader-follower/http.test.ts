@@ -1,4 +1,4 @@
-/** The client API: what requests become, and what responses look like. */
+/** The client API: request mapping and response format. */
 import assert from 'node:assert/strict';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -8,7 +8,7 @@ import { n1, n3 } from './stepper.ts';
 
 const api = new ClientApi(leaderFollower);
 
-/** What a request becomes, or the status and the body that refuse it. */
+/** The mapped request, or the status and body of its rejection. */
 function understood(
   method: string,
   path: string,
@@ -53,7 +53,7 @@ describe('leader-follower over HTTP', () => {
     });
   }
 
-  it('takes the Request-Id of the old route, too, and refuses a malformed one', () => {
+  it('accepts a Request-Id on the course route, and rejects a malformed one', () => {
     const request = understood('POST', '/escribir', '{"a":1}', 'c/7');
     assert.deepEqual('serial' in request && request.serial, { client: 'c', number: 7 });
     assert.equal('type' in request && understoodType('POST', '/escribir', '{"a":1}', 'seven'), 'malformed');
@@ -66,7 +66,7 @@ describe('leader-follower over HTTP', () => {
 
   for (const path of ['/escribir', '/replicar', '/put', '/delete', '/cas', '/txn']) {
     for (const body of ['', '{', 'null', '[]', '1', '"a"', '{}', '{"":1}', '[{"a":1}]']) {
-      it(`refuses POST ${path} with the body ${body || '(nothing)'}, and says why`, () => {
+      it(`rejects POST ${path} with the body ${body || '(nothing)'}, and says why`, () => {
         const refusal = understood('POST', path, body);
         assert('status' in refusal && refusal.status === 400, JSON.stringify(refusal));
         const { error, code, problems } = refusal.body as { error: string; code: number; problems: string[] };
@@ -77,7 +77,7 @@ describe('leader-follower over HTTP', () => {
   }
 
   for (const path of ['/escribir', '/replicar', '/get/k', '/heartbeat', '/']) {
-    it(`refuses the wrong method on ${path}`, () => {
+    it(`rejects the wrong method on ${path}`, () => {
       const method = path === '/escribir' || path === '/replicar' ? 'GET' : 'POST';
       const refusal = understood(method, path, '{"a":1}');
       assert.equal('status' in refusal && refusal.status, 405);
@@ -85,7 +85,7 @@ describe('leader-follower over HTTP', () => {
   }
 
   for (const { path, method, example } of leaderFollower.routes) {
-    it(`takes its own example of ${path}`, () => {
+    it(`accepts its own example for ${path}`, () => {
       const body = example.body === undefined ? '' : JSON.stringify(example.body);
       assert('type' in understood(method, example.path, body));
     });
@@ -123,7 +123,7 @@ describe('leader-follower over HTTP', () => {
     ],
     [{ type: 'about', about: { node: 'n1' } }, 200, { node: 'n1' }],
   ] as [Response, number, Json][]) {
-    it(`answers ${JSON.stringify(response)} with ${status}`, () => {
+    it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
       assert.deepEqual(leaderFollower.toAnswer(response), { status, body });
     });
   }

@@ -1,4 +1,4 @@
-/** What the model says of itself, for each of its options. */
+/** The model's claims for each set of options. */
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { majority, reachedBy } from '../../../nodes/kernel/quorum.ts';
@@ -30,16 +30,16 @@ describe('the leader-follower model', () => {
       for (const ack of acks) {
         const claim = leaderFollower.claim({ failover, ack, reads });
         assert.deepEqual(claim.guarantees, guarantees);
-        // Where any node answers reads, and wherever it is claimed, the end of a run waits until all nodes agree.
+        // If any node serves reads or convergence is claimed, a run ends by waiting for all nodes to agree.
         const waits = reads === 'any' || claim.guarantees.some((level) => level === 'convergence');
         assert.equal(claim.converges !== undefined, waits);
         assert.equal(claim.sessions, guarantees === perNode ? 'reads-at-one-node' : undefined);
-        assert(claim.because.length > 40, 'and says why');
+        assert(claim.because.length > 40, 'the claim is justified');
       }
     });
   }
 
-  it('recognises requests that are sent again wherever nothing that was applied is lost', () => {
+  it('deduplicates requests unless a failover can lose applied writes', () => {
     const { deduplicates } = leaderFollower;
     assert(typeof deduplicates === 'function');
     assert.equal(deduplicates({ failover: 'highest-log', ack: 'majority' }), true);
@@ -47,30 +47,30 @@ describe('the leader-follower model', () => {
     assert.equal(deduplicates({ failover: 'highest-log', ack: '1' }), false);
   });
 
-  it('lets a simulation vary only what changes no claim', () => {
+  it('varies only options that do not affect its claim', () => {
     for (const { name, vary = [] } of leaderFollower.options) {
       for (const value of vary)
         assert.deepEqual(leaderFollower.claim({ [name]: value }), leaderFollower.claim({}));
     }
   });
 
-  it('knows no bug but its own', () => {
+  it('rejects an unknown bug', () => {
     const init = { self: n1, peers: [], prng: createPrng(1), recovered: [], options: {} };
     assert.throws(() => leaderFollower.create({ ...init, bug: 'no-such-bug' }), /no bug named no-such-bug/);
   });
 });
 
-describe('numbers of copies', () => {
+describe('replication thresholds', () => {
   it('any two majorities share a node', () => {
     for (let nodes = 1; nodes < 30; nodes++) assert(2 * majority(nodes) > nodes);
   });
 
-  it('never show what an answer does not wait for, nor less than a majority if it does', () => {
+  it('make a write visible by the time it is acknowledged, and require a majority if the ack does', () => {
     for (const ack of ['none', '1', '2', '3', 'majority', 'all']) {
       for (let nodes = 1; nodes < 8; nodes++) {
         for (const failover of ['none', 'highest-log']) {
           const { toAnswer, toShow, toBeSafe } = copiesOf(parseOptions({ ack, failover }), nodes);
-          assert(toShow <= toAnswer, 'a client reads what it was told is written');
+          assert(toShow <= toAnswer, 'an acknowledged write is visible');
           if (failover === 'none') assert.deepEqual([toShow, toBeSafe], [1, 1]);
           else if (toAnswer >= majority(nodes))
             assert.deepEqual([toShow, toBeSafe], [toBeSafe, majority(nodes)]);
@@ -79,7 +79,7 @@ describe('numbers of copies', () => {
     }
   });
 
-  it('are reached by the highest values, and by nobody if there are too few nodes', () => {
+  it('yield the k-th highest value, or -Infinity if there are too few nodes', () => {
     assert.deepEqual(
       [1, 2, 3, 4].map((count) => reachedBy(count, [5, 9, 7])),
       [9, 7, 5, -Infinity],

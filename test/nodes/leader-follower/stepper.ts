@@ -1,4 +1,4 @@
-/** Nodes of leader-follower moved by hand, with its requests and logs in short. */
+/** Manually stepped leader-follower nodes, with shorthands for requests and logs. */
 import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import type { LeaderFollowerProtocol } from '../../../nodes/leader-follower/messages.ts';
@@ -22,14 +22,14 @@ export class Stepper extends ModelStepper<LeaderFollowerProtocol> {
     return this.request(node, { type: 'query', query: { type: 'get', key } });
   }
 
-  /** `written`, a value, or what went wrong, in a word; null while it is open. */
+  /** `written`, the value read, or the name of the error; null while it is pending. */
   outcome(id: RequestId): unknown {
     const response = this.response(id);
     if (response?.type === 'value') return response.value;
     return response?.type === 'refused' ? response.error : (response?.type ?? null);
   }
 
-  /** `1/1 2/1 (3/2)`: index and epoch of what the log of a node has, what is compacted in brackets. */
+  /** `(2/1) 3/1 4/2`: the index and epoch of each entry, after the compacted base in parentheses. */
   log(node: NodeId): string {
     const { baseIndex, baseTerm, entries } = this.status(node).log;
     const base = baseIndex === 0 ? [] : [`(${baseIndex}/${baseTerm})`];

@@ -1,4 +1,4 @@
-/** The log that several models replicate, in the word of none of them: here the term of an entry is its `epoch`. */
+/** The replicated log, independent of any model. Here the term of an entry is its `epoch`. */
 import assert from 'node:assert/strict';
 import { Log } from '../../../nodes/log/log.ts';
 
@@ -29,7 +29,7 @@ describe('log', () => {
     assert.deepEqual([log.lastIndex, log.lastTerm, log.termAt(0), log.termAt(1)], [0, 0, 0, null]);
   });
 
-  it('refuses an append that would leave a gap', () => {
+  it('rejects an append that would leave a gap', () => {
     assert.throws(() => {
       logOf(1).append(entries(3, 1));
     }, /no gaps/);
@@ -48,7 +48,7 @@ describe('log', () => {
     assert.deepEqual([view.baseIndex, terms()], [0, [1, 1, 2]]);
   });
 
-  it('knows the entries and terms of a view, and none that came after it', () => {
+  it('excludes later appends from the entries and terms of a view', () => {
     const log = logOf(1, 2);
     log.compactTo(1);
     const view = log.view();
@@ -81,7 +81,7 @@ describe('log', () => {
     });
   }
 
-  it('shows people only the last entries of a view, and none that came after it', () => {
+  it('serializes only the last entries of a view, without later appends', () => {
     const log = logOf(...Array.from({ length: 30 }, () => 1));
     const view = log.view();
     log.append(entries(31, 2));
@@ -100,7 +100,7 @@ describe('log', () => {
     assert.throws(() => log.slice(3, 1), /compacted/);
   });
 
-  // Ongaro §3.5: both sides pass over whole terms, so a rejection costs one message a term, not one an entry.
+  // Ongaro §3.5: both sides skip whole terms, so backtracking costs one message per term, not one per entry.
   for (const [terms, index, term, expected] of [
     [[1, 1, 2, 2, 2], 5, 2, 5],
     [[1, 1, 2, 2, 2], 5, 1, 2],

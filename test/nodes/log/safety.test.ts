@@ -1,4 +1,4 @@
-/** What a restart may do to a log; the tests of the models show the other properties in their words. */
+/** How a restart may change a log. The tests of each model cover the other safety properties. */
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { Log, type LogView, type Term } from '../../../nodes/log/log.ts';
@@ -17,7 +17,7 @@ function viewOf(terms: readonly Term[], baseIndex = 0, baseTerm = 0): LogView<En
   return log.view();
 }
 
-/** What is found when a node shows one log, and after a restart, in this term, the other one. */
+/** The violation, if any, when a node has one log before a restart, and the other afterwards in this term. */
 function foundIn(before: LogView<Entry>, after: LogView<Entry>, term: Term): string | null {
   const observe = durableLog<Entry>();
   const shown = { node: nodeId(1), isLeader: false, committedIndex: 0, term };
@@ -28,7 +28,7 @@ function foundIn(before: LogView<Entry>, after: LogView<Entry>, term: Term): str
 describe('a log after a restart', () => {
   const compacted = viewOf([], 5, 2);
 
-  it('may not have lost the snapshot with which it ended', () => {
+  it('must not lose the snapshot at which it ended', () => {
     assert.equal(
       foundIn(compacted, viewOf([]), 3),
       'the log of n1 shrank from 5 to 0 entries across a restart',
@@ -36,7 +36,7 @@ describe('a log after a restart', () => {
     assert.notEqual(foundIn(compacted, viewOf([1, 1], 1, 1), 3), null);
   });
 
-  it('has what was compacted, whoever leads later', () => {
+  it('must keep its compacted prefix, even under a later leader', () => {
     assert.notEqual(foundIn(compacted, viewOf([], 5, 3), 4), null);
     assert.notEqual(foundIn(viewOf([2], 5, 2), viewOf([3, 3], 5, 3), 4), null);
     assert.equal(foundIn(compacted, viewOf([2, 2], 3, 1), 4), null);

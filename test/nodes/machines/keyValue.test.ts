@@ -8,7 +8,7 @@ const put = (key: string, value: Json): Operation => ({ type: 'put', key, value 
 const cas = (key: string, from: Json, to: Json): Operation => ({ type: 'cas', key, from, to });
 const txn = (...steps: MicroOperation[]): Operation => ({ type: 'txn', txn: steps });
 
-/** What is left of operations applied in order. */
+/** The state after applying these operations in order. */
 function stateAfter(...operations: Operation[]): Record<string, Json> {
   const machine = new KeyValueMachine();
   for (const operation of operations) machine.apply(operation);
@@ -16,7 +16,7 @@ function stateAfter(...operations: Operation[]): Record<string, Json> {
 }
 
 describe('the key–value machine', () => {
-  it('reads null where nothing is', () => {
+  it('reads a missing key as null', () => {
     assert.deepEqual(new KeyValueMachine().query({ type: 'get', key: 'x' }), {
       type: 'value',
       key: 'x',
@@ -24,7 +24,7 @@ describe('the key–value machine', () => {
     });
   });
 
-  it('takes null as absence, in both directions', () => {
+  it('treats null as absence in both writes and compare-and-set', () => {
     assert.deepEqual(stateAfter(put('x', 1), put('x', null)), {});
     assert.deepEqual(stateAfter(put('x', 1), { type: 'delete', key: 'x' }), {});
     assert.deepEqual(stateAfter(cas('x', null, 1)), { x: 1 });
@@ -39,7 +39,7 @@ describe('the key–value machine', () => {
     assert.equal(machine.read('x'), 1);
   });
 
-  it('runs the steps of a transaction one after another, each seeing those before', () => {
+  it('runs the steps of a transaction in order, each seeing the earlier ones', () => {
     const machine = new KeyValueMachine([['q', [1, 2]]]);
     const result = machine.apply(
       txn(
@@ -76,7 +76,7 @@ describe('the key–value machine', () => {
     ['a sum leaves what JSON can say', ['add', 'x', 1e308, 0], ['add', 'x', 1e308, 0]],
     ['a list is added to', ['add', 'l', 1, 0]],
   ] as [string, ...MicroOperation[]][]) {
-    it(`leaves nothing of a transaction in which ${why}`, () => {
+    it(`aborts the whole transaction if ${why}`, () => {
       const machine = new KeyValueMachine([
         ['x', 1],
         ['l', [1]],
@@ -87,7 +87,7 @@ describe('the key–value machine', () => {
     });
   }
 
-  it('is the same after a snapshot, through JSON', () => {
+  it('round-trips through a JSON snapshot', () => {
     const machine = new KeyValueMachine();
     machine.apply(put('x', { deep: [null, 'ü', { a: 1 }] }));
     machine.apply(txn(['append', 'l', 'a'], ['append', 'l', 'b']));
@@ -95,7 +95,7 @@ describe('the key–value machine', () => {
     assert.deepEqual(restored.snapshot(), machine.snapshot());
   });
 
-  it('compares JSON by content: a copy is equal, whatever the order of its members', () => {
+  it('compares JSON by value, ignoring the order of fields', () => {
     const reversed = (value: Json): Json => {
       if (value === null || typeof value !== 'object') return value;
       if (Array.isArray(value)) return value.map((item) => reversed(item as Json));

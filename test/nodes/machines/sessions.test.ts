@@ -14,14 +14,14 @@ describe('sessions (Ongaro §6.3)', () => {
     assert.equal(sessions.resultOf({ client: 'd', number: 1 }), null);
   });
 
-  it('neither apply nor vouch for a request that its client has left behind', () => {
+  it('report an unknown outcome for a superseded request', () => {
     const sessions = new Sessions(10);
     sessions.record({ client: 'c', number: 5 }, written(5));
     const result = sessions.resultOf({ client: 'c', number: 4 });
     assert.equal(result?.type === 'refused' && result.error, 'timeout');
   });
 
-  it('evict the session that was unused for longest', () => {
+  it('evict the least recently used session', () => {
     const sessions = new Sessions(2);
     sessions.record({ client: 'a', number: 1 }, written(1));
     sessions.record({ client: 'b', number: 1 }, written(2));
@@ -53,7 +53,7 @@ describe('sessions (Ongaro §6.3)', () => {
     ['c1/-1', null],
     ['c1/1.5', null],
   ] as const) {
-    it(`read the Request-Id ${JSON.stringify(text)}`, () => {
+    it(`parse the Request-Id ${JSON.stringify(text)}`, () => {
       assert.deepEqual(parseSerial(text), expected);
     });
   }

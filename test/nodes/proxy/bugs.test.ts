@@ -1,6 +1,6 @@
 /**
- * Proxies in front of both models, in the simulator: every way of reading keeps what is claimed, and what is not claimed
- * breaks. Their planted bugs are in ../pinnedBugs.ts.
+ * Simulates proxies in front of both log-based models. Every read mode upholds its claim, and unclaimed guarantees
+ * are refuted. The planted bugs are in ../pinnedBugs.ts.
  */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
@@ -21,7 +21,7 @@ function firstFailure(what: Campaign, seeds: number): Trial | null {
 const failover = 'failover=highest-log';
 
 describe('proxies', () => {
-  it('are found without a bug of theirs where there are none', () => {
+  it('must be enabled to plant a proxy bug', () => {
     assert.throws(
       () => campaignOf({ model: 'raft', set: [], timeLimit: 4, bug: 'retries-unsafe' }),
       /proxy=on/,
@@ -32,7 +32,7 @@ describe('proxies', () => {
     ['raft', 'reads=follower'],
     ['leader-follower', 'reads=any'],
   ] as const) {
-    it(`with ${set} of ${model}: reads of followers as they are, judged as linearizable, are not`, () => {
+    it(`are not linearizable with ${set} on ${model}`, () => {
       const flags = { model, set: [set], guarantee: 'linearizable' };
       assert.equal(firstFailure(campaign(flags), 10)?.kind, 'linearizable');
     });
@@ -49,7 +49,7 @@ describe('proxies', () => {
     ['leader-follower', 'proxyReads=leader', failover],
     ['leader-follower', 'proxyReads=quorum'],
   ]) {
-    it(`keep what ${model} claims with ${set.join(', ')}`, () => {
+    it(`uphold the claims of ${model} with ${set.join(', ')}`, () => {
       const failure = firstFailure(campaign({ ...(model && { model }), set }), 3);
       assert.equal(failure, null, failure?.explanation);
     });

@@ -1,4 +1,4 @@
-/** Proxies in a cluster: what serves clients goes on when one of them dies, simulated and on real sockets. */
+/** Clients are still served when one proxy dies, both in the simulator and over real sockets. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { planTrial, simulatePlan, judgePlan } from '../../../harness/runtime/sim/trial.ts';
@@ -12,7 +12,7 @@ import { eventually } from '../../eventually.ts';
 import { MemoryDisk } from '../host/memoryDisk.ts';
 
 describe('proxies in a cluster', () => {
-  it('one that is dead stops nobody: clients go to the other one', () => {
+  it('clients fail over to the other proxy when one dies', () => {
     const campaign = campaignOf({
       model: 'raft',
       nodes: 3,
@@ -75,7 +75,7 @@ describe('proxies in a cluster', () => {
             node,
             roster.nodes.filter((other) => other !== node),
           );
-        // Those that were started first did not know where the others would be.
+        // Nodes that started earlier did not know the addresses of later ones.
         for (const node of running)
           for (const [peer, url] of urls)
             if (url !== `http://127.0.0.1:${node.port}`) node.peers.setAddress(peer, url);
@@ -97,11 +97,11 @@ describe('proxies in a cluster', () => {
   }
 });
 
-/** Asks until the answer is not that this is impossible just now: a leader may have to be elected first. */
+/** Retries on a 5xx, because a leader may have to be elected first. */
 async function ask(url: string, body?: object): Promise<{ status: number; body: unknown }> {
   let last = { status: 0, body: null as unknown };
   await eventually(
-    () => `an answer of ${url}, not ${JSON.stringify(last)}`,
+    () => `a response from ${url}, not ${JSON.stringify(last)}`,
     async () => {
       const request = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };
       const answer = await fetch(url, request);

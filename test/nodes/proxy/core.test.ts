@@ -1,23 +1,23 @@
-/** A proxy, step by step: where it goes, what it sends again, and what it says in the end. */
+/** Manually stepped tests of a proxy: routing, retries and final responses. */
 import assert from 'node:assert/strict';
 import { busy, elsewhere, lost, n1, n2, n3, ok, ProxyStepper } from './stepper.ts';
 
 describe('proxy', () => {
   describe('finds the leader', () => {
-    it('by asking all nodes at its start, and again and again, one question at a time to each', () => {
+    it('by polling all nodes periodically, with one request in flight to each', () => {
       const proxy = new ProxyStepper();
       assert.deepEqual(
         proxy.polls.map(({ to }) => to),
         [n1, n2, n3],
       );
       proxy.run(1000);
-      assert.equal(proxy.polls.length, 3, 'none has answered');
+      assert.equal(proxy.polls.length, 3, 'no node has responded');
       proxy.hear(n2, 1, n3);
       proxy.run(300);
       assert.equal(proxy.polls.length, 4);
     });
 
-    it('and follows the later term, whoever says so, and whatever is said later of an earlier one', () => {
+    it('by the highest reported term, whichever node reports it', () => {
       const proxy = new ProxyStepper();
       proxy.hear(n2, 3);
       proxy.hear(n1, 2);
@@ -32,21 +32,21 @@ describe('proxy', () => {
       assert.equal(proxy.core.status().leader, n3);
     });
 
-    it('by the hint of a node that refuses, once; then it makes a pause', () => {
+    it('by following the first redirect immediately, and later ones after a backoff', () => {
       const proxy = new ProxyStepper();
       proxy.hear(n1, 1);
       const id = proxy.put('c/1');
       proxy.answer(elsewhere(n2));
       assert.equal(proxy.to, n2);
       proxy.answer(elsewhere(n1));
-      assert.equal(proxy.asked.length, 0, 'two that take each other for the leader');
+      assert.equal(proxy.asked.length, 0, 'two nodes redirect to each other');
       proxy.run(50);
       assert.equal(proxy.to, n1);
       proxy.answer(ok);
       assert.deepEqual(proxy.answers.get(id), ok);
     });
 
-    it('does not follow a hint to a node that it does not know', () => {
+    it('without following a redirect to an unknown node', () => {
       const proxy = new ProxyStepper();
       proxy.hear(n1, 1);
       proxy.put('c/1');
@@ -56,7 +56,7 @@ describe('proxy', () => {
     });
   });
 
-  describe('takes reads', () => {
+  describe('routes reads', () => {
     const readers = (options: Record<string, string>): string[] => {
       const proxy = new ProxyStepper(options);
       proxy.hear(n1, 1);
@@ -64,13 +64,13 @@ describe('proxy', () => {
       return proxy.asked.map(({ to }) => to);
     };
 
-    it('to followers in turn, to the leader, or to all nodes in turn', () => {
+    it('round-robin to followers, to the leader, or round-robin to all nodes', () => {
       assert.deepEqual(new Set(readers({})), new Set([n2, n3]));
       assert.deepEqual(new Set(readers({ reads: 'leader' })), new Set([n1]));
       assert.deepEqual(new Set(readers({ reads: 'any' })), new Set([n1, n2, n3]));
     });
 
-    it('elsewhere after a node has failed', () => {
+    it('away from a node that has failed', () => {
       const proxy = new ProxyStepper();
       proxy.hear(n1, 1);
       const id = proxy.get();
@@ -83,7 +83,7 @@ describe('proxy', () => {
       assert(proxy.asked.every((asked) => asked.to !== to));
     });
 
-    it('and refuses what nobody answers, for certain: a read does nothing', () => {
+    it('until the deadline, then returns a definite error', () => {
       const proxy = new ProxyStepper();
       const id = proxy.get();
       for (let attempt = 0; attempt < 50 && !proxy.answers.has(id); attempt++) {
@@ -96,8 +96,8 @@ describe('proxy', () => {
     });
   });
 
-  describe('sends a write again', () => {
-    it('after an unclear outcome, under the Request-Id of the client', () => {
+  describe('retries a write', () => {
+    it("after an unknown outcome, with the client's Request-Id", () => {
       const proxy = new ProxyStepper();
       proxy.hear(n1, 1);
       const id = proxy.put('c/7');
@@ -108,7 +108,7 @@ describe('proxy', () => {
       assert.deepEqual(proxy.answers.get(id), ok);
     });
 
-    it('under an id of its own where the client gave none, the same for all attempts', () => {
+    it('with one generated Request-Id for all attempts, if the client sent none', () => {
       const proxy = new ProxyStepper();
       proxy.hear(n1, 1);
       proxy.put();
@@ -119,7 +119,7 @@ describe('proxy', () => {
       assert.deepEqual(proxy.requestIds, [first]);
     });
 
-    it('with ids that neither two open requests nor two lives share', () => {
+    it('with ids that are unique across pending requests and incarnations', () => {
       const proxy = new ProxyStepper();
       proxy.hear(n1, 1);
       proxy.put();
@@ -129,14 +129,14 @@ describe('proxy', () => {
       proxy.answer(ok);
       proxy.put();
       const third = proxy.requestIds.at(-1);
-      assert.equal(third, `${first.split('/')[0]}/2`, 'a lane that is free again goes on');
+      assert.equal(third, `${first.split('/')[0]}/2`, 'a released lane is reused');
       const later = new ProxyStepper({}, null, 2);
       later.hear(n1, 1);
       later.put();
       assert(![first, second].includes(later.requestIds[0] ?? ''));
     });
 
-    it('never to nodes that do not deduplicate: the outcome is open then', () => {
+    it('never after an unknown outcome with resend=off', () => {
       for (const unclear of [null, lost]) {
         const proxy = new ProxyStepper({ resend: 'off' });
         proxy.hear(n1, 1);
@@ -148,7 +148,7 @@ describe('proxy', () => {
       }
     });
 
-    it('also there after a refusal: nothing was started', () => {
+    it('after a definite rejection, even with resend=off', () => {
       const proxy = new ProxyStepper({ resend: 'off' });
       proxy.hear(n1, 1);
       const id = proxy.put('c/1');
@@ -158,7 +158,7 @@ describe('proxy', () => {
       assert.deepEqual(proxy.answers.get(id), ok);
     });
 
-    it('when nothing was heard for a while; what comes late is taken all the same', () => {
+    it('after an attempt times out, and still accepts its late response', () => {
       const proxy = new ProxyStepper();
       proxy.hear(n1, 1);
       const id = proxy.put('c/1');
@@ -170,8 +170,8 @@ describe('proxy', () => {
     });
   });
 
-  describe('says in the end', () => {
-    it('what the node said, whatever that is', () => {
+  describe('responds', () => {
+    it("with the node's final response, unchanged", () => {
       for (const status of [200, 400, 404, 409]) {
         const proxy = new ProxyStepper();
         proxy.hear(n1, 1);
@@ -182,7 +182,7 @@ describe('proxy', () => {
       }
     });
 
-    it('that a write certainly came to nothing, if all its attempts were refused', () => {
+    it('with a definite error if all attempts at a write were rejected', () => {
       const proxy = new ProxyStepper();
       const id = proxy.put('c/1');
       while (!proxy.answers.has(id)) {
@@ -192,7 +192,7 @@ describe('proxy', () => {
       assert.equal(proxy.answers.get(id)?.status, 503);
     });
 
-    it('that the outcome is open, if one attempt was unclear, whatever came after it', () => {
+    it('with an indefinite error if any attempt had an unknown outcome', () => {
       const proxy = new ProxyStepper();
       const id = proxy.put('c/1');
       proxy.answer(null);
@@ -204,14 +204,14 @@ describe('proxy', () => {
       assert.equal((proxy.answers.get(id)?.body as { code: number }).code, 0);
     });
 
-    it('something to everyone, though no node ever answers; and bounds what waits', () => {
+    it('to every request even if no node does, and limits pending requests', () => {
       const proxy = new ProxyStepper();
       proxy.hear(n1, 1);
       const ids = Array.from({ length: 300 }, (_, at) => (at % 2 === 0 ? proxy.put() : proxy.get()));
-      assert.equal(proxy.answers.size, 44, 'more than 256 are refused at once');
+      assert.equal(proxy.answers.size, 44, 'requests beyond 256 are rejected');
       assert.equal(proxy.core.status().open, 256);
       const underWay = proxy.asked.filter(({ to }) => to === n1).length;
-      assert(underWay <= 12, `${underWay} are under way to the leader`);
+      assert(underWay <= 12, `${underWay} are in flight to the leader`);
       proxy.run(1500);
       assert(ids.every((id) => proxy.answers.has(id)));
       assert.equal(proxy.core.status().open, 0);

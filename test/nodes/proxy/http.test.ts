@@ -1,4 +1,4 @@
-/** The client API of a proxy: requests are passed on as they came, or refused. */
+/** A proxy's client API: requests are forwarded unchanged, or rejected. */
 import assert from 'node:assert/strict';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
 import { proxy } from '../../../nodes/proxy/model.ts';
@@ -10,7 +10,7 @@ function understood(method: string, path: string, body = '', requestId?: string)
 }
 
 describe('proxy over HTTP', () => {
-  it('passes on what came, and tells reads from writes', () => {
+  it('forwards requests unchanged, and distinguishes reads from writes', () => {
     for (const [method, path, body, isRead] of [
       ['GET', '/get/k%2F1', undefined, true],
       ['POST', '/put', { key: 'k', value: [1, null] }, false],
@@ -27,7 +27,7 @@ describe('proxy over HTTP', () => {
     }
   });
 
-  it('refuses what makes no sense', () => {
+  it('rejects malformed requests', () => {
     for (const [method, path, body] of [
       ['POST', '/put', '{"key":"k"}'],
       ['POST', '/put', '{"key":"","value":1}'],
@@ -46,7 +46,7 @@ describe('proxy over HTTP', () => {
     assert.equal(understood('GET', '/nothing'), null);
   });
 
-  it('asks nodes for who leads, and understands nothing but a name with a term', () => {
+  it('polls /leader, and accepts only a 200 with a leader and a term', () => {
     assert.deepEqual(proxy.carried?.({ type: 'who-leads' }), { method: 'GET', path: '/leader' });
     const told = (status: number, body: null | object): unknown =>
       proxy.answered?.({ type: 'who-leads' }, { status, body: body as never });

@@ -1,4 +1,4 @@
-/** One proxy in memory, with three nodes behind it that answer what the test says, when it says so. */
+/** One in-memory proxy, in front of three fake nodes whose responses the test controls. */
 import assert from 'node:assert/strict';
 import { nodeId, requestId, type NodeId, type RequestId } from '../../../nodes/kernel/ids.ts';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
@@ -27,7 +27,7 @@ export class ProxyStepper {
   nowMs = 1000;
   readonly core: ProtocolCore<ProxyProtocol>;
   readonly answers = new Map<RequestId, WireAnswer>();
-  /** Requests of clients that were passed on and not answered yet, in their order. */
+  /** Forwarded requests that await a response, in order. */
   asked: Asked[] = [];
   polls: Asked[] = [];
   readonly timers = new Map<Timer, number>();
@@ -65,22 +65,22 @@ export class ProxyStepper {
     return this.request({ type: 'pass-on', isRead: true, request: { method: 'GET', path: '/get/x' } });
   }
 
-  /** Some node says who leads. */
+  /** Delivers a node's report of the leader. */
   hear(leader: NodeId, term: number, from = n1): void {
     this.step({ kind: 'message', from, message: { type: 'leads', said: { leader, term } } });
   }
 
-  /** The oldest request that was passed on is answered, or ends without an answer. */
+  /** Completes the oldest forwarded request with this response, or without one if it is null. */
   answer(answer: WireAnswer | null): Asked {
     const asked = this.asked.shift();
-    assert(asked, 'nothing was passed on');
+    assert(asked, 'nothing was forwarded');
     const told = proxy.answered?.(asked.message, answer);
-    assert(told, 'every end of a request is told');
+    assert(told, 'every outcome maps to a message');
     this.step({ kind: 'message', from: asked.to, message: told });
     return asked;
   }
 
-  /** Whom the oldest request went to. */
+  /** The target of the oldest forwarded request. */
   get to(): NodeId | undefined {
     return this.asked[0]?.to;
   }
@@ -89,7 +89,7 @@ export class ProxyStepper {
     return this.asked.map(({ message }) => proxy.carried?.(message)?.requestId);
   }
 
-  /** Time goes by, and timers fire. */
+  /** Advances time, and fires timers. */
   run(ms: number): void {
     const endMs = this.nowMs + ms;
     for (;;) {
@@ -105,7 +105,7 @@ export class ProxyStepper {
 
   private step(event: NodeEvent<ProxyProtocol>): void {
     const effects = this.core.step(event, { monotonicMs: this.nowMs, wallMs: this.nowMs });
-    assert.equal(effects.journal.length, 0, 'a proxy keeps nothing');
+    assert.equal(effects.journal.length, 0, 'a proxy persists nothing');
     for (const send of effects.sends)
       (send.message.type === 'who-leads' ? this.polls : this.asked).push(send);
     for (const { id, response } of effects.replies) {

@@ -1,6 +1,6 @@
 /**
- * What is not claimed does happen: judged against the next level, runs of these options are refuted within a few seeds,
- * by the anomaly that they are known for; judged against their own claim, the same runs are clean.
+ * Unclaimed guarantees really are violated. Checked against a stronger level, runs with these options show their
+ * typical anomaly within a few seeds. Checked against their own claim, the same runs pass.
  */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
@@ -12,10 +12,10 @@ interface Anomaly {
   readonly guarantee: string;
   readonly profile: string;
   readonly nodes?: number;
-  /** Where to begin: not many seeds later it is seen. */
+  /** The first seed to try, chosen so that the anomaly appears soon. */
   readonly seed?: number;
   readonly explanation: RegExp;
-  /** Nothing else is claimed. */
+  /** These options claim no guarantees. */
   readonly claimsNothing?: true;
 }
 
@@ -24,14 +24,14 @@ const inversion = /the earlier .* had already seen .*\(a new–old inversion\)/;
 
 const anomalies: readonly Anomaly[] = [
   {
-    what: 'quorums that do not meet read what is old',
+    what: 'non-intersecting quorums allow stale reads',
     set: ['r=1', 'w=1'],
     guarantee: 'linearizable',
     profile: 'slow',
     explanation: staleRead,
   },
   {
-    what: 'they are not even regular',
+    what: 'non-intersecting quorums are not even regular',
     set: ['r=1', 'w=1'],
     guarantee: 'regular',
     profile: 'slow',
@@ -45,21 +45,21 @@ const anomalies: readonly Anomaly[] = [
     explanation: inversion,
   },
   {
-    what: 'a repair that nobody waits for comes too late',
+    what: 'asynchronous read repair allows a new–old inversion',
     set: ['r=1', 'w=3', 'readRepair=async'],
     guarantee: 'linearizable',
     profile: 'slow',
     explanation: inversion,
   },
   {
-    what: 'clocks that differ lose acknowledged writes',
+    what: 'clock skew loses acknowledged writes',
     set: ['timestamps=wall'],
     guarantee: 'linearizable',
     profile: 'swarm',
     explanation: staleRead,
   },
   {
-    what: 'those who stand in are not asked by the next one',
+    what: 'reads miss writes that stand-ins hold',
     set: ['n=3', 'sloppy=on'],
     guarantee: 'linearizable',
     profile: 'partition',
@@ -67,7 +67,7 @@ const anomalies: readonly Anomaly[] = [
     explanation: /returned/,
   },
   {
-    what: 'level ONE reads what is old',
+    what: 'level ONE allows stale reads',
     set: ['level=ONE'],
     guarantee: 'linearizable',
     profile: 'slow',
@@ -86,7 +86,7 @@ const anomalies: readonly Anomaly[] = [
 
 const seedsMax = 40;
 
-describe('what quorum does not claim, in the simulator', () => {
+describe('guarantees that quorum does not claim, in the simulator', () => {
   for (const {
     what,
     set,
@@ -101,7 +101,7 @@ describe('what quorum does not claim, in the simulator', () => {
     const judged = (seed: number, level?: string): Trial =>
       runTrial(campaignOf({ ...flags, ...(level !== undefined && { guarantee: level }) }), seed);
 
-    it(`${what} (${set.join(' ')}, judged as ${guarantee})`, () => {
+    it(`${what} (${set.join(' ')}, checked as ${guarantee})`, () => {
       for (let seed = first; seed < first + seedsMax; seed++) {
         const trial = judged(seed, guarantee);
         if (trial.kind === null || !explanation.test(trial.explanation)) continue;

@@ -1,4 +1,4 @@
-/** Merkle trees, and the exchange that they guide: the same outcome as if both had exchanged everything. */
+/** Merkle trees and anti-entropy, which must give the same result as a full exchange. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { fanOut, leafOf, MerkleTree, versionDigest } from '../../../nodes/quorum/merkle.ts';
@@ -24,7 +24,7 @@ const puts = fc.array(
   { maxLength: 60 },
 );
 
-/** What exchanging everything would leave. */
+/** The result of a full exchange. */
 function merged(...all: readonly (readonly Put[])[]): Map<string, Version | null> {
   const keys = new Set(all.flat().map(({ key }) => key));
   return new Map(
@@ -54,11 +54,11 @@ const entry = (number: number, value = 1): Put => ({
 describe('a Merkle tree', () => {
   const entries = Array.from({ length: 500 }, (_, at) => entry(at));
 
-  it('has one digest for the same versions, in whatever order they came', () => {
+  it('has the same digest for the same versions, in any order', () => {
     assert.equal(treeOf(entries).digest(0, 0), treeOf([...entries].reverse()).digest(0, 0));
   });
 
-  it('differs from the root to the leaf of what differs, and nowhere else', () => {
+  it('differs only on the path from the root to the changed leaf', () => {
     const [one, other] = [treeOf(entries), treeOf([...entries.slice(0, 499), entry(499, 2)])];
     const leaf = leafOf('k499');
     const differing = (level: number): number[] =>
@@ -70,7 +70,7 @@ describe('a Merkle tree', () => {
     assert.deepEqual(differing(2), [leaf]);
   });
 
-  it('forgets what is taken away, also after digests were asked for', () => {
+  it('restores its digest when a version is removed, even after caching', () => {
     const tree = treeOf(entries);
     const before = tree.digest(0, 0);
     const { key, version } = entry(1000);
@@ -80,7 +80,7 @@ describe('a Merkle tree', () => {
     assert.equal(tree.digest(0, 0), before);
   });
 
-  it('digests value and timestamp alike', () => {
+  it('includes the key, value and timestamp in a digest', () => {
     const digests = [
       versionDigest('k', { value: 1, timestamp: [1, 1] }),
       versionDigest('k', { value: 2, timestamp: [1, 1] }),
@@ -114,7 +114,7 @@ describe('anti-entropy', () => {
     );
   });
 
-  it('exchanges what differs, and no more', () => {
+  it('transfers only the versions that differ', () => {
     const cluster = new Stepper(2, { options });
     for (let at = 0; at < 300; at++) {
       for (const node of [n1, n2]) cluster.put(node, `k${at}`, at, [1, 1]);
@@ -136,7 +136,7 @@ describe('anti-entropy', () => {
     assert.deepEqual(cluster.held(n2, 'k7'), version);
   });
 
-  it('says nothing more once both hold the same', () => {
+  it('stops after the root digest if both replicas are equal', () => {
     const cluster = new Stepper(2, { options });
     for (const node of [n1, n2]) cluster.put(node, 'k', 1, [1, 1]);
     cluster.fire(n1, 'anti-entropy');
@@ -144,14 +144,14 @@ describe('anti-entropy', () => {
     assert.deepEqual(cluster.letters, []);
   });
 
-  it('takes turns among peers, and spreads a version to all', () => {
+  it('rotates through peers, and spreads a version to all', () => {
     const cluster = new Stepper(3, { options });
     cluster.put(n1, 'k', 1);
     cluster.run(400);
     for (const node of [n2, n3]) assert.equal(cluster.held(node, 'k')?.value, 1);
   });
 
-  it('gives nodes only what they are replicas of', () => {
+  it('sends nodes only the keys that they replicate', () => {
     const cluster = new Stepper(5, { options: { ...options, n: 2, r: 2, w: 2 } });
     for (let at = 0; at < 40; at++) cluster.write(n1, `k${at}`, at);
     cluster.run(3000);
@@ -161,7 +161,7 @@ describe('anti-entropy', () => {
     }
   });
 
-  it('begins anew when a message is lost', () => {
+  it('starts over in the next round if a message is lost', () => {
     const cluster = new Stepper(2, { options });
     cluster.put(n1, 'k', 1);
     cluster.fire(n1, 'anti-entropy');

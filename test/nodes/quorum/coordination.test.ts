@@ -1,11 +1,11 @@
-/** Reads and writes by quorums, after the papers: what each phase waits for, and what a client is told. */
+/** Quorum reads and writes as in the papers: what each phase waits for, and what the client receives. */
 import assert from 'node:assert/strict';
 import type { Message, Timestamp } from '../../../nodes/quorum/messages.ts';
 import { from, n1, n2, n3, n4, n5, ofType, Stepper, to } from './stepper.ts';
 
 const timestampOf = (cluster: Stepper, key: string): Timestamp | undefined => cluster.newest(key)?.timestamp;
 
-/** x is 1 at n1 and n2, and n3 has not heard of it. */
+/** x is 1 at n1 and n2, and absent at n3. */
 function laggingThird(options = {}): Stepper {
   const cluster = new Stepper(3, { options: { handoff: 'off', ...options } });
   cluster.isolate(n3);
@@ -18,7 +18,7 @@ function laggingThird(options = {}): Stepper {
 }
 
 describe('a write (Lynch & Shvartsman 1997)', () => {
-  it('first asks for the highest timestamp, and issues a higher one with its own number', () => {
+  it('first queries the highest timestamp, then issues a higher one with its node number', () => {
     const cluster = new Stepper(3);
     cluster.put(n3, 'x', 'old', [7, 3]);
     const write = cluster.write(n2, 'x', 'new');
@@ -29,7 +29,7 @@ describe('a write (Lynch & Shvartsman 1997)', () => {
     cluster.settle();
     const response = cluster.response(write);
     assert(response?.type === 'written');
-    // It has asked two of three: n2 itself, and whoever answered first.
+    // The read quorum is n2 itself and the first node to respond.
     assert.equal((response.version.timestamp as [number, number])[1], 2);
     cluster.settle();
     const again = cluster.write(n3, 'x', 'newer');
@@ -44,13 +44,13 @@ describe('a write (Lynch & Shvartsman 1997)', () => {
     cluster.settle(ofType('read', 'version'));
     assert.equal(cluster.response(write), null, 'its own disk is one of two');
     cluster.deliver(to(n2));
-    assert.equal(cluster.response(write), null, 'n2 holds it, but nobody knows');
+    assert.equal(cluster.response(write), null, 'n2 has not acknowledged it yet');
     cluster.deliver(from(n2));
     assert.equal(cluster.response(write)?.type, 'written');
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('gives two writes at one coordinator different timestamps, however they overlap', () => {
+  it('gets a different timestamp than concurrent writes at the same coordinator', () => {
     const cluster = new Stepper(3);
     const writes = [cluster.write(n1, 'x', 1), cluster.write(n1, 'x', 2), cluster.write(n1, 'x', 3)];
     cluster.settle();
@@ -62,7 +62,7 @@ describe('a write (Lynch & Shvartsman 1997)', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('does not use a timestamp again after a restart, be the coordinator a replica of the key or not', () => {
+  it('never reuses a timestamp after a restart, whether or not the coordinator replicates the key', () => {
     for (const key of ['a', 'b', 'c', 'd']) {
       const cluster = new Stepper(4, { options: { n: 2, r: 1, w: 1 } });
       cluster.write(n1, key, 1);
@@ -76,7 +76,7 @@ describe('a write (Lynch & Shvartsman 1997)', () => {
     }
   });
 
-  it('is refused for sure when no quorum told its timestamps: nothing was started', () => {
+  it('fails definitely if the query phase reaches no quorum', () => {
     const cluster = new Stepper(3);
     cluster.isolate(n1);
     const write = cluster.write(n1, 'x', 1);
@@ -87,7 +87,7 @@ describe('a write (Lynch & Shvartsman 1997)', () => {
     assert.equal(cluster.newest('x'), null);
   });
 
-  it('is left open when it was issued and found no quorum: it may take effect', () => {
+  it('has an unknown outcome if it was issued but missed its quorum, and may take effect', () => {
     const cluster = new Stepper(3);
     const write = cluster.write(n1, 'x', 1);
     cluster.settle(ofType('read', 'version'));
@@ -99,10 +99,10 @@ describe('a write (Lynch & Shvartsman 1997)', () => {
     assert.equal(cluster.held(n1, 'x')?.value, 1);
     cluster.heal();
     cluster.run(1000);
-    assert.equal(cluster.held(n3, 'x')?.value, 1, 'and so it does');
+    assert.equal(cluster.held(n3, 'x')?.value, 1, 'the write took effect');
   });
 
-  it('asks again where no answer came', () => {
+  it('retries replicas that have not responded', () => {
     const cluster = new Stepper(3);
     const write = cluster.write(n1, 'x', 1);
     cluster.drop();
@@ -112,25 +112,25 @@ describe('a write (Lynch & Shvartsman 1997)', () => {
 });
 
 describe('a read (Attiya, Bar-Noy & Dolev 1995)', () => {
-  it('returns the newest of what r replicas hold', () => {
+  it('returns the newest version among r replicas', () => {
     const cluster = laggingThird();
     const read = cluster.read(n3, 'x');
     cluster.settle();
     assert.equal(cluster.valueRead(read), 1);
   });
 
-  it('writes back what it returns, and answers when w replicas hold it', () => {
+  it('writes its version back, and responds once w replicas hold it', () => {
     const cluster = new Stepper(3, { options: { handoff: 'off' } });
     cluster.put(n1, 'x', 1, [1, 1]);
     const read = cluster.read(n2, 'x');
     cluster.settle(ofType('read'));
     cluster.deliver(from(n1));
     assert.equal(cluster.held(n2, 'x')?.value, 1, 'at its own replica, at once');
-    assert.equal(cluster.valueRead(read), 1, 'which makes two');
+    assert.equal(cluster.valueRead(read), 1, 'two replicas hold it');
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('does not answer while fewer than w replicas are known to hold it', () => {
+  it('does not return a value until w replicas are known to hold it', () => {
     const cluster = new Stepper(3, { options: { handoff: 'off', r: 1, w: 3 } });
     cluster.put(n1, 'x', 1, [1, 1]);
     cluster.isolate(n3);
@@ -142,7 +142,7 @@ describe('a read (Attiya, Bar-Noy & Dolev 1995)', () => {
     assert.equal(response?.type === 'no-quorum' && response.error, 'temporarily-unavailable');
   });
 
-  it('answers that there is nothing, without repair', () => {
+  it('reports a missing key without repair', () => {
     const cluster = new Stepper(3);
     const read = cluster.read(n1, 'x');
     cluster.settle();
@@ -168,7 +168,7 @@ describe('a read (Attiya, Bar-Noy & Dolev 1995)', () => {
     assert.equal(cluster.held(n3, 'x'), null);
   });
 
-  it('counts no answer to an operation of an earlier life', () => {
+  it('ignores a response to an operation of an earlier incarnation', () => {
     const cluster = new Stepper(3, { options: { readRepair: 'off' } });
     cluster.read(n1, 'x');
     cluster.deliver(ofType('read'));
@@ -187,7 +187,7 @@ describe('a read (Attiya, Bar-Noy & Dolev 1995)', () => {
 });
 
 describe('new–old inversion', () => {
-  /** A write reaches one replica; a first read sees it there, a second one asks the other two. */
+  /** A write reaches one replica. The first read sees it there, and a second read queries the other two. */
   function seenAndGone(readRepair: string): unknown[] {
     const cluster = new Stepper(3, { options: { readRepair, handoff: 'off' } });
     cluster.put(n1, 'x', 'new', [1, 1]);
@@ -204,17 +204,17 @@ describe('new–old inversion', () => {
     return [cluster.valueRead(first), cluster.valueRead(second)];
   }
 
-  it('is what write-back is for: seen once, seen ever after', () => {
+  it('is prevented by write-back', () => {
     assert.deepEqual(seenAndGone('sync'), ['new', 'new']);
   });
 
-  it('happens without it', () => {
+  it('occurs without write-back', () => {
     assert.deepEqual(seenAndGone('off'), ['new', null]);
   });
 });
 
-describe('levels (Dynamo’s r and w, request by request)', () => {
-  it('ONE is content with the nearest replica', () => {
+describe('per-request consistency levels', () => {
+  it('ONE needs only the local replica', () => {
     const cluster = new Stepper(3);
     cluster.isolate(n1);
     const write = cluster.write(n1, 'x', 1, 'ONE');
@@ -235,15 +235,15 @@ describe('levels (Dynamo’s r and w, request by request)', () => {
     assert.equal(cluster.response(again)?.type, 'written');
   });
 
-  it('the level of the node counts where none is given', () => {
+  it("the node's level is the default", () => {
     const cluster = new Stepper(3, { options: { level: 'ONE' } });
     cluster.isolate(n1);
     assert.equal(cluster.response(cluster.write(n1, 'x', 1))?.type, 'written');
   });
 });
 
-describe('any node coordinates any key', () => {
-  it('also keys of which it is no replica', () => {
+describe('any node', () => {
+  it('coordinates keys that it does not replicate', () => {
     const cluster = new Stepper(5, { options: { n: 3 } });
     for (let at = 0; at < 20; at++) {
       const key = `k${at}`;
@@ -261,8 +261,8 @@ describe('any node coordinates any key', () => {
   });
 });
 
-describe('nothing stays open', () => {
-  it('every request is answered in the end, and nothing is kept of it', () => {
+describe('a coordinator', () => {
+  it('eventually responds to every request, and releases its state', () => {
     const cluster = new Stepper(3);
     cluster.isolate(n1);
     cluster.isolate(n2);
@@ -272,14 +272,14 @@ describe('nothing stays open', () => {
     for (const node of cluster.nodes) assert.equal(cluster.status(node).coordinating, 0);
   });
 
-  it('refuses what is too much', () => {
+  it('rejects operations beyond its limit', () => {
     const cluster = new Stepper(3);
     for (let at = 0; at < 10_000; at++) cluster.read(n1, 'x');
     const response = cluster.response(cluster.read(n1, 'x'));
     assert.equal(response?.type === 'no-quorum' && response.error, 'temporarily-unavailable');
   });
 
-  it('takes old and foreign messages without harm', () => {
+  it('ignores stale and unsolicited messages', () => {
     const cluster = new Stepper(3);
     const strays: Message[] = [
       { type: 'version', operation: 1, key: 'x', version: null },

@@ -1,4 +1,4 @@
-/** Hinted handoff, sloppy quorums, and what a journal keeps of them. */
+/** Hinted handoff, sloppy quorums, and their journal records. */
 import assert from 'node:assert/strict';
 import { HandoffHints } from '../../../nodes/quorum/handoffHints.ts';
 import { n1, n2, n3, n4, n5, Stepper, to } from './stepper.ts';
@@ -9,7 +9,7 @@ const version = (counter: number, value: unknown = counter) => ({
 });
 
 describe('hints', () => {
-  it('are kept for each node and key, the newest one', () => {
+  it('keep only the newest version per node and key', () => {
     const hints = new HandoffHints();
     assert.equal(hints.add(n1, 'x', version(2)), true);
     assert.equal(hints.add(n1, 'x', version(1)), false);
@@ -20,7 +20,7 @@ describe('hints', () => {
     assert.equal(hints.newestOf('y'), null);
   });
 
-  it('go when their node has this or a later one, not an earlier one', () => {
+  it('are dropped once their node acknowledges the same or a later timestamp', () => {
     const hints = new HandoffHints();
     hints.add(n1, 'x', version(2));
     assert.equal(hints.drop(n1, 'x', [1, 9]), null);
@@ -30,7 +30,7 @@ describe('hints', () => {
     assert.deepEqual(hints.nodes, []);
   });
 
-  it('are sent in batches, the next one when the last is answered', () => {
+  it('are sent in batches, each after the previous one is acknowledged', () => {
     const hints = new HandoffHints();
     for (let at = 0; at < 150; at++) hints.add(n1, `k${at}`, version(1));
     const sizes: number[] = [];
@@ -45,7 +45,7 @@ describe('hints', () => {
 });
 
 describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
-  it('brings a replica what it missed while it was down', () => {
+  it('delivers the writes that a replica missed while it was down', () => {
     const cluster = new Stepper(3);
     cluster.crash(n3);
     const write = cluster.write(n1, 'x', 1);
@@ -59,7 +59,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('does so also when the coordinator crashed meanwhile', () => {
+  it('survives a restart of the coordinator', () => {
     const cluster = new Stepper(3, { options: { readRepair: 'off' } });
     cluster.crash(n3);
     cluster.write(n1, 'x', 1);
@@ -71,7 +71,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('does so for a write that missed its quorum: its outcome was open', () => {
+  it('delivers a write that missed its quorum', () => {
     const cluster = new Stepper(3, { options: { r: 1, w: 3 } });
     cluster.crash(n2, n3);
     const write = cluster.write(n1, 'x', 1);
@@ -83,7 +83,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     for (const node of [n2, n3]) assert.equal(cluster.held(node, 'x')?.value, 1);
   });
 
-  it('leaves what is newer alone', () => {
+  it('does not overwrite a newer version', () => {
     const cluster = new Stepper(3);
     cluster.isolate(n3);
     cluster.write(n1, 'x', 'old');
@@ -92,11 +92,11 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     cluster.heal();
     cluster.run(500);
     assert.equal(cluster.held(n3, 'x')?.value, 'new');
-    assert.equal(cluster.status(n1).hints, 0, 'and the hint is not needed any more');
+    assert.equal(cluster.status(n1).hints, 0, 'the hint is dropped');
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('hands thousands of hints over in little time', () => {
+  it('delivers a thousand hints without waiting between batches', () => {
     const cluster = new Stepper(3);
     cluster.crash(n3);
     for (let at = 0; at < 1000; at++) cluster.write(n1, `k${at}`, at);
@@ -108,7 +108,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     assert.equal(cluster.status(n1).hints, 0);
   });
 
-  it('with handoff=off keeps none', () => {
+  it('stores no hints with handoff=off', () => {
     const cluster = new Stepper(3, { options: { handoff: 'off' } });
     cluster.crash(n3);
     cluster.write(n1, 'x', 1);
@@ -122,7 +122,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
 
 describe('a sloppy quorum (DeCandia et al. 2007, §4.6)', () => {
   const options = { n: 3, sloppy: 'on', readRepair: 'off' };
-  /** The preference list of x, as far as a test needs it. */
+  /** The replicas of a key, and the other nodes. */
   const replicasOf = (key: string): { replicas: (typeof n1)[]; others: (typeof n1)[] } => {
     const cluster = new Stepper(5, { options });
     cluster.write(n1, key, 1, 'ALL');
@@ -131,7 +131,7 @@ describe('a sloppy quorum (DeCandia et al. 2007, §4.6)', () => {
     return { replicas, others: [n1, n2, n3, n4, n5].filter((node) => !replicas.includes(node)) };
   };
 
-  it('has others stand in for replicas that do not answer, and hand over later', () => {
+  it('uses stand-ins for unresponsive replicas, and delivers their hints later', () => {
     const { replicas, others } = replicasOf('x');
     const [first, ...down] = replicas;
     const [coordinator, other] = others;
@@ -142,7 +142,7 @@ describe('a sloppy quorum (DeCandia et al. 2007, §4.6)', () => {
     cluster.run(400);
     assert.equal(cluster.response(write)?.type, 'written');
     assert(cluster.status(other).hints + cluster.status(coordinator).hints > 0);
-    assert.equal(cluster.held(other, 'x'), null, 'a hint is no version of its own');
+    assert.equal(cluster.held(other, 'x'), null, 'a hint is not stored as a version');
     const read = cluster.read(coordinator, 'x');
     cluster.run(400);
     assert.equal(cluster.valueRead(read), 1);
@@ -153,7 +153,7 @@ describe('a sloppy quorum (DeCandia et al. 2007, §4.6)', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('a strict one does not', () => {
+  it('is not used with sloppy=off', () => {
     const { replicas, others } = replicasOf('x');
     const [coordinator] = others;
     assert(coordinator);
@@ -164,13 +164,13 @@ describe('a sloppy quorum (DeCandia et al. 2007, §4.6)', () => {
     assert.equal(cluster.response(write)?.type, 'no-quorum');
   });
 
-  it('forgets an acknowledged write for a while: that is why it claims convergence only', () => {
+  it('may miss an acknowledged write, so it claims only convergence', () => {
     const { replicas, others } = replicasOf('x');
     const [coordinator] = others;
     const [first, second, third] = replicas;
     assert(coordinator && first && second && third);
     const cluster = new Stepper(5, { options });
-    // One side of a split has one replica, the other one has two.
+    // One side of the partition has one replica, and the other has two.
     cluster.isolate(second, third);
     const write = cluster.write(coordinator, 'x', 1);
     cluster.run(400);
@@ -182,7 +182,7 @@ describe('a sloppy quorum (DeCandia et al. 2007, §4.6)', () => {
 });
 
 describe('the journal of a quorum node', () => {
-  it('is compacted, and brings back what it held: versions, timestamps, hints', () => {
+  it('is compacted, and recovers versions, timestamps and hints', () => {
     const cluster = new Stepper(4, { options: { n: 3 } });
     cluster.crash(n4);
     for (let at = 0; at < 1500; at++) {
@@ -199,7 +199,7 @@ describe('the journal of a quorum node', () => {
       [0, 1, 2, 3, 4, 5, 6].map((at) => cluster.held(n1, `k${at}`)),
       before,
     );
-    assert(cluster.status(n1).hints >= hints, 'and perhaps hints that were delivered since');
+    assert(cluster.status(n1).hints >= hints, 'delivered hints may be restored too');
     cluster.write(n1, 'k0', 'after');
     cluster.settle(to(n1));
     cluster.settle();

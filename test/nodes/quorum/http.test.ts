@@ -1,4 +1,4 @@
-/** The routes: what requests become, what they are answered, and that bad ones change nothing. */
+/** The client API: request mapping, response format and validation. */
 import assert from 'node:assert/strict';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -9,7 +9,7 @@ import { n1, Stepper } from './stepper.ts';
 
 const api = new ClientApi(quorum);
 
-/** What a request becomes, or the status of its refusal. */
+/** The mapped request, or the status of its rejection. */
 function understood(method: string, path: string, body?: Json): Request | number | null {
   const text = body === undefined ? '' : JSON.stringify(body);
   const result = api.understand({ method, path, requestId: undefined, body: text });
@@ -53,7 +53,7 @@ describe('quorum over HTTP', () => {
   }
 
   for (const { path, method, example } of quorum.routes) {
-    it(`takes its own example of ${path}`, () => {
+    it(`accepts its own example for ${path}`, () => {
       assert.equal(typeof understood(method, example.path, example.body), 'object');
     });
   }
@@ -90,8 +90,8 @@ describe('quorum over HTTP', () => {
     ['GET', '/put', undefined, 405],
     ['GET', '/get/', undefined, null],
   ] as [string, string, Json | undefined, number | null][]) {
-    it(`refuses ${method} ${path} ${JSON.stringify(body ?? null)}`, () => {
-      // What is refused here never reaches a core, so that no state can change.
+    it(`rejects ${method} ${path} ${JSON.stringify(body ?? null)}`, () => {
+      // A request rejected here never reaches a core, so no state can change.
       assert.equal(understood(method, path, body), status);
     });
   }
@@ -117,14 +117,14 @@ describe('quorum over HTTP', () => {
     ],
     [{ type: 'no-quorum', error: 'timeout', why: 'because' }, 503, { error: 'because', code: 0 }],
   ] as [Response, number, Json][]) {
-    it(`answers ${JSON.stringify(response)} with ${status}`, () => {
+    it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
       assert.deepEqual(toAnswer(response), { status, body });
     });
   }
 });
 
-describe('one replica alone', () => {
-  it('keeps the newer version, whatever kind of timestamp it has, and says so', () => {
+describe('a single replica', () => {
+  it('keeps the newer version across both kinds of timestamps, and reports outdated writes', () => {
     const cluster = new Stepper(1);
     const statuses = (
       [
@@ -140,12 +140,12 @@ describe('one replica alone', () => {
       const response = cluster.response(id);
       return response?.type === 'replica-written' && response.status;
     });
-    // 3 against 1 under one timestamp: the greater text stays, so that the order of arrival does not matter.
+    // Values 3 and 1 have the same timestamp. The greater text wins, so arrival order does not matter.
     assert.deepEqual(statuses, ['success', 'outdated', 'success', 'outdated', 'success', 'success']);
     assert.equal(cluster.held(n1, 'k')?.value, 6);
   });
 
-  it('gives a put without a timestamp one that is newer than what it holds', () => {
+  it('gives a put without a timestamp a newer one than the stored version has', () => {
     const cluster = new Stepper(1);
     cluster.put(n1, 'k', 'old', [7, 4]);
     const response = cluster.response(cluster.put(n1, 'k', 'new'));
@@ -154,7 +154,7 @@ describe('one replica alone', () => {
     assert.equal(cluster.held(n1, 'k')?.value, 'new');
   });
 
-  it('counts on from a time of day that somebody put', () => {
+  it('issues a logical timestamp above a stored wall-clock timestamp', () => {
     const cluster = new Stepper(1);
     cluster.put(n1, 'k', 'old', 1_750_000_000.25);
     const write = cluster.write(n1, 'k', 'new');
@@ -162,7 +162,7 @@ describe('one replica alone', () => {
     assert.deepEqual(response?.type === 'written' && response.version.timestamp, [1_750_000_001, 1]);
   });
 
-  it('has room for a later timestamp above the highest that it takes', () => {
+  it('can issue a timestamp above the highest one that it accepts', () => {
     const cluster = new Stepper(1);
     cluster.put(n1, 'k', 'old', [2 ** 52, 1]);
     cluster.write(n1, 'k', 'new');

@@ -1,4 +1,4 @@
-/** What the model says of itself, and what its options become in a cluster of some size. */
+/** The model's claims, and how its options resolve for a given cluster size. */
 import assert from 'node:assert/strict';
 import { planRun } from '../../../harness/engine/plan.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
@@ -17,7 +17,7 @@ const claimed = (given: OptionValues, nodes = 3): readonly string[] =>
   quorum.claim(sized(given, nodes)).guarantees;
 
 describe('what quorum claims', () => {
-  it('linearizable for all quorums that meet, and for no others', () => {
+  it('linearizable exactly when read and write quorums intersect', () => {
     for (let n = 1; n <= 5; n++) {
       for (let r = 1; r <= n; r++) {
         for (let w = 1; w <= n; w++) {
@@ -44,31 +44,31 @@ describe('what quorum claims', () => {
   ] as [OptionValues, string[]][]) {
     it(`${expected.join(' and ') || 'nothing'} with ${JSON.stringify(given)}`, () => {
       assert.deepEqual(claimed(given), expected);
-      assert(quorum.claim(sized(given, 3)).because.length > 40, 'and says why');
+      assert(quorum.claim(sized(given, 3)).because.length > 40, 'the claim is justified');
     });
   }
 
-  it('level ONE is enough where a key has one replica', () => {
+  it('linearizable at level ONE if each key has one replica', () => {
     assert.deepEqual(claimed({ n: 1, level: 'ONE' }), ['linearizable']);
   });
 
-  it('says how soon replicas agree where reads may differ, and only there', () => {
+  it('convergence timing only if reads may differ', () => {
     assert.equal(quorum.claim(sized({}, 3)).converges, undefined);
     const { converges } = quorum.claim(sized({ r: 1, w: 1, handoffInterval: 1000 }, 3));
     assert.deepEqual(converges, { intervalMs: 3000, deadlineMs: 30_000 });
   });
 
-  it('knows nothing of quorums that are given as numbers before it knows the size of the cluster', () => {
+  it('only convergence for explicit r and w while the cluster size is unknown', () => {
     assert.deepEqual(quorum.claim(defaultOptions(quorum)).guarantees, ['linearizable']);
     assert.deepEqual(quorum.claim({ ...defaultOptions(quorum), r: 2, w: 2 }).guarantees, ['convergence']);
   });
 
-  it('survives wrong clocks only where it does not look at them', () => {
+  it('tolerance of clock faults only with logical timestamps', () => {
     assert(quorum.survives(sized({}, 3)).includes('clocks'));
     assert(!quorum.survives(sized({ timestamps: 'wall' }, 3)).includes('clocks'));
   });
 
-  it('lets a simulation vary only what changes no claim', () => {
+  it('the same for every option value that a simulation may vary', () => {
     for (const base of [{}, { readRepair: 'off' }, { r: 1, w: 1 }] as OptionValues[]) {
       for (const { name, vary = [] } of quorum.options) {
         for (const value of vary) assert.deepEqual(claimed({ ...base, [name]: value }), claimed(base));
@@ -78,7 +78,7 @@ describe('what quorum claims', () => {
 });
 
 describe('the options of quorum', () => {
-  it('are all nodes, and majorities of them, unless they are given', () => {
+  it('default to all nodes for n, and to majorities for r and w', () => {
     for (const [nodes, majority] of [
       [1, 1],
       [2, 2],
@@ -98,7 +98,7 @@ describe('the options of quorum', () => {
     [{ n: 2, w: 3 }, /w is 3, but a key has 2 replicas/],
     [{ r: 1.5 }, /"r" must be a whole number/],
   ] as [OptionValues, RegExp][]) {
-    it(`refuses ${JSON.stringify(given)} for three nodes`, () => {
+    it(`reject ${JSON.stringify(given)} for three nodes`, () => {
       assert.throws(
         () => sized(given, 3),
         (error) => error instanceof OptionsError && problem.test(error.message),
@@ -106,7 +106,7 @@ describe('the options of quorum', () => {
     });
   }
 
-  it('lists all that is wrong', () => {
+  it('report all problems at once', () => {
     assert.throws(
       () => sized({ n: 2, r: 3, w: 3 }, 1),
       (error) => error instanceof OptionsError && error.problems.length === 3,
@@ -129,7 +129,7 @@ describe('a run of quorum', () => {
       }),
     );
 
-  it('knows its sizes, from which the claim follows, and its repro line leaves out what follows from the nodes', () => {
+  it('resolves n, r and w, and omits their defaults from the repro line', () => {
     const { config, model } = plan([], 5);
     assert.deepEqual([config.options['n'], config.options['r'], config.options['w']], [5, 3, 3]);
     assert(!reproLine(config, model).includes('--set'));
@@ -138,7 +138,7 @@ describe('a run of quorum', () => {
     assert.match(reproLine(loose.config, model), / --set r=1 --seed 1$/);
   });
 
-  it('is refused where its quorums cannot be, with the reason', () => {
+  it('is rejected with the reason if its quorums are impossible', () => {
     assert.throws(() => plan(['n=4']), {
       name: UsageError.name,
       message: /n is 4, but the cluster has only 3 nodes/,
@@ -147,7 +147,7 @@ describe('a run of quorum', () => {
 });
 
 describe('the quorum model', () => {
-  it('knows no bug but its own', () => {
+  it('rejects an unknown bug', () => {
     const init = { self: n1, peers: [], prng: createPrng(1), recovered: [], options: {} };
     assert.throws(() => quorum.create({ ...init, bug: 'no-such-bug' }), /no bug named no-such-bug/);
   });

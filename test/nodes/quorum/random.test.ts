@@ -1,6 +1,6 @@
 /**
- * Random schedules over a network in memory that loses, doubles and reorders, with crashes and cuts: no invariant
- * breaks, no request is answered twice or not at all, and in the end all replicas hold the same.
+ * Random schedules with crashes, partitions, and lost, duplicated and reordered messages. No invariant is violated,
+ * no request gets two responses or stays pending, and all replicas converge.
  */
 import assert from 'node:assert/strict';
 import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
@@ -30,7 +30,7 @@ class Chaos {
     else this.cluster.heal();
   }
 
-  /** What a crash leaves open ends in a broken connection. */
+  /** Requests pending at a crash end with a broken connection. */
   private crashOrStart(): void {
     const { cluster } = this;
     const node = this.prng.pick(cluster.nodes);
@@ -74,7 +74,7 @@ class Chaos {
 function settles(cluster: Stepper): void {
   cluster.heal();
   for (const node of cluster.nodes) if (!cluster.isUp(node)) cluster.start(node);
-  // The timers of the end of the random part were fired by hand, and are set anew by a restart.
+  // The random phase fired timers manually. A restart sets them again.
   cluster.restart(...cluster.nodes);
   cluster.run(3000);
 }
@@ -98,7 +98,7 @@ describe('quorum under random schedules', () => {
         const chaos = new Chaos(cluster, prng);
         for (let step = 0; step < 500; step++) chaos.act();
         const open = [...chaos.open];
-        // Whatever is still open is answered, unless a node went down after it was asked.
+        // Every pending request gets a response, unless a node has crashed since it was sent.
         cluster.run(1000);
         for (const node of cluster.nodes) {
           if (cluster.isUp(node)) assert.equal(cluster.status(node).coordinating, 0, `seed ${seed}`);
@@ -117,7 +117,7 @@ describe('quorum under random schedules', () => {
     });
   }
 
-  it('would notice: acknowledging before the journal breaks an invariant', () => {
+  it('detects the planted bug ack-before-write', () => {
     const isFound = Array.from({ length: 5 }, (_, seed) => seed).some((seed) => {
       const cluster = new Stepper(3, { bug: 'ack-before-write' });
       const chaos = new Chaos(cluster, createPrng(`mutant/${seed}`));

@@ -1,4 +1,4 @@
-/** Consistent hashing: every key has its replicas, all nodes agree on them, and few keys move when a node comes. */
+/** Consistent hashing: every key has replicas, all nodes agree on them, and few keys move when a node joins. */
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { hash32 } from '../../../nodes/kernel/hash.ts';
@@ -8,7 +8,7 @@ const nodes = (count: number) => Array.from({ length: count }, (_, at) => nodeId
 const keys = Array.from({ length: 2000 }, (_, at) => `k${at}`);
 
 describe('the ring', () => {
-  it('has a preference list of all nodes for every key, and the first of them hold it', () => {
+  it('gives each key a preference list of all nodes, starting with its replicas', () => {
     const ring = new Ring(nodes(5), 3);
     for (const key of keys) {
       const list = ring.preferenceList(key);
@@ -17,12 +17,12 @@ describe('the ring', () => {
     }
   });
 
-  it('is the same at every node that knows the same nodes', () => {
+  it('does not depend on the order of the nodes', () => {
     const [one, other] = [new Ring(nodes(5), 3), new Ring([...nodes(5)].reverse(), 3)];
     for (const key of keys) assert.deepEqual(one.preferenceList(key), other.preferenceList(key));
   });
 
-  it('walks as the paper says: from the point of the key to the first distinct nodes', () => {
+  it('lists distinct nodes clockwise from the hash of the key', () => {
     const all = nodes(4);
     const ring = new Ring(all, 2);
     const owned = all
@@ -35,7 +35,7 @@ describe('the ring', () => {
     }
   });
 
-  it('gives nodes fair shares, and moves few keys when one more comes', () => {
+  it('balances keys, and moves few of them when a node joins', () => {
     const [four, five] = [new Ring(nodes(4), 1), new Ring(nodes(5), 1)];
     const shares = new Map<string, number>();
     let moved = 0;
@@ -50,7 +50,7 @@ describe('the ring', () => {
     assert(moved < 700, `${moved} keys moved`);
   });
 
-  it('is one node when there is one', () => {
+  it('works with a single node', () => {
     assert.deepEqual(new Ring(nodes(1), 1).replicas('k'), nodes(1));
   });
 });

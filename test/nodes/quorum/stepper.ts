@@ -1,4 +1,4 @@
-/** Nodes of quorum moved by hand, with its requests and versions in short. */
+/** Manually stepped quorum nodes, with shorthands for requests and versions. */
 import assert from 'node:assert/strict';
 import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
@@ -11,7 +11,7 @@ import { ModelStepper, type Setup } from '../stepper.ts';
 export { from, n1, n2, n3, n4, n5, ofType, to } from '../stepper.ts';
 export type Letter = Stepper['letters'][number];
 
-/** Nothing in the background, so that a test moves everything itself. */
+/** Disables anti-entropy, so that the test controls all messages. */
 const quiet: OptionValues = { antiEntropyInterval: 0 };
 
 export class Stepper extends ModelStepper<QuorumProtocol> {
@@ -36,13 +36,13 @@ export class Stepper extends ModelStepper<QuorumProtocol> {
     });
   }
 
-  /** What a read was answered: the value, null if there is nothing; undefined while it is open or failed. */
+  /** The value that a read returned: null for a missing key, undefined if the read is pending or failed. */
   valueRead(id: RequestId): Json | undefined {
     const response = this.response(id);
     return response?.type === 'value' ? (response.version?.value ?? null) : undefined;
   }
 
-  /** What a node holds itself. */
+  /** The node's local version. */
   held(node: NodeId, key: string): Version | null {
     const response = this.response(this.request(node, { type: 'local-read', key }));
     assert(response?.type === 'value', 'a local read is answered at once');

@@ -1,4 +1,4 @@
-/** The order of versions: total, over both kinds of timestamps, and the same for everyone. */
+/** The order of versions is total across both kinds of timestamps, and the same on every node. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Timestamp, Version } from '../../../nodes/quorum/messages.ts';
@@ -24,7 +24,7 @@ const versions: fc.Arbitrary<Version> = fc.record(
 const settings = { seed: 7, numRuns: 2000 };
 
 describe('versions of a register', () => {
-  it('stand in a total order', () => {
+  it('are totally ordered', () => {
     fc.assert(
       fc.property(versions, versions, versions, (a, b, c) => {
         assert.equal(Math.sign(compareVersions(a, b)), -Math.sign(compareVersions(b, a)) + 0);
@@ -35,7 +35,7 @@ describe('versions of a register', () => {
     );
   });
 
-  it('leave the same one at every replica, in whatever order they come', () => {
+  it('have the same winner in any arrival order', () => {
     const chosen = fc
       .array(versions, { minLength: 1, maxLength: 6 })
       .chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })));
@@ -61,13 +61,13 @@ describe('versions of a register', () => {
     ],
     [1.5, [2, 1]],
   ] as [Timestamp, Timestamp][]) {
-    it(`have ${JSON.stringify(earlier)} before ${JSON.stringify(later)}`, () => {
+    it(`order ${JSON.stringify(earlier)} before ${JSON.stringify(later)}`, () => {
       assert(compareTimestamps(earlier, later) < 0);
       assert(compareTimestamps(later, earlier) > 0);
     });
   }
 
-  it('are covered by what is at least as late', () => {
+  it('are covered by an equal or later timestamp', () => {
     const version = { value: 1, timestamp: [2, 1] as const };
     assert.equal(covers(null, version), false);
     assert.equal(covers({ value: 0, timestamp: [1, 9] }, version), false);
@@ -79,20 +79,20 @@ describe('versions of a register', () => {
 describe('a wall clock', () => {
   const now = 1_750_000_000_123;
 
-  it('gives different nodes different ticks of the same millisecond, all within it', () => {
+  it('gives each node a distinct timestamp within the same millisecond', () => {
     const ticks = Array.from({ length: 25 }, (_, at) => wallTimestamp(now, at + 1, 0));
     assert.equal(new Set(ticks).size, 25);
     for (const tick of ticks) assert.equal(Math.floor(tick * 1000), now);
   });
 
-  it('never ticks twice alike, nor backwards, though the time of day is set back', () => {
+  it('issues strictly increasing timestamps, even if it is set back', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: -50, max: 50 }), { maxLength: 40 }), (offsets) => {
         let previous = 0;
         for (const offset of offsets) {
           const tick = wallTimestamp(now + offset, 3, previous);
           assert(tick > previous, `${tick} after ${previous}`);
-          assert.equal(Math.round(tick * 1e6) % 64, 3, 'and stays recognisable as its own');
+          assert.equal(Math.round(tick * 1e6) % 64, 3, 'it encodes the node number');
           previous = tick;
         }
       }),
@@ -100,7 +100,7 @@ describe('a wall clock', () => {
     );
   });
 
-  it('is the time of day in seconds, as other programs have it', () => {
+  it('is in seconds, as external programs expect', () => {
     assert(Math.abs(wallTimestamp(now, 1, 0) - now / 1000) < 0.001);
   });
 });

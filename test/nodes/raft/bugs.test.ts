@@ -1,6 +1,6 @@
 /**
- * The planted bugs: each does harm in a run small enough to follow by hand, and the same run without it is clean. Harm
- * is a broken invariant, or a wrong answer to a client.
+ * Each planted bug causes a failure in a run small enough to follow by hand, and the same run passes without it. A
+ * failure is a violated invariant or a wrong response to a client.
  */
 import assert from 'node:assert/strict';
 import { raft } from '../../../nodes/raft/model.ts';
@@ -23,18 +23,18 @@ describe('raft bugs', () => {
       try {
         isWrong = play(cluster);
       } catch (error) {
-        // With a bug, a script may not get as far as it means to.
+        // With a bug, a script may fail before it finishes.
         if (planted === null || cluster.violations.length === 0) throw error;
       }
       return isWrong === true || cluster.violations.length > 0;
     };
-    it(`${bug} does harm, and the correct rules do not`, () => {
+    it(`${bug} fails its scenario, which passes with the correct rules`, () => {
       assert.equal(doesHarm(null), false, 'without the bug');
       assert.equal(doesHarm(bug), true, 'with the bug');
     });
   }
 
-  it('all have a run that shows them', () => {
+  it('all have a scenario', () => {
     assert.deepEqual(
       raft.bugs.map(({ name }) => name),
       scenarios.map(({ bug }) => bug),

@@ -20,7 +20,7 @@ describe('raft membership changes', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('add a node once it has caught up, without a vote until then (§4.2.1)', () => {
+  it('add a node as a voter only once it has caught up (§4.2.1)', () => {
     for (let write = 0; write < 10; write++) cluster.put(n1, 'x', write);
     cluster.settle();
     const added = cluster.request(n1, { type: 'add-member', node: n4 });
@@ -33,12 +33,12 @@ describe('raft membership changes', () => {
     assert.equal(cluster.status(n4).appliedIndex, cluster.status(n1).appliedIndex);
   });
 
-  it('leave a joining node alone: it runs for no election', () => {
+  it('do not let a node campaign before it is added', () => {
     cluster.run(5000);
     assert.deepEqual([cluster.role(n4), cluster.status(n4).term], ['follower', 0]);
   });
 
-  it('give up on a new node that does not answer', () => {
+  it('give up on a new node that does not respond', () => {
     cluster.crash(n4);
     const added = cluster.request(n1, { type: 'add-member', node: n4 });
     cluster.run(3000);
@@ -46,7 +46,7 @@ describe('raft membership changes', () => {
     assert.deepEqual(cluster.status(n1).members, [n1, n2, n3]);
   });
 
-  it('count for majorities as soon as they are in the log (§4.1)', () => {
+  it('affect majorities as soon as they are in the log (§4.1)', () => {
     cluster.isolate(n3);
     cluster.request(n1, { type: 'add-member', node: n4 });
     cluster.settle();
@@ -69,7 +69,7 @@ describe('raft membership changes', () => {
     assert.deepEqual(cluster.response(first), { type: 'members', members: [n1, n2] });
   });
 
-  it('do not begin before an entry of the leader’s own term is committed (Ongaro 2015)', () => {
+  it("do not start before an entry of the leader's own term is committed (Ongaro 2015)", () => {
     cluster.wait(1000);
     cluster.fire(n2, 'election');
     cluster.settle(ofType('request-vote', 'vote'));
@@ -81,7 +81,7 @@ describe('raft membership changes', () => {
     assert.equal(cluster.response(late)?.type, 'members');
   });
 
-  it('let a leader that is taken out commit that, without its own vote, and step down (§4.2.2)', () => {
+  it('let a leader commit its own removal without counting itself, then step down (§4.2.2)', () => {
     const removed = cluster.request(n1, { type: 'remove-member', node: n1 });
     cluster.drop(to(n2));
     cluster.settle();
@@ -91,11 +91,11 @@ describe('raft membership changes', () => {
     assert.deepEqual(cluster.response(removed), { type: 'members', members: [n2, n3] });
     assert.equal(cluster.role(n1), 'follower');
     cluster.run(5000);
-    assert.equal(cluster.role(n1), 'follower', 'it is out of the game');
+    assert.equal(cluster.role(n1), 'follower', 'a removed node does not campaign');
     assert([n2, n3].some((node) => cluster.role(node) === 'leader'));
   });
 
-  it('keep at least one member, and change nothing that is so already', () => {
+  it('are idempotent, and never remove the last member', () => {
     const same = cluster.request(n1, { type: 'add-member', node: n2 });
     assert.deepEqual(cluster.response(same), { type: 'members', members: [n1, n2, n3] });
     const single = new Stepper(1);
@@ -104,7 +104,7 @@ describe('raft membership changes', () => {
     assert.equal(errorOf(single, last), 'malformed-request');
   });
 
-  it('fall with their entry when that is truncated, in the journal too (§4.1)', () => {
+  it('are rolled back if their entry is truncated, even across a restart (§4.1)', () => {
     cluster.isolate(n1);
     cluster.request(n1, { type: 'remove-member', node: n3 });
     assert.deepEqual(cluster.status(n1).members, [n1, n2]);
@@ -117,7 +117,7 @@ describe('raft membership changes', () => {
     assert.deepEqual(cluster.status(n1).members, [n1, n2, n3]);
   });
 
-  it('are in a snapshot as of its index, and stay in force if their entry lies behind it (§5.1)', () => {
+  it('are snapshotted as of the snapshot index, and later ones stay in effect (§5.1)', () => {
     cluster = new Stepper(3, { options: { snapshotEntries: 2 } });
     const entryOf = (index: number, members?: readonly NodeId[]): Entry => ({
       term: 1,
@@ -176,7 +176,7 @@ describe('raft leadership transfer (§3.10)', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('brings the target up to date first, takes no entries meanwhile, and makes it the leader at once', () => {
+  it('catches the target up, rejects writes meanwhile, and then makes it leader', () => {
     cluster.put(n1, 'x', 1);
     cluster.drop(to(n2));
     cluster.settle();
@@ -190,7 +190,7 @@ describe('raft leadership transfer (§3.10)', () => {
     assert.deepEqual([cluster.role(n2), cluster.status(n3).leader], ['leader', n2]);
   });
 
-  it('is given up when the target does not take over in time', () => {
+  it('is aborted if the target does not take over in time', () => {
     cluster.crash(n2);
     const transfer = cluster.request(n1, { type: 'transfer', to: n2 });
     cluster.run(2000);
@@ -200,13 +200,13 @@ describe('raft leadership transfer (§3.10)', () => {
     assert.equal(cluster.response(write)?.type, 'written');
   });
 
-  it('goes to members only, and to itself without further ado', () => {
+  it('rejects a non-member as target, and succeeds immediately for the leader itself', () => {
     assert.equal(errorOf(cluster, cluster.request(n1, { type: 'transfer', to: n4 })), 'malformed-request');
     const toItself = cluster.request(n1, { type: 'transfer', to: n1 });
     assert.deepEqual(cluster.response(toItself), { type: 'transferred', leader: n1 });
   });
 
-  it('happens alone: no second transfer, and no change of members beside it', () => {
+  it('excludes other transfers and membership changes', () => {
     cluster.request(n1, { type: 'transfer', to: n2 });
     for (const request of [
       { type: 'transfer', to: n3 },
@@ -221,7 +221,7 @@ describe('raft leadership transfer (§3.10)', () => {
     assert.equal(cluster.response(changed)?.type, 'members');
   });
 
-  it('moves nobody who is no member', () => {
+  it('does not make a non-member campaign', () => {
     cluster = new Stepper(3, { joining: 1 });
     cluster.hand({ from: n1, to: n4, message: { type: 'timeout-now', term: 0 } });
     assert.deepEqual([cluster.role(n4), cluster.status(n4).term], ['follower', 0]);

@@ -1,23 +1,23 @@
 /**
- * Members that change under load and faults (chapter 4): the invariants hold, and clients see one list (§6.3, §6.4).
- * The checker of those lists is shown to find what it is for.
+ * Membership changes under load and faults (chapter 4): the invariants hold, and list appends are linearizable (§6.3,
+ * §6.4). Also tests the list checker itself.
  */
 import assert from 'node:assert/strict';
 import { Churn } from './churn.ts';
 import { problemsOf, type ListOp } from './listHistory.ts';
 
-describe('raft while members come and go', () => {
+describe('raft under membership churn', () => {
   const reached = new Map<string, number>();
 
   for (let seed = 1; seed <= 25; seed++) {
-    it(`loses nothing, repeats nothing, shows nothing old, and recovers, seed ${seed}`, () => {
+    it(`has no lost writes, duplicates or stale reads, and recovers, seed ${seed}`, () => {
       const churn = new Churn(String(seed));
       assert.deepEqual(churn.run(), []);
       for (const [probe, count] of churn.probes) reached.set(probe, (reached.get(probe) ?? 0) + count);
     });
   }
 
-  it('reaches changes, transfers, snapshots and retries', () => {
+  it('exercises membership changes, transfers, snapshots and retries', () => {
     for (const [probe, least] of [
       ['membership-changed', 40],
       ['leadership-transferred', 5],
@@ -29,14 +29,14 @@ describe('raft while members come and go', () => {
   });
 
   for (const bug of ['no-request-dedup', 'definite-error-after-append', 'two-changes-at-once']) {
-    it(`would notice: ${bug}`, () => {
+    it(`detects the planted bug ${bug}`, () => {
       const seeds = Array.from({ length: 60 }, (_, seed) => String(seed));
       assert(seeds.some((seed) => new Churn(seed, bug).run().length > 0));
     });
   }
 });
 
-describe('a history of lists', () => {
+describe('a list history', () => {
   const append = (
     value: number,
     startUs: number,
@@ -59,7 +59,7 @@ describe('a history of lists', () => {
     list,
   });
 
-  it('may show what is open or concurrent, or not', () => {
+  it('may or may not show pending and concurrent appends', () => {
     const open = append(2, 20, Infinity, 'open');
     assert.deepEqual(problemsOf([append(1, 0, 10), open, read([1], 15, 30), read([1, 2], 25, 40)]), []);
     assert.deepEqual(problemsOf([append(1, 0, 10), read([], 5, 8), read([1], 11, 12)]), []);

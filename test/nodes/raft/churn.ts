@@ -1,6 +1,6 @@
 /**
- * A simulated cluster whose members change all the time, while clients append and read, leadership is transferred, and
- * nodes crash, pause and are cut off. Disks and messages take time here, unlike in stepper.ts.
+ * A simulated cluster with constant membership changes, while clients append and read, leadership is transferred, and
+ * nodes crash, pause and are partitioned. Unlike in stepper.ts, disks and messages have latency.
  */
 import { SimCluster } from '../../../harness/runtime/sim/cluster.ts';
 import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
@@ -61,7 +61,7 @@ export class Churn {
     });
   }
 
-  /** Lets it all happen, then lets the cluster recover, and judges what clients saw. */
+  /** Runs the fault phase, lets the cluster recover, and checks the history. */
   run(): readonly string[] {
     const { scheduler, prng } = this;
     this.cluster.startAll();
@@ -91,7 +91,7 @@ export class Churn {
     this.scheduler.runUntil(this.scheduler.nowUs + ms * 1000);
   }
 
-  /** Does it again and again during the faulty phase; the pauses are bounded by one of these. */
+  /** Repeats `act` during the fault phase. Each pause is bounded by a random one of `pausesMs`. */
   private every(prng: Prng, pausesMs: readonly number[], act: (prng: Prng) => void): void {
     const again = (): void => {
       if (this.scheduler.nowUs >= faultyMs * 1000) return;
@@ -101,13 +101,13 @@ export class Churn {
     this.scheduler.after(600_000, again);
   }
 
-  /** Mostly the leader, as clients do. */
+  /** Usually picks the leader, as clients do. */
   private someNode(prng: Prng): NodeId {
     const { leader } = this;
     return leader !== undefined && prng.chance(0.75) ? leader : prng.pick(this.nodes);
   }
 
-  /** One client: one operation after the other. */
+  /** One sequential client. */
   private operate(client: string, prng: Prng): void {
     if (this.scheduler.nowUs >= faultyMs * 1000) return;
     const next = (): void => {
@@ -129,7 +129,7 @@ export class Churn {
     });
   }
 
-  /** Tries again under the same Request-Id, at another node perhaps; only then is it known to happen once. */
+  /** Retries with the same Request-Id, possibly at another node, so that the append takes effect at most once. */
   private append(client: string, key: string, prng: Prng, next: () => void): void {
     const value = this.ops.length;
     const op = this.begin(key, value);
@@ -178,7 +178,7 @@ export class Churn {
     const kind = prng.pick(['members/add', 'members/add', 'members/remove', 'members/remove', 'transfer']);
     const candidates = this.nodes.filter((node) => members.includes(node) !== (kind === 'members/add'));
     if (candidates.length === 0) return;
-    // Removing the leader is the change that asks most of it.
+    // Removing the leader is the hardest case.
     const node = kind === 'members/remove' && prng.chance(0.4) ? leader : prng.pick(candidates);
     const body = kind === 'transfer' ? { to: node } : { node };
     this.cluster.ask(leader, { method: 'POST', path: `/${kind}`, body }, 3_000, () => undefined);
@@ -213,7 +213,7 @@ export class Churn {
     this.scheduler.after(1000 * prng.int(50, 1200), () => this.cluster.host(node).resume());
   }
 
-  /** Sets the rule of each link for which there is one. */
+  /** Sets the rule of each link, unless `ruleOf` returns null. */
   private setLinks(ruleOf: (from: NodeId, to: NodeId) => LinkRule | null): void {
     for (const from of this.nodes) {
       for (const to of this.nodes) {
@@ -224,7 +224,7 @@ export class Churn {
   }
 }
 
-/** Whether nothing was started, as the answer says. */
+/** Whether the outcome shows that the request was not started. */
 function isRefusal(outcome: WireOutcome): boolean {
   if (outcome.kind === 'refused') return true;
   if (outcome.kind !== 'answer') return false;

@@ -1,4 +1,4 @@
-/** Who leads, one test for each property of the thesis; each names its section. */
+/** Leader election: one test per property in the thesis, with its section. */
 import assert from 'node:assert/strict';
 import type { Message } from '../../../nodes/raft/messages.ts';
 import { from, n1, n2, n3, ofType, Stepper, to } from './stepper.ts';
@@ -24,7 +24,7 @@ function requestVote(term: number, lastIndex: number, lastTerm: number, how: obj
   return { from: n2, to: n1, message: { ...message, ...how } };
 }
 
-describe('elections of Raft, as the paper has them', () => {
+describe('Raft elections, as in the thesis', () => {
   let cluster: Stepper;
   afterEach(() => {
     assert.deepEqual(cluster.violations, []);
@@ -36,7 +36,7 @@ describe('elections of Raft, as the paper has them', () => {
       assert.deepEqual([cluster.role(n1), cluster.status(n1).term], ['follower', 0]);
     });
 
-    it('takes over a later term, whatever its role, and becomes a follower', () => {
+    it('adopts a later term and becomes a follower, in any role', () => {
       for (const role of ['follower', 'candidate', 'leader']) {
         cluster = new Stepper(3);
         if (role === 'leader') cluster.elect(n1);
@@ -52,7 +52,7 @@ describe('elections of Raft, as the paper has them', () => {
       }
     });
 
-    it('refuses what comes from an earlier term, and tells the later one', () => {
+    it('rejects a message from an earlier term, and responds with the current term', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.elect(n2);
@@ -83,7 +83,7 @@ describe('elections of Raft, as the paper has them', () => {
       assert.equal(cluster.role(n1), 'leader');
     });
 
-    it('give one vote a term, first come, first served', () => {
+    it('allow one vote per term, first come, first served', () => {
       cluster = new Stepper(3);
       cluster.hand(requestVote(1, 0, 0));
       assert.equal(voteOf(cluster).granted, true);
@@ -95,7 +95,7 @@ describe('elections of Raft, as the paper has them', () => {
       assert.equal(voteOf(cluster).granted, true, 'the same candidate may ask again');
     });
 
-    it('draw a new timeout for every wait, between the shortest and twice that', () => {
+    it('use a new random timeout each time, between the minimum and twice that', () => {
       cluster = new Stepper(3, { options: { electionTimeoutMs: 100, heartbeatMs: 10 } });
       const delays = new Set<number>();
       for (let wait = 0; wait < 100; wait++) {
@@ -107,7 +107,7 @@ describe('elections of Raft, as the paper has them', () => {
       assert(Math.max(...delays) > 180 && Math.max(...delays) < 200, 'to twice that');
     });
 
-    it('end when a leader of the same term is heard of', () => {
+    it('end when a leader of the same term appears', () => {
       cluster = new Stepper(3);
       cluster.fire(n1, 'election');
       cluster.settle(ofType('request-vote'));
@@ -133,7 +133,7 @@ describe('elections of Raft, as the paper has them', () => {
       [1, 3, true],
       [1, 2, false],
     ] as const) {
-      it(`${granted ? 'grants' : 'refuses'} a vote to a log that ends at ${index}/${term}, having 1/1 2/2 (§3.6.1)`, () => {
+      it(`${granted ? 'grants' : 'denies'} a vote to a log that ends at ${index}/${term}, if its own is 1/1 2/2 (§3.6.1)`, () => {
         cluster = new Stepper(3);
         const message = {
           type: 'append-entries',
@@ -155,7 +155,7 @@ describe('elections of Raft, as the paper has them', () => {
       });
     }
 
-    it('keeps the vote over a restart', () => {
+    it('keeps the vote across a restart', () => {
       cluster = new Stepper(3);
       cluster.hand(requestVote(1, 0, 0));
       cluster.restart(n1);
@@ -167,7 +167,7 @@ describe('elections of Raft, as the paper has them', () => {
   });
 
   describe('check-quorum (§6.2)', () => {
-    it('lets a leader step down that hears no majority for long', () => {
+    it('makes a leader step down after it loses contact with a majority', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.isolate(n1);
@@ -175,7 +175,7 @@ describe('elections of Raft, as the paper has them', () => {
       assert.notEqual(cluster.role(n1), 'leader');
     });
 
-    it('is off on demand', () => {
+    it('can be disabled', () => {
       cluster = new Stepper(3, { options: { checkQuorum: 'off' } });
       cluster.elect(n1);
       cluster.isolate(n1);
@@ -185,7 +185,7 @@ describe('elections of Raft, as the paper has them', () => {
   });
 
   describe('pre-vote (§9.6) and disruption (§4.2.3)', () => {
-    it('keeps the term of a node that cannot win', () => {
+    it('keeps a node that cannot win from increasing its term', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.isolate(n3);
@@ -196,7 +196,7 @@ describe('elections of Raft, as the paper has them', () => {
       assert.deepEqual([cluster.role(n1), cluster.status(n1).term], ['leader', 1]);
     });
 
-    it('gives no vote while a leader is heard of, and does not even take over the term', () => {
+    it('denies votes and ignores higher terms while in contact with a leader', () => {
       cluster = new Stepper(3);
       cluster.elect(n2);
       cluster.drop();
@@ -204,7 +204,7 @@ describe('elections of Raft, as the paper has them', () => {
       assert.deepEqual([voteOf(cluster).granted, cluster.status(n1).term], [false, 1]);
     });
 
-    it('a leader that is heard does not give way to a later term', () => {
+    it('keeps a leader in contact with a majority from yielding to a vote request', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.drop();
@@ -212,10 +212,10 @@ describe('elections of Raft, as the paper has them', () => {
       assert.deepEqual([cluster.role(n1), cluster.status(n1).term], ['leader', 1]);
       cluster.wait(1000);
       cluster.hand(requestVote(7, 9, 6));
-      assert.deepEqual([cluster.role(n1), cluster.status(n1).term], ['follower', 7], 'nobody has answered');
+      assert.deepEqual([cluster.role(n1), cluster.status(n1).term], ['follower', 7], 'contact was lost');
     });
 
-    it('refuses a pre-vote to a log that lacks what the voter has', () => {
+    it('denies a pre-vote to a candidate whose log is behind', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.wait(1000);
@@ -233,14 +233,14 @@ describe('elections of Raft, as the paper has them', () => {
       assert.equal(cluster.role(n1), 'pre-candidate');
     });
 
-    it('waits a whole timeout again after it has given its vote', () => {
+    it('resets the election timer after granting a vote', () => {
       cluster = new Stepper(3);
       cluster.wait(290);
       cluster.hand(requestVote(1, 0, 0));
       assert((cluster.dueInMs(n1, 'election') ?? 0) >= 300);
     });
 
-    it('leaves no trace of a pre-vote', () => {
+    it('changes no state when granting a pre-vote', () => {
       cluster = new Stepper(3);
       cluster.hand(requestVote(5, 0, 0, { preVote: true }));
       assert.deepEqual([voteOf(cluster).granted, cluster.status(n1).term], [true, 0]);

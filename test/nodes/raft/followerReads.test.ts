@@ -1,4 +1,4 @@
-/** Reads at a node that does not lead, as proxies bring them: with an index of the leader, or of a majority. */
+/** Follower reads through a proxy, using a read index from the leader or from a majority. */
 import assert from 'node:assert/strict';
 import { n1, n2, n3, n4, ofType, Stepper, to } from './stepper.ts';
 
@@ -13,7 +13,7 @@ function led(options: Record<string, string | number> = {}, size = 3): Stepper {
   return cluster;
 }
 
-/** x = 2 is answered by n1; nobody else knows yet that it is committed. */
+/** n1 has acknowledged x = 2, but no other node knows yet that it is committed. */
 function ahead(options: Record<string, string | number> = {}): Stepper {
   const cluster = led(options);
   const write = cluster.put(n1, 'x', 2);
@@ -25,23 +25,23 @@ function ahead(options: Record<string, string | number> = {}): Stepper {
 }
 
 describe('raft reads at followers', () => {
-  it('without a proxy, followers send their readers to the leader', () => {
+  it('are redirected to the leader without a proxy', () => {
     const cluster = led({ proxy: 'off' });
     assert.deepEqual(cluster.response(cluster.get(n2, 'x')), { type: 'not-leader', leader: n1 });
   });
 
-  it('with proxyReads=leader, too', () => {
+  it('are redirected to the leader with proxyReads=leader', () => {
     const cluster = led({ proxyReads: 'leader' });
     assert.deepEqual(cluster.response(cluster.get(n2, 'x')), { type: 'not-leader', leader: n1 });
   });
 
-  it('with reads=follower, they answer as they are', () => {
+  it('are served from local state with reads=follower', () => {
     const cluster = ahead({ reads: 'follower' });
     assert.equal(cluster.valueRead(cluster.get(n2, 'x')), 1);
   });
 
-  describe('with an index of the leader (§6.4)', () => {
-    it('wait for its confirmation, and until they have applied up to it', () => {
+  describe('with a read index from the leader (§6.4)', () => {
+    it('wait until the index is confirmed and applied', () => {
       const cluster = ahead();
       const read = cluster.get(n2, 'x');
       assert.deepEqual(
@@ -58,13 +58,13 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.valueRead(read), 2);
     });
 
-    it('are not answered by a leader that was deposed', () => {
+    it('get no index from a deposed leader', () => {
       const cluster = led({}, 5);
       cluster.isolate(n1, n2);
       cluster.elect(n3);
       cluster.put(n3, 'x', 2);
       cluster.settle();
-      assert.equal(cluster.role(n1), 'leader', 'it does not know better');
+      assert.equal(cluster.role(n1), 'leader', 'n1 still believes it is leader');
       const read = cluster.get(n2, 'x');
       cluster.settle();
       assert.equal(cluster.response(read), null);
@@ -75,7 +75,7 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.response(read)?.type, 'refused');
     });
 
-    it('need a round only where the leader would need one itself', () => {
+    it('need no heartbeat round while the leader holds a lease', () => {
       const cluster = ahead({ reads: 'lease' });
       const read = cluster.get(n2, 'x');
       cluster.deliver(ofType('ask-read-index'));
@@ -85,7 +85,7 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.valueRead(read), 2);
     });
 
-    it('are refused at once where nobody is known to lead, or who was asked does not', () => {
+    it('are rejected immediately if no leader is known, or the node queried is no longer leader', () => {
       const cluster = led();
       const read = cluster.get(n3, 'x');
       const asked = cluster.letters;
@@ -99,7 +99,7 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.response(cluster.get(n2, 'x'))?.type, 'refused');
     });
 
-    it('do not take an answer to an earlier life for theirs', () => {
+    it('ignore a response meant for an earlier incarnation', () => {
       const cluster = led();
       cluster.get(n2, 'x');
       cluster.settle(ofType('ask-read-index', 'append-entries', 'appended'));
@@ -118,7 +118,7 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.valueRead(read), undefined);
     });
 
-    it('are refused when nobody confirms in time', () => {
+    it('are rejected if no index arrives in time', () => {
       const cluster = led();
       const read = cluster.get(n2, 'x');
       cluster.drop();
@@ -129,10 +129,10 @@ describe('raft reads at followers', () => {
     });
   });
 
-  describe('with the ends of the logs of a majority', () => {
+  describe('with proxyReads=quorum', () => {
     const quorum = { proxyReads: 'quorum' };
 
-    it('see what is committed though the node has not heard of it', () => {
+    it('see a committed write that the node does not yet know is committed', () => {
       const cluster = ahead(quorum);
       cluster.isolate(n1);
       const read = cluster.get(n2, 'x');
@@ -144,7 +144,7 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.valueRead(read), 2);
     });
 
-    it('are answered without a leader, as long as all is committed', () => {
+    it('are served without a leader if all entries are committed', () => {
       const cluster = led(quorum);
       cluster.crash(n1);
       const read = cluster.get(n2, 'x');
@@ -152,7 +152,7 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.valueRead(read), 1);
     });
 
-    it('are answered by nobody who reaches no majority', () => {
+    it('are not served by a node that cannot reach a majority', () => {
       const cluster = led(quorum);
       cluster.isolate(n1);
       const read = cluster.get(n1, 'x');
@@ -160,10 +160,10 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.response(read), null);
     });
 
-    it('count the members of whoever knows the latest', () => {
+    it('use the configuration of the most up-to-date log', () => {
       const cluster = led(quorum);
       const added = cluster.request(n1, { type: 'add-member', node: n4 });
-      // n2 hears nothing of it: three of four are n1, n3 and n4.
+      // n2 misses the change. The majority of four is n1, n3 and n4.
       cluster.settle((letter) => !to(n2)(letter) && letter.from !== n2);
       assert.equal(cluster.response(added)?.type, 'members');
       cluster.drop();
@@ -175,20 +175,20 @@ describe('raft reads at followers', () => {
       assert.equal(cluster.response(read), null, 'n2 and n3 are two of four');
     });
 
-    it('do not believe what a deposed leader has as members, however long its log', () => {
+    it('ignore the configuration of a deposed leader, however long its log', () => {
       const cluster = led(quorum);
       cluster.isolate(n1);
       for (let value = 10; value < 20; value++) cluster.put(n1, 'x', value);
       cluster.request(n1, { type: 'remove-member', node: n3 });
       cluster.drop();
-      assert.deepEqual(cluster.status(n1).members, [n1, n2], 'nobody else knows, and nobody ever will');
+      assert.deepEqual(cluster.status(n1).members, [n1, n2], 'only n1 ever sees this change');
       cluster.elect(n2);
       const added = cluster.request(n2, { type: 'add-member', node: n4 });
       cluster.settle();
       assert.equal(cluster.response(added)?.type, 'members');
       for (let value = 20; value < 40; value++) cluster.put(n2, 'x', value);
       cluster.settle();
-      // Now n3 leads, takes n1 out, and n2 hears nothing of that, nor of what is written then.
+      // n3 becomes leader and removes n1. n2 misses both that and the next write.
       cluster.heal();
       cluster.isolate(n1);
       cluster.elect(n3);

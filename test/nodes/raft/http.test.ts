@@ -1,4 +1,4 @@
-/** The client API: what requests become, and what responses look like. */
+/** The client API: request mapping and response format. */
 import assert from 'node:assert/strict';
 import { Ajv } from 'ajv';
 import { errorKinds, isDefinite } from '../../../nodes/kernel/errors.ts';
@@ -11,7 +11,7 @@ import { n3 } from './stepper.ts';
 
 const ajv = new Ajv({ strict: true, allErrors: true });
 
-/** What a request becomes; the problems if its body is refused. */
+/** The mapped request, or the reason why it is rejected. */
 function mapped(
   method: 'GET' | 'POST',
   path: string,
@@ -71,7 +71,7 @@ describe('raft over HTTP', () => {
     });
   }
 
-  it('takes the Request-Id of what goes into the log, and refuses a malformed one', () => {
+  it('parses the Request-Id of a write, and rejects a malformed one', () => {
     const request = mapped('POST', '/put', { key: 'k', value: 1 }, 'c1/7');
     assert.deepEqual(typeof request === 'object' && 'serial' in request && request.serial, {
       client: 'c1',
@@ -82,7 +82,7 @@ describe('raft over HTTP', () => {
   });
 
   for (const { path, method, example } of raft.routes) {
-    it(`takes its own example of ${path}`, () => {
+    it(`accepts its own example for ${path}`, () => {
       assert.equal(typeof mapped(method, example.path, example.body ?? null), 'object');
     });
   }
@@ -96,20 +96,20 @@ describe('raft over HTTP', () => {
     [{ type: 'members', members: [n3] }, 200, { status: 'success', members: ['n3'] }],
     [{ type: 'transferred', leader: n3 }, 200, { status: 'success', leader: 'n3' }],
   ] as [Response, number, Json][]) {
-    it(`answers ${JSON.stringify(response)} with ${status}`, () => {
+    it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
       assert.deepEqual(toAnswer(response), { status, body });
     });
   }
 
   for (const { name, code, status } of errorKinds) {
-    it(`answers a refusal as ${name} with ${status} and code ${code}`, () => {
+    it(`maps the error ${name} to status ${status} and code ${code}`, () => {
       const answer = toAnswer({ type: 'refused', error: name, why: 'because' });
       const problems = status === 400 ? { problems: ['because'] } : {};
       assert.deepEqual(answer, { status, body: { error: 'because', code, ...problems } });
     });
   }
 
-  it('leaves the outcome open only where it is', () => {
+  it('treats a timeout as indefinite, and unavailability as definite', () => {
     assert.equal(isDefinite(0), false);
     assert.equal(isDefinite(11), true);
   });

@@ -1,11 +1,13 @@
-/** Every invariant is shown what it must find, and what it must let pass. */
+/** Feeds every invariant statuses that it must reject, and statuses that it must accept. */
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { Log, type LogView } from '../../../nodes/log/log.ts';
 import type { Entry, Status } from '../../../nodes/raft/messages.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 
-/** A status of node `node`: the log is a list of terms, `!` marks an entry with another command. */
+/**
+ * A status of node `node`. A log is written as a list of terms, where `!` marks an entry with a different command.
+ */
 interface Shown {
   readonly node: number;
   readonly incarnation?: number;
@@ -322,12 +324,12 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
 
 describe('raft invariants', () => {
   for (const { name, why, broken, shown } of cases) {
-    it(`${name} ${broken ? 'finds' : 'lets pass'} ${why}`, () => {
+    it(`${name} ${broken ? 'detects' : 'allows'} ${why}`, () => {
       assert.equal(violationOf(name, shown) !== null, broken);
     });
   }
 
-  it('are each shown something that breaks them', () => {
+  it('each have a violating case', () => {
     const shown = new Set(cases.filter(({ broken }) => broken).map(({ name }) => name));
     assert.deepEqual(raft.invariants.map(({ name }) => name).sort(), [...shown].sort());
   });

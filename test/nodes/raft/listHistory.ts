@@ -1,6 +1,6 @@
 /**
- * What clients saw of lists that are only appended to, with values that occur once, and whether that is linearizable.
- * Such a list tells its whole past, so each rule below can be checked in passing; together they are the definition.
+ * Checks whether a history of append-only lists with unique values is linearizable. Each read reveals the whole order
+ * of earlier appends, so no search is needed: the rules below are equivalent to the definition.
  */
 export interface ListOp {
   readonly key: string;
@@ -9,11 +9,11 @@ export interface ListOp {
   readonly startUs: number;
   endUs: number;
   outcome: 'open' | 'ok' | 'fail';
-  /** What a read that is ok has seen. */
+  /** The list that a successful read returned. */
   list: readonly number[];
 }
 
-/** What is wrong, in sentences. O(n log n + values read). */
+/** Describes each violation. O(n log n + values read). */
 export function problemsOf(ops: readonly ListOp[]): string[] {
   const keys = [...new Set(ops.map(({ key }) => key))];
   return keys.flatMap((key) => problemsOfKey(ops.filter((op) => op.key === key)));
@@ -39,7 +39,7 @@ function problemsOfKey(ops: readonly ListOp[]): string[] {
   return [...problems, ...staleIn(ops, places)];
 }
 
-/** Whatever begins after something has ended comes later in the list, or sees more of it. */
+/** An operation that starts after another has ended must come later in the list, or see at least as much of it. */
 function staleIn(ops: readonly ListOp[], places: ReadonlyMap<number, number>): string[] {
   const done = ops.filter(({ outcome }) => outcome === 'ok');
   const ends = [

@@ -13,13 +13,13 @@ const entry = (index: number, ...numbers: number[]): Entry => ({
 });
 
 describe('raft membership (§4.1)', () => {
-  it('is in force as soon as its entry is in the log', () => {
+  it('takes effect as soon as its entry is in the log', () => {
     const membership = new Membership(nodes(1, 2, 3));
     membership.append([entry(5, 1, 2, 3, 4)]);
     assert.deepEqual([membership.members, membership.index], [nodes(1, 2, 3, 4), 5]);
   });
 
-  it('falls with its entry', () => {
+  it('is rolled back when its entry is truncated', () => {
     const membership = new Membership(nodes(1, 2, 3));
     membership.append([entry(5, 1, 2, 3, 4), entry(8, 1, 2, 3)]);
     membership.truncateFrom(8);
@@ -28,7 +28,7 @@ describe('raft membership (§4.1)', () => {
     assert.deepEqual([membership.members, membership.index], [nodes(1, 2, 3), 0]);
   });
 
-  it('of a snapshot is what was in force at its index', () => {
+  it("can be looked up as of a snapshot's index", () => {
     const membership = new Membership(nodes(1, 2, 3));
     membership.append([entry(5, 1, 2, 3, 4), entry(8, 1, 2, 3)]);
     assert.deepEqual(membership.membersAt(4), nodes(1, 2, 3));
@@ -41,7 +41,7 @@ describe('raft membership (§4.1)', () => {
     assert.deepEqual(membership.members, nodes(1, 2));
   });
 
-  it('changes by one node, so that any majority before meets any majority after', () => {
+  it('changes by one node, so that old and new majorities intersect', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 8 }), fc.boolean(), (size, isAdded) => {
         const before = nodes(...Array.from({ length: size }, (_, at) => at + 1));

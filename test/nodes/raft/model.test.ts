@@ -1,4 +1,4 @@
-/** What the model says of itself. */
+/** The model's claims. */
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
@@ -20,19 +20,19 @@ describe('the raft model', () => {
       for (const checkQuorum of ['on', 'off']) {
         const claim = raft.claim({ reads, checkQuorum });
         assert.deepEqual(claim.guarantees, guarantees);
-        assert.equal(claim.converges !== undefined, reads === 'follower', 'any node answers, some later');
-        assert(claim.because.length > 40, 'and says why');
+        assert.equal(claim.converges !== undefined, reads === 'follower', 'only followers may lag');
+        assert(claim.because.length > 40, 'the claim is justified');
       }
     });
   }
 
-  it('lets a simulation vary only what changes no claim', () => {
+  it('varies only options that do not affect its claim', () => {
     for (const { name, vary = [] } of raft.options) {
       for (const value of vary) assert.deepEqual(raft.claim({ [name]: value }), raft.claim({}));
     }
   });
 
-  it('knows no bug but its own', () => {
+  it('rejects an unknown bug', () => {
     const init = { self: n1, peers: [], prng: createPrng(1), recovered: [], options: {} };
     assert.throws(() => raft.create({ ...init, bug: 'no-such-bug' }), /no bug named no-such-bug/);
   });

@@ -1,4 +1,4 @@
-/** What a leader knows of a follower (§3.5): 0 ≤ match < next, whatever arrives in whatever order. */
+/** The leader's progress for a follower (§3.5): 0 ≤ match < next, whatever arrives in any order. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { Progress } from '../../../nodes/raft/progress.ts';
@@ -21,7 +21,7 @@ describe('raft progress', () => {
     assert.deepEqual([progress.mayCarryEntries, progress.match, progress.next], [true, 7, 10]);
   });
 
-  it('stops at a full window, and goes on as acknowledgements come', () => {
+  it('stops at a full window, and resumes as acknowledgements arrive', () => {
     const progress = replicating(0);
     for (let message = 0; message < 8; message++) progress.sent(1);
     assert.equal(progress.mayCarryEntries, false);
@@ -29,7 +29,7 @@ describe('raft progress', () => {
     assert.equal(progress.mayCarryEntries, true);
   });
 
-  it('steps back to where the logs may agree, never to what is acknowledged', () => {
+  it('backs up to where the logs may match, but never below the match index', () => {
     const progress = replicating(4);
     progress.sent(6);
     assert.equal(progress.rejected(10, 7), true);
@@ -38,7 +38,7 @@ describe('raft progress', () => {
     assert.equal(progress.next, 5);
   });
 
-  it('always gets on after a rejection, even if the follower claims to agree', () => {
+  it("always backs up after a rejection, even if the follower's hint does not", () => {
     const progress = new Progress(9, 0);
     progress.rejected(8, 8);
     assert.equal(progress.next, 8);
@@ -50,7 +50,7 @@ describe('raft progress', () => {
     progress.acknowledged(2);
     assert.deepEqual([progress.match, progress.next], [4, 5]);
     progress.rejected(9, 6);
-    assert.equal(progress.rejected(9, 6), false, 'that is not what was asked last');
+    assert.equal(progress.rejected(9, 6), false, 'it rejects an earlier probe');
   });
 
   it('keeps match below next under any sequence of events', () => {

@@ -1,6 +1,6 @@
 /**
- * Random schedules over a network in memory that loses, doubles and reorders, with crashes, cuts, changes of members
- * and transfers: no invariant breaks, no request is answered twice, and in the end the cluster agrees and goes on.
+ * Random schedules with crashes, partitions, membership changes, transfers, and lost, duplicated and reordered
+ * messages. No invariant is violated, no request gets two responses, and the cluster recovers and converges.
  */
 import assert from 'node:assert/strict';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
@@ -71,22 +71,22 @@ function randomAct(prng: Prng): Act {
   return deliverSome;
 }
 
-/** Everything is healed; the cluster elects a leader, takes a write, and agrees. */
+/** Heals all faults, and checks that the cluster elects a leader, accepts a write and converges. */
 function recovers(cluster: Stepper, down: Set<NodeId>): void {
   cluster.heal();
   for (const node of down) cluster.start(node);
   cluster.run(5000);
   const leader = nodes(cluster).find((node) => cluster.role(node) === 'leader');
-  assert(leader, 'someone leads in the end');
+  assert(leader, 'a leader is elected');
   const write = cluster.put(leader, 'last', 1);
   cluster.run(1000);
-  assert.equal(cluster.response(write)?.type, 'written', 'and takes a write');
+  assert.equal(cluster.response(write)?.type, 'written', 'the leader accepts a write');
   const { members } = cluster.status(leader);
   const [expected, ...others] = members.map((node) => {
     const { log } = cluster.status(node);
     return `${log.lastIndex}/${log.termAt(log.lastIndex)}`;
   });
-  for (const log of others) assert.equal(log, expected, 'and all members end alike');
+  for (const log of others) assert.equal(log, expected, 'all logs end alike');
 }
 
 describe('raft under random schedules', () => {
@@ -113,7 +113,7 @@ describe('raft under random schedules', () => {
     });
   }
 
-  it('reaches everything that there is to reach', () => {
+  it('hits all expected probes', () => {
     for (const probe of [
       'election-won',
       'leader-stepped-down',
@@ -129,7 +129,7 @@ describe('raft under random schedules', () => {
       assert(probes.has(probe), `${probe} was never reached`);
   });
 
-  it('would notice: half of the members as a majority breaks an invariant', () => {
+  it('detects the planted bug majority-off-by-one', () => {
     const isFound = Array.from({ length: 30 }, (_, seed) => seed).some((seed) => {
       const prng = createPrng(`mutant/${seed}`);
       const cluster = new Stepper(4, { bug: 'majority-off-by-one', seed: String(seed) });

@@ -11,20 +11,20 @@ function led(options: Record<string, string | number> = {}, bug?: string): Stepp
   return cluster;
 }
 
-/** n1 is cut off, still believes to lead, and n2 sets x to 2. */
+/** n1 is isolated but still believes it is leader, and n2 sets x to 2. */
 function deposed(options: Record<string, string | number> = {}, bug?: string): Stepper {
   const cluster = led(options, bug);
   cluster.isolate(n1);
   cluster.elect(n2);
   cluster.put(n2, 'x', 2);
   cluster.settle();
-  assert.equal(cluster.role(n1), 'leader', 'it does not know better');
+  assert.equal(cluster.role(n1), 'leader', 'n1 still believes it is leader');
   return cluster;
 }
 
 describe('raft reads (§6.4)', () => {
   describe('read-index', () => {
-    it('are answered after a round of heartbeats that begins after they came', () => {
+    it('are served after a heartbeat round that starts after they arrive', () => {
       const cluster = led();
       const read = cluster.get(n1, 'x');
       assert.equal(cluster.valueRead(read), undefined);
@@ -32,7 +32,7 @@ describe('raft reads (§6.4)', () => {
       assert.equal(cluster.valueRead(read), 1);
     });
 
-    it('are answered at once by a leader that is a majority by itself', () => {
+    it('are served immediately by a single-node cluster', () => {
       const cluster = new Stepper(1);
       cluster.elect(n1);
       cluster.put(n1, 'x', 1);
@@ -40,20 +40,20 @@ describe('raft reads (§6.4)', () => {
       assert.deepEqual([cluster.valueRead(read), cluster.valueRead(another)], [1, 1]);
     });
 
-    it('are not confirmed by answers to an earlier round', () => {
+    it('are not confirmed by responses to an earlier round', () => {
       const cluster = led();
       cluster.fire(n1, 'heartbeat');
       cluster.deliver(ofType('append-entries'));
       const read = cluster.get(n1, 'x');
       cluster.drop(ofType('append-entries'));
       cluster.deliver(ofType('appended'));
-      assert.equal(cluster.valueRead(read), undefined, 'those answers left before the read came');
+      assert.equal(cluster.valueRead(read), undefined, 'those responses predate the read');
       cluster.fire(n1, 'heartbeat');
       cluster.settle();
       assert.equal(cluster.valueRead(read), 1);
     });
 
-    it('are not confirmed by an answer to an earlier leadership of the same node', () => {
+    it('are not confirmed by a response from an earlier term of the same leader', () => {
       // Rounds of term 1 have high numbers; one of them arrives when n1 leads again, in term 3.
       const cluster = led();
       for (let beat = 0; beat < 50; beat++) {
@@ -73,7 +73,7 @@ describe('raft reads (§6.4)', () => {
       assert.equal(cluster.valueRead(read), undefined);
     });
 
-    it('share rounds: a hundred reads cost two', () => {
+    it('share rounds, so a hundred reads need only two', () => {
       const cluster = led();
       const reads = Array.from({ length: 100 }, () => cluster.get(n1, 'x'));
       assert.equal(cluster.letters.filter(to(n2)).length, 2);
@@ -88,7 +88,7 @@ describe('raft reads (§6.4)', () => {
       cluster.settle(ofType('request-vote', 'vote'));
       assert.equal(cluster.role(n2), 'leader');
       const read = cluster.get(n2, 'x');
-      // The round of the read is confirmed, but nobody has taken the no-op.
+      // The read's round is confirmed, but no follower has the no-op.
       cluster.drop(({ message }) => message.type === 'append-entries' && message.entries.length > 0);
       cluster.deliver(ofType('append-entries'));
       cluster.deliver(ofType('appended'));
@@ -97,7 +97,7 @@ describe('raft reads (§6.4)', () => {
       assert.equal(cluster.valueRead(read), 1);
     });
 
-    it('are never answered by a deposed leader, which says so in the end', () => {
+    it('are never served by a deposed leader, which eventually rejects them', () => {
       const cluster = deposed();
       const read = cluster.get(n1, 'x');
       cluster.run(2000);
@@ -109,7 +109,7 @@ describe('raft reads (§6.4)', () => {
   describe('lease (§6.4.1)', () => {
     const lease = { reads: 'lease', electionTimeoutMs: 300, heartbeatMs: 50 };
 
-    it('answers at once within the lease', () => {
+    it('serves reads immediately while it is valid', () => {
       const cluster = led(lease);
       cluster.fire(n1, 'heartbeat');
       cluster.settle();
@@ -132,7 +132,7 @@ describe('raft reads (§6.4)', () => {
       assert.equal(cluster.valueRead(late), 1, 'a round of its own confirms it');
     });
 
-    it('holds while nobody else can be elected, and no longer', () => {
+    it('is valid only while no other leader can be elected', () => {
       const cluster = led(lease);
       cluster.fire(n1, 'heartbeat');
       cluster.settle();
@@ -146,7 +146,7 @@ describe('raft reads (§6.4)', () => {
       assert.equal(cluster.valueRead(cluster.get(n1, 'x')), undefined);
     });
 
-    it('covers no read that has to wait', () => {
+    it('does not cover a read that has to wait', () => {
       const cluster = led(lease);
       cluster.wait(1000);
       cluster.fire(n2, 'election');
@@ -174,12 +174,12 @@ describe('raft reads (§6.4)', () => {
       cluster.run(1000);
       assert.equal(cluster.role(n1), 'leader');
       const read = cluster.get(n1, 'x');
-      assert.equal(cluster.valueRead(read), undefined, 'TimeoutNow may still be under way');
+      assert.equal(cluster.valueRead(read), undefined, 'TimeoutNow may still be in flight');
       cluster.settle();
       assert.equal(cluster.valueRead(read), 1);
     });
 
-    it('is kept over a restart of those that gave it: they vote for nobody for as long', () => {
+    it('survives a restart of the followers, which withhold their votes for as long', () => {
       const cluster = led(lease);
       cluster.fire(n1, 'heartbeat');
       cluster.settle();
@@ -193,13 +193,13 @@ describe('raft reads (§6.4)', () => {
   });
 
   describe('leader', () => {
-    it('answers from the state of whoever believes to lead, though it may be old', () => {
+    it('serves possibly stale reads at any node that believes it is leader', () => {
       const cluster = deposed({ reads: 'leader' });
       assert.equal(cluster.valueRead(cluster.get(n1, 'x')), 1);
       assert.equal(cluster.valueRead(cluster.get(n2, 'x')), 2);
     });
 
-    it('does not answer before an entry of its own term is committed', () => {
+    it('serves no reads before an entry of its own term is committed', () => {
       const cluster = led({ reads: 'leader' });
       cluster.wait(1000);
       cluster.fire(n2, 'election');
@@ -212,7 +212,7 @@ describe('raft reads (§6.4)', () => {
   });
 
   describe('follower', () => {
-    it('answers on every node, from what it has applied', () => {
+    it('serves reads from the applied state of any node', () => {
       const cluster = led({ reads: 'follower' });
       assert.equal(cluster.valueRead(cluster.get(n3, 'x')), null, 'the commit index is not here yet');
       cluster.fire(n1, 'heartbeat');
@@ -220,7 +220,7 @@ describe('raft reads (§6.4)', () => {
       assert.equal(cluster.valueRead(cluster.get(n3, 'x')), 1);
     });
 
-    it('does not go back in a restart', () => {
+    it('keeps reads monotonic across a restart', () => {
       const cluster = led({ reads: 'follower' });
       cluster.fire(n1, 'heartbeat');
       cluster.settle();

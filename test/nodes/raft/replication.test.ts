@@ -1,4 +1,4 @@
-/** What the log holds and when it counts, one test for each property of the thesis; each names its section. */
+/** Log replication and commitment: one test per property in the thesis, with its section. */
 import assert from 'node:assert/strict';
 import { describeLog } from './describe.ts';
 import { from, n1, n2, n3, n4, n5, ofType, Stepper, to } from './stepper.ts';
@@ -7,14 +7,14 @@ const noOp = { type: 'no-op' } as const;
 const logs = (cluster: Stepper): string[] =>
   cluster.nodes.map((node) => describeLog(cluster.status(node).log));
 
-describe('the log of Raft, as the paper has it', () => {
+describe('the Raft log, as in the thesis', () => {
   let cluster: Stepper;
   afterEach(() => {
     assert.deepEqual(cluster.violations, []);
   });
 
   describe('log replication (§3.5)', () => {
-    it('commits, applies and answers once a majority has the entry', () => {
+    it('commits, applies and responds once a majority has the entry', () => {
       cluster = new Stepper(5);
       cluster.elect(n1);
       cluster.settle();
@@ -32,7 +32,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert.equal(cluster.response(write)?.type, 'written');
     });
 
-    it('accepts entries only where the entry before them is the same', () => {
+    it('accepts entries only if the preceding entry matches', () => {
       cluster = new Stepper(3);
       const message = {
         type: 'append-entries',
@@ -49,7 +49,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert.deepEqual([answer.message.previousIndex, answer.message.conflictIndex], [1, 0]);
     });
 
-    it('keeps entries that an old message does not know of', () => {
+    it('does not truncate the log on a stale AppendEntries', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.put(n1, 'x', 1);
@@ -62,7 +62,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert.equal(describeLog(cluster.status(old.to).log), '1/1 2/1 3/1');
     });
 
-    it('commits on a follower only up to the last entry that is known to agree', () => {
+    it('commits on a follower only up to the last entry that is known to match', () => {
       cluster = new Stepper(3);
       const message = { type: 'append-entries', round: 1, previousIndex: 0, previousTerm: 0 } as const;
       const entries = [1, 2, 3].map((index) => ({ term: 1, index, command: noOp }));
@@ -72,7 +72,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert.equal(cluster.status(n1).commitIndex, 1);
     });
 
-    it('makes the logs of followers equal to the leader, passing over a term a message', () => {
+    it("repairs a follower's log, skipping a whole term per message", () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.isolate(n1);
@@ -94,7 +94,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert(messages <= 3, `${messages} messages to repair 20 entries`);
     });
 
-    it('sends what gathers while the window is full in one message', () => {
+    it('batches the entries that accumulate while the window is full', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.settle();
@@ -108,7 +108,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert(next.message.entries.length > 80, 'everything that had gathered');
     });
 
-    it('sends large entries in several messages, and one that is too large alone', () => {
+    it('splits large batches, and sends an oversized entry alone', () => {
       cluster = new Stepper(2);
       cluster.elect(n1);
       cluster.isolate(n2);
@@ -129,7 +129,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert.deepEqual(carried, [2, 1, 1, 1]);
     });
 
-    it('learns nothing from an answer to an earlier leadership of the same node', () => {
+    it('ignores a response from an earlier term of the same leader', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.elect(n2);
@@ -145,7 +145,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert.deepEqual([cluster.response(write), cluster.response(read)], [null, null]);
     });
 
-    it('is quiet when idle: only the leader speaks first', () => {
+    it('keeps its leader and journals nothing while idle', () => {
       cluster = new Stepper(3, { options: { heartbeatMs: 50, electionTimeoutMs: 300 } });
       cluster.elect(n1);
       cluster.run(10_000);
@@ -153,7 +153,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert.equal(cluster.status(n2).journaledCommitIndex, 0, 'heartbeats journal nothing');
     });
 
-    it('needs heartbeats only when followers would hear nothing, but never does without for long', () => {
+    it('postpones heartbeats while entries are flowing, but only up to a limit', () => {
       cluster = new Stepper(3, { options: { heartbeatMs: 50, electionTimeoutMs: 300 } });
       cluster.elect(n1);
       const dueInMs: (number | null)[] = [];
@@ -182,7 +182,7 @@ describe('the log of Raft, as the paper has it', () => {
       cluster.settle(ofType('request-vote', 'vote'));
       assert.equal(cluster.role(n1), 'leader');
       cluster.drop();
-      // An acknowledgement of the old entry alone, from a majority.
+      // A majority acknowledges only the entry of the earlier term.
       const message = { type: 'appended', term: 2, round: 0, success: true, matchIndex: 2 } as const;
       cluster.hand({ from: n2, to: n1, message });
       assert.equal(cluster.status(n1).commitIndex, before);
@@ -190,13 +190,13 @@ describe('the log of Raft, as the paper has it', () => {
       assert.equal(cluster.status(n1).commitIndex, 3);
     });
 
-    it('begins every leadership with a no-op (§6.4)', () => {
+    it('appends a no-op at the start of every leadership (§6.4)', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       assert.deepEqual(cluster.status(n3).log.entries[0]?.command, noOp);
     });
 
-    it('keeps what is acknowledged when all nodes crash at once', () => {
+    it('keeps acknowledged writes when all nodes crash at once', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       const write = cluster.put(n1, 'x', 1);
@@ -211,7 +211,7 @@ describe('the log of Raft, as the paper has it', () => {
   });
 
   describe('exactly once (§6.3)', () => {
-    it('applies a request that is sent again once, and answers it twice', () => {
+    it('applies a retried request once, and returns the same response', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       const append = { type: 'txn', txn: [['append', 'l', 1]] } as const;
@@ -227,7 +227,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert((cluster.probes.get('request-deduplicated') ?? 0) >= 1);
     });
 
-    it('remembers a request over snapshots and restarts', () => {
+    it('deduplicates across snapshots and restarts', () => {
       cluster = new Stepper(3, { options: { snapshotEntries: 3 } });
       cluster.elect(n1);
       const append = { type: 'txn', txn: [['append', 'l', 1]] } as const;
@@ -244,8 +244,8 @@ describe('the log of Raft, as the paper has it', () => {
     });
   });
 
-  describe('answers (the honesty of a history)', () => {
-    it('leaves the outcome open when a leader steps down after it has appended', () => {
+  describe('error responses', () => {
+    it('report an unknown outcome if the leader steps down after appending', () => {
       cluster = new Stepper(3);
       cluster.elect(n1);
       cluster.isolate(n1);
@@ -255,7 +255,7 @@ describe('the log of Raft, as the paper has it', () => {
       assert.equal(response?.type === 'refused' && response.error, 'timeout');
     });
 
-    it('sends a client to the leader, and says so when there is none', () => {
+    it('redirect to the leader, or report that there is none', () => {
       cluster = new Stepper(3);
       const early = cluster.put(n2, 'x', 1);
       const refused = cluster.response(early);

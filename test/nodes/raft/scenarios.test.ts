@@ -20,7 +20,7 @@ const folder = join(import.meta.dirname, 'scenarios');
 const scripts = readdirSync(folder).filter((file) => file.endsWith('.txt'));
 const isRewriting = process.env['REWRITE'] !== undefined;
 
-/** The script with what happens now in place of what it says. */
+/** Returns the script with its expected output replaced by the actual output. */
 function play(script: string): string {
   let stage: Stage | null = null;
   const blocks = script.trimEnd().split(/\n\n+/);
@@ -57,7 +57,7 @@ describe('raft scenarios', () => {
     });
   }
 
-  it('a script that says something else than what happens fails', () => {
+  it('a script with the wrong expected output fails', () => {
     const script = readFileSync(join(folder, 'simple-election.txt'), 'utf8');
     const wrong = script.replace('----\n', '----\nnobody says this\n');
     assert.notEqual(play(wrong), wrong);

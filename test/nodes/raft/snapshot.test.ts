@@ -5,7 +5,7 @@ import { n1, n2, n3, ofType, Stepper, to } from './stepper.ts';
 
 const options = { snapshotEntries: 4, snapshotChunkBytes: 20 };
 
-/** n3 has missed so much that the leader cannot send entries any more. */
+/** n3 is so far behind that the leader has compacted the entries it needs. */
 function behind(more: { bug?: string } = {}): Stepper {
   const cluster = new Stepper(3, { options, ...more });
   cluster.elect(n1);
@@ -19,7 +19,7 @@ function behind(more: { bug?: string } = {}): Stepper {
 }
 
 describe('raft snapshots', () => {
-  it('take the place of log and journal, but for some entries for followers that lag', () => {
+  it('replace the log and journal, except for a few entries kept for lagging followers', () => {
     const cluster = behind();
     const { log, snapshotIndex, commitIndex } = cluster.status(n1);
     assert(commitIndex - snapshotIndex < 4);
@@ -30,7 +30,7 @@ describe('raft snapshots', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('are what a restart begins with', () => {
+  it('are restored on restart', () => {
     const cluster = behind();
     const before = cluster.status(n1);
     cluster.restart(n1);
@@ -47,7 +47,7 @@ describe('raft snapshots', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('bring a follower up to date that needs compacted entries, chunk by chunk', () => {
+  it('are sent in chunks to a follower that needs compacted entries', () => {
     const cluster = behind();
     cluster.run(500);
     assert((cluster.probes.get('snapshot-installed') ?? 0) >= 1);
@@ -59,7 +59,7 @@ describe('raft snapshots', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('survive lost, doubled and overtaken chunks, and a restart half way', () => {
+  it('survive lost, duplicated and reordered chunks, and a restart during the transfer', () => {
     const cluster = behind();
     for (let step = 0; step < 200 && cluster.status(n3).snapshotIndex === 0; step++) {
       if (step === 5) cluster.restart(n3);
@@ -77,7 +77,7 @@ describe('raft snapshots', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('change nothing on a node that is further already', () => {
+  it('are ignored by a node that is already further ahead', () => {
     const cluster = behind();
     cluster.wait(500);
     cluster.fire(n1, 'heartbeat');
@@ -95,7 +95,7 @@ describe('raft snapshots', () => {
     assert.deepEqual(cluster.violations, []);
   });
 
-  it('keep the entries behind them that agree, and drop a log that does not (§5.1)', () => {
+  it('retain later entries if the log matches, and discard the log otherwise (§5.1)', () => {
     for (const [term, kept] of [
       [1, '(2/1) 3/1'],
       [9, '(2/9)'],

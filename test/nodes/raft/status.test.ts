@@ -6,7 +6,7 @@ import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 
 describe('the status of a Raft node', () => {
-  it('is another one as soon as any of its fields differs, and else the same', () => {
+  it('is the same object until one of its fields changes', () => {
     const core = raft.create({
       self: nodeId(1),
       peers: [],

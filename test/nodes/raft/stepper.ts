@@ -1,4 +1,4 @@
-/** Raft nodes moved by hand, with its requests and roles in short. */
+/** Manually stepped Raft nodes, with shorthands for requests and roles. */
 import assert from 'node:assert/strict';
 import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
 import type { Operation } from '../../../nodes/machines/index.ts';
@@ -26,7 +26,7 @@ export class Stepper extends ModelStepper<RaftProtocol> {
     return this.request(node, { type: 'query', query: { type: 'get', key } });
   }
 
-  /** What a read was answered, undefined while it is open. */
+  /** The value that a read returned, or undefined if it is pending or failed. */
   valueRead(id: RequestId): unknown {
     const response = this.response(id);
     return response?.type === 'value' ? response.value : undefined;
@@ -36,9 +36,9 @@ export class Stepper extends ModelStepper<RaftProtocol> {
     return this.status(node).role;
   }
 
-  /** Makes a node the leader of all that it can reach. */
+  /** Elects this node among the nodes that it can reach. */
   elect(node: NodeId): void {
-    // Far enough from anything heard of a leader for votes to be given.
+    // Wait until no node withholds its vote because of recent contact with a leader.
     this.wait(1000);
     this.fire(node, 'election');
     this.settle();

@@ -1,4 +1,4 @@
-/** Nodes that speak gRPC, in the process of a test, and callers with the library that everybody uses. */
+/** In-process gRPC nodes, and clients that use the standard gRPC library. */
 import assert from 'node:assert/strict';
 import { credentials, makeClientConstructor, Metadata, type Client, type ServiceError } from '@grpc/grpc-js';
 import { statuses } from '../../../../nodes/host/grpc/statuses.ts';
@@ -13,7 +13,7 @@ import { type Rpc } from '../../../../nodes/kernel/transport.ts';
 import { eventually } from '../../../eventually.ts';
 import { MemoryDisk } from '../memoryDisk.ts';
 
-/** How a call ended. */
+/** The outcome of a call. */
 export interface Called {
   readonly status: number;
   readonly message: Message | null;
@@ -56,7 +56,7 @@ export const call = (
     ),
   );
 
-/** What starts them, and ends them after each test. */
+/** Returns functions that start nodes and clients, which are closed after each test. */
 export function calledNodes(): {
   readonly start: <P extends Protocol>(
     model: NodeModel<P>,
@@ -95,7 +95,7 @@ export function calledNodes(): {
     callers.push(caller);
     return caller as unknown as Methods;
   };
-  /** A cluster of one: it leads itself as soon as its election timeout is over. */
+  /** A single-node cluster, which elects itself after its election timeout. */
   const startRaft = async (): Promise<RunningNode<Protocol>> => {
     const model = named('raft');
     const node = await start(model);

@@ -1,4 +1,4 @@
-/** What becomes of the connections of a node that speaks gRPC: HTTP beside it, calls that are given up, and its end. */
+/** The connections of a gRPC node: HTTP on the same port, cancelled calls, and shutdown. */
 import assert from 'node:assert/strict';
 import { Metadata } from '@grpc/grpc-js';
 import { connect } from 'node:net';
@@ -10,10 +10,10 @@ import { eventually } from '../../../eventually.ts';
 import { createLawProbe, type LawProtocol } from '../lawModel.ts';
 import { call, calledNodes } from './calledNodes.ts';
 
-describe('the connections of a node over gRPC', () => {
+describe('the connections of a gRPC node', () => {
   const { start, startRaft, callerOf } = calledNodes();
 
-  it('answers HTTP on the same port, also from connections that say nothing for long, or little at once', async () => {
+  it('serves HTTP on the same port, even if a connection starts idle or sends one byte at a time', async () => {
     const node = await startRaft();
     const status = (await (await fetch(`http://127.0.0.1:${node.port}/status`)).json()) as { node: string };
     assert.equal(status.node, 'n1');
@@ -37,12 +37,12 @@ describe('the connections of a node over gRPC', () => {
       quiet.write(piece);
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
-    await eventually('an answer', () => heard.includes('200 OK'));
+    await eventually('a response', () => heard.includes('200 OK'));
     quiet.destroy();
     assert.equal((await call(callerOf(node), 'Read', { key: 'k' })).message?.['value'], '2');
   });
 
-  describe('with a core that does as it is told', () => {
+  describe('with a scripted core', () => {
     const reading: Route<LawProtocol> = {
       method: 'GET',
       path: '/get/:key',
@@ -55,7 +55,7 @@ describe('the connections of a node over gRPC', () => {
       return start({ ...model, api: 'key-value', routes: [reading] });
     };
 
-    it('forgets a call that its caller gave up', async () => {
+    it('abandons a call that the client cancels', async () => {
       const node = await startTold();
       const { host } = node;
       let abandoned = 0;
@@ -75,10 +75,10 @@ describe('the connections of a node over gRPC', () => {
       );
       await eventually('the request', () => node.host.counters.requests === 1);
       gave.cancel();
-      await eventually('nobody waits', () => abandoned === 1);
+      await eventually('the call was abandoned', () => abandoned === 1);
     });
 
-    it('breaks open calls off when it is dropped, and takes no more', async () => {
+    it('fails pending and new calls once the node is dropped', async () => {
       const node = await startTold();
       const caller = callerOf(node);
       const open = call(caller, 'Read', { key: 'never' });
@@ -89,7 +89,7 @@ describe('the connections of a node over gRPC', () => {
     });
   });
 
-  it('answers what it took before it ends in good order', async () => {
+  it('completes accepted calls during a graceful shutdown', async () => {
     const node = await startRaft();
     const caller = callerOf(node);
     const before = node.host.counters.requests;

@@ -12,16 +12,16 @@ const answered = (method: typeof Write, fields: Fields): Fields =>
   fieldsOf(method.responseDeserialize(method.responseSerialize(messageOf(fields))));
 
 const text = fc.string({ unit: 'binary', minLength: 1 });
-/** What is the same after it was written as JSON: -0 is not. */
+/** Normalised through JSON, because -0 does not round-trip. */
 const value = fc.jsonValue().map((any) => JSON.parse(JSON.stringify(any)) as Json);
 
 describe('messages of kv.proto', () => {
-  it('are those of the copy that the example of a submission carries', () => {
+  it('match the copy in the example submission', () => {
     const [own, copy] = ['nodes/host/kv.proto', 'test/submissions/eventual-grpc/kv.proto'];
     assert.equal(readFileSync(copy, 'utf8'), readFileSync(own, 'utf8'));
   });
 
-  it('say the same after a way over the wire', () => {
+  it('round-trip through the wire format', () => {
     fc.assert(
       fc.property(text, value, text, (key, value, session) => {
         const fields = { key, value, session };
@@ -31,7 +31,7 @@ describe('messages of kv.proto', () => {
     );
   });
 
-  it('hold transactions as clients write them', () => {
+  it('round-trip transactions', () => {
     const micro = fc.oneof(
       text.map((key): Json => ['r', key, null]),
       fc.tuple(text, value).map(([key, item]): Json => ['append', key, item]),
@@ -46,28 +46,28 @@ describe('messages of kv.proto', () => {
     );
   });
 
-  it('have a micro-operation without arguments stand for one with null', () => {
+  it('give a micro-operation without arguments a null placeholder', () => {
     assert.deepEqual(fieldsOf({ txn: [{ kind: 'r', key: 'k', arguments: [] }] }), {
       txn: [['r', 'k', null]],
     });
   });
 
-  it('tell a null that was written from a field that is empty', () => {
+  it('distinguish an explicit null from an empty field', () => {
     assert.deepEqual(viaBytes(Write, { key: 'k', value: null }), { key: 'k', value: null });
     assert.deepEqual(viaBytes(Write, { key: 'k' }), { key: 'k' });
     assert.deepEqual(answered(Read, {}), {});
   });
 
-  it('name nobody where nobody leads', () => {
+  it('round-trip a null leader', () => {
     assert.deepEqual(answered(Leader, { leader: null, term: 3 }), { leader: null, term: 3 });
     assert.deepEqual(answered(Leader, { leader: 'n2', term: 0 }), { leader: 'n2', term: 0 });
   });
 
-  it('hold several values where replicas did not decide', () => {
+  it('round-trip sibling values', () => {
     assert.deepEqual(answered(Read, { values: [1, 'a', null] }), { values: [1, 'a', null] });
   });
 
-  it('say which field is not JSON', () => {
+  it('name the field that is not JSON', () => {
     for (const [message, field] of [
       [{ value: '{a:1}' }, 'value'],
       [{ values: ['1', ''] }, 'values'],

@@ -1,4 +1,4 @@
-/** Nodes asked over gRPC: what callers get to read. */
+/** The gRPC API of a node, as clients see it. */
 import assert from 'node:assert/strict';
 import { Metadata } from '@grpc/grpc-js';
 import { statuses } from '../../../../nodes/host/grpc/statuses.ts';
@@ -42,7 +42,7 @@ describe('a node over gRPC', () => {
     );
   });
 
-  it('carries an operation out once, however often it comes with the same request-id', async () => {
+  it('applies an operation once, however often it is sent with the same request-id', async () => {
     const caller = callerOf(await startRaft());
     const metadata = new Metadata();
     metadata.set('request-id', '7/1');
@@ -58,7 +58,7 @@ describe('a node over gRPC', () => {
     assert.equal(strange.status, statuses.INVALID_ARGUMENT, strange.why);
   });
 
-  it('refuses what makes no sense, with all problems, and stays as it was', async () => {
+  it('rejects invalid calls with the reason, and changes nothing', async () => {
     const node = await startRaft();
     const caller = callerOf(node);
     await call(caller, 'Write', { key: 'k', value: '1' });
@@ -99,7 +99,7 @@ describe('a node over gRPC', () => {
     assert.equal((await call(caller, 'Read', { key: 'k' })).message?.['value'], '1');
   });
 
-  it('survives bytes that are no message, and texts that are no text', async () => {
+  it('survives malformed messages and invalid Unicode', async () => {
     const caller = callerOf(await startRaft());
     const send = (rpc: Rpc, bytes: Buffer): Promise<number> =>
       new Promise((resolve) =>
@@ -112,7 +112,7 @@ describe('a node over gRPC', () => {
           (error) => resolve(error?.code ?? statuses.OK),
         ),
       );
-    // A key of one half of a surrogate pair, as only broken encoders write it.
+    // A key that is a lone surrogate, which only broken encoders write.
     const half = Buffer.from([0x0a, 3, 0xed, 0xa0, 0x80]);
     const value = Buffer.from([0x12, 1, 0x31]);
     const to = Buffer.from([0x1a, 1, 0x32]);
@@ -129,7 +129,7 @@ describe('a node over gRPC', () => {
     for (const [rpc, bytes] of asked)
       assert.ok(Number.isInteger(await send(rpc, bytes)), `${rpc} ${bytes.toString('hex')}`);
     assert.equal((await call(caller, 'Write', { key: 'k', value: '1' })).status, statuses.OK);
-    // What is wrong with a context is said with its names, whatever these are.
+    // The error message quotes the context's keys, which may be any string.
     const store = callerOf(await start(named('eventual')));
     const context = '{"\\ud800": "x"}';
     const { status, why } = await call(store, 'Write', { key: 'k', value: '1', context });
@@ -137,7 +137,7 @@ describe('a node over gRPC', () => {
     assert.equal((await call(store, 'Write', { key: 'k', value: '1' })).status, statuses.OK);
   });
 
-  it('serves what its model has, and says what it has not', async () => {
+  it('serves the RPCs that its model supports, and returns UNIMPLEMENTED for the others', async () => {
     const has: Readonly<Record<string, readonly Rpc[]>> = {
       raft: ['Read', 'Write', 'Cas', 'Delete', 'Txn', 'Leader'],
       'leader-follower': ['Read', 'Write', 'Cas', 'Delete', 'Txn', 'Leader'],
@@ -157,7 +157,7 @@ describe('a node over gRPC', () => {
     }
   });
 
-  it('asks as many replicas as the request says, where there are quorums', async () => {
+  it('accepts a valid consistency level on quorum nodes, and rejects an unknown one', async () => {
     const caller = callerOf(await start(named('quorum'), { n: 1, r: 1, w: 1 }));
     assert.equal((await call(caller, 'Write', { key: 'k', value: '1', level: 'ALL' })).status, statuses.OK);
     assert.equal((await call(caller, 'Read', { key: 'k', level: 'ONE' })).message?.['value'], '1');
@@ -165,7 +165,7 @@ describe('a node over gRPC', () => {
     assert.equal(status, statuses.INVALID_ARGUMENT, why);
   });
 
-  it('tells a writer what stands beside, since the context that it gets covers that', async () => {
+  it('returns siblings to a writer, because the returned context covers them', async () => {
     for (const [name, options] of [
       ['eventual', { resolve: 'siblings' }],
       ['crdt', { type: 'mv-register' }],
@@ -182,7 +182,7 @@ describe('a node over gRPC', () => {
     assert.deepEqual(deletion.message?.['values'], ['1']);
   });
 
-  it('gives contexts and sessions, also of what is not there, and takes them back', async () => {
+  it('returns and accepts contexts and session tokens, and returns the context of a deleted key', async () => {
     const stores = [
       { name: 'eventual', seen: 'context', options: {} },
       { name: 'causal', seen: 'session', options: { sessions: 'roaming' } },

@@ -6,8 +6,8 @@ import { errorAnswer } from '../../../../nodes/kernel/wire.ts';
 
 const names = Object.keys(statuses) as StatusName[];
 
-describe('statuses of gRPC', () => {
-  it('carry every error of the table there and back, with its code and what it says', () => {
+describe('gRPC statuses', () => {
+  it('round-trip every error with its code and message', () => {
     for (const { name, code } of errorKinds) {
       const { body } = errorAnswer(name, 'the reason');
       const refusal = refusalOf(body, {});
@@ -19,10 +19,10 @@ describe('statuses of gRPC', () => {
     }
   });
 
-  it('are those that kv.proto promises for each code', () => {
+  it('match the table in kv.proto', () => {
     const rows = readFileSync('nodes/host/kv.proto', 'utf8').matchAll(/^\/\/ {3}(\d+) +([A-Z_]+) /gm);
     const promised = new Map([...rows].map(([, code, status]) => [Number(code), status as StatusName]));
-    assert.equal(promised.size, errorKinds.length - 1, 'all but node-not-found, which no node answers');
+    assert.equal(promised.size, errorKinds.length - 1, 'all but node-not-found, which no node returns');
     for (const { name, code } of errorKinds) {
       const status = promised.get(code);
       if (status !== undefined)
@@ -30,7 +30,7 @@ describe('statuses of gRPC', () => {
     }
   });
 
-  it('name the leader to ask, and nobody who made an answer up does', () => {
+  it('map UNAVAILABLE to a redirect only if it names a leader', () => {
     const { body } = errorAnswer('temporarily-unavailable', 'not the leader', { leader: 'n2' });
     const answer = answerOf(refusalOf(body, {}));
     assert.equal(answer.status, 421);
@@ -38,14 +38,14 @@ describe('statuses of gRPC', () => {
     assert.equal(answerOf({ status: statuses.UNAVAILABLE, message: '', trailers: {} }).status, 503);
   });
 
-  it('bring what the client has seen', () => {
+  it('carry the context and session token', () => {
     const { body } = errorAnswer('key-does-not-exist', 'no such key');
     const seen = { context: '{"1":2}', session: '1:2' };
     const answer = answerOf(refusalOf(body, seen)).body as Record<string, unknown>;
     assert.deepEqual({ context: answer['context'], session: answer['session'] }, seen);
   });
 
-  it('promise nothing when a library makes them up', () => {
+  it('are indefinite if a gRPC library can generate them', () => {
     const madeUp: StatusName[] = [
       ...([
         'CANCELLED',
@@ -66,7 +66,7 @@ describe('statuses of gRPC', () => {
     }
   });
 
-  it('with a code promise what the code does, and a code that is no number is none', () => {
+  it('take their definiteness from the code trailer, and ignore a malformed one', () => {
     for (const { code } of errorKinds) {
       const { body } = answerOf({ status: statuses.UNKNOWN, message: '', trailers: { code: String(code) } });
       assert.equal(isDefinite((body as { code: number }).code), isDefinite(code));
@@ -77,7 +77,7 @@ describe('statuses of gRPC', () => {
     }
   });
 
-  it('that nobody knows are as unclear as an answer can be', () => {
+  it('are indefinite if they are unknown', () => {
     assert.equal(answerOf({ status: 99, message: '', trailers: {} }).status, 500);
     assert.equal(refusalOf({ what: 'ever' }, {}).status, statuses.UNKNOWN);
   });

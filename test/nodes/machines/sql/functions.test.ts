@@ -1,12 +1,12 @@
-/** The lists of functions against what this SQLite has: a new version must not bring one that nobody has looked at. */
+/** Checks the function lists against SQLite, so that an upgrade cannot add a function unnoticed. */
 import assert from 'node:assert/strict';
 import { DatabaseFile, loadSqlite } from '../../../../nodes/machines/sql/databases.ts';
 import { allowedFunctions, refusedFunctions } from '../../../../nodes/machines/sql/functions.ts';
 
-describe('functions of SQL', () => {
+describe('SQL functions', () => {
   before(loadSqlite);
 
-  it('are each either allowed or refused', () => {
+  it('are each either allowed or forbidden', () => {
     const statement = new DatabaseFile().open().prepare('SELECT DISTINCT name FROM pragma_function_list');
     const names: string[] = [];
     while (statement.step()) names.push(String(statement.get()[0]));

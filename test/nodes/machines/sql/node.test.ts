@@ -1,4 +1,4 @@
-/** Nodes with tables: over HTTP, through restarts, from a bundle, and simulated clusters of them. */
+/** SQL nodes: over HTTP, across restarts, from a bundle, and in simulated clusters. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -34,7 +34,7 @@ async function ask(port: number, path: string, body: Json, requestId?: string): 
   return { status: response.status, body: (await response.json()) as Answer['body'] };
 }
 
-/** Asks again while nobody leads: then nothing was started. */
+/** Retries while there is no leader, which is safe because the request was not started. */
 async function askLeader(port: number, body: Json, requestId?: string): Promise<Answer> {
   let answer = await ask(port, '/sql', body, requestId);
   await eventually('a leader', async () => {
@@ -59,7 +59,7 @@ function start(disk: MemoryDisk): Promise<RunningNode<RaftProtocol>> {
   });
 }
 
-describe('a node with tables', () => {
+describe('a SQL node', () => {
   const folder = temporaryFolder();
   let node: RunningNode<RaftProtocol>;
   let disk: MemoryDisk;
@@ -74,7 +74,7 @@ describe('a node with tables', () => {
     node.drop();
   });
 
-  it('answers one statement as such, and several as a list', async () => {
+  it('returns one result for a single statement, and a list for several', async () => {
     const insert = { sql: 'INSERT INTO t (b) VALUES (:b) RETURNING a', params: { ':b': 'one' } };
     const one = await ask(node.port, '/sql', insert);
     assert.deepEqual(one.body, { status: 'success', columns: ['a'], rows: [[1]], changes: 1 });
@@ -89,7 +89,7 @@ describe('a node with tables', () => {
     assert.deepEqual(read.body, { status: 'success', columns: ['a', 'b'], rows: [[1, 'two']], changes: 0 });
   });
 
-  it('answers a request that comes again with its first answer', async () => {
+  it('returns the original response for a retried request', async () => {
     const count = { sql: 'CREATE TABLE IF NOT EXISTS c (n)' };
     const add = {
       statements: [count, { sql: 'INSERT INTO c VALUES (1) RETURNING (SELECT count(*) FROM c)' }],
@@ -117,7 +117,7 @@ describe('a node with tables', () => {
     ['a transaction of keys', '/txn', { txn: [['w', 'k', 1]] }, 405, 10],
     ['a missing table', '/sql', { sql: 'SELECT * FROM missing' }, 404, 20],
   ] as const) {
-    it(`refuses ${what}, and nothing was started`, async () => {
+    it(`rejects ${what} without journaling anything`, async () => {
       const kept = disk.read('journal')?.toString();
       const answer = await ask(node.port, path, body);
       assert.deepEqual([answer.status, answer.body['code']], [status, code], JSON.stringify(answer.body));
@@ -126,12 +126,12 @@ describe('a node with tables', () => {
     });
   }
 
-  it('a value that is there already is a definite refusal', async () => {
+  it('returns a definite error for a uniqueness violation', async () => {
     const { status, body } = await ask(node.port, '/sql', { sql: "INSERT INTO t (b) VALUES ('two')" });
     assert.deepEqual([status, body['code'], body['error']], [409, 30, 'UNIQUE constraint failed: t.b']);
   });
 
-  it('has its tables after a restart, from snapshot and log', async () => {
+  it('recovers its tables from the snapshot and log after a restart', async () => {
     for (let at = 0; at < 9; at++)
       assert.equal((await ask(node.port, '/sql', { sql: 'INSERT INTO c VALUES (2)' })).status, 200);
     await node.stop();
@@ -153,12 +153,12 @@ describe('a node with tables', () => {
   });
 });
 
-describe('clusters with tables', () => {
+describe('SQL clusters', () => {
   before(() => raft.prepare?.({ machine: 'sql' }));
 
   for (const model of ['raft', 'leader-follower']) {
     for (const workload of ['bank', 'register', 'session']) {
-      it(`${model} keeps what it claims of ${workload}`, () => {
+      it(`${model} upholds its claims on the ${workload} workload`, () => {
         const campaign = campaignOf({ model, workload, set: ['machine=sql'], timeLimit: 3 });
         let operations = 0;
         for (const seed of [1, 2]) {
@@ -171,7 +171,7 @@ describe('clusters with tables', () => {
     }
   }
 
-  it('run no workload that asks for keys, and no proxies', () => {
+  it('reject key–value workloads and proxies', () => {
     const planned = (workload: string, ...set: string[]): unknown =>
       campaignOf({ model: 'raft', workload, set: ['machine=sql', ...set], timeLimit: 3 });
     assert.throws(() => planned('append'), UsageError);

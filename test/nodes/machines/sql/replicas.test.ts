@@ -1,4 +1,4 @@
-/** Databases that are given the same requests are the same, whatever became of their files. */
+/** Databases that apply the same requests stay identical, even across snapshots and rollbacks. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { MachineResult } from '../../../../nodes/machines/machine.ts';
@@ -12,7 +12,7 @@ const table = fc.constantFrom('t', 'u');
 
 const value = fc.oneof(fc.integer({ min: -3, max: 9 }), fc.constantFrom('x', 'y', null, 0.1, 2.5));
 
-/** Statements whose rows have no order of their own, on tables that come, go and change. */
+/** Statements without ORDER BY, on tables that are created, changed and dropped. */
 const anyStatement: fc.Arbitrary<SqlStatement> = fc.oneof(
   fc.tuple(table, fc.constantFrom('', ' WITHOUT ROWID')).map(([name, kind]) => {
     const key = kind === '' ? 'a INTEGER PRIMARY KEY' : 'a PRIMARY KEY';
@@ -50,7 +50,7 @@ describe('replicas of a database', function () {
   this.timeout(0);
   before(loadSqlite);
 
-  it('come to the same answers, whatever became of their connections', () => {
+  it('return the same results, even across snapshots and rollbacks', () => {
     const requests = fc.array(
       fc.tuple(fc.array(anyStatement, { minLength: 1, maxLength: 3 }), fc.integer({ min: 0, max: 2 })),
       { minLength: 1, maxLength: 25 },
@@ -64,7 +64,7 @@ describe('replicas of a database', function () {
         assert.deepEqual(moved.apply(tables), steady.apply(tables));
         for (const [statements, fate] of all) {
           const asked = request(...statements);
-          // Through JSON, as answers are kept in sessions and snapshots.
+          // Round-trip through JSON, as sessions and snapshots do.
           const expected = JSON.parse(JSON.stringify(steady.apply(asked))) as MachineResult;
           assert.deepEqual(moved.apply(asked), expected);
           if (expected.type === 'sql') answered++;
@@ -81,7 +81,7 @@ describe('replicas of a database', function () {
     assert(answered > 150, `only ${answered} requests did something`);
   });
 
-  it('a database that was closed is the same one', () => {
+  it('keep their contents when closed and reopened', () => {
     const file = new DatabaseFile();
     file.open().run('CREATE TABLE t (a); INSERT INTO t VALUES (1)');
     const bytes = file.content();

@@ -1,4 +1,4 @@
-/** Requests to the relational machine, written as their statements. */
+/** Builds requests to the SQL machine from statements. */
 import type { SqlParams, SqlRequest, SqlStatement } from '../../../../nodes/machines/sql/sqlMachine.ts';
 
 export const statement = (sql: string, params?: SqlParams, changes?: number): SqlStatement => ({

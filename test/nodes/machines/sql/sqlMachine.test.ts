@@ -1,4 +1,4 @@
-/** The relational machine: requests as transactions, limits, snapshots; and that nothing but the log matters to it. */
+/** The SQL machine: transactions, limits, snapshots and determinism. */
 import assert from 'node:assert/strict';
 import type { MachineResult } from '../../../../nodes/machines/machine.ts';
 import { loadSqlite } from '../../../../nodes/machines/sql/databases.ts';
@@ -14,7 +14,7 @@ import {
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { statement, request } from './requests.ts';
 
-/** The rows of the last statement, or what the refusal says. */
+/** The rows of the last statement, or the error message. */
 function outcome(result: MachineResult): Json {
   if (result.type === 'refused') return `${result.error}: ${result.why}`;
   assert(result.type === 'sql');
@@ -39,10 +39,10 @@ class Subject {
   }
 }
 
-describe('the relational machine', () => {
+describe('the SQL machine', () => {
   before(loadSqlite);
 
-  it('applies statements, and answers rows', () => {
+  it('applies statements and returns rows', () => {
     const subject = new Subject();
     assert.deepEqual(subject.do('CREATE TABLE t (a INTEGER PRIMARY KEY, b)'), []);
     assert.deepEqual(subject.do(statement('INSERT INTO t (b) VALUES (?) RETURNING a', ['x'])), [[1]]);
@@ -56,7 +56,7 @@ describe('the relational machine', () => {
     assert.deepEqual(result.results, [{ columns: [], rows: [], changes: 2 }]);
   });
 
-  it('does all statements of a request, or none', () => {
+  it('applies the statements of a request atomically', () => {
     const subject = new Subject();
     subject.do('CREATE TABLE t (a CHECK (a >= 0))', 'INSERT INTO t VALUES (3)');
     for (const [statements, error] of [
@@ -86,7 +86,7 @@ describe('the relational machine', () => {
     assert.deepEqual(split.read('SELECT count(*) FROM t'), [[2]]);
   });
 
-  it('previews without a trace', () => {
+  it('previews a request without side effects', () => {
     const subject = new Subject();
     const before = subject.machine.snapshot();
     const made = request('CREATE TABLE t (a)', 'INSERT INTO t VALUES (1)', 'SELECT a FROM t');
@@ -96,7 +96,7 @@ describe('the relational machine', () => {
     assert.deepEqual(outcome(subject.machine.apply(made)), [[1]]);
   });
 
-  it('says what is no SQL, and what is not for it, before anything starts', () => {
+  it('rejects invalid SQL and key–value requests before they are started', () => {
     const { machine } = new Subject();
     const why = (...statements: string[]): string => {
       const refusal = machine.refusal(request(...statements));
@@ -117,7 +117,7 @@ describe('the relational machine', () => {
     assert.equal(other?.type === 'refused' && other.error, 'not-supported');
   });
 
-  it('refuses parameters by names that the statement does not have, and binds those that it has', () => {
+  it('binds named parameters, and rejects unknown names', () => {
     const subject = new Subject();
     const sql = `SELECT :a, @b, $c, ?4, :ñ, ':text', "$name" FROM (SELECT 1 AS "$name")`;
     const params = { ':a': 1, '@b': 2, $c: 3, '?4': 4, ':ñ': 5 };
@@ -130,7 +130,7 @@ describe('the relational machine', () => {
     }
   });
 
-  it('answers what JSON can say', () => {
+  it('returns only values that JSON can represent', () => {
     const rows = new Subject().read("SELECT 1, 2.5, 'ñ', NULL, x'00ff', 9e999, -9e999, ?, ?", [
       true,
       2 ** 40,
@@ -139,7 +139,7 @@ describe('the relational machine', () => {
     assert.deepEqual(JSON.parse(JSON.stringify(rows)), rows);
   });
 
-  it('bounds rows, answers, work and the file', () => {
+  it('limits rows, response length, work and file size', () => {
     const subject = new Subject();
     const many = (count: number): string => Array.from({ length: count }, (_, at) => `(${at})`).join(', ');
     subject.do('CREATE TABLE t (a)', `INSERT INTO t VALUES ${many(rowsMax)}`);
@@ -155,14 +155,14 @@ describe('the relational machine', () => {
     for (let round = 0; round < 10 && !told(full).includes('full'); round++)
       full = subject.do('INSERT INTO big SELECT a FROM big');
     assert.equal(full, 'txn-conflict: database or disk is full');
-    assert.deepEqual(subject.do('DELETE FROM big', 'SELECT count(*) FROM big'), [[0]], 'and goes on');
+    assert.deepEqual(subject.do('DELETE FROM big', 'SELECT count(*) FROM big'), [[0]], 'it recovers');
   });
 
-  it('knows what a statement does after the tables have changed', () => {
+  it('analyses a statement again after a schema change', () => {
     const subject = new Subject();
     const sql = 'SELECT count(*) FROM t AS x, u AS y WHERE x.a <= y.a';
     subject.do('CREATE TABLE u (a)', 'CREATE TABLE t (a)', sql);
-    // The request is taken back, and with it the number of its version of the tables, which the next one gets.
+    // The rollback also undoes the schema version, which the next request reuses.
     subject.do('DROP TABLE t', 'CREATE VIEW t AS SELECT 1 AS a', sql, 'SELECT * FROM missing');
     const list = Array.from({ length: 900 }, () => '(1)').join(', ');
     subject.do('CREATE VIEW other AS SELECT 1', 'DROP VIEW other', 'DROP TABLE t', 'CREATE TABLE t (a)');
@@ -172,7 +172,7 @@ describe('the relational machine', () => {
     assert.match(told(subject.read(sql)), /too much work/);
   });
 
-  it('has no tables that belong to a connection, however their name is written', () => {
+  it('rejects temporary tables, however their name is quoted', () => {
     for (const name of ["'temp'.x", "'TEMP' . x", '"temp".x', "'temp'/**/.x"]) {
       const subject = new Subject();
       assert.match(told(subject.do(`CREATE TABLE ${name} (a)`)), /connection of one node/, name);
@@ -182,7 +182,7 @@ describe('the relational machine', () => {
     assert.equal(refusal?.type, 'refused', 'before anything starts');
   });
 
-  it('gives rows no numbers by chance', () => {
+  it('never assigns a random rowid', () => {
     const last = '9223372036854775807';
     const tables = [
       'CREATE TABLE t (a INTEGER PRIMARY KEY, b UNIQUE)',
@@ -215,7 +215,7 @@ describe('the relational machine', () => {
     assert.deepEqual(subject.do('REPLACE INTO t VALUES (7, 1)', 'SELECT a, b FROM t'), [[7, 1]]);
   });
 
-  it('bounds views of views, in whatever order they are made, before they take for ever', () => {
+  it('limits the expansion of nested views, in any order of creation', () => {
     const levels = Array.from({ length: 30 }, (_, at) => at + 1);
     const view = (at: number): string =>
       `CREATE VIEW v${at} AS SELECT a FROM "V${at - 1}" UNION ALL SELECT a FROM 'v${at - 1}'`;
@@ -224,21 +224,21 @@ describe('the relational machine', () => {
       subject.do('CREATE TABLE v0 (a)', 'INSERT INTO v0 VALUES (1)');
       const answers = order.map((at) => told(subject.do(view(at))));
       assert(answers.some((answer) => /views expanded/.test(answer)));
-      assert(answers.filter((answer) => answer === '[]').length > 8, 'a few levels are nothing');
+      assert(answers.filter((answer) => answer === '[]').length > 8, 'a few levels are allowed');
       const renamed = told(subject.do('ALTER TABLE v0 RENAME TO w0'));
-      assert.match(renamed, /^\[\]$|no such table/, 'it looks at every view, and ends');
+      assert.match(renamed, /^\[\]$|no such table/, 'it visits every view, and terminates');
     }
     const subject = new Subject();
     subject.do('CREATE TABLE v0 (a)', 'INSERT INTO v0 VALUES (1)', view(1), view(2), view(3));
     assert.deepEqual(subject.read('SELECT count(*) FROM v3'), [[8]]);
     const many = Array.from({ length: 400 }, () => '(SELECT max(a) FROM v3)').join(' + ');
     assert.match(told(subject.read(`SELECT ${many}`)), /views expanded/);
-    // Named like a column of its own, and like columns elsewhere.
+    // A view with the same name as its own column, and as columns elsewhere.
     subject.do('CREATE VIEW a AS SELECT a FROM v0');
     assert.deepEqual(subject.read('SELECT a FROM a'), [[1]]);
   });
 
-  it('goes on where a snapshot ends, and the snapshot does not change', () => {
+  it('restores from a snapshot, which later writes do not affect', () => {
     const subject = new Subject();
     subject.do('CREATE TABLE t (a INTEGER PRIMARY KEY AUTOINCREMENT, b)', "INSERT INTO t (b) VALUES ('x')");
     const state = JSON.parse(JSON.stringify(subject.machine.snapshot())) as SqlState;
@@ -248,7 +248,7 @@ describe('the relational machine', () => {
     assert.deepEqual(later.do('DELETE FROM t', 'INSERT INTO t (b) VALUES (2) RETURNING a'), [[2]]);
   });
 
-  it('more databases than are open at a time keep what they have', () => {
+  it('keeps the contents of more databases than can be open at once', () => {
     const subjects = Array.from({ length: 80 }, () => new Subject());
     for (const [at, subject] of subjects.entries())
       subject.do('CREATE TABLE t (a)', statement('INSERT INTO t VALUES (?)', [at]));

@@ -1,4 +1,4 @@
-/** What is refused from the text of a statement alone, and what is not. */
+/** Which statements are rejected based on their text alone. */
 import assert from 'node:assert/strict';
 import { effectOf, refusalOfText, sqlLengthMax } from '../../../../nodes/machines/sql/text.ts';
 
@@ -51,7 +51,7 @@ describe('the text of a statement', () => {
     ['SELECT 1\0', /NUL character/],
     [`SELECT ${'1'.repeat(sqlLengthMax)}`, /at most/],
   ] as const) {
-    it(`is refused: ${sql.slice(0, 60)}`, () => {
+    it(`is rejected: ${sql.slice(0, 60)}`, () => {
       const refusal = refusalOfText(sql);
       assert(refusal !== null);
       assert.match(refusal, why);

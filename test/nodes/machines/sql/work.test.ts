@@ -1,7 +1,4 @@
-/**
- * The bound on the work of a statement, against its slow twin: a function that counts how often it is called, once for
- * every row that a query looks at.
- */
+/** Checks the bound on a statement's work against an oracle: a SQL function that counts the rows a query visits. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { DatabaseFile, loadSqlite, type Connection } from '../../../../nodes/machines/sql/databases.ts';
@@ -25,7 +22,7 @@ function bound(connection: Connection, sql: string): number {
   return workOf(connection, program, 0).rows;
 }
 
-/** How many rows are looked at: `abs` in the query stands where each of them is seen. */
+/** Counts the visited rows by replacing `abs`, which the query calls for each of them. */
 function seen(connection: Connection, sql: string): number {
   let count = 0;
   connection.create_function('tick', (_value) => ++count);
@@ -50,7 +47,7 @@ const source = fc.oneof(
   ),
 );
 
-/** Joins whose condition looks at every combination of rows, and subqueries that are done again for each. */
+/** Joins whose condition visits every combination of rows, and correlated subqueries. */
 const query = fc
   .record({
     sources: fc.array(source, { minLength: 1, maxLength: 4 }),
@@ -70,7 +67,7 @@ const query = fc
     return `SELECT s0.x FROM ${from} WHERE ${condition}abs(${sum}) >= 0${more}`;
   });
 
-/** Expressions that make long values of short ones, also of one that a subquery has made and that is used twice. */
+/** Expressions that make values longer, including a subquery result that is used twice. */
 const { expression } = fc.letrec<{ expression: string; longer: string }>((tie) => ({
   expression: fc.oneof({ maxDepth: 4 }, fc.constantFrom('x', "'ab'''", 'y'), tie('longer')),
   longer: fc.oneof(
@@ -87,13 +84,13 @@ const { expression } = fc.letrec<{ expression: string; longer: string }>((tie) =
 describe('the work of a statement', () => {
   before(loadSqlite);
 
-  it('is never more than the bound', () => {
+  it('never exceeds the bound', () => {
     const connection = connect();
     let least = Infinity;
     fc.assert(
       fc.property(query, (sql) => {
         const [most, counted] = [bound(connection, sql), seen(connection, sql)];
-        // The join and the subquery count one row each, where one loop inside of the others passes over it.
+        // The join and the subquery each count a row that the nested loops visit once.
         assert(counted <= 2 * most, `${sql}: ${counted} of ${most}`);
         if (counted > 0) least = Math.min(least, most / counted);
       }),
@@ -111,26 +108,26 @@ describe('the work of a statement', () => {
     ['SELECT * FROM a ORDER BY y', 7],
     ['UPDATE a SET y = 1 WHERE rowid = 2', 1],
     ['UPDATE a SET y = y + 1', 7],
-    // The rows come from a coroutine, which counts as if it had one more that is written out.
+    // The rows come from a coroutine, which counts as one more literal row.
     ['INSERT INTO b SELECT y, x FROM a', 14],
     ['SELECT y, (SELECT max(y) FROM b WHERE b.x = a.x) FROM a', 35],
   ] as const) {
-    it(`passes over ${rows} rows at most: ${sql}`, () => {
+    it(`is at most ${rows} rows: ${sql}`, () => {
       assert.equal(bound(connect(), sql), rows);
     });
   }
 
-  it('of lists that are written out counts, too', () => {
+  it('includes literal rows', () => {
     const list = `(VALUES ${Array.from({ length: 200 }, () => '(1)').join(', ')})`;
     assert(bound(connect(), `SELECT count(*) FROM ${list}, ${list}, ${list}`) > rowsPassedMax);
   });
 
-  it('of a view that is looped over twice counts twice', () => {
+  it('includes both scans of a view that is used twice', () => {
     const connection = connect();
     assert(bound(connection, 'SELECT * FROM v AS p, v AS q') >= 49);
   });
 
-  it('makes no value longer than the bound', () => {
+  it('produces no value longer than the bound', () => {
     const connection = connect();
     connection.run("UPDATE a SET x = '''''', y = 'some text'");
     fc.assert(
@@ -147,7 +144,7 @@ describe('the work of a statement', () => {
     );
   });
 
-  it('with long values is more', () => {
+  it('grows with expressions that lengthen values', () => {
     const connection = connect();
     const bytes = (sql: string): number =>
       workOf(connection, programOf(connection, sql), sql.length).valueBytes;
@@ -156,7 +153,7 @@ describe('the work of a statement', () => {
     assert(bytes("SELECT x || ', ' || y || '.' FROM a") < valueBytesMax / 10);
   });
 
-  it('is refused for functions and tables that the text did not show', () => {
+  it('is rejected if the bytecode uses a forbidden function or a virtual table', () => {
     const connection = connect();
     for (const sql of ["SELECT 'a' LIKE 'b'", 'SELECT random() FROM a', "SELECT * FROM json_each('[]')"])
       assert.notEqual(programOf(connection, sql).refusal, null, sql);

@@ -1,4 +1,4 @@
-/** Planted bugs of answers to writes, of repeated requests and of snapshots. */
+/** Scenarios for planted bugs in write responses, retried requests and snapshots. */
 import assert from 'node:assert/strict';
 import type { SqlRequest } from '../../../../nodes/machines/sql/sqlMachine.ts';
 import { entriesOf, append, appendTwice, type Scenario } from './scenario.ts';

@@ -1,4 +1,4 @@
-/** Planted bugs of terms, votes and the log: two leaders, or entries that are lost or differ. */
+/** Scenarios for planted bugs in terms, votes and the log, which cause two leaders, or lost or diverging entries. */
 import assert from 'node:assert/strict';
 import { entriesOf, append, voteRequest, depose, runFor, informOf, type Scenario } from './scenario.ts';
 import { from, n1, n2, n3, n4, n5, ofType, to, type Stepper } from '../stepper.ts';
@@ -114,7 +114,7 @@ export const logScenarios: readonly Scenario[] = [
   {
     bug: 'stale-votes-counted',
     play: (cluster: Stepper): boolean | undefined => {
-      // n1 asks n2 in term 1, and its vote is late; in term 2 n3 is elected, and n1 runs in term 2 as well.
+      // n2's vote for n1 in term 1 is delayed. In term 2, n3 is elected while n1 is also a candidate.
       cluster.wait(1000);
       cluster.fire(n1, 'election');
       cluster.settle(({ message }) => 'preVote' in message && message.preVote);
@@ -178,7 +178,7 @@ export const logScenarios: readonly Scenario[] = [
       cluster.fire(n1, 'heartbeat');
       cluster.deliver();
       const write = cluster.put(n1, 'x', 1);
-      // The followers answer the heartbeat; the entry itself is lost.
+      // The followers acknowledge the heartbeat, but the entry is lost.
       cluster.drop(ofType('append-entries'));
       cluster.deliver();
       return cluster.response(write) !== null;

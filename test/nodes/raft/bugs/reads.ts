@@ -1,4 +1,4 @@
-/** Planted bugs of reads and leases, and of changes of members. */
+/** Scenarios for planted bugs in reads, leases and membership changes. */
 import assert from 'node:assert/strict';
 import { depose, readAtOne, readBehind, runFor, informOf, takeOver, type Scenario } from './scenario.ts';
 import { n1, n2, n3, n4, n5, ofType, to, type Stepper } from '../stepper.ts';
@@ -41,7 +41,7 @@ export const readScenarios: readonly Scenario[] = [
       const write = cluster.put(n1, 'x', 1);
       cluster.settle();
       assert.equal(cluster.response(write)?.type, 'written');
-      // n2 has the entry, and has not heard that it is committed.
+      // n2 has the entry, but does not know that it is committed.
       runFor(cluster, n2);
       const read = cluster.get(n2, 'x');
       cluster.drop(({ message }) => message.type === 'append-entries' && message.entries.length > 0);
@@ -148,7 +148,7 @@ export const readScenarios: readonly Scenario[] = [
     },
   },
   {
-    // Once n4 and n5 are out, n1 and n2 are a majority of three; the other three are one of five.
+    // Once n4 and n5 are removed, n1 and n2 are a majority of three. The other three are a majority of five.
     bug: 'two-changes-at-once',
     size: 5,
     play: (cluster: Stepper): boolean | undefined => {

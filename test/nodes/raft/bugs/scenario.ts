@@ -1,4 +1,4 @@
-/** What a run of a planted bug is, and what several of them begin with. */
+/** The type of a bug scenario, and steps that several scenarios share. */
 import assert from 'node:assert/strict';
 import type { OptionValues } from '../../../../nodes/kernel/model.ts';
 import type { Entry, Message } from '../../../../nodes/raft/messages.ts';
@@ -9,7 +9,7 @@ export interface Scenario {
   readonly size?: number;
   readonly options?: OptionValues;
   readonly joining?: number;
-  /** Plays the run; says whether a client was answered wrongly. Invariants are looked at in any case. */
+  /** Runs the scenario, and returns whether a client got a wrong response. Invariants are always checked. */
   readonly play: (cluster: Stepper) => boolean | undefined;
 }
 
@@ -39,7 +39,7 @@ export const voteRequest = (term: number, lastIndex = 0, lastTerm = 0): Message 
   transfer: false,
 });
 
-/** x is 1, then n1 is cut off and does not know it, and x is 2 for everyone else. */
+/** Sets x to 1, isolates n1 without its knowledge, and sets x to 2 on the other nodes. */
 export function depose(cluster: Stepper): void {
   cluster.elect(n1);
   cluster.put(n1, 'x', 1);
@@ -50,14 +50,14 @@ export function depose(cluster: Stepper): void {
   cluster.settle();
 }
 
-/** What n1 answers to a read of x; undefined if nothing. */
+/** The value of x that n1 returns, or undefined if it returns none. */
 export function readAtOne(cluster: Stepper): unknown {
   const read = cluster.get(n1, 'x');
   cluster.settle();
   return cluster.valueRead(read);
 }
 
-/** What n2 answers to a read that comes before it has heard that the x = 2 of its leader n1 is committed. */
+/** The value of x that n2 returns before it learns that n1 has committed x = 2. */
 export function readBehind(cluster: Stepper): unknown {
   cluster.elect(n1);
   cluster.put(n1, 'x', 1);
@@ -75,7 +75,7 @@ export function readBehind(cluster: Stepper): unknown {
   return cluster.valueRead(read);
 }
 
-/** A node runs for election until it leads or has tried often enough; only votes are delivered. */
+/** Campaigns until the node is leader, at most three times. Delivers only vote messages. */
 export function runFor(cluster: Stepper, node: typeof n1): void {
   for (let attempt = 0; attempt < 3 && cluster.role(node) !== 'leader'; attempt++) {
     cluster.wait(1000);
@@ -90,7 +90,7 @@ export function informOf(cluster: Stepper, node: typeof n1, term: number): void 
   cluster.hand({ from: node === n1 ? n2 : n1, to: node, message });
 }
 
-/** A list that is appended to twice under one Request-Id, with something in between. */
+/** Sends the same append twice with one Request-Id, and runs `between` in between. */
 export function appendTwice(cluster: Stepper, between: () => void): boolean {
   const operation = { type: 'txn', txn: [['append', 'l', 1]] } as const;
   const serial = { client: 'c', number: 1 };
@@ -106,7 +106,7 @@ export function appendTwice(cluster: Stepper, between: () => void): boolean {
   return JSON.stringify(cluster.valueRead(read)) !== '[1]';
 }
 
-/** n2 takes over from an isolated n1 if the rules let it, and sets x to 2; says whether it came to that. */
+/** Tries to elect n2 while n1 is isolated, and sets x to 2. Returns whether n2 was elected. */
 export function takeOver(cluster: Stepper): boolean {
   cluster.fire(n2, 'election');
   cluster.settle();

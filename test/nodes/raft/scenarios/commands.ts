@@ -26,7 +26,7 @@ import { Stage } from './stage.ts';
 
 type Act = (stage: Stage, words: readonly string[]) => void;
 
-/** Runs one command on the stage that `cluster` made before; answers with the stage from then on. */
+/** Runs one command on the stage that `cluster` created, and returns the stage for the next command. */
 export function perform(stage: Stage | null, line: string): Stage {
   const [verb = '', ...words] = line.split(/\s+/);
   if (verb === 'cluster') return openStage(words);

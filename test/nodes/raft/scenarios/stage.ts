@@ -1,6 +1,6 @@
 /**
- * The stage of a scenario: raft nodes in simulated hosts, and a network in which every message waits until the script
- * delivers it, drops it, or lets time run. Invariants watch all along.
+ * The environment of a scenario: Raft nodes in simulated hosts, and a network in which every message waits until the
+ * script delivers it, drops it or advances time. Invariants are checked throughout.
  */
 import assert from 'node:assert/strict';
 import { nodeId, type NodeId } from '../../../../nodes/kernel/ids.ts';
@@ -21,26 +21,26 @@ interface Parcel {
 
 export interface StageSettings {
   readonly nodes: number;
-  /** Nodes that run, but are no members. */
+  /** The number of nodes that run but are not members. */
   readonly joining: number;
   readonly options: OptionValues;
   readonly bug: string | null;
 }
 
-/** One hop takes this long while time runs. */
+/** The latency of a message during `run`. */
 const hopUs = 1000;
-/** Syncs take a microsecond: after this long, all that a step caused on its own node is done. */
+/** Syncs take a microsecond, so all local effects of a step are complete after this long. */
 const settleUs = 5;
 
 export class Stage {
-  /** What happened since it was last asked for, a line each. */
+  /** The output since the last `take`, one line per event. */
   private lines: string[] = [];
   private readonly scheduler = new Scheduler();
   private readonly hosts = new Map<NodeId, SimHost>();
   private readonly waiting: Parcel[] = [];
   private readonly cuts = new Set<string>();
   private readonly watch = watchInvariants(raft as unknown as NodeModel);
-  /** The roles that were shown last, to tell when one changes. */
+  /** The last reported role of each node, to detect changes. */
   private readonly shown = new Map<NodeId, string>();
   private isRunning = false;
   private violated = false;
@@ -100,7 +100,7 @@ export class Stage {
     this.settle();
   }
 
-  /** Delivers what waits now, on this link or on all, in order; what that causes waits in turn. */
+  /** Delivers the pending messages on this link or on all, in order. Messages that they cause stay pending. */
   deliver(from?: string, to?: string): number {
     const now = this.takeWaiting(from, to);
     for (const parcel of now) {
@@ -111,10 +111,10 @@ export class Stage {
     return now.length;
   }
 
-  /** Delivers until nothing waits any more. */
+  /** Delivers messages until none is pending. */
   deliverAll(): void {
     for (let rounds = 0; this.waiting.length > 0; rounds++) {
-      assert(rounds < 200, 'the nodes never come to rest');
+      assert(rounds < 200, 'the cluster does not quiesce');
       this.deliver();
     }
   }
@@ -123,7 +123,7 @@ export class Stage {
     return this.takeWaiting(from, to).length;
   }
 
-  /** Lets time go by: timers fire, and messages arrive by themselves. */
+  /** Advances time. Timers fire, and messages are delivered automatically. */
   run(ms: number): void {
     this.isRunning = true;
     for (const parcel of this.waiting.splice(0)) this.carry(parcel);
@@ -131,7 +131,7 @@ export class Stage {
     this.isRunning = false;
   }
 
-  /** Lets time go by on every clock, while no timer fires and no message moves. */
+  /** Advances all clocks, without firing timers or delivering messages. */
   wait(ms: number): void {
     for (const host of this.hosts.values()) host.postponeTimers(ms);
     this.scheduler.runUntil(this.scheduler.nowUs + ms * 1000);
@@ -156,7 +156,7 @@ export class Stage {
     this.cuts.clear();
   }
 
-  /** Lets everything happen that nodes do by themselves at once: their syncs, and what these release. */
+  /** Lets nodes complete their syncs and release their output. */
   settle(): void {
     this.scheduler.runUntil(this.scheduler.nowUs + settleUs);
   }
