@@ -3,7 +3,7 @@ import { benchCsv } from '../../../harness/bench/csv.ts';
 import type { BenchResults } from '../../../harness/contract/bench.ts';
 import { partialBench, quorumBench } from '../../reports/bench/syntheticBench.ts';
 
-/** Rows of a table without quotes, by the names of its columns. */
+/** Parses CSV without quotes into rows, keyed by column name. */
 function rowsOf(results: BenchResults): Record<string, string>[] {
   const [head = [], ...rows] = benchCsv(results)
     .split('\r\n')
@@ -13,11 +13,11 @@ function rowsOf(results: BenchResults): Record<string, string>[] {
   return rows.map((cells) => Object.fromEntries(cells.map((cell, at) => [head[at] ?? '', cell])));
 }
 
-describe('the results of a benchmark as a table', () => {
+describe('benchmark results as CSV', () => {
   it('has a row for each subject, mode and load, with plain numbers', () => {
     const results = quorumBench(1, [3]);
     const rows = rowsOf(results);
-    // Two loads each, and three subjects on real processes, too.
+    // Two loads each, for nine simulated subjects and three on real processes.
     assert.equal(rows.length, 2 * (9 + 3));
     const row = rows.find(
       ({ subject, 'measured in': mode }) => subject === 'quorum r=2 w=2' && mode === 'virtual time',
@@ -30,14 +30,14 @@ describe('the results of a benchmark as a table', () => {
     assert.equal(row['linearizable'], 'no violation found');
   });
 
-  it('leaves a cell empty where nothing was measured, never 0', () => {
+  it('leaves unmeasured cells empty instead of writing 0', () => {
     const rows = rowsOf(partialBench(1));
     assert.equal(rows.at(-1)?.['subject'], 'quorum r=3 w=3');
     assert.equal(rows.at(-1)?.['reads: p50 ms'], '');
     assert.equal(rows.find(({ r, w }) => r === '2' && w === '2')?.['most per second'], '');
   });
 
-  it('says that it is UTF-8 where that matters', () => {
+  it('starts with a byte order mark only if it has non-ASCII text', () => {
     const results = quorumBench(1, [1]);
     const [first] = results.subjects;
     assert.ok(first && !benchCsv(results).startsWith('\ufeff'));
@@ -45,7 +45,7 @@ describe('the results of a benchmark as a table', () => {
     assert.ok(benchCsv({ ...results, subjects: [named] }).startsWith('\ufeffsubject,'));
   });
 
-  it('keeps text text: no formulas, and quotes where they are due', () => {
+  it('escapes formulas, and quotes cells only where needed', () => {
     const results = quorumBench(1, [1]);
     const named = (name: string): string => {
       const subjects = results.subjects.map((subject) => ({

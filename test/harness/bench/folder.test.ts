@@ -1,4 +1,4 @@
-/** What the folder of a benchmark keeps, and which config a later one may go on with. */
+/** What a benchmark folder stores, and which configs can resume it. */
 import assert from 'node:assert/strict';
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,12 +9,12 @@ import { UsageError } from '../../../harness/contract/exit.ts';
 
 const config: BenchConfig = { sim: true, set: ['w=2'], sweep: ['r=1..n'], latency: 'wan', seed: 7 };
 
-describe('the folder of a benchmark', () => {
+describe('a benchmark folder', () => {
   let out = '';
   beforeEach(() => (out = mkdtempSync(join(tmpdir(), 'ordeal-bench-folder-'))));
   afterEach(() => rmSync(out, { recursive: true, force: true }));
 
-  it('keeps steps and config for whoever goes on', () => {
+  it('stores the steps and the config for resuming', () => {
     const first = BenchFolder.create('quorum', config, out);
     first.store('sim a', { ms: 1.5 });
     first.store('sim b', null);
@@ -27,7 +27,7 @@ describe('the folder of a benchmark', () => {
     }
   });
 
-  it('forgets the step that was being written when it was killed, and no other', () => {
+  it('drops only the step that was half-written when the process was killed', () => {
     const first = BenchFolder.create('quorum', config, out);
     first.store('sim a', 1);
     appendFileSync(first.file('journal.jsonl'), '{"step":"sim b","resu');
@@ -40,7 +40,7 @@ describe('the folder of a benchmark', () => {
     );
   });
 
-  it('refuses a journal that is damaged, naming the line, and a place without one', () => {
+  it('rejects a corrupt journal with its line number, and a folder without a journal', () => {
     const { path } = BenchFolder.create('quorum', config, out);
     const file = join(path, 'journal.jsonl');
     writeFileSync(file, `${readFileSync(file, 'utf8')}{"step"\n{}\n`);
@@ -49,20 +49,20 @@ describe('the folder of a benchmark', () => {
   });
 });
 
-describe('the config of a benchmark', () => {
-  it('is repeated by one line', () => {
+describe('a benchmark config', () => {
+  it('is reproduced by one command', () => {
     assert.equal(
       reproCommand({ ...config, sweep: ['r=1..n', 'reads=a b'] }),
       "npm run bench -- --sim --set w=2 --sweep r=1..n --sweep 'reads=a b' --latency wan --seed 7",
     );
   });
 
-  it('goes on when nothing else is typed, or the same', () => {
+  it('resumes if the given options are absent or unchanged', () => {
     assert.deepEqual(resumedConfig(config, { set: [], sweep: [] }, 'x'), config);
     assert.deepEqual(resumedConfig(config, { set: ['w=2'], sweep: [], sim: true, seed: 7 }, 'x'), config);
   });
 
-  it('is refused when it is another one, by saying what differs', () => {
+  it('rejects different options on resume, and lists the differences', () => {
     const differing: readonly (readonly [Partial<BenchConfig>, RegExp])[] = [
       [
         { seed: 8 },

@@ -16,16 +16,16 @@ interface Traits {
   readonly claim?: Guarantee;
   readonly valid?: Validity;
   readonly linearizable?: Validity;
-  /** Of so many reads this share was fresh after 10 ms. */
+  /** The share of reads that were fresh after 10 ms. */
   readonly fresh?: {
     readonly share: number;
     readonly low: number;
     readonly high: number;
     readonly predicted?: number;
   };
-  /** What still works while one node is down. */
+  /** Availability while one node is down. */
   readonly down?: { readonly read: number; readonly write: number } | null;
-  /** The same while it is the leader. */
+  /** Availability while the leader is down. */
   readonly leaderless?: { readonly read: number; readonly write: number };
 }
 
@@ -84,12 +84,12 @@ const linearizable = (...subjects: readonly SubjectResults[]): Recommendation | 
   recommend(subjects)[0];
 const fresh = (...subjects: readonly SubjectResults[]): Recommendation | undefined => recommend(subjects)[1];
 
-describe('the answers of a benchmark', () => {
+describe('benchmark recommendations', () => {
   const fast = subject('fast', { readMs: 1, writeMs: 1, claim: 'convergence' });
   const cheap = subject('cheap', { readMs: 2, writeMs: 4 });
   const dear = subject('dear', { readMs: 4, writeMs: 4 });
 
-  it('name the least mean latency, with what it costs beside the fastest', () =>
+  it('choose the lowest mean latency, and compare it with the fastest overall', () =>
     assert.deepEqual(linearizable(dear, fast, cheap), {
       question: 'linearizable',
       subject: 'cheap',
@@ -98,7 +98,7 @@ describe('the answers of a benchmark', () => {
       details: ['The fastest overall is fast: reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms).'],
     }));
 
-  it('tell how fresh the fastest is, where that is the question', () => {
+  it('give the freshness of the fastest subject only in the recommendation for fresh reads', () => {
     const all = subject('all', { readMs: 2, writeMs: 2, fresh: { share: 1, low: 0.9995, high: 1 } });
     const few = { share: 0.94, low: 0.93, high: 0.95 };
     const most = subject('most', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few });
@@ -106,7 +106,7 @@ describe('the answers of a benchmark', () => {
     assert.deepEqual(fresh(all, most)?.details, [
       `The fastest overall is most: ${cost}, and 94 % of its reads are fresh.`,
     ]);
-    // A busy machine makes reads staler: what stands beside the latency is of the same mode.
+    // A busy machine makes reads staler, so freshness must come from the same mode as the latency.
     const busy = subject('most', { readMs: 9, writeMs: 9, fresh: { share: 0.8, low: 0.7, high: 0.9 } }).sim;
     assert.match(
       fresh(all, { ...most, ...(busy && { real: busy }) })?.details.join() ?? '',
@@ -115,7 +115,7 @@ describe('the answers of a benchmark', () => {
     assert.deepEqual(linearizable(all, most)?.details, [`The fastest overall is most: ${cost}.`]);
   });
 
-  it('warn of what guarantees nothing, however fresh its reads were', () => {
+  it('warn about a subject that guarantees nothing, however fresh its reads were', () => {
     const all = subject('all', { readMs: 1, writeMs: 1, fresh: { share: 1, low: 0.9995, high: 1 } });
     const claim = { guarantees: [], because: 'a lost leader takes along what it answered' };
     const careless = { ...all, claim };
@@ -126,7 +126,7 @@ describe('the answers of a benchmark', () => {
     assert.doesNotMatch(fresh(all)?.details.join(' ') ?? '', /guarantees/);
   });
 
-  it('tell no percentile that the sample does not carry', () => {
+  it('omit percentiles that have too few samples', () => {
     const told = (at: object): string | undefined => {
       const { response, ...rest } = times(4);
       const write = { ...rest, response: { ...response, at: { ...response.at, ...at } } };
@@ -140,7 +140,7 @@ describe('the answers of a benchmark', () => {
     assert.equal(told({ p99: null, p90: null, p50: null }), '4 ms on average.');
   });
 
-  it('prefer what survives the loss of a node, and name what is faster', () => {
+  it('prefer a subject that survives a node failure, and name the faster one', () => {
     const sturdy = subject('sturdy', { readMs: 3, writeMs: 4, down: { read: 0.7, write: 0.7 } });
     const fragile = subject('fragile', { readMs: 1, writeMs: 4, down: { read: 1, write: 0 } });
     const answer = linearizable(fragile, sturdy);
@@ -160,14 +160,14 @@ describe('the answers of a benchmark', () => {
     );
   });
 
-  it('count the loss of a leader as that of any node', () => {
+  it('count a leader failure as a node failure', () => {
     const led = subject('led', { readMs: 1, writeMs: 1, leaderless: { read: 0, write: 0 } });
     const answer = linearizable(led, dear);
     assert.equal(answer?.subject, 'dear');
     assert.match(answer?.details.join(' ') ?? '', /led is faster, but its reads and writes fail/);
   });
 
-  it('warn where the machine was disturbed', () => {
+  it('warn if the machine was busy', () => {
     const quiet = linearizable(dear)?.details.join(' ') ?? '';
     assert.doesNotMatch(quiet, /busy/);
     const three = { p50: 1, p90: 1, p99: 1 };
@@ -200,7 +200,7 @@ describe('the answers of a benchmark', () => {
     assert.doesNotMatch(told(0), /failed/);
   });
 
-  it('prefer what answers everybody to what is fast for some', () => {
+  it('prefer a subject without errors to a faster one with errors', () => {
     const answer = linearizable(failing(cheap, 25), dear);
     assert.equal(answer?.subject, 'dear');
     assert.match(answer.details.join(' '), /cheap is faster, but 20 % of its operations failed/);
@@ -208,7 +208,7 @@ describe('the answers of a benchmark', () => {
     assert.equal(linearizable(failing(cheap, 25), fragile)?.subject, 'fragile');
   });
 
-  it('say which differences on real processes may be chance', () => {
+  it('say which differences on real processes are not significant', () => {
     const onProcesses = ({ sim, ...rest }: SubjectResults): SubjectResults => ({
       ...rest,
       ...(sim && { real: sim }),
@@ -224,7 +224,7 @@ describe('the answers of a benchmark', () => {
     assert.doesNotMatch(found(true), /significant/);
   });
 
-  it('take the smaller cluster where the difference is none', () => {
+  it('break a tie in favour of the smaller cluster', () => {
     const large = subject('large', { readMs: 2.9, writeMs: 3, nodes: 5 });
     const small = subject('small', { readMs: 3, writeMs: 3 });
     assert.equal(linearizable(large, small)?.subject, 'small');
@@ -243,7 +243,7 @@ describe('the answers of a benchmark', () => {
     );
   });
 
-  it('take the stronger guarantee where the difference is none', () => {
+  it('break a tie in favour of the stronger guarantee', () => {
     const all = { share: 1, low: 0.9995, high: 1 };
     const weak = subject('weak', { readMs: 2.9, writeMs: 3, claim: 'regular', fresh: all });
     const strong = subject('strong', { readMs: 3, writeMs: 3, fresh: all });
@@ -255,7 +255,7 @@ describe('the answers of a benchmark', () => {
     assert.equal(fresh(weak, subject('dear', { readMs: 3, writeMs: 4, fresh: all }))?.subject, 'weak');
   });
 
-  it('tell those with fewer nodes what it is for them', () => {
+  it('also name the best subject on fewer nodes', () => {
     const [one, other] = [3, 5].map((nodes) =>
       subject(`n=${nodes} r=1`, { readMs: 1, writeMs: nodes === 3 ? 1.01 : 1, nodes, claim: 'convergence' }),
     );
@@ -268,7 +268,7 @@ describe('the answers of a benchmark', () => {
     ]);
   });
 
-  it('never recommend what broke its claim, or has none, however often it went well', () => {
+  it('exclude a subject that violated its claim or lacks the claim, however many runs passed', () => {
     const broken = subject('broken', { readMs: 0.1, writeMs: 0.1, valid: false });
     const lucky = subject('lucky', { readMs: 0.1, writeMs: 0.1, claim: 'regular', linearizable: true });
     assert.equal(linearizable(broken, lucky, dear)?.subject, 'dear');
@@ -278,7 +278,7 @@ describe('the answers of a benchmark', () => {
     ]);
   });
 
-  it('say what was not decided, and when nothing qualifies', () => {
+  it('say when evidence is lacking, and when nothing qualifies', () => {
     const open = subject('open', { readMs: 1, writeMs: 1, linearizable: 'unknown', valid: 'unknown' });
     assert.match(linearizable(open, dear)?.details.join(' ') ?? '', /Not enough evidence for: open/);
     assert.deepEqual(linearizable(open), {
@@ -325,7 +325,7 @@ describe('the answers of a benchmark', () => {
     );
   });
 
-  it('take a share of fresh reads for true only with its interval, or a reason to expect it', () => {
+  it('trust a share of fresh reads only if its interval or a prediction supports it', () => {
     const weak = { readMs: 1, writeMs: 1, claim: 'convergence' } as const;
     const found = (share: number, low: number, high: number, predicted?: number): string | null | undefined =>
       fresh(

@@ -20,7 +20,7 @@ describe('the verdict on a system', () => {
       },
     });
 
-  it('counts a single stale probe where a register is claimed', () => {
+  it('is a violation after a single stale probe if linearizability is claimed', () => {
     const { verdict } = checkProbes(probed(3999 / 4000), ['linearizable']);
     assert.deepEqual(verdict, {
       valid: false,
@@ -30,7 +30,7 @@ describe('the verdict on a system', () => {
     });
   });
 
-  it('stays as it is where every read was fresh, or less is claimed', () => {
+  it('is unchanged if every probe was fresh or the claim is weaker', () => {
     assert.equal(checkProbes(probed(1), ['linearizable']).verdict.valid, true);
     assert.equal(checkProbes(probed(0.5), ['convergence']).verdict.valid, true);
   });

@@ -1,4 +1,4 @@
-/** What `--help` says: of each flag what it defaults to, once, and in words that mean something. */
+/** `--help` gives the default of each flag once, in readable form. */
 import assert from 'node:assert/strict';
 import { benchCommand } from '../../../harness/cli/bench/bench.ts';
 import {
@@ -30,12 +30,12 @@ const commands = [
 ].map((make) => make());
 
 describe('help', () => {
-  it('does not take a property of Object for a command', async () => {
+  it('does not mistake a property of Object for a command', async () => {
     await assert.rejects(commandNamed('constructor'), /unknown command/);
   });
 
   for (const command of commands) {
-    it(`of ${command.name()} says each default once`, () => {
+    it(`mentions each default once for ${command.name()}`, () => {
       const help = command.createHelp();
       for (const option of command.options) {
         const said = help.optionDescription(option);

@@ -1,6 +1,6 @@
 /**
- * A run and `check` of its folder say the same, for every workload of every model: of a history that is right, and of one in
- * which answers are wrong now and then.
+ * A run and `check` of its folder agree for every workload of every model, both on a correct history and on one with
+ * a few wrong results.
  */
 import assert from 'node:assert/strict';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
@@ -22,7 +22,7 @@ import { temporaryFolder } from '../../e2e/folder.ts';
 import { runWorkload, wholeHistory, type Applied } from '../../workloads/atomicStore.ts';
 import { check } from './check/inProcess.ts';
 
-/** An answer that no store may give. */
+/** A result that no correct store returns. */
 function wrongAnswer(action: Action): Applied | null {
   const answers: Partial<Record<Action['kind'], Json>> = {
     read: 'garbage',
@@ -68,7 +68,7 @@ function configOf(model: System, workload: string, described: Partial<RunConfig>
   };
 }
 
-/** So many answers are wrong, after the first ones; and every sale succeeds, whatever there is. */
+/** After the first results, this many are wrong. Every sale succeeds, whatever the stock. */
 function wrongFor(answersMax: number): (action: Action) => Applied | null {
   let answers = 0;
   return (action) => {
@@ -83,13 +83,13 @@ const rightMin = 20;
 
 interface Subject {
   readonly model: System;
-  /** Of the workload. */
+  /** The name of the workload. */
   readonly name: string;
-  /** What its configuration says besides. */
+  /** Additional fields of the configuration. */
   readonly described?: Partial<RunConfig>;
 }
 
-/** Every workload of every model, and those that only programs for Maelstrom run. */
+/** Every workload of every model, and those that only Maelstrom programs run. */
 const subjects: readonly Subject[] = [
   ...models.flatMap((model) => workloadsOf(model).map(({ name }) => ({ model, name }))),
   ...dialects
@@ -101,7 +101,7 @@ const subjects: readonly Subject[] = [
     }),
 ];
 
-describe('one judge', () => {
+describe('a run and check of its folder', () => {
   const folder = temporaryFolder();
   const foundWrong = new Set<string>();
 
@@ -134,7 +134,7 @@ describe('one judge', () => {
 
   for (const subject of subjects) {
     const { model, name } = subject;
-    it(`${model.name}, ${name}`, async () => {
+    it(`agree for ${model.name}, ${name}`, async () => {
       const workload = workloadNamed(name);
       assert(workload);
       const options = { durationMs: 60, crashRatio: 0.002 };
@@ -146,7 +146,7 @@ describe('one judge', () => {
     });
   }
 
-  it('finds the wrong answers of every workload', () => {
+  it('detect wrong results in every workload', () => {
     assert.deepEqual(
       workloads.map(({ name }) => name).filter((name) => !foundWrong.has(name)),
       [],

@@ -12,7 +12,7 @@ const program = `
 `;
 
 describe('Ctrl-C', () => {
-  it('stops the work once, however often npm repeats it, and kills when it is pressed again', async () => {
+  it('stops the work once even if npm forwards the signal, and exits on a second press', async () => {
     const args = ['--import', 'tsx', '--input-type=module', '--eval', program];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     const ended = once(child, 'exit');

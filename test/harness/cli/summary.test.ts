@@ -97,13 +97,13 @@ describe('the summary of a run', () => {
     ]);
   });
 
-  it('gives the reason of an undecided run first', () => {
+  it('gives the reason for an unknown verdict first', () => {
     const reasons = ['no guarantee is claimed, so none was checked'];
     const lines = linesOf({ ...held, valid: 'unknown', reasons });
     assert.deepEqual(lines.slice(0, 2), ['? verdict unknown', `  ${reasons[0]}`]);
   });
 
-  it('says last what this workload does not show of the claim', () => {
+  it('ends with the parts of the claim that the workload cannot check', () => {
     const instead = { linearizable: ['leader-terms'], 'no-lost-writes': [] };
     const guarantee = { ...held.guarantee, judged: ['convergence'] as const, instead };
     const lines = linesOf({ ...held, guarantee });
@@ -114,7 +114,7 @@ describe('the summary of a run', () => {
     assert.equal(lines.at(-2), '  this workload cannot check: no-lost-writes');
   });
 
-  it('says that the claim fell where only another level was judged, and held', () => {
+  it('says that the claim is violated even if the selected level held', () => {
     const guarantee = { ...held.guarantee, claimHeld: false };
     assert.equal(
       linesOf({ ...held, guarantee }).at(-2),
@@ -139,7 +139,7 @@ describe('the summary of a run', () => {
     assert.equal(lines.filter((line) => line.includes('n1 is gone')).length, 1);
   });
 
-  it('counts what was lost and how stale reads were, if the run shows it', () => {
+  it('counts lost writes and stale reads, if the run measured them', () => {
     const figures = { convergedMs: null, lost: 3, staleReads: { stale: 1, reads: 4 } };
     const staleness = { valid: true, anomalies: [], stats: { reads: 4, staleReads: 1 } } as const;
     const counted = linesOf({ ...held, figures, checkers: { staleness } });

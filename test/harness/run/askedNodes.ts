@@ -1,4 +1,4 @@
-/** Nodes that are asked in the background, and answer when the test says so. */
+/** Fake nodes that record background requests. The test supplies the responses. */
 import { BackgroundRequests } from '../../../harness/run/backgroundRequests.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';

@@ -4,8 +4,8 @@ import { nodeId } from '../../../nodes/kernel/ids.ts';
 
 const request = { method: 'GET', path: '/' } as const;
 
-describe('requests beside the clients', () => {
-  it('are one of a purpose at a time, until an outcome or long after its time', () => {
+describe('background requests', () => {
+  it('allow one in flight per purpose, until it completes or is long overdue', () => {
     let sent = 0;
     const heard: string[] = [];
     const requests = new BackgroundRequests(() => sent++);
@@ -34,6 +34,6 @@ describe('requests beside the clients', () => {
     assert.equal(sent, 4, 'the first outcome never came');
     requests.onOutcome(1, { kind: 'timeout' });
     requests.onOutcome(3, { kind: 'broken', why: 'reset' });
-    assert.deepEqual(heard, ['a refused', 'b broken'], 'what was given up is ignored');
+    assert.deepEqual(heard, ['a refused', 'b broken'], 'an abandoned request is ignored');
   });
 });

@@ -13,15 +13,15 @@ import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 const sticky = { guarantees: ['ccv'], sessions: 'one-node' } satisfies Partial<Claim>;
 const anywhere = { guarantees: ['linearizable'] } satisfies Partial<Claim>;
 
-describe('clients while a claim is judged', () => {
-  it('stay if the claim is made for those that stay, and it or what follows from it is judged', () => {
+describe('client sessions', () => {
+  it('are sticky if the claim requires it and covers the checked level', () => {
     assert.equal(sessionsFor(sticky, null), 'one-node');
     assert.equal(sessionsFor(sticky, 'read-your-writes'), 'one-node');
     assert.deepEqual(roamingWarnings(sticky, null), []);
     assert.deepEqual(roamingWarnings(sticky, 'ccv'), []);
   });
 
-  it('roam while more is judged than is claimed, and the results say what that means for the claim', () => {
+  it('roam, with a warning, if the checked level is stronger than the claim', () => {
     assert.equal(sessionsFor(sticky, 'linearizable'), 'roaming');
     assert.match(
       roamingWarnings(sticky, 'linearizable').join(),
@@ -29,14 +29,14 @@ describe('clients while a claim is judged', () => {
     );
   });
 
-  it('roam without a word where the claim is made for all', () => {
+  it('roam without a warning if the claim does not require sticky sessions', () => {
     assert.equal(sessionsFor(anywhere, 'strict-serializable'), 'roaming');
     assert.deepEqual(roamingWarnings(anywhere, 'strict-serializable'), []);
   });
 });
 
 describe('the final reads', () => {
-  it('go on until all nodes agree where a claim says how soon, or where somebody asks whether they do', () => {
+  it('repeat until all nodes agree if convergence is claimed or requested', () => {
     const converges = { intervalMs: 100, deadlineMs: 1000 };
     assert.equal(settlingFor({ converges }, null), converges);
     assert.equal(settlingFor({ converges }, 'linearizable'), converges);
@@ -46,8 +46,8 @@ describe('the final reads', () => {
   });
 });
 
-describe('what a workload shows of a claim', () => {
-  /** What decides where a model serves this workload with these options: levels, and checkers that stand for one. */
+describe('the checkers for a claim', () => {
+  /** The levels and entailed checkers that decide the verdict for this model, options and workload. */
   function decides(name: string, options: OptionValues, workloadName: string): readonly string[] {
     const model = models.find((one) => one.name === name);
     const workload = workloads.find((one) => one.name === workloadName);
@@ -63,7 +63,7 @@ describe('what a workload shows of a claim', () => {
     return model.claim(model.sized?.(values, model.nodesDefault) ?? values);
   }
 
-  it('is something wherever a log loses nothing, whoever answers reads', () => {
+  it('exist for every workload of a lossless log, whichever node serves reads', () => {
     for (const [name, options] of [
       ['raft', { reads: 'follower' }],
       ['raft', { reads: 'leader' }],
@@ -82,13 +82,13 @@ describe('what a workload shows of a claim', () => {
     assert.deepEqual(decides('raft', {}, 'bank'), ['snapshot-isolation', 'bank']);
   });
 
-  it('is nothing where transactions may be lost, and only agreement is claimed', () => {
+  it('do not exist for transactions if only convergence is claimed', () => {
     const lossy = { reads: 'any', failover: 'highest-log', ack: 'none' };
     assert.deepEqual(decides('leader-follower', lossy, 'list-append'), []);
     assert.deepEqual(decides('leader-follower', lossy, 'set'), ['convergence']);
   });
 
-  it('is that nothing stands beside what replaced it only where values stand side by side', () => {
+  it('include only-concurrent only for stores that keep siblings', () => {
     for (const workload of ['register', 'session'])
       for (const resolve of ['siblings', 'lww'])
         assert.equal(
@@ -99,7 +99,7 @@ describe('what a workload shows of a claim', () => {
     assert(!decides('crdt', { type: 'lww-register' }, 'register').includes('only-concurrent'));
   });
 
-  it('is what a replica has acknowledged itself only where that is claimed: a node of a log may be behind', () => {
+  it('include replica-counter-bounds only if replicas claim to show their own writes', () => {
     assert(decides('crdt', { type: 'g-counter' }, 'counter').includes('replica-counter-bounds'));
     assert.deepEqual(decides('raft', { reads: 'follower' }, 'counter'), ['convergence', 'no-lost-writes']);
     assert(
@@ -107,7 +107,7 @@ describe('what a workload shows of a claim', () => {
     );
   });
 
-  it('is asked for before a run begins', () => {
+  it('must exist, or planning the run fails', () => {
     const flags = { model: 'leader-follower', set: ['reads=any', 'failover=highest-log', 'ack=none'] };
     const plan = { ...flags, workload: 'bank', concurrency: 1, timeLimit: 1, faultInterval: 1 };
     assert.throws(() => planRun(referenceTarget({ ...plan, network: 'links' })), {

@@ -6,7 +6,7 @@ import { failureWarnings, type PrintedBy } from '../../../harness/run/failureWar
 import { profileOf } from '../../../harness/targets/maelstrom/asSystem.ts';
 import { dialects } from '../../../harness/targets/maelstrom/dialects.ts';
 
-describe('what clients were told where nothing succeeded', () => {
+describe('warnings about operations that never succeeded', () => {
   const ended = (f: string, type: Op['type'], error?: string, process: Op['process'] = 0): Op => ({
     index: 0,
     timeNs: 0,
@@ -20,7 +20,7 @@ describe('what clients were told where nothing succeeded', () => {
   const warningsOf = (history: readonly Op[], profile = profiles['key-value']): readonly string[] =>
     failureWarnings(history, profile, ({ f }) => ({ kind: f, key: 'k1' }) as Action);
 
-  it('is what they were told most often, for each kind of operation', () => {
+  it('give the most common error for each kind of operation', () => {
     const history = [
       ended('read', 'invoke'),
       ...['timeout', '200 without the result', 'timeout'].map((error) => ended('read', 'fail', error)),
@@ -34,7 +34,7 @@ describe('what clients were told where nothing succeeded', () => {
     ]);
   });
 
-  it('is left out where one operation succeeded, for faults, and for those that never ended', () => {
+  it('skip kinds that succeeded once, faults, and operations that never completed', () => {
     const history = [
       ...[ended('read', 'fail', 'timeout'), ended('read', 'ok')],
       ended('cas', 'invoke'),
@@ -43,7 +43,7 @@ describe('what clients were told where nothing succeeded', () => {
     assert.deepEqual(warningsOf(history), []);
   });
 
-  it("lists the errors by node, so that followers' rejections do not hide the leader's error", () => {
+  it("list the errors by node, so that followers' rejections do not hide the leader's error", () => {
     const at = (node: string, error: string, timeNs: number): Op => ({
       ...ended('write', 'info', error),
       node: node as NonNullable<Op['node']>,
@@ -64,14 +64,14 @@ describe('what clients were told where nothing succeeded', () => {
       `no write (POST /put) ever succeeded; n1: ${broken}; n2: 403 not the leader`,
       "n1 printed: TypeError: can't add",
     ]);
-    // Where all send clients on, that is what is wrong.
+    // If every node redirects clients, that is the error to report.
     assert.match(
       failureWarnings(history.slice(0, 3), profiles['key-value'], action)[0] ?? '',
       /3 of 3 .*403/,
     );
   });
 
-  it('names no routes and statuses where requests are translated', () => {
+  it('omit routes and statuses if requests are translated', () => {
     const broadcast = dialects.find(({ name }) => name === 'broadcast');
     assert.ok(broadcast);
     const history = [ended('add', 'info', '500 crash: oh'), ended('elements', 'fail', 'timeout')];
@@ -81,7 +81,7 @@ describe('what clients were told where nothing succeeded', () => {
     ]);
   });
 
-  it('is cut where a program talks on and on', () => {
+  it('truncate long errors', () => {
     const [warning = ''] = warningsOf([ended('read', 'fail', 'x'.repeat(10_000))]);
     assert.ok(warning.length < 300);
     assert.match(warning, /xxx …$/);

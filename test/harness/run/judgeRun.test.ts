@@ -56,7 +56,7 @@ function input(
   };
 }
 
-describe('the judge', () => {
+describe('checking a run', () => {
   it('calls a run valid when nothing is found, and counts outcomes', () => {
     const results = judge(input({ linearizable: good }));
     assert.equal(results.valid, true);
@@ -82,7 +82,7 @@ describe('the judge', () => {
     );
   });
 
-  it('lets no search use up the budget of the cheap checkers', () => {
+  it('does not let a search use up the budget of the cheap checkers', () => {
     const greedy: Checker = {
       name: 'linearizable',
       meaning: '',
@@ -102,7 +102,7 @@ describe('the judge', () => {
     assert.deepEqual(results.checkers['linearizable']?.valid, 'unknown');
   });
 
-  it('takes a checker that throws as undecided, with the reason', () => {
+  it('gives an unknown verdict, with the reason, if a checker throws', () => {
     const broken: Checker = {
       name: 'broken',
       meaning: '',
@@ -115,7 +115,7 @@ describe('the judge', () => {
     assert.deepEqual(results.reasons, ['broken: the checker failed: no such value']);
   });
 
-  it('leaves a level undecided that this workload cannot judge', () => {
+  it('leaves a level unknown if the workload cannot check it', () => {
     const results = judge(input({}));
     assert.equal(results.valid, 'unknown');
     assert.deepEqual(results.guarantee.undecided, ['linearizable']);
@@ -124,7 +124,7 @@ describe('the judge', () => {
     ]);
   });
 
-  it('names the levels that the workload can judge instead', () => {
+  it('names the levels that the workload can check instead', () => {
     const results = judge(input({ sequential: good }, { claims: ['ccv'] }));
     assert.match(
       results.reasons.join(),
@@ -132,7 +132,7 @@ describe('the judge', () => {
     );
   });
 
-  it('judges the strongest levels that follow from the claim where it has no checker of its own', () => {
+  it('checks the strongest implied levels if the claim has no checker of its own', () => {
     const results = judge(input({ pram: good, ccv: good, 'monotonic-reads': good, convergence: good }));
     assert.deepEqual(results.guarantee.judged, ['ccv', 'pram']);
     assert.deepEqual(results.guarantee.instead, { linearizable: ['ccv', 'pram'] });
@@ -140,7 +140,7 @@ describe('the judge', () => {
     assert.equal(judge(input({ pram: bad, ccv: good })).valid, false);
   });
 
-  it('judges the levels that the workload names for that', () => {
+  it('checks only the fallback levels that the workload lists', () => {
     const base = input({ ccv: good, 'monotonic-reads': good });
     const workload = { ...base.workload, standIns: ['monotonic-reads'] as const };
     assert.deepEqual(judge({ ...base, workload }).guarantee.judged, ['monotonic-reads']);
@@ -148,18 +148,18 @@ describe('the judge', () => {
     assert.deepEqual(judge({ ...base, workload, claim }).guarantee.judged, ['ccv']);
   });
 
-  it('judges convergence only where it is claimed that it takes a while', () => {
+  it('checks convergence only if the claim gives a convergence time', () => {
     const converges = { intervalMs: 100, deadlineMs: 1000 };
     const claim = { guarantees: ['linearizable'] as const, because: '', converges };
     assert.deepEqual(judge(input({ convergence: good }, { claim })).guarantee.judged, ['convergence']);
     assert.deepEqual(judge(input({ convergence: good, sequential: good })).guarantee.judged, ['sequential']);
-    // One copy that answers for all agrees with itself: that is no finding.
+    // A single copy trivially agrees with itself, so convergence is not checked.
     assert(
       !judge(input({ linearizable: good, convergence: bad })).guarantee.violated.includes('convergence'),
     );
   });
 
-  it('judges what a level means for the objects of the workload, where it is claimed or asked for', () => {
+  it('runs the object checks that a claimed or requested level entails', () => {
     const entailing = (guarantee: Guarantee | null, claims: readonly Guarantee[]): JudgeInput => {
       const base = input({}, { claims });
       const entails = { 'mutual-exclusion': [checkerWith('tokens', bad)] };
@@ -172,13 +172,13 @@ describe('the judge', () => {
     assert.equal(judge(entailing(null, ['sequential'])).valid, 'unknown');
   });
 
-  it('says in figures how soon nodes agreed, what was lost, and how stale reads were', () => {
+  it('measures convergence time, lost writes and stale reads', () => {
     const lossy: Verdict = { valid: true, anomalies: [], stats: { lost: 3 } };
     const { figures } = judge(input({ 'no-lost-writes': lossy }, { claims: ['no-lost-writes'] }));
     assert.deepEqual([figures?.convergedMs, figures?.lost], [null, 3]);
     assert.deepEqual(figures?.staleReads, { stale: 0, reads: 1 });
     const held = judge(input({ linearizable: good, 'no-lost-writes': unsure }));
-    assert.equal(held.figures?.lost, 0, 'what follows from a level that held');
+    assert.equal(held.figures?.lost, 0, 'implied by a level that held');
     const { history: refused } = parseDrawing('p0  |- x: write 1 -|  |- x: read -x  |- y: read -> null -|');
     const untried = judge({ ...input({ linearizable: good }), history: refused });
     assert.deepEqual([untried.valid, untried.figures?.lost], [true, null]);
@@ -192,7 +192,7 @@ describe('the judge', () => {
     assert.equal(ended.figures?.whyNot?.lost, 'nothing was read after the last fault');
   });
 
-  it('takes a claim as undecided where acknowledged writes cannot be read back', () => {
+  it('leaves a claim unknown if acknowledged writes cannot be read back', () => {
     const claims = ['linearizable', 'sequential'] as const;
     const verdicts = { linearizable: good, sequential: good, 'no-lost-writes': unsure };
     const { history: end } = parseDrawing(
@@ -201,11 +201,11 @@ describe('the judge', () => {
     const results = judge({ ...input(verdicts, { claims }), history: end });
     assert.equal(results.valid, 'unknown');
     assert.match(results.reasons.join(), /^linearizable: .* final reads of x \(3 attempts\) failed/);
-    assert.deepEqual(results.guarantee.held, ['sequential'], 'it says nothing of the end');
+    assert.deepEqual(results.guarantee.held, ['sequential'], 'sequential does not need final reads');
     assert.equal(results.figures?.lost, null);
   });
 
-  it('says in figures how soon nodes agreed only where convergence was judged, and held', () => {
+  it('measures convergence time only if convergence was checked and held', () => {
     const claims = ['convergence'] as const;
     const { history: agreed } = parseDrawing(
       'p0@n1  |- x: write 1 -|  |- x: read -> 1 -|\np1@n2                    |- x: read -> 1 -|',
@@ -222,7 +222,7 @@ describe('the judge', () => {
     assert.equal(untold(unharmed), 'no faults were injected');
   });
 
-  it('says what became of the claim, and of another level nothing but what it decides of it', () => {
+  it('reports whether the claim held, or null if the requested level does not decide it', () => {
     const held = (guarantee: Guarantee | null, verdicts: Partial<Record<Guarantee, Verdict>>, more = {}) =>
       judge({ ...input(verdicts, more), config: { ...config, guarantee } }).guarantee.claimHeld;
     assert.equal(held(null, { linearizable: good }), true);
@@ -240,7 +240,7 @@ describe('the judge', () => {
     assert.equal(held('linearizable', { linearizable: bad, sequential: bad }, staying), null, 'they roamed');
   });
 
-  it('knows what every checker decides or measures that has a verdict', () => {
+  it('has a description for every checker that gave a verdict', () => {
     const entails = { linearizable: [checkerWith('tokens', good)] };
     const run = input({ linearizable: good, sequential: good }, { always: [checkerWith('written', good)] });
     const question = { ...run, workload: { ...run.workload, entails } };
@@ -250,7 +250,7 @@ describe('the judge', () => {
     for (const name of names) assert(Object.hasOwn(meanings, name), name);
   });
 
-  it('praises nothing when nothing succeeded, or reads alone', () => {
+  it('lists no level as strongest if no write succeeded', () => {
     for (const drawing of ['|- x: write 1 -x  |- x: read -?', '|- x: write 1 -x  |- x: read -> null -|']) {
       const { history: barren } = parseDrawing(`p0  ${drawing}`);
       const { figures, guarantee } = judge(input({ linearizable: good }, { history: barren }));
@@ -258,7 +258,7 @@ describe('the judge', () => {
     }
   });
 
-  it('judges against another level when asked, and still says what is claimed', () => {
+  it('checks a requested level instead of the claim, and still reports the claim', () => {
     const results = judge(
       input({ sequential: bad, linearizable: good }, { config: { ...config, guarantee: 'sequential' } }),
     );
@@ -269,7 +269,7 @@ describe('the judge', () => {
     assert.deepEqual(results.guarantee.impliedBy, { linearizable: 'sequential' });
   });
 
-  it('says which weaker levels held where the judged one did not', () => {
+  it('reports the weaker levels that held if the checked one did not', () => {
     const results = judge(input({ linearizable: bad, sequential: bad, pram: good, 'monotonic-reads': good }));
     assert.equal(results.valid, false);
     assert.deepEqual(results.guarantee.judged, ['linearizable']);
@@ -277,7 +277,7 @@ describe('the judge', () => {
     assert.deepEqual(results.guarantee.strongestHeld, ['pram']);
   });
 
-  it('does not call a run valid in which nothing was judged', () => {
+  it('does not call a run valid if nothing was checked', () => {
     const nothing = judge(input({ linearizable: good }, { history: [] }));
     assert.equal(nothing.valid, 'unknown');
     assert.match(nothing.reasons.join(), /the history has no operations/);
@@ -288,7 +288,7 @@ describe('the judge', () => {
     assert.equal(judge(input({}, { claims: [] })).valid, 'unknown');
   });
 
-  it('passes on what was noticed during the run and what the history shows, each once', () => {
+  it('merges warnings from the run and from the history, without duplicates', () => {
     const report: FaultReport = {
       injected: 3,
       unavailable: 0,

@@ -52,7 +52,7 @@ describe('the leader watch', () => {
     );
   });
 
-  it('believes the highest term, and counts changes and elections', () => {
+  it('trusts the highest term, and counts changes and elections', () => {
     const { leaders, cluster } = watch();
     assert.equal(leaders.poll(0), 200e6);
     const told: [number, Json][] = [
@@ -68,7 +68,7 @@ describe('the leader watch', () => {
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes, leaders.elections], ['n3', 5, 1, 3]);
   });
 
-  it('assumes who leads until a node tells, which is no change then', () => {
+  it('uses the assumed leader until a node reports one, which does not count as a change', () => {
     const [n1] = nodes;
     const { leaders, cluster, told } = watch(keyValueProfile, n1);
     leaders.poll(0);
@@ -76,10 +76,10 @@ describe('the leader watch', () => {
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes], ['n1', null, 0]);
     cluster.requests.onOutcome(1, answer({ leader: 'n2', term: 1 }));
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes], ['n2', 1, 0]);
-    assert.deepEqual(told, ['n2'], 'who waits for the leader is told');
+    assert.deepEqual(told, ['n2'], 'the listener is notified');
   });
 
-  it('believes the first one of two that claim the same term, and counts one election', () => {
+  it('trusts the first of two leaders with the same term, and counts one election', () => {
     const { leaders, cluster } = watch();
     leaders.poll(0);
     cluster.requests.onOutcome(0, answer({ leader: 'n1', term: 3 }));
@@ -87,7 +87,7 @@ describe('the leader watch', () => {
     assert.deepEqual([leaders.leader, leaders.changes, leaders.elections], ['n1', 0, 1]);
   });
 
-  it('takes nonsense for no answer', () => {
+  it('ignores malformed responses', () => {
     const { leaders, cluster } = watch();
     leaders.poll(0);
     for (const [id, body] of ([null, { leader: 'n9', term: 1 }, { leader: {}, term: 1 }] as Json[]).entries())
@@ -95,7 +95,7 @@ describe('the leader watch', () => {
     assert.equal(leaders.leader, null);
   });
 
-  it('understands programs that number their nodes, and know no terms', () => {
+  it('accepts numeric node ids and responses without a term', () => {
     const { leaders, cluster } = watch();
     leaders.poll(0);
     cluster.requests.onOutcome(0, answer({ leader: 2 }));
@@ -104,18 +104,18 @@ describe('the leader watch', () => {
     assert.equal(leaders.leader, 'n3');
   });
 
-  it('knows when nodes answer and do not tell, and whoever waits hears of it', () => {
+  it('detects nodes that respond without reporting a leader, and notifies the listener', () => {
     const { leaders, cluster, told } = watch();
     leaders.poll(0);
     cluster.requests.onOutcome(0, { kind: 'answer', status: 503, body: undefined });
     cluster.requests.onOutcome(1, answer({ leader: null, term: 1 }));
-    assert.equal(leaders.isUntold, false, 'nobody leads yet');
+    assert.equal(leaders.isUntold, false, 'there is no leader yet');
     cluster.requests.onOutcome(2, { kind: 'answer', status: 404, body: undefined });
     assert.equal(leaders.isUntold, true);
     assert.deepEqual(told, [null]);
   });
 
-  it('asks no node twice at a time, but again when an answer is long overdue', () => {
+  it('keeps one poll per node in flight, and polls again when a response is long overdue', () => {
     const { leaders, cluster } = watch();
     leaders.poll(0);
     cluster.requests.onOutcome(0, { kind: 'timeout' });
@@ -125,13 +125,13 @@ describe('the leader watch', () => {
     assert.equal(cluster.asked.length, 7);
   });
 
-  it('asks nobody when the service does not tell', () => {
+  it('does not poll if the service has no leader route', () => {
     const { leaders, cluster } = watch({ name: 'silent', operations: {} });
     assert.equal(leaders.poll(0), null);
     assert.deepEqual(cluster.asked, []);
   });
 
-  it('asks now and then, shortly before somebody wants to know, and soon again while he waits', () => {
+  it('polls periodically, shortly before the leader is needed, and faster while a fault waits', () => {
     const nextMs = (wantedMs: number): number =>
       (watch(keyValueProfile, undefined, wantedMs * 1e6).leaders.poll(1000e6) ?? 0) / 1e6;
     assert.deepEqual([Infinity, 5000, 1140, 1010, 900].map(nextMs), [1200, 1200, 1100, 1060, 1060]);

@@ -1,4 +1,4 @@
-/** Changes of members are asked for until the cluster confirms them; what an answer means; when that is given up. */
+/** Membership changes: retries until the cluster confirms them, the meaning of each response, and the deadline. */
 import assert from 'node:assert/strict';
 import { MemberChanges } from '../../../harness/run/memberChanges.ts';
 import type { NemesisStep } from '../../../harness/faults/nemesis.ts';
@@ -15,7 +15,7 @@ const add: DueChange = { kind: 'add', node: n4 };
 const remove: DueChange = { kind: 'remove', node: n2 };
 const nothing: NemesisStep = { actions: [], events: [] };
 
-/** A nemesis that wants changes of the cluster until it hears that they were made, or gives up. */
+/** A nemesis whose changes stay due until they are confirmed or abandoned. */
 class ToyNemesis {
   dueChanges: readonly DueChange[];
   readonly told: unknown[] = [];
@@ -61,8 +61,8 @@ function answer(status: number, body: Json): WireOutcome {
   return { kind: 'answer', status, body };
 }
 
-describe('changes of members', () => {
-  it('are asked of the leader, each once at a time, and again after a pause', () => {
+describe('membership changes', () => {
+  it('are sent to the leader, with one request per change in flight, and retried after a pause', () => {
     const { changes, nemesis, cluster } = changing(add, remove);
     changes.poll(nodes, n3, 0);
     assert.equal(changes.nextNs, 100e6);
@@ -78,7 +78,7 @@ describe('changes of members', () => {
     assert.equal(cluster.sent.length, 3);
   });
 
-  it('are done with a 200, were never begun after a refusal, and else nobody knows', () => {
+  it('are confirmed by a 200, not started after a rejection, and otherwise indeterminate', () => {
     const cases: [WireOutcome, Standing | null][] = [
       [answer(200, { status: 'success', members: ['n1', 'n4'] }), 'member'],
       [answer(421, { error: 'not me', leader: n2 }), null],
@@ -102,7 +102,7 @@ describe('changes of members', () => {
     assert.deepEqual(nemesis.told.at(-1), [n2, 'outside']);
   });
 
-  it('follow the answer that names a leader, and go round while nobody knows one', () => {
+  it('follow a leader hint, and rotate through the nodes while no leader is known', () => {
     const { changes, cluster } = changing(add);
     changes.poll(nodes, n1, 0);
     cluster.requests.onOutcome(0, answer(421, { error: 'not me', leader: n3 }));
@@ -112,12 +112,12 @@ describe('changes of members', () => {
       changes.poll(nodes, null, attempt);
       cluster.requests.onOutcome(attempt, { kind: 'refused' });
     }
-    // A leader that is gone is not asked.
+    // A leader that has been removed is skipped.
     changes.poll([n2], n1, 5);
     assert.deepEqual(cluster.asked, [n1, n3, n1, n2, n3, n2]);
   });
 
-  it('wait until something is due, and have nothing to do once it is confirmed', () => {
+  it('are polled only while a change is due', () => {
     const { changes, nemesis, cluster } = changing();
     changes.look(5);
     assert.equal(changes.nextNs, null);
@@ -126,13 +126,13 @@ describe('changes of members', () => {
     assert.equal(changes.nextNs, 10);
     changes.poll(nodes, n1, 10);
     changes.look(20);
-    assert.equal(changes.nextNs, 10 + 100e6, 'news do not make it ask faster');
+    assert.equal(changes.nextNs, 10 + 100e6, 'the pause is not shortened');
     cluster.requests.onOutcome(0, answer(200, {}));
     changes.poll(nodes, n1, 10 + 100e6);
     assert.deepEqual([cluster.sent.length, changes.nextNs], [1, null]);
   });
 
-  it('are given up after the deadline, and not asked for any more', () => {
+  it('are abandoned after the deadline', () => {
     const { changes, nemesis, cluster } = changing(remove);
     changes.finishBy(1e9);
     for (let nowNs = 0; nowNs < 1e9; nowNs += 100e6) {

@@ -29,7 +29,9 @@ const says = (status: number, text: string): WireOutcome => {
 };
 const missing = says(404, '<h1>Not Found</h1>');
 
-/** Clients write and read a key at each node in turn, for so long. When the look ended that, and what it found. */
+/**
+ * Clients write and read a key at each node in turn. Returns when the preflight stopped the run, and what it found.
+ */
 function look(
   answer: Answer,
   {
@@ -106,7 +108,7 @@ function whys({ mismatches }: Preflight): Record<string, string> {
   return Object.fromEntries(mismatches.map(({ action, reading }) => [action.kind, reading.why]));
 }
 
-/** A store that answers as it should, but for what `odd` answers instead. */
+/** A correct store, except where `odd` returns another response. */
 const store = (odd: Answer | ((...asked: Parameters<Answer>) => WireOutcome | null)): Answer => {
   const values = new Map<string, Json>();
   return (request, node, atMs) => {
@@ -152,7 +154,7 @@ describe('the API preflight', () => {
     }
   });
 
-  it('gives a first election until the start-up timeout', () => {
+  it('waits for a first election until the start-up timeout', () => {
     const redirect: WireOutcome = {
       kind: 'answer',
       status: 302,
@@ -180,7 +182,7 @@ describe('the API preflight', () => {
     assert.match(found['write'] ?? '', /route/);
   });
 
-  it('tells a missing route from a store that loses everything, whatever the body of the 404', () => {
+  it('distinguishes a missing route from a store that loses everything, whatever the body of the 404', () => {
     const generic = says(404, '{"detail":"Not Found"}');
     assert.match(
       look(store((asked) => (writes(asked) ? null : generic))).found['read'] ?? '',
@@ -200,7 +202,7 @@ describe('the API preflight', () => {
     assert.match(found['read'] ?? '', /route does not exist/);
   });
 
-  it('waits for who is busy, elects a leader, or has a good reason', () => {
+  it('waits for nodes that are busy, electing a leader or temporarily failing', () => {
     for (const reason of [
       says(503, '{"error":"electing"}'),
       says(500, 'oops'),
@@ -314,7 +316,7 @@ describe('the API preflight', () => {
     for (const status of ['aborted', 'conflict', 'busy', 'queued']) assert.equal(mendOf(status), undefined);
   });
 
-  it('over gRPC takes UNIMPLEMENTED for a missing method, and NOT_FOUND for a missing key', () => {
+  it('treats UNIMPLEMENTED as a missing method and NOT_FOUND as a missing key over gRPC', () => {
     const profile = overGrpc(keyValueProfile);
     const answering =
       (status: number): Answer =>

@@ -25,7 +25,7 @@ function recovery(
 }
 
 describe('recovery', () => {
-  it('is over when every node has answered: with a value, its absence, or who leads', () => {
+  it('completes when every node returns a value, a missing key or a leader hint', () => {
     const answers = [
       answer(200, { key: 'k', value: 1 }),
       answer(404, { error: 'no such key', code: 20 }),
@@ -39,7 +39,7 @@ describe('recovery', () => {
     }
   });
 
-  it('is over when a node goes on refusing, in whatever way, and when it does not know the key', () => {
+  it('completes when a node keeps returning errors, or returns a bare 404', () => {
     const refusals: WireOutcome[] = [
       answer(503, { error: 'no quorum' }),
       answer(500, 'oops'),
@@ -62,7 +62,7 @@ describe('recovery', () => {
     assert(plain.recovered);
   });
 
-  it('is not over while nobody listens, however often', () => {
+  it('does not complete while a node keeps refusing connections', () => {
     const { recovery: one, cluster } = recovery([n1]);
     for (let ask = 0; ask < 9; ask++) {
       one.poll(ask * 1e9);
@@ -72,7 +72,7 @@ describe('recovery', () => {
     assert.deepEqual(one.events, [{ f: 'no-answer', value: { nodes: [n1] } }]);
   });
 
-  it('waits for nobody that could not be started, and tells the history who that is', () => {
+  it('does not wait for nodes that failed to start, and records them in the history', () => {
     const { recovery: two, cluster } = recovery([n1, n2], { down: () => [n2] });
     two.poll(0);
     assert.deepEqual(cluster.asked, [n1]);
@@ -81,7 +81,7 @@ describe('recovery', () => {
     assert.deepEqual(two.events, [{ f: 'no-answer', value: { nodes: [n2] } }]);
   });
 
-  it('waits for nobody that ended by itself, unless it was started again', () => {
+  it('does not wait for nodes that exited, unless they were restarted', () => {
     let down = [n1, n2];
     const { recovery: two } = recovery([n1, n2], { down: () => down });
     assert(two.recovered);
@@ -90,7 +90,7 @@ describe('recovery', () => {
     assert(!two.recovered);
   });
 
-  it('is not over as soon as a node refuses, breaks off, keeps silent, or names nobody but itself', () => {
+  it('does not complete after a single error, timeout or useless leader hint', () => {
     const others: WireOutcome[] = [
       { kind: 'refused' },
       { kind: 'broken', why: 'reset' },
@@ -109,7 +109,7 @@ describe('recovery', () => {
     }
   });
 
-  it('asks again whoever has not answered, and nobody twice at a time', () => {
+  it('retries nodes that have not responded, with one probe per node in flight', () => {
     const { recovery: two, cluster } = recovery([n1, n2]);
     two.poll(0);
     cluster.requests.onOutcome(0, { kind: 'refused' });
@@ -120,7 +120,7 @@ describe('recovery', () => {
     assert.deepEqual(cluster.asked, [n1, n2, n1]);
   });
 
-  it('asks what the workload asks, if it asks for anything', () => {
+  it('prefers a probe of a kind that the workload uses', () => {
     const [keyValue, crdt] = [serviceOf(keyValueProfile), serviceOf(crdtProfile)];
     const kindOf = (...args: Parameters<typeof probeOf>): string | undefined => probeOf(...args)?.kind;
     assert.equal(kindOf({ needs: [['increment', 'count']] }, crdt), 'count');
@@ -129,7 +129,7 @@ describe('recovery', () => {
     assert.equal(probeOf({ needs: [] }, serviceOf({ name: 'none', operations: {} })), null);
   });
 
-  it('has nothing to ask a service without reads', () => {
+  it('completes immediately for a service without reads', () => {
     assert(recovery([n1], { profile: { name: 'none', operations: {} } }).recovery.recovered);
   });
 });

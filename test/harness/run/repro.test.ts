@@ -3,7 +3,7 @@ import type { RunConfig } from '../../../harness/contract/config.ts';
 import { reproLine } from '../../../harness/run/repro.ts';
 import { usualConfig as config } from './usualConfig.ts';
 
-describe('the line that repeats a run', () => {
+describe('the repro command of a run', () => {
   const model = {
     nodesDefault: 5,
     workloads: ['register', 'append'],
@@ -19,11 +19,11 @@ describe('the line that repeats a run', () => {
     ],
   };
 
-  it('leaves out what would be so anyway', () => {
+  it('omits default values', () => {
     assert.equal(reproLine(config, model), 'npm run jepsen -- --model raft --seed 42');
   });
 
-  it('takes for usual what the model survives, and what the workload needs', () => {
+  it('derives the defaults from the faults that the model survives and from the workload', () => {
     const fragile = {
       ...model,
       survives: () => ['pauses'] as const,
@@ -37,7 +37,7 @@ describe('the line that repeats a run', () => {
     );
   });
 
-  it('spells out everything else, quoted for a shell', () => {
+  it('includes every other value, quoted for a shell', () => {
     const other: RunConfig = {
       ...config,
       workload: 'append',

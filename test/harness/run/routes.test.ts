@@ -3,8 +3,8 @@ import { routeFor, routesIn } from '../../../harness/run/preflight/routes.ts';
 
 const readRoute = (source: string): string | null | undefined => routeFor('read', routesIn(source))?.path;
 
-describe('the routes that a source names', () => {
-  it('have the key in the path, or behind it', () => {
+describe('routes found in source code', () => {
+  it('take the key from the path or a query parameter', () => {
     assert.equal(readRoute("@app.route('/leer/<clave>')"), '/leer/{key}');
     assert.equal(readRoute("app.get('/read/:key', read)"), '/read/{key}');
     assert.equal(readRoute("if (url.pathname === '/read') answer(body)"), '/read/{key}');
@@ -19,7 +19,7 @@ describe('the routes that a source names', () => {
       assert.equal(readRoute(`${route}\n${lookup}`), '/get?clave={key}', lookup);
   });
 
-  it('do not take any parameter for the key', () => {
+  it('do not mistake an unrelated parameter for the key', () => {
     assert.equal(readRoute("@app.route('/leer/<clave>')\nn = request.args.get('limit')"), '/leer/{key}');
     assert.equal(readRoute("@app.route('/leer')\nn = request.args.get('limit')"), '/leer/{key}');
   });

@@ -77,14 +77,14 @@ const results: Results = {
 
 const startedAt = new Date('2026-11-21T11:26:53.123Z');
 
-describe('the store', () => {
+describe('run storage', () => {
   let out: string;
   beforeEach(() => {
     out = mkdtempSync(join(tmpdir(), 'ordeal-store-'));
   });
   afterEach(() => rmSync(out, { recursive: true, force: true }));
 
-  it('refuses a place that is a file, or where no folder can be made, at once', () => {
+  it('rejects an output path that is a file or cannot be created', () => {
     const file = join(out, 'a-file');
     writeFileSync(file, '');
     const at = (place: string) => () => createRunFolder(config, { out: place, startedAt });
@@ -124,14 +124,14 @@ describe('the store', () => {
     ]);
   });
 
-  it('latest points to the newest run', () => {
+  it('points latest to the newest run', () => {
     const first = createRunFolder(config, { out, startedAt });
     assert.equal(readlinkSync(join(out, 'latest')), basename(first.paths.folder));
     const second = createRunFolder({ ...config, seed: 43 }, { out, startedAt });
     assert.equal(readlinkSync(join(out, 'latest')), basename(second.paths.folder));
   });
 
-  it('runs that start at the same moment never share a folder', async () => {
+  it('gives distinct folders to runs that start at the same moment', async () => {
     const store = JSON.stringify(join(import.meta.dirname, '../../../harness/run/runFolder.ts'));
     const program = `
       import { createRunFolder } from ${store};
@@ -153,13 +153,13 @@ describe('the store', () => {
   it('says that a folder cannot be written, and what to do', () => {
     const refused = (error: unknown): boolean =>
       error instanceof HarnessError && /cannot be written/.test(error.message) && /--out/.test(error.message);
-    // Somebody's folder, not a link of ours: it is not removed.
+    // A user's folder in place of our link must not be removed.
     mkdirSync(join(out, 'own', 'latest', 'precious'), { recursive: true });
     assert.throws(() => createRunFolder(config, { out: join(out, 'own'), startedAt }), refused);
     assert.ok(existsSync(join(out, 'own', 'latest', 'precious')));
   });
 
-  it('refuses a malformed configuration, and knows where there is none', () => {
+  it('rejects a malformed configuration, and returns undefined if there is none', () => {
     assert.equal(readConfig(out), undefined);
     const run = createRunFolder(config, { out, startedAt });
     writeFileSync(run.paths.config, '{"version": 1');

@@ -64,7 +64,7 @@ function countOf(history: readonly Op[], type: Op['type']): number {
 const everyFault = faults.map(({ name }) => name);
 
 describe('a run', () => {
-  it('without faults: every operation is answered, the history is linearizable, and it ends in time', () => {
+  it('completes every operation, is linearizable, and ends on time without faults', () => {
     const { history, world, runner } = drive(configOf());
     assert(countOf(history, 'ok') > 2000);
     assert.equal(countOf(history, 'info'), 0);
@@ -73,7 +73,7 @@ describe('a run', () => {
     assert.equal(runner.view(world.nowNs).phase, 'done');
   });
 
-  it('numbers its events without a gap, in the order of time, and records before it sends', () => {
+  it('numbers its events consecutively in time order, and records before it sends', () => {
     const { history, world } = drive(configOf({ faults: everyFault }));
     history.forEach((op, at) => {
       assert.equal(op.index, at);
@@ -91,7 +91,7 @@ describe('a run', () => {
   });
 
   for (const seed of [1, 2, 3])
-    it(`under all faults (seed ${seed}): linearizable, much was acknowledged, and the cluster is whole at the end`, () => {
+    it(`is linearizable, makes progress and ends healed under all faults (seed ${seed})`, () => {
       const config = configOf({ seed, faults: everyFault });
       const { history, world } = drive(config, { lostAnswers: 0.01 });
       assert.equal(isLinearizable(history), true);
@@ -113,7 +113,7 @@ describe('a run', () => {
     assert.equal(isLinearizable(history), true);
   });
 
-  it('resends unclear writes of a system that deduplicates, so that hardly any stays open', () => {
+  it('retries indeterminate writes if the system deduplicates, so that they complete', () => {
     const { history, runner, world } = drive(configOf(), { lostAnswers: 0.05 });
     assert.equal(countOf(history, 'info'), 0);
     const { probes } = runner.view(world.nowNs);
@@ -122,7 +122,7 @@ describe('a run', () => {
     assert.equal(isLinearizable(history), true);
   });
 
-  it('finds out, even without a fault, that a system does not deduplicate though it says so', () => {
+  it('detects, even without faults, a system that falsely claims to deduplicate', () => {
     const { history } = drive(configOf(), { forgetsRequestIds: true });
     assert.equal(isLinearizable(history), false);
   });
@@ -142,7 +142,7 @@ describe('a run', () => {
     assert(read.size >= Math.min(written.size, 300), `${read.size} of ${written.size} keys were read`);
   });
 
-  it('keeps to the rate that was asked for', () => {
+  it('keeps to the requested rate', () => {
     const { history } = drive(configOf({ rate: 100 }));
     const invoked = history.filter(({ type, timeNs }) => type === 'invoke' && timeNs < 10e9).length;
     assert(invoked > 900 && invoked < 1100, `${invoked} operations in 10 s`);
@@ -157,13 +157,13 @@ describe('a run', () => {
 });
 
 describe('a run ends', () => {
-  it('when the world never answers anything', () => {
+  it('when the runtime never responds', () => {
     const { world, history } = drive(configOf({ faults: everyFault, nodes: 3 }), { silent: true });
     assert(world.nowNs < 42e9, `ended after ${world.nowNs / 1e9} s`);
     assert.equal(countOf(history, 'ok'), 0);
   });
 
-  describe('near its limit, though replicas may take a minute to agree,', () => {
+  describe('with a convergence deadline of one minute', () => {
     const claim = (): Claim => ({
       guarantees: ['convergence'],
       because: 'replicas exchange what they have',
@@ -178,20 +178,20 @@ describe('a run ends', () => {
     const asked = (history: readonly Op[], fromMs: number): readonly Op[] =>
       history.filter(({ type, timeNs }) => type === 'invoke' && timeNs > fromMs * 1e6);
 
-    it('when nothing was ever answered: then there is nothing to read', () => {
+    it('without final reads if no node ever responded', () => {
       const { world, history } = ending({ silent: true });
       assert.ok(world.nowNs < 17e9, `ended after ${world.nowNs / 1e9} s`);
       assert.deepEqual(asked(history, 11_000), []);
     });
 
-    it('when nothing is answered any more: the final reads are tried for their own time alone', () => {
+    it('after the timeout of the final reads if nodes stop responding', () => {
       const { world, history, runner } = ending({ muteMs: { from: 5000, to: Infinity } });
       assert.ok(world.nowNs < 30e9, `ended after ${world.nowNs / 1e9} s`);
       assert.ok(asked(history, 15_000).length > 0);
       assert.ok(runner.view(world.nowNs).warnings.includes('the final reads timed out'));
     });
 
-    it('but not when nodes answer late: then the final reads go on until all agree', () => {
+    it('only once all nodes agree if they respond late', () => {
       const { world, history, runner } = ending({ muteMs: { from: 5000, to: 20_000 } });
       assert.ok(world.nowNs > 20e9 && world.nowNs < 85e9, `ended after ${world.nowNs / 1e9} s`);
       const read = history.filter(({ type, timeNs }) => type === 'ok' && timeNs > 20e9);
@@ -200,13 +200,13 @@ describe('a run ends', () => {
     });
   });
 
-  it('when actions are never performed, and says so', () => {
+  it('with a warning when actions are never performed', () => {
     const { world, runner } = drive(configOf({ faults: ['kill', 'pause'] }), { neverPerforms: true });
     assert(world.nowNs < 42e9, `ended after ${world.nowNs / 1e9} s`);
     assert(runner.view(world.nowNs).warnings.some((warning) => /not performed/.test(warning)));
   });
 
-  it('and takes no late word on a batch that it had given up for one on the next', () => {
+  it('without attributing a late report for a timed-out batch to the next batch', () => {
     const schedule = [0, 1].map((id) => ({
       id,
       fault: 'kill',
@@ -225,7 +225,7 @@ describe('a run ends', () => {
     );
   });
 
-  it('with final reads that begin when no other operation is open', () => {
+  it('with final reads that start when no other operation is in flight', () => {
     const config = configOf({ faults: everyFault, timeLimitSeconds: 6 });
     const { history } = drive(config, { lostAnswers: 0.2 });
     const healed = history.findLastIndex(({ f }) => f === 'heal');
@@ -238,7 +238,7 @@ describe('a run ends', () => {
     assert.deepEqual(open, []);
   });
 
-  it('at once when it is interrupted: everything is healed, nothing more is invoked', () => {
+  it('immediately when interrupted, healing everything and invoking nothing more', () => {
     const config = configOf({ faults: everyFault });
     const reports = [{ atMs: 4000, report: { kind: 'interrupt' as const } }];
     const { world, history } = drive(config, { reports });
@@ -257,7 +257,7 @@ describe('a run ends', () => {
     }
   });
 
-  it('when it is interrupted while a cluster does not take its member back', () => {
+  it('when it is interrupted while the cluster keeps rejecting a removed member', () => {
     const removal = { id: 0, fault: 'membership', atMs: 3000, durationMs: 1000, seed: '0' };
     const config = configOf({ schedule: [{ ...removal, params: { mode: 'remove', target: 'one' } }] });
     const membership = {
@@ -272,7 +272,7 @@ describe('a run ends', () => {
     assert(endOf([{ atMs: 11_000, report: { kind: 'interrupt' } }]) < 12e9);
   });
 
-  it('when its generator has nothing more to say, long before the time limit', () => {
+  it('long before the time limit when its generator is exhausted', () => {
     const short = {
       ...register,
       generator: () => register.finalGenerator({ nodes: 5, concurrency: 6 }, [{ key: 'k1', crashes: 0 }]),
@@ -283,7 +283,7 @@ describe('a run ends', () => {
   });
 });
 
-describe('a node that ends by itself', () => {
+describe('a node that exits on its own', () => {
   const exited = { kind: 'exited' as const, node: nodeId(2), why: 'exit code 7' };
 
   it('is recorded, left down, and started when everything is healed', () => {
@@ -302,7 +302,7 @@ describe('a node that ends by itself', () => {
 });
 
 describe('the view of a run', () => {
-  it('shows phase, counts, latencies, leader and active faults while it goes on', () => {
+  it('shows phase, counts, latencies, leader and active faults during the run', () => {
     const params = { shape: 'isolate-leader', mode: 'hold' };
     // It outlasts the time limit, so that there is something to heal.
     const entry = { id: 0, fault: 'partition', atMs: 2000, durationMs: 60_000, params, seed: 's' };

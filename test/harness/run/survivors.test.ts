@@ -12,7 +12,7 @@ const exit = (number: number): Report => ({
 const answer: Report = { kind: 'outcome', id: 0, outcome: { kind: 'answer', status: 200, body: {} } };
 const timeout: Report = { kind: 'outcome', id: 0, outcome: { kind: 'timeout' } };
 
-/** What the run heard. */
+/** The kinds of report that reached the run. */
 function heard(...reports: readonly Report[]): readonly string[] {
   const kinds: string[] = [];
   const run: Run = {
@@ -26,12 +26,12 @@ function heard(...reports: readonly Report[]): readonly string[] {
   return kinds;
 }
 
-describe('a run whose nodes all end by themselves', () => {
+describe('a run whose nodes exit on their own', () => {
   it('stops when the last node exits, if no client got a response', () => {
     assert.deepEqual(heard(exit(1), timeout, exit(2)), ['exited', 'outcome', 'exited', 'interrupt']);
   });
 
-  it('goes on as long as there is one', () => {
+  it('continues while one node is left', () => {
     assert.deepEqual(heard(exit(1), exit(1)), ['exited', 'exited']);
   });
 

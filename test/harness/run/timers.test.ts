@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { Timers } from '../../../harness/run/timers.ts';
 
 describe('timers', () => {
-  it('go off once, at their last time, earliest first: as a plain list of them does', () => {
+  it('fire once, at the time last set, like a naive list of timers', () => {
     const step = fc.record({
       name: fc.integer({ min: 0, max: 5 }),
       inMs: fc.option(fc.integer({ min: 0, max: 20 })),
@@ -26,7 +26,7 @@ describe('timers', () => {
           for (let next = timers.takeDue(now); next !== null; next = timers.takeDue(now)) rung.push(next);
           assert.deepEqual(rung.sort(), due.sort());
           for (const name of due) plain.delete(name);
-          // Looking too early costs a look; looking too late would miss a timer.
+          // Waking too early is harmless, but waking too late would miss a timer.
           const earliest = Math.min(...plain.values());
           if (plain.size > 0) assert((timers.earliestNs ?? Infinity) <= earliest);
           assert((timers.earliestNs ?? Infinity) > now);

@@ -1,7 +1,6 @@
 /**
- * A world in virtual time whose cluster is one perfect register map behind several doors: nodes can be down, paused or
- * cut off, one of them leads, writes are deduplicated, and every operation takes effect at one instant. It drives a run
- * and keeps what was reported and commanded.
+ * A runtime in virtual time whose nodes all serve one linearizable register map. Nodes can be down, paused or
+ * partitioned, one of them leads, and writes are deduplicated. It drives a run, and logs all reports and commands.
  */
 import assert from 'node:assert/strict';
 import type { Op } from '../../../harness/contract/event.ts';
@@ -21,19 +20,19 @@ import { errorAnswer, type Json, type WireAnswer, type WireRequest } from '../..
 export interface ToyOptions {
   readonly nodes: number;
   readonly seed?: number;
-  /** The world takes requests and actions, and never says anything about them. */
+  /** The runtime accepts requests and actions, but never reports their outcomes. */
   readonly silent?: boolean;
-  /** Requests that leave in between are never answered. */
+  /** Requests sent in this interval get no response. */
   readonly muteMs?: { readonly from: number; readonly to: number };
-  /** Every so often the nodes do nothing for a while. */
+  /** The nodes stall periodically. */
   readonly stalls?: { readonly everyMs: number; readonly lastsMs: number };
   /** Actions are never reported as performed. */
   readonly neverPerforms?: boolean;
-  /** Share of answers that get lost after the effect. */
+  /** The share of responses that are lost after the operation took effect. */
   readonly lostAnswers?: number;
-  /** Each request is carried out as often as it arrives. */
+  /** Disables deduplication: a request is applied every time it arrives. */
   readonly forgetsRequestIds?: boolean;
-  /** Further reports, at their times. */
+  /** Additional reports to deliver at the given times. */
   readonly reports?: readonly { readonly atMs: number; readonly report: Report }[];
 }
 
@@ -66,14 +65,14 @@ export class ToyWorld {
     this.prng = createPrng(options.seed ?? 1);
   }
 
-  /** Drives the run to its end; fails when it goes on for longer than that. */
+  /** Drives the run to its end. Fails if it takes longer than `limitMs`. */
   drive(run: Run, limitMs: number): this {
     this.run = run;
     this.tell({ kind: 'start' });
     for (const { atMs, report } of this.options.reports ?? []) this.at(atMs * 1e6, () => this.tell(report));
     while (!this.finished) {
       const next = this.events.shift();
-      assert(next, 'the run waits for nothing');
+      assert(next, 'the run is stuck: no event is pending');
       this.nowNs = next.atNs;
       assert(this.nowNs <= limitMs * 1e6, `the run has not ended after ${limitMs} ms`);
       next.fire();
@@ -91,7 +90,7 @@ export class ToyWorld {
   private carryOut(command: Command): void {
     switch (command.kind) {
       case 'breakpoint':
-        throw new Error('this world has no breakpoints');
+        throw new Error('this runtime has no breakpoints');
       case 'record':
         this.history.push(command.op);
         return;
@@ -141,7 +140,7 @@ export class ToyWorld {
     this.elect();
     if (request.path === '/leader') return { status: 200, body: { leader: this.leader, term: this.term } };
     if (node !== this.leader) {
-      // A node that cannot reach the leader has nobody to name, and lets its clients wait.
+      // A node that cannot reach the leader has no hint to give, so its clients wait.
       if (this.leader === null || !this.hear(node, this.leader)) return null;
       return { status: 421, body: { error: 'not the leader', leader: this.leader } };
     }
@@ -168,7 +167,7 @@ export class ToyWorld {
     return { status: 200, body: { status: 'success', key, value: path === '/cas' ? to : value } };
   }
 
-  /** The present leader goes on while a majority hears it; else the first node that a majority hears takes over. */
+  /** The leader stays while it can reach a majority. Otherwise the first node that can takes over. */
   private elect(): void {
     const leads = (node: NodeId): boolean =>
       this.isAlive(node) &&
@@ -185,7 +184,7 @@ export class ToyWorld {
     return silent || (this.nowNs >= muteMs.from * 1e6 && this.nowNs < muteMs.to * 1e6);
   }
 
-  /** How long the present stall still lasts. */
+  /** The time left in the current stall. */
   private get stalledMs(): number {
     const { everyMs, lastsMs } = this.options.stalls ?? { everyMs: 1, lastsMs: 0 };
     return lastsMs - ((this.nowNs / 1e6) % everyMs);
@@ -212,12 +211,12 @@ export class ToyWorld {
         throw new Error('this cluster has no custom faults');
       case 'kill':
       case 'stop':
-        assert(!this.down.has(action.node), `${action.node} is ended twice`);
+        assert(!this.down.has(action.node), `${action.node} is stopped twice`);
         this.down.add(action.node);
         this.paused.delete(action.node);
         return;
       case 'start':
-        // When nothing is ever performed, repairs start what is up.
+        // If actions are never reported as performed, healing may start a node that is already up.
         assert(this.down.delete(action.node) || !this.performs, `${action.node} is started, but it is up`);
         return;
       case 'pause':
@@ -232,7 +231,7 @@ export class ToyWorld {
         return;
       case 'create':
       case 'discard':
-        assert.fail('nobody can change the members of this one');
+        assert.fail('this cluster has no membership changes');
       case 'link':
         this.links.set(`${action.from}>${action.to}`, action.rule);
     }

@@ -14,12 +14,12 @@ const results = {
   },
 } as unknown as Results;
 
-describe('what a challenge measures', () => {
+describe('challenge metrics', () => {
   const traffic = trafficOf(results);
   const missed = (...texts: readonly string[]): readonly string[] =>
     missedOf(traffic, texts.map(thresholdIn));
 
-  it('is taken from the messages and the history', () => {
+  it('are computed from the messages and the history', () => {
     assert.deepEqual(traffic, {
       messagesPerOperation: 25,
       spreadMs: { median: 310.4, max: 640 },
@@ -27,7 +27,7 @@ describe('what a challenge measures', () => {
     });
   });
 
-  it('is held against thresholds, in the units that people write', () => {
+  it('are checked against thresholds with units', () => {
     assert.deepEqual(
       missed('msgs-per-op>30', 'median-latency>=400ms', 'max-latency > 1s', 'availability<99%'),
       [],
@@ -39,18 +39,18 @@ describe('what a challenge measures', () => {
     ]);
   });
 
-  it('has no time to reach every node after a violation', () => {
+  it('omit the time to reach every node after a violation', () => {
     assert.equal(trafficOf({ ...results, valid: false }).spreadMs, null);
   });
 
-  it('is missed where it was not measured', () => {
+  it('miss their threshold if they were not measured', () => {
     const nothing = trafficOf({ ...results, operations: { ok: 0, fail: 0, info: 0 }, checkers: {} });
     assert.deepEqual(missedOf(nothing, [thresholdIn('msgs-per-op>30')]), [
       'msgs-per-op was not measured; required: at most 30',
     ]);
   });
 
-  it('names what is not a valid condition', () => {
+  it('reject an invalid condition with a hint', () => {
     assert.throws(() => thresholdIn('msg-per-op>30'), /did you mean msgs-per-op\?/);
     assert.throws(() => thresholdIn('msgs-per-op=30'), /then >, >=, < or <=/);
   });

@@ -29,9 +29,9 @@ describe('a body that the program does not read', () => {
     assert.equal(
       problem('type Put struct { Key string; Value int }'),
       null,
-      'Go finds them in any letter case',
+      'Go matches field names case-insensitively',
     );
-    assert.equal(problem('store(json.loads(text))'), null, 'it may have its names from elsewhere');
+    assert.equal(problem('store(json.loads(text))'), null, 'the field names may be defined elsewhere');
     assert.equal(problem('datos.get("clave")', 1), null);
     assert.equal(unreadBody('x', keyValueProfile, [ok('write', 1), ok('read', null)], []), null);
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Availability } from '../../../../harness/bench/load/availability.ts';
 import type { FailureResults } from '../../../../harness/contract/bench.ts';
 
-/** Ten seconds with an operation each 10 ms, a read and a write in turn; a failure lasts from 2 s to 8 s. */
+/** Ten seconds of alternating reads and writes, 10 ms apart, with a failure from 2 s to 8 s. */
 function during(isOk: (atMs: number, kind: 'read' | 'write') => boolean, tookMs = 5): FailureResults {
   const availability = new Availability();
   availability.onFailure('begin', 2e9);
@@ -17,7 +17,7 @@ function during(isOk: (atMs: number, kind: 'read' | 'write') => boolean, tookMs 
 }
 
 describe('availability during a failure', () => {
-  it('is whole, and recovers at once, when nothing fails', () => {
+  it('is 100 %, with immediate recovery, if no operation fails', () => {
     const available = { read: 1, write: 1, all: 1 };
     assert.deepEqual(
       during(() => true),
@@ -25,21 +25,21 @@ describe('availability during a failure', () => {
     );
   });
 
-  it('recovers with the last operations that fail', () => {
+  it('recovers at the last failed operation', () => {
     const { available, recoveredMs, goodput } = during((atMs) => atMs < 2000 || atMs >= 3500);
     assert(recoveredMs !== null && Math.abs(recoveredMs - 1490) <= 10, `${recoveredMs} ms`);
     assert(Math.abs(available.all - 0.75) < 0.01);
     assert.equal(goodput, available.all);
   });
 
-  it('does not recover while all of one kind fail', () => {
+  it('does not recover while all writes fail', () => {
     const { available, recoveredMs } = during((atMs, kind) => kind === 'read' || atMs < 2000 || atMs >= 8000);
     assert.deepEqual([available.read, available.write], [1, 0]);
     assert(Math.abs(available.all - 0.5) < 0.01);
     assert.equal(recoveredMs, null);
   });
 
-  it('does not count what succeeded only once all was healed', () => {
+  it('does not count operations that succeeded only after healing', () => {
     const slow = new Availability();
     slow.onFailure('begin', 2e9);
     slow.onFailure('heal', 8e9);

@@ -3,8 +3,8 @@ import { Arrivals } from '../../../../harness/bench/load/arrivals.ts';
 import { Keys } from '../../../../harness/bench/load/keys.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 
-describe('keys of a load', () => {
-  it('are popular as Zipf’s law has it with 0.99, or all alike', () => {
+describe('the keys of a load', () => {
+  it('follow a Zipf distribution with exponent 0.99, or a uniform one', () => {
     const draws = 20_000;
     const sharesOf = (choice: 'uniform' | 'zipfian'): readonly number[] => {
       const keys = new Keys(100, choice, createPrng(1));
@@ -25,7 +25,7 @@ describe('keys of a load', () => {
 });
 
 describe('arrivals of an open loop', () => {
-  it('are a Poisson process: the time between two has its mean for its deviation', () => {
+  it('are a Poisson process: the standard deviation of the gaps equals their mean', () => {
     const arrivals = new Arrivals(1000, 5e6, createPrng(1));
     const gaps = Array.from({ length: 20_000 }, () => {
       const before = arrivals.nextNs;

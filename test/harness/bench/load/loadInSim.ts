@@ -1,4 +1,4 @@
-/** A load on a simulated cluster of three, with all that it told. */
+/** Runs a load on a simulated three-node cluster, and collects everything that it reports. */
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import type { LoadPlan, Probe, TimedOperation } from '../../../../harness/bench/load/loadPlan.ts';
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
@@ -17,7 +17,7 @@ export interface Told extends Omit<Simulated, 'probes'> {
   readonly marks: ReadonlyMap<string, number>;
 }
 
-/** A second of 300 operations, half of them reads. */
+/** One second at 300 operations per second, half of them reads. */
 export const usualLoad: LoadPlan = {
   keys: 20,
   keyChoice: 'uniform',

@@ -35,13 +35,13 @@ describe('a load', () => {
     });
   }
 
-  it('is the same for the same seed, and another one for another', () => {
+  it('is deterministic for a seed, and differs between seeds', () => {
     const hashOf = (seed: number): string => loadInSim('quorum', { probes }, { seed }).hash;
     assert.equal(hashOf(1), hashOf(1));
     assert.notEqual(hashOf(1), hashOf(2));
   });
 
-  it('records a history that checkers judge', () => {
+  it('records a history that can be checked', () => {
     const plan: Partial<LoadPlan> = { probes, failure: { failure: 'minority-cut', atMs: 200, lastsMs: 600 } };
     const majorities = loadInSim('quorum', plan);
     assert.equal(
@@ -52,8 +52,8 @@ describe('a load', () => {
     assert.equal(isLinearizable(loadInSim('quorum', plan, { options: { r: 1, w: 1 } })), false);
   });
 
-  it('begins operations in an open loop whether earlier ones have ended or not, and drops what is too much', () => {
-    // Each operation takes a millisecond at least, so five at a time cannot be 20,000 a second.
+  it('starts open-loop operations without waiting for earlier ones, and drops the excess', () => {
+    // Each operation takes at least a millisecond, so five in flight cannot reach 20,000 per second.
     const told = loadInSim('quorum', { lastsMs: 200, pace: { kind: 'open', perSecond: 20_000, openMax: 5 } });
     const measured = told.operations.filter(({ phase }) => phase === 'measured');
     assert(Math.abs(measured.length - 4000) < 4 * Math.sqrt(4000), `${measured.length} operations`);
@@ -61,19 +61,19 @@ describe('a load', () => {
     assert(countOf(told, 'ok') > 0);
   });
 
-  it('has so many operations open in a closed loop', () => {
+  it('keeps one operation per client in flight in a closed loop', () => {
     const { operations } = loadInSim('quorum', { pace: { kind: 'closed', clients: 7 } });
     const moments = operations.flatMap(({ startNs, endNs }) => [
       { atNs: startNs, change: 1 },
       { atNs: endNs, change: -1 },
     ]);
-    // At the same moment some end, and others begin.
+    // At equal times, completions come before invocations.
     moments.sort((a, b) => a.atNs - b.atNs || a.change - b.change);
     let open = 0;
     assert.equal(Math.max(...moments.map(({ change }) => (open += change))), 7);
   });
 
-  it('finds stale reads by probes, fewer as time goes by, and none where quorums meet', () => {
+  it('probes for stale reads: fewer after a delay, and none with overlapping quorums', () => {
     const shareAfter = (told: Told, afterMs: number): number => {
       const asked = told.probes.filter((probe) => probe.afterMs === afterMs);
       assert(asked.length > 200);
@@ -87,7 +87,7 @@ describe('a load', () => {
     assert.deepEqual([shareAfter(strict, 0), shareAfter(strict, 10)], [1, 1]);
   });
 
-  it('kills the leader, and goes on with the next one', () => {
+  it('kills the leader, and continues with the next one', () => {
     const failure = { failure: 'leader-killed', atMs: 500, lastsMs: 3000 } as const;
     const told = loadInSim('raft', { failure, lastsMs: 4000 });
     const failedNs = told.marks.get('failure begin') ?? 0;

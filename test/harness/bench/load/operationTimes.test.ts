@@ -14,15 +14,15 @@ const operation = (
   outcome,
 });
 
-describe('the times of operations', () => {
-  it('count from the intended start, and beside it from the true one', () => {
+describe('operation times', () => {
+  it('are measured from both the intended and the actual start', () => {
     const times = new OperationTimes();
     for (let at = 0; at < 40; at++) times.add(operation('ok', [at, at + 1, at + 2]));
     const { count, response, service } = times.times();
     assert.deepEqual([count, response.at.p50, service.at.p50], [40, 2, 1]);
   });
 
-  it('leave out what did not succeed, and count it', () => {
+  it('exclude unsuccessful operations, which are counted separately', () => {
     const times = new OperationTimes();
     for (const outcome of ['ok', 'fail', 'info', 'info', 'dropped'] as const)
       times.add(operation(outcome, [0, 0, outcome === 'ok' ? 1 : 1000]));
@@ -30,7 +30,7 @@ describe('the times of operations', () => {
     assert.deepEqual([count, errors, dropped, response.meanMs], [1, 3, 1, 1]);
   });
 
-  it('of several runs are merged as counts, not as percentiles', () => {
+  it('are merged across runs as histograms, not as percentiles', () => {
     const [fast, slow] = [new OperationTimes(), new OperationTimes()];
     for (let at = 0; at < 90; at++) fast.add(operation('ok', [0, 0, 1]));
     for (let at = 0; at < 30; at++) slow.add(operation('ok', [0, 0, 1.8]));

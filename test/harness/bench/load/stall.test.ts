@@ -25,14 +25,14 @@ describe('a server that stalls for 400 ms every 3 s', () => {
     return times.all.response.msAt(99);
   }
 
-  it('shows in an open loop', () => {
-    // A hundredth of the operations waits for more than 370 of the 400 ms.
+  it('has a high p99 in an open loop', () => {
+    // One percent of the operations wait for more than 370 of the 400 ms.
     const p99 = p99At({ kind: 'open', perSecond: 1000, openMax: 1000 });
     assert.ok(p99 > 360 && p99 < 380, `p99 is ${p99} ms`);
   });
 
-  it('hides in a closed one', () => {
-    // Each of the four clients waits once in 3 s, among thousands of answers.
+  it('has a low p99 in a closed loop (coordinated omission)', () => {
+    // Each of the four clients waits once in 3 s, among thousands of responses.
     const p99 = p99At({ kind: 'closed', clients: 4 });
     assert.ok(p99 < 3, `p99 is ${p99} ms`);
   });

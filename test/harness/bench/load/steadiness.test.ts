@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Steadiness } from '../../../../harness/bench/load/steadiness.ts';
 
-/** After how many windows it is steady; null when never. */
+/** The number of windows until the load is steady; null if it never is. */
 function steadyAfter(
   latencyAt: (window: number) => number,
   countAt = (_: number): number => 50,
@@ -15,7 +15,7 @@ function steadyAfter(
 }
 
 describe('a warm-up', () => {
-  it('is over once latency and throughput have stayed the same for six windows', () => {
+  it('ends once latency and throughput are steady for six windows', () => {
     assert.equal(
       steadyAfter(() => 5),
       6,
@@ -33,7 +33,7 @@ describe('a warm-up', () => {
     );
   });
 
-  it('goes on while they change, or nothing succeeds', () => {
+  it('continues while latency changes or nothing succeeds', () => {
     assert.equal(
       steadyAfter((window) => 100 - window * 3),
       null,

@@ -1,4 +1,4 @@
-/** What counts as worse than an earlier benchmark, and which earlier one cannot be compared. */
+/** What counts as a regression, and which baselines are not comparable. */
 import assert from 'node:assert/strict';
 import { newSince, checkComparable, regressionsSince } from '../../../../harness/bench/plan/baseline.ts';
 import type { LoadRunResults, Staleness } from '../../../../harness/contract/bench.ts';
@@ -41,27 +41,27 @@ function withFresh(fresh: number, half: number) {
   return results(subject('quorum', { sim: measured({ staleness }) }));
 }
 
-describe('a baseline', () => {
-  it('is missed where latencies rose by more than chance, and by more than a little', () => {
+describe('comparison with a baseline', () => {
+  it('reports a latency increase only if it is significant and large enough', () => {
     const slower = (factor: number): readonly string[] =>
       regressionsSince(withRuns(usual), withRuns(usual.map((ms) => ms * factor))).map(({ found }) => found);
     assert.deepEqual(slower(1.3), ['p50 latency rose from 5.07 ms to 6.6 ms']);
     assert.deepEqual([slower(1.02), slower(1), slower(0.5)], [[], [], []]);
   });
 
-  it('is not missed by a few disturbed runs', () => {
+  it('tolerates a few disturbed runs', () => {
     const disturbed = [40, 50, ...usual.slice(2)];
     assert.deepEqual(regressionsSince(withRuns(usual), withRuns(disturbed)), []);
   });
 
-  it('is missed in virtual time where the intervals of percentiles are apart', () => {
+  it('reports a regression in virtual time if the confidence intervals are disjoint', () => {
     const found = regressionsSince(inSim(1, 1), inSim(2, 1.3)).map((one) => one.found.split(' ')[0]);
     assert.deepEqual(found, ['p50', 'p99']);
     const byChance = Array.from({ length: 40 }, (_, seed) => regressionsSince(inSim(1, 1), inSim(seed, 1)));
     assert.equal(byChance.flat().length, 0);
   });
 
-  it('is missed where reads are staler, unless the intervals meet', () => {
+  it('reports staler reads, unless the confidence intervals overlap', () => {
     const found = regressionsSince(withFresh(0.99, 0.004), withFresh(0.98, 0.004));
     assert.deepEqual(
       found.map((one) => one.found),
@@ -70,7 +70,7 @@ describe('a baseline', () => {
     assert.deepEqual(regressionsSince(withFresh(0.99, 0.006), withFresh(0.98, 0.006)), []);
   });
 
-  it('is missed by a claim that is broken now', () => {
+  it('reports a newly violated claim', () => {
     const verdict = { valid: false, linearizable: false, runs: 1, why: 'a write was lost' } as const;
     const [broken] = regressionsSince(
       results(subject('quorum', { sim: measured() })),
@@ -79,7 +79,7 @@ describe('a baseline', () => {
     assert.match(broken?.found ?? '', /now violates its guarantee: a write was lost/);
   });
 
-  it('is missed by operations that fail now, also while a node is down', () => {
+  it('reports new failures, including those while a node is down', () => {
     const withErrors = (errors: number) =>
       results(
         subject('quorum', { real: measured({ loads: [load({ all: times({ p50: 5 }, { errors }) })] }) }),
@@ -98,7 +98,7 @@ describe('a baseline', () => {
     );
   });
 
-  it('is missed by what answers nothing any more', () =>
+  it('reports a system that no longer responds', () =>
     assert.deepEqual(
       regressionsSince(
         results(subject('raft', { sim: measured() })),
@@ -107,7 +107,7 @@ describe('a baseline', () => {
       ['it no longer responds'],
     ));
 
-  it('says nothing of what it does not have', () => {
+  it('lists the measurements that the baseline lacks', () => {
     const earlier = results(subject('quorum r=1', { sim: measured() }));
     const both = { sim: measured(), real: measured() };
     const now = results(subject('quorum r=1', both), subject('raft', { sim: measured() }));
@@ -117,7 +117,7 @@ describe('a baseline', () => {
     );
   });
 
-  it('of another question is refused, saying what differs', () => {
+  it('rejects a baseline with different settings, and names the difference', () => {
     const earlier = results(subject('quorum r=1', { sim: measured() }));
     const asked = {
       network: earlier.network,

@@ -10,7 +10,7 @@ import { planBench } from '../../../../harness/bench/plan/plan.ts';
 import type { BenchResults, Subject } from '../../../../harness/contract/bench.ts';
 import { load, measured, results, times } from './measured.ts';
 
-describe('the baseline of a benchmark', () => {
+describe('a baseline file', () => {
   let folder = '';
   before(() => (folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'))));
   after(() => rmSync(folder, { recursive: true, force: true }));
@@ -30,19 +30,19 @@ describe('the baseline of a benchmark', () => {
     return folder;
   };
 
-  it('is a file with results', () => {
+  it('must exist and be valid JSON', () => {
     assert.throws(() => readBaseline('no-such-file'), /'no-such-file' does not exist. Give the bench\.json/);
     assert.throws(() => readBaseline('README.md'), /is not valid JSON. Give/);
   });
 
-  it('is refused at once if its latencies are damaged', () => {
+  it('is rejected up front if a latency histogram is corrupt', () => {
     const text = JSON.stringify(resultsFor(plan('r=1,2').subjects));
     assert.equal(readBaseline(fileWith(text)).subjects.length, 2);
     const damaged = text.replaceAll(/"histogram":"[^"]{20}/g, '"histogram":"');
     assert.throws(() => readBaseline(fileWith(damaged)), /cannot decode the latency histogram of quorum r=1/);
   });
 
-  it('knows a configuration again, whether its defaults were typed or not', () => {
+  it('matches a configuration whether or not its defaults were given explicitly', () => {
     const earlier = fileWith(JSON.stringify(resultsFor(plan('n=3,5', 'r=1..n', 'w=1..n').subjects)));
     const now = plan('r=1..n', 'w=1..n');
     assert.equal(now.subjects.length, 9);

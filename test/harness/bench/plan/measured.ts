@@ -1,4 +1,4 @@
-/** Results of a benchmark with the figures that a test asks for, and nothing remarkable otherwise. */
+/** Builders for benchmark results, with defaults for everything that a test does not set. */
 import type {
   BenchResults,
   LoadResults,

@@ -14,8 +14,8 @@ async function planOf(flags: Partial<BenchConfig>): Promise<BenchPlan> {
   return planBench(config, await loadTarget(config));
 }
 
-describe('the plan of a benchmark', () => {
-  it('refuses a submission that has the name of a model beside it', async () => {
+describe('a benchmark plan', () => {
+  it('rejects a submission with the same name as a compared model', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
     try {
       cpSync('test/submissions/eventual-node', folder, { recursive: true });
@@ -77,12 +77,12 @@ describe('the plan of a benchmark', () => {
     await assert.rejects(planOf({ system: 'redis', sim: true }), /redis cannot run in virtual time/);
   });
 
-  it('refuses a comma too many between models', () => {
+  it('rejects an extra comma between models', () => {
     const config = { compare: 'raft,,quorum', set: [], sweep: [], seed: 1 };
     assert.throws(() => planBench(config), /'raft,,quorum' has an extra comma/);
   });
 
-  it('names the model that was meant', () => {
+  it('suggests the closest name for an unknown model', () => {
     const config = { model: 'quorun', set: [], sweep: [], seed: 1 };
     assert.throws(() => planBench(config), /Did you mean 'quorum'\?/);
   });

@@ -1,10 +1,10 @@
-/** Runs of one subject on real processes, put together. */
+/** Merging the runs of one subject on real processes. */
 import assert from 'node:assert/strict';
 import { mergedVersions } from '../../../../harness/bench/plan/realResults.ts';
 
 describe('the results of several runs', () => {
-  it('count reads by how many versions they were behind, as if they were those of one run', () => {
-    // 90 reads of the last version and 10 one behind; then 50 of the last one, and 50 that are three behind.
+  it('merge their read counts by version lag', () => {
+    // First run: 90 current reads and 10 one version behind. Second run: 50 current and 50 three behind.
     const first = [
       { behind: 0, share: 0.9, reads: 90 },
       { behind: 1, share: 1, reads: 100 },

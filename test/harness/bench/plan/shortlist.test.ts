@@ -1,4 +1,4 @@
-/** Which configurations go on to real processes. */
+/** Which configurations are measured on real processes. */
 import assert from 'node:assert/strict';
 import { shortlistOf } from '../../../../harness/bench/plan/shortlist.ts';
 import { load, measured, subject, times } from './measured.ts';
@@ -16,24 +16,24 @@ function namesFor(linearizable: string | null, fresh: string | null): readonly s
   return shortlistOf(results, answers).map(({ name }) => name);
 }
 
-describe('what is measured on real processes', () => {
-  it('is what answers the two questions, and the other extreme', () => {
+describe('the shortlist for real processes', () => {
+  it('has the two recommendations and the opposite extreme', () => {
     assert.deepEqual(namesFor('d', 'c'), ['b', 'c', 'd']);
     assert.deepEqual(namesFor('d', 'b'), ['a', 'b', 'd']);
   });
 
-  it('is three, also where one answers both or none answers any', () => {
+  it('has three subjects even with one recommendation or none', () => {
     assert.deepEqual(namesFor('c', 'c'), ['a', 'b', 'c']);
     assert.deepEqual(namesFor(null, null), ['a', 'b', 'e']);
   });
 
-  it('is nothing that gave no answers in virtual time', () => {
+  it('excludes subjects that were unresponsive in virtual time', () => {
     const silent = subject('silent', { sim: measured({ loads: [] }) });
     const names = shortlistOf([silent, ...results.slice(0, 2)], []).map(({ name }) => name);
     assert.deepEqual(names, ['a', 'b']);
   });
 
-  it('is everything where there is little', () => {
+  it('has all subjects if there are at most four', () => {
     assert.equal(shortlistOf(results.slice(0, 4), []).length, 4);
   });
 });

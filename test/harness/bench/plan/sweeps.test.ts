@@ -1,4 +1,4 @@
-/** Sweeps as people type them, and the subjects that come of them. */
+/** Parsing sweeps, and the subjects that they produce. */
 import assert from 'node:assert/strict';
 import { models } from '../../../../nodes/index.ts';
 import { subjectsOf, type SubjectRequest } from '../../../../harness/bench/plan/subjects.ts';
@@ -23,7 +23,7 @@ describe('a sweep', () => {
     ]);
   });
 
-  it('may end at an option that was swept before it, or that the cluster decides', () => {
+  it('accepts an earlier option as a bound, even one derived from the cluster size', () => {
     assert.deepEqual(
       namesOf(asked('quorum', ['n=1,2', 'r=1..n', 'w=n'])),
       ['n=1 r=1 w=1', 'n=2 r=1 w=2', 'n=2 r=2 w=2'].map((rest) => `quorum ${rest}`),
@@ -32,7 +32,7 @@ describe('a sweep', () => {
     assert.equal(namesOf(asked('quorum', ['nodes=3,5', 'r=1..n'])).length, 8);
   });
 
-  it('names what a value stands for, once', () => {
+  it('resolves equivalent values and removes duplicates', () => {
     assert.deepEqual(namesOf(asked('quorum', ['r=0..2'])), ['quorum r=2', 'quorum r=1']);
   });
 
@@ -50,7 +50,7 @@ describe('a sweep', () => {
     assert.match(fixed.skipped[0]?.why ?? '', /n is 5, but the cluster has only 4 nodes/);
   });
 
-  it('leaves out what cannot be, and refuses when nothing is left', () => {
+  it('skips invalid combinations, and fails if none remain', () => {
     const { subjects, skipped } = subjectsOf(asked('quorum', ['r=2,4']));
     assert.deepEqual([subjects.length, skipped.length], [1, 1]);
     assert.match(skipped[0]?.why ?? '', /r is 4, but a key has 3 replicas/);
@@ -61,7 +61,7 @@ describe('a sweep', () => {
     );
   });
 
-  it('concerns the models that have the option', () => {
+  it('applies only to the models that have the option', () => {
     assert.deepEqual(namesOf(asked('raft,quorum', ['reads=read-index,lease'], { set: ['w=3'] })), [
       'raft reads=read-index',
       'raft reads=lease',
@@ -69,7 +69,7 @@ describe('a sweep', () => {
     ]);
   });
 
-  it('gives all models clusters of one size, and a single one its own', () => {
+  it('gives compared models the same cluster size, and a single model its default', () => {
     const sizes = (names: string): readonly number[] =>
       subjectsOf(asked(names, [])).subjects.map(({ nodes }) => nodes);
     assert.deepEqual([sizes('raft'), sizes('raft,quorum')], [[5], [3, 3]]);
@@ -94,11 +94,11 @@ describe('a sweep', () => {
     ['raft', ['reads=leese'], /option "reads" must be one of/],
   ];
   for (const [model, sweeps, why] of refusals)
-    it(`refuses --sweep ${sweeps.join(' --sweep ')} of ${model}`, () => {
+    it(`rejects --sweep ${sweeps.join(' --sweep ')} for ${model}`, () => {
       assert.throws(() => subjectsOf(asked(model, sweeps)), why);
     });
 
-  it('is not fixed at the same time', () => {
+  it('rejects an option that is also fixed', () => {
     assert.throws(() => subjectsOf(asked('quorum', ['r=1'], { set: ['r=2'] })), /swept and fixed/);
     assert.throws(() => subjectsOf(asked('quorum', ['nodes=3'], { nodes: 3 })), /swept and fixed/);
   });

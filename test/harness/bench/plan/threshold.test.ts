@@ -1,4 +1,4 @@
-/** `--fail-if`: what can be asked, what is found, and what a malformed one is told. */
+/** `--fail-if`: accepted conditions, their results, and the errors for malformed ones. */
 import assert from 'node:assert/strict';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import {
@@ -40,7 +40,7 @@ function missesOf(text: string): readonly string[] {
 }
 
 describe('a threshold', () => {
-  it('is held against results as files have them', () => {
+  it('is tested against results that match the schema', () => {
     assert.deepEqual(schemaProblems('bench', found), []);
   });
 
@@ -64,22 +64,22 @@ describe('a threshold', () => {
     'median>4000μs': [],
   };
   for (const [text, expected] of Object.entries(misses))
-    it(`${text} is missed by ${expected.length}`, () => {
+    it(`${text} fails for ${expected.length} of the subjects`, () => {
       assert.deepEqual(missesOf(text), expected);
     });
 
-  it('may stand beside others, with commas between them', () =>
+  it('can be part of a comma-separated list', () =>
     assert.deepEqual(
       parseThresholds('p99>5ms, fresh@10ms<99.9%,errors>1%'),
       ['p99>5ms', 'fresh@10ms<99.9%', 'errors>1%'].map(parseThreshold),
     ));
 
-  it('in per cent is as exact as a share', () => {
+  it('parses a percentage as exactly as a fraction', () => {
     for (const text of ['fresh<99.9%', 'fresh<0.999', 'fresh@10ms<.999'])
       assert.equal(parseThreshold(text).bound, 3996 / 4000, text);
   });
 
-  it('may ask for any percentile that the sample carries', () => {
+  it('accepts any percentile that has enough samples', () => {
     const latencies = new LatencyHistogram();
     for (let ms = 1; ms <= 1000; ms++) latencies.record(ms);
     const all = { ...times({}), response: percentilesOf(latencies) };
@@ -98,7 +98,7 @@ describe('a threshold', () => {
     );
   });
 
-  it('that nothing was measured for is told apart from one that holds', () => {
+  it('is reported as unmeasured, not as passed, if there is no data', () => {
     const { missed, unmeasured } = checkThresholds(['p99.9>5ms', 'p99>90ms'].map(parseThreshold), found);
     assert.deepEqual(missed, []);
     assert.deepEqual(unmeasured, [
@@ -129,7 +129,7 @@ describe('a threshold', () => {
     'errors>1': [/For 1 percent, write 1%/, 7],
   };
   for (const [text, [why, at]] of Object.entries(refusals))
-    it(`refuses '${text}', with the place and examples`, () => {
+    it(`rejects '${text}', with the position and examples`, () => {
       assert.throws(
         () => parseThreshold(text),
         (error: Error) => {

@@ -24,11 +24,11 @@ const stale: readonly Op[] = [
   event(5, 'ok', 'read', 1),
 ];
 
-describe('what a history says of a system', () => {
+describe('the benchmark verdict on a history', () => {
   const strict = systemFor('quorum', 3, 'r=2', 'w=2');
   const loose = systemFor('quorum', 3, 'r=1', 'w=1');
 
-  it('a stale read breaks a claim to be linearizable, and says how', () => {
+  it('is a violation, with an explanation, for a stale read under a claim of linearizability', () => {
     for (const verdict of [checkLoad(strict, stale, unlimited), checkFaultyRun(strict, stale, unlimited)]) {
       assert.deepEqual([verdict.valid, verdict.linearizable], [false, false]);
       assert.match(verdict.why ?? '', /read of k1/);
@@ -36,20 +36,20 @@ describe('what a history says of a system', () => {
     assert.match(checkFaultyRun(strict, stale, unlimited).repro ?? '', /--model quorum .*--seed 1/);
   });
 
-  it('where less is claimed it breaks nothing, but is told', () => {
+  it('is valid but not linearizable for a stale read under a weaker claim', () => {
     const verdict = checkLoad(loose, stale, unlimited);
     assert.deepEqual([verdict.valid, verdict.linearizable], [true, false]);
     assert.equal(checkFaultyRun(loose, stale, unlimited).linearizable, false);
   });
 
-  it('where less is claimed, no violation is no proof', () => {
+  it('leaves linearizability unknown if it is neither claimed nor violated', () => {
     const fine = stale.slice(0, 4);
     assert.equal(checkLoad(strict, fine, unlimited).linearizable, true);
     for (const verdict of [checkLoad(loose, fine, unlimited), checkFaultyRun(loose, fine, unlimited)])
       assert.equal(verdict.linearizable, 'unknown');
   });
 
-  it('all together are as good as the worst one', () => {
+  it('is the worst one when several are combined', () => {
     const fine = checkFaultyRun(strict, stale.slice(0, 4), unlimited);
     assert.deepEqual(fine, { valid: true, linearizable: true, runs: 1 });
     const all = worstOf([fine, checkLoad(strict, stale, unlimited), fine]);

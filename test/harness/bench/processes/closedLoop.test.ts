@@ -46,15 +46,15 @@ describe('a closed loop', function () {
   });
   after(() => server.close());
 
-  it('counts each answer once, in fractions of a millisecond', async () => {
+  it('counts each response once, with sub-millisecond resolution', async () => {
     const { perSecond, p50, errors, clients } = await runClosedLoop(loop);
-    // Four clients that wait 5 ms for each answer, or a little less, since timers count whole milliseconds.
+    // Four clients wait 5 ms for each response, or slightly less, since timers count whole milliseconds.
     assert.ok(perSecond > 0 && perSecond <= 1000, String(perSecond));
     assert.ok(p50 === null || p50 >= 4, String(p50));
     assert.deepEqual({ errors, clients }, { errors: 0, clients: 4 });
   });
 
-  it('spells requests as the profile says, and gives back what answers told', async () => {
+  it('builds requests from the profile, and sends back the contexts from responses', async () => {
     const actions: Action[] = [
       { kind: 'write', key: 'b', value: 3 },
       { kind: 'read', key: 'b' },
@@ -66,7 +66,7 @@ describe('a closed loop', function () {
     assert.deepEqual(asked.slice(0, 2), ['POST /put {"key":"b","value":3}', 'GET /get/b?seen=7 ']);
   });
 
-  it('counts refusals beside the latencies, not among them', async () => {
+  it('counts rejections as errors and excludes them from the latencies', async () => {
     const { perSecond, p50, errors } = await runClosedLoop({
       ...loop,
       draw: () => ({ kind: 'write', key: 'bad', value: 1 }),
@@ -75,14 +75,14 @@ describe('a closed loop', function () {
     assert.deepEqual({ perSecond, p50 }, { perSecond: 0, p50: null });
   });
 
-  it('counts as success whatever the client does', async () => {
+  it('accepts the same success statuses as the client', async () => {
     let sent = 0;
     const draw = (): Action => ({ kind: 'write', key: `status-${sent++ % 2 === 0 ? 201 : 204}`, value: 1 });
     const { perSecond, errors } = await runClosedLoop({ ...loop, draw });
     assert.deepEqual([perSecond > 0, errors], [true, 0]);
   });
 
-  it('ends at once when it is interrupted', async () => {
+  it('stops immediately when interrupted', async () => {
     const interruption = new AbortController();
     setTimeout(() => interruption.abort(), 100);
     await assert.rejects(

@@ -11,7 +11,7 @@ import { Interrupted } from '../../../../harness/contract/exit.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { systemFor } from './systemFor.ts';
 
-describe('measured on real processes', function () {
+describe('a measurement on real processes', function () {
   this.timeout(60_000);
   let folder: string;
   let settings: LoadSettings;
@@ -30,15 +30,15 @@ describe('measured on real processes', function () {
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('a run of a load is plain data, and leaves nothing behind', async () => {
+  it('returns plain data for a load run, and leaves no files behind', async () => {
     const system = { ...systemFor('quorum', 2, 'r=2', 'w=2'), network: networkNamed('10ms') };
     const once = await loadOnce(system, settings);
     assert.deepEqual(JSON.parse(JSON.stringify(once)), once);
     assert.ok(once.read.count > 0 && once.write.count > 0);
     assert.deepEqual([once.run.block, once.run.repeated], [3, 0]);
-    // Both have to answer: there and back on this network takes 20 ms.
+    // Both nodes must respond, and a round trip on this network takes 20 ms.
     assert.ok((once.read.service.meanMs ?? 0) >= 20, `reads took ${once.read.service.meanMs} ms`);
-    // Quorums that meet are never behind.
+    // Reads with overlapping quorums are never stale.
     assert.equal(once.versions.shares.length, 1);
     assert.equal(once.verdict.linearizable, true);
     assert.deepEqual(readdirSync(folder), []);
@@ -61,21 +61,21 @@ describe('measured on real processes', function () {
     assert.deepEqual(readdirSync(folder), []);
   });
 
-  it('a system is judged by a run with faults', async () => {
+  it('checks a system with a run under faults', async () => {
     const verdict = await verdictOf(systemFor('quorum', 2, 'r=2', 'w=2'), settings);
     assert.deepEqual(verdict, { valid: true, linearizable: true, runs: 1 });
   });
 
-  it('with one node of three down, no write can be held by all three', async () => {
+  it('finds that writes with w=3 fail while one of three nodes is down', async () => {
     const system = systemFor('quorum', 3, 'r=1', 'w=3', 'readRepair=off');
     const [result] = await failuresOf(system, { ...settings, failures: ['node-down'] });
     const { read = 0, write = 1 } = result?.available ?? {};
-    // Reads fail only where the dead node itself was asked.
+    // Reads fail only if they are sent to the dead node.
     assert.ok(write < 0.1 && read > 0.5, JSON.stringify(result));
     assert.equal(result?.recoveredMs, null);
   });
 
-  it('reads of overlapping quorums are fresh at once', async () => {
+  it('finds that reads with overlapping quorums are fresh immediately', async () => {
     const { probed, surroundings } = await freshnessOf(systemFor('quorum', 2, 'r=2', 'w=1'), {
       ...settings,
       perSecond: 80,
@@ -89,7 +89,7 @@ describe('measured on real processes', function () {
     assert.deepEqual(Object.keys(surroundings), ['disk', 'client']);
   });
 
-  it('an interrupted one says so, and leaves nothing behind', async () => {
+  it('throws Interrupted when aborted, and leaves no files behind', async () => {
     const interruption = new AbortController();
     const { signal } = interruption;
     const measuring = loadOnce(systemFor('quorum', 1), { ...settings, lastsMs: 60_000, signal });

@@ -3,7 +3,7 @@ import { summaryOf } from '../../../../harness/bench/self/harness.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 
 describe('bench:harness', () => {
-  it('sums its rounds up as its schema says', () => {
+  it('summarizes its rounds in a form that matches the schema', () => {
     const round = (harnessPerSecond: number) =>
       ({ harnessPerSecond, autocannonPerSecond: 1000, writesPerFsync: harnessPerSecond / 100 }) as const;
     const summary = summaryOf([round(900), round(700), round(800)]);

@@ -5,7 +5,7 @@ import { runCommand } from '../../../command.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 
 describe('bench:maelstrom', () => {
-  it('measures both', async () => {
+  it('measures both throughput and delay', async () => {
     const { stdout, stderr } = await runCommand([
       'bench:maelstrom',
       '--nodes',
@@ -18,7 +18,7 @@ describe('bench:maelstrom', () => {
     assert.ok((messagesPerSecond ?? 0) > 0 && (messages ?? 0) > 0, stdout + stderr);
   });
 
-  it('says what it has measured, and by its schema', () => {
+  it('prints its measurements, which match the schema', () => {
     const summary: MaelstromBenchSummary = {
       nodes: 25,
       messagesPerSecond: 21_000.4,

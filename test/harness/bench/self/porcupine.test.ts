@@ -97,7 +97,7 @@ describe('bench:porcupine', () => {
     }
   });
 
-  it('takes medians, and a log as disputed if any round disputes it', () => {
+  it('takes medians, and marks a log as disputed if the verdicts differ in any round', () => {
     const judged = (wallMs: number, verdict: string) => ({ wallMs, cpuMs: 2 * wallMs, verdicts: [verdict] });
     const porcupine = judged(10, 'true');
     const rounds = [judged(30, 'true'), judged(20, 'unknown'), judged(90, 'true')];

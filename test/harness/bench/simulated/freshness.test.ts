@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { freshnessOf } from '../../../../harness/bench/simulated/freshness.ts';
 import { plainQuorums } from './systems.ts';
 
-/** `test/long/staleness.ts` measures more quorums, and more closely. */
+/** `test/long/staleness.ts` measures more quorum sizes, more precisely. */
 const effort = { afterMs: [0, 10], readsOnce: 1000, errorMax: 1 };
 
 describe('measured freshness', () => {
@@ -12,12 +12,12 @@ describe('measured freshness', () => {
     [2, 1, 'lnkd-disk'],
     [1, 1, '5ms'],
   ] as const) {
-    it(`is as predicted but for chance: r=${r} w=${w} on ${network}`, () => {
+    it(`matches the prediction within sampling error: r=${r} w=${w} on ${network}`, () => {
       for (const { afterMs, fresh, reads, predicted } of freshnessOf(plainQuorums(r, w, network), effort)
         .fresh) {
         assert(predicted !== null && reads > 900);
         const deviation = Math.sqrt((predicted * (1 - predicted)) / reads);
-        const found = `${fresh} after ${afterMs} ms, and not ${predicted}`;
+        const found = `${fresh} after ${afterMs} ms, expected ${predicted}`;
         assert(Math.abs(fresh - predicted) <= 4 * deviation + 0.001, found);
       }
     });
@@ -31,7 +31,7 @@ describe('measured freshness', () => {
     assert(settled && settled.fresh < 0.999, `${settled?.fresh}`);
   });
 
-  it('is 1 where quorums meet', () => {
+  it('is 1 with overlapping quorums', () => {
     const { fresh, freshAfterMs } = freshnessOf(plainQuorums(2, 2, 'lnkd-disk'), effort);
     assert.deepEqual(
       fresh.map((found) => [found.fresh, found.predicted]),

@@ -11,12 +11,12 @@ import { plainQuorums, systemNamed } from './systems.ts';
 const half = { readShare: 0.5, keys: 'uniform' } as const;
 
 describe('a system in virtual time', () => {
-  it('takes as long as its messages travel: two round trips for a write by majorities, one for a read', () => {
+  it('takes two round trips for a majority write, and one for a read', () => {
     const system = plainQuorums(2, 2, '5ms');
     const latencies = latenciesOf(system, half, new VersionsBehind());
     const { read, write, all } = latencies;
     const near = (found: number | null, ms: number): void =>
-      assert(found !== null && Math.abs(found - ms) < 0.1, `${found} ms, and not ${ms} ms`);
+      assert(found !== null && Math.abs(found - ms) < 0.1, `${found} ms, expected ${ms} ms`);
     near(read.response.at.p50, 0.2 + 10);
     near(write.response.at.p50, 0.2 + 20 + 2 * 0.05);
     assert.equal(all.errors + all.dropped, 0);
@@ -24,19 +24,19 @@ describe('a system in virtual time', () => {
     assert(Math.abs(perSecond / (16_000 / 15.3) - 1) < 0.05, `${perSecond} a second`);
   });
 
-  it('is asked long enough for a 99th percentile of few writes', () => {
+  it('runs long enough for a p99 of the rarer kind of operation', () => {
     assert.equal(lastingMs({ readShare: 0.5 }), 2500);
-    // 1,000 operations a second in four runs, of which 2,000 writes are needed.
+    // Four runs at 1,000 operations per second must yield 2,000 writes.
     for (const readShare of [0.95, 0.05]) assert(lastingMs({ readShare }) * 4 * 0.05 > 2100);
   });
 
-  it('that cannot even elect a leader is no failure of the benchmark', () => {
+  it('has empty results, without throwing, if it cannot elect a leader', () => {
     const { loads, verdict } = measureInSim(systemNamed('raft', '3s'), [half]);
     assert.deepEqual(loads, []);
     assert.match(verdict.why ?? '', /only 0 of 200 initial writes were acknowledged/);
   });
 
-  it('is measured again with the same figures', () => {
+  it('gives the same measurements every time', () => {
     const measure = (): string => JSON.stringify(failuresOf(systemNamed('eventual', 'lan'), half));
     assert.equal(measure(), measure());
   });
@@ -47,10 +47,10 @@ describe('a system in virtual time', () => {
     failure: FailureResults['failure'],
   ): FailureResults => failureOf(systemNamed(model, 'lan', set), half, failure);
 
-  it('answers no reads with a node down if all are needed', () => {
+  it('serves no reads with a node down if r equals n', () => {
     const { available, recoveredMs } = during('quorum', ['r=3', 'w=1'], 'node-down');
     assert.equal(available.read, 0);
-    // A write asks as many as a read for the latest timestamp.
+    // A write first queries r replicas for the latest timestamp.
     assert.equal(available.write, 0);
     assert.equal(recoveredMs, null);
   });
@@ -60,23 +60,23 @@ describe('a system in virtual time', () => {
     ['raft', []],
     ['leader-follower', []],
   ] as const)
-    it(`answers where a majority is, and not on the other side: ${model}`, () => {
+    it(`is available only on the majority side of a partition: ${model}`, () => {
       const { available, recoveredMs } = during(model, set, 'minority-cut');
       assert(Math.abs(available.all - 2 / 3) < 0.05, `${available.all}`);
       assert.equal(recoveredMs, null);
     });
 
-  it('answers on both sides where nodes answer for themselves', () => {
+  it('is available on both sides of a partition if nodes serve requests locally', () => {
     assert.equal(during('eventual', [], 'minority-cut').available.all, 1);
   });
 
-  it('elects another leader', () => {
+  it('elects a new leader after the old one is killed', () => {
     const { available, recoveredMs } = during('raft', [], 'leader-killed');
     assert(recoveredMs !== null && recoveredMs > 50 && recoveredMs < 2500, `${recoveredMs} ms`);
     assert(available.all > 0.3 && available.all < 1);
   });
 
-  it('is judged by its claim, and whether it is linearizable all the same', () => {
+  it('is checked against its claim, and separately for linearizability', () => {
     const { valid, linearizable, why, repro } = verdictOf(systemNamed('quorum', 'lan', ['r=1', 'w=1']));
     assert.deepEqual({ valid, linearizable }, { valid: true, linearizable: false });
     assert.match(why ?? '', /read of k\d+/);

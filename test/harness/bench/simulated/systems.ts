@@ -15,7 +15,7 @@ export function systemNamed(
   return asReference(systemOf(plan, subject));
 }
 
-/** Quorums whose writes spread by themselves alone, as the prediction of staleness has it. */
+/** Quorums without repair, handoff or anti-entropy, as the staleness prediction assumes. */
 export function plainQuorums(r: number, w: number, latency: string, nodes = 3): ReferenceSystem {
   const alone = ['readRepair=off', 'handoff=off', 'antiEntropyInterval=0'];
   return systemNamed('quorum', latency, [`r=${r}`, `w=${w}`, ...alone], nodes);

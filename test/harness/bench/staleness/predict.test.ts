@@ -1,4 +1,4 @@
-/** Predictions for quorums as they are built here: worked out by hand, and beside the nodes themselves in virtual time. */
+/** Predictions for the reference quorum store, compared with hand calculations and with simulated nodes. */
 import assert from 'node:assert/strict';
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import { predictSystem } from '../../../../harness/bench/staleness/predictSystem.ts';
@@ -21,11 +21,11 @@ const usual = { n: 3, nodes: 3, timestamps: 'logical', readRepair: 'off' } as co
 const near = (found: number, expected: number, by = 0.01): void =>
   assert(Math.abs(found - expected) <= by, `${found}, not ${expected}`);
 
-describe('predictions for quorums, every message taking 5 ms', () => {
+describe('quorum predictions with a constant latency of 5 ms', () => {
   const of = (system: Partial<QuorumSystem> & { readonly r: number; readonly w: number }) =>
     predict({ ...usual, network: networkNamed('5ms'), ...system }, 20_000, createPrng('by hand'));
 
-  it('a read of one replica is fresh at once only at the node that took the write', () => {
+  it('with r=1 and w=1, a read is fresh immediately only at the node that took the write', () => {
     const one = of({ r: 1, w: 1 });
     near(one.freshAt(0), 1 / 3);
     near(one.freshAt(4.999), 1 / 3);
@@ -34,37 +34,37 @@ describe('predictions for quorums, every message taking 5 ms', () => {
     assert.deepEqual([one.readMs(99), one.writeMs(99)], [0, 0]);
   });
 
-  it('who holds no replica has to ask: two of five nodes, as a reader and as a writer', () => {
+  it('the two of five nodes without a replica need round trips to read and to write', () => {
     const some = of({ nodes: 5, r: 1, w: 1 });
     assert.deepEqual([some.readMs(59), some.readMs(61)], [0, 10]);
     assert.deepEqual([some.writeMs(59), some.writeMs(61)], [0, 20]);
   });
 
-  it('a write with logical timestamps takes two round trips, and one with those of wall clocks takes one', () => {
+  it('a write takes two round trips with logical timestamps, and one with wall clocks', () => {
     assert.equal(of({ r: 2, w: 2 }).writeMs(50), 20);
     assert.equal(of({ r: 2, w: 2, timestamps: 'wall' }).writeMs(50), 10);
     assert.equal(of({ r: 1, w: 2 }).writeMs(50), 10);
   });
 
-  it('a read that repairs first waits for w replicas', () => {
+  it('a read with synchronous repair waits for w replicas', () => {
     assert.equal(of({ r: 1, w: 2, readRepair: 'async' }).readMs(50), 0);
     assert.equal(of({ r: 1, w: 2, readRepair: 'sync' }).readMs(50), 10);
   });
 
-  it('clients and disks take their time', () => {
+  it('client and disk latencies are included', () => {
     const [client, disk]: Distribution[] = [
       { kind: 'constant', ms: 1 },
       { kind: 'constant', ms: 3 },
     ];
     assert(client && disk);
     const slow = of({ r: 1, w: 2, client, disk });
-    // There and back for the client; the disk of the coordinator, and that of the replica.
+    // The client's round trip, the coordinator's disk, and the replica's disk.
     assert.deepEqual([slow.readMs(50), slow.writeMs(50)], [2, 2 + 3 + 10 + 3]);
     assert.equal(of({ r: 1, w: 1, client }).freshAfterMs(1), 3);
   });
 });
 
-describe('predictions for quorums', () => {
+describe('quorum predictions', () => {
   it('say that strict quorums are always fresh, and that larger ones are never staler', () => {
     for (const network of ['lnkd-disk', 'wan']) {
       const freshAt0 = (r: number, w: number): number =>
@@ -82,7 +82,7 @@ describe('predictions for quorums', () => {
     }
   });
 
-  it('are what the nodes do, on a simulated network of slow disks', () => {
+  it('match the reference nodes on a simulated network with slow disks', () => {
     const quorum = models.find(({ name }) => name === 'quorum');
     assert(quorum);
     const quorums = { n: 3, r: 1, w: 2 };
@@ -131,7 +131,7 @@ describe('predictions for quorums', () => {
   });
 });
 
-describe('of a system that is measured', () => {
+describe('predictSystem', () => {
   const network = networkNamed('lan');
   const instant = { kind: 'constant', ms: 0 } as const;
   const options = { n: 3, r: 1, w: 1, timestamps: 'logical', readRepair: 'off' };
@@ -139,7 +139,7 @@ describe('of a system that is measured', () => {
   const predicted = (name: string, target: SystemUnderTest = referenceTarget({ model: name })): boolean =>
     predictSystem({ target, model: { name }, network, config }, { disk: instant, client: instant }) !== null;
 
-  it('nothing is predicted unless it is a quorum store of this project', () => {
+  it('predicts only for the reference quorum store', () => {
     const submission = readSubmission('test/submissions/eventual-node', models);
     assert.deepEqual(
       [predicted('quorum'), predicted('raft'), predicted('quorum', submissionTarget(submission))],

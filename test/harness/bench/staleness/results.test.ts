@@ -10,7 +10,7 @@ const none = new VersionsBehind();
 const probed = (...fresh: readonly number[]) =>
   fresh.map((count, at) => ({ afterMs: [0, 1, 10, 100][at] ?? NaN, reads: 1000, fresh: count }));
 
-describe('the results of staleness', () => {
+describe('staleness results', () => {
   it('have the share of fresh reads, its interval and its prediction', () => {
     const system = { n: 3, r: 1, w: 1, nodes: 3, timestamps: 'wall', readRepair: 'off' } as const;
     const prediction = predict({ ...system, network: networkNamed('5ms') }, 1000, createPrng(1));
@@ -27,7 +27,7 @@ describe('the results of staleness', () => {
     assert.deepEqual(freshAfterMs, { measured: 10, predicted: 5 });
   });
 
-  it('say from when on 99.9 % of reads were fresh, whatever single times look like by chance', () => {
+  it('give the delay from which 99.9 % of reads were fresh, smoothing out noise', () => {
     const measured = (...fresh: readonly number[]): number | null =>
       stalenessOf(probed(...fresh), null, none).freshAfterMs.measured;
     assert.equal(measured(1000, 1000, 1000, 1000), 0);

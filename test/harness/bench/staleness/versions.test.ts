@@ -1,4 +1,4 @@
-/** How many versions reads were behind: by hand, and as plain counting says. */
+/** The version lag of reads, compared with hand-written cases and a naive count. */
 import assert from 'node:assert/strict';
 import { VersionsBehind } from '../../../../harness/bench/staleness/versions.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
@@ -9,7 +9,7 @@ import { historiesOf } from '../../checkers/linearizable/fast/histories.ts';
 
 type Event = readonly [process: number, type: Op['type'], f: 'read' | 'write', value: number | null];
 
-/** A millisecond from event to event. */
+/** Events are one millisecond apart. */
 const opsOf = (events: readonly Event[]): Op[] =>
   events.map(([process, type, f, value], index) => ({
     index,
@@ -36,8 +36,8 @@ const readAs = (value: number | null): Event[] => [
   [2, 'ok', 'read', value],
 ];
 
-describe('versions that reads are behind', () => {
-  it('are the writes acknowledged since the one that was read', () => {
+describe('the version lag of reads', () => {
+  it('is the number of writes acknowledged since the one that was read', () => {
     const ops = opsOf([
       ...written(1),
       ...written(2),
@@ -55,7 +55,7 @@ describe('versions that reads are behind', () => {
     assert.equal(excluded, 0);
   });
 
-  it('are not counted for a value whose write is unclear, nor is that write ever missed', () => {
+  it('ignores indeterminate writes, and excludes reads of their values', () => {
     const unclear: Event[] = [
       [3, 'invoke', 'write', 7],
       [3, 'info', 'write', 7],
@@ -65,7 +65,7 @@ describe('versions that reads are behind', () => {
     assert.equal(excluded, 1);
   });
 
-  it('add up over several runs', () => {
+  it('accumulates over several runs', () => {
     const [fresh, stale] = [opsOf([...written(1), ...readAs(1)]), opsOf([...written(1), ...readAs(null)])];
     assert.deepEqual(behind(fresh, stale, fresh, fresh).shares, [
       { behind: 0, share: 0.75, reads: 3 },
@@ -83,7 +83,7 @@ describe('versions that reads are behind', () => {
     operations: 16,
   });
   agreesOn(
-    'are what plain counting says',
+    'agrees with a naive count',
     histories,
     (ops) => {
       const { shares, excluded } = behind(ops);
@@ -100,7 +100,7 @@ describe('versions that reads are behind', () => {
   );
 });
 
-/** Every read with every write. */
+/** The naive count: compares every read with every write. */
 function counted(ops: readonly Op[]): { readonly lags: number[]; readonly excluded: number } {
   const operations = ops
     .filter(({ type }) => type === 'invoke')

@@ -1,4 +1,4 @@
-/** Predicted staleness: the published figures from the published latencies, and the definition followed step by step. */
+/** Predicted staleness, compared with the published results and with a direct implementation of the definition. */
 import assert from 'node:assert/strict';
 import type { Legs } from '../../../../harness/contract/latency.ts';
 import { drawUs } from '../../../../harness/latency/draw.ts';
@@ -12,7 +12,7 @@ function legsOf(network: string): Legs {
   return legs;
 }
 
-/** One write, and one read that begins so long after its acknowledgement: whether it sees the write. */
+/** Whether a read that starts `afterUs` after a write's acknowledgement sees the write. */
 function isFresh({ n, r, w }: Quorums, legs: Legs, afterUs: number, prng: Prng): boolean {
   const [writes, acknowledgements, reads, responses] = [legs.write, legs.other, legs.other, legs.other].map(
     (distribution) => Array.from({ length: n }, () => drawUs(distribution, prng)),
@@ -35,7 +35,7 @@ describe('predicted staleness (WARS)', () => {
   ];
   for (const [network, quorums, fresh] of published) {
     const { n, r, w } = quorums;
-    it(`is as published for ${network}, n=${n} r=${r} w=${w}, within 0.005`, () => {
+    it(`matches the published values for ${network}, n=${n} r=${r} w=${w}, within 0.005`, () => {
       const prediction = wars(quorums, legsOf(network), 200_000, createPrng('published'));
       for (const [afterMs, share] of Object.entries(fresh)) {
         const found = prediction.freshAt(Number(afterMs));
@@ -44,7 +44,7 @@ describe('predicted staleness (WARS)', () => {
     });
   }
 
-  it('is what the definition says, trial by trial', () => {
+  it('matches the definition, trial by trial', () => {
     const prng = createPrng('definition');
     for (let round = 0; round < 12; round++) {
       const n = prng.int(1, 6);
@@ -60,7 +60,7 @@ describe('predicted staleness (WARS)', () => {
     }
   });
 
-  it('says from when on a share of reads is fresh, and how long both take', () => {
+  it('gives the delay for a share of fresh reads, and the read and write latencies', () => {
     const prediction = wars({ n: 3, r: 2, w: 3 }, legsOf('2ms'), 10, createPrng(1));
     assert.deepEqual([prediction.readMs(50), prediction.writeMs(99)], [4, 4]);
     assert.equal(prediction.freshAfterMs(1), 0);

@@ -1,4 +1,4 @@
-/** What may be said of differences between runs. */
+/** Significance tests for differences between runs. */
 import assert from 'node:assert/strict';
 import { comparisonsOf, type Compared } from '../../../../harness/bench/statistics/comparisons.ts';
 import { holm } from '../../../../harness/bench/statistics/holm.ts';
@@ -6,7 +6,7 @@ import { median } from '../../../../harness/bench/statistics/median.ts';
 import { signFlips } from '../../../../harness/bench/statistics/signFlips.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 
-/** The share of flips whose sum is as far from zero, one flip after the other. */
+/** By enumeration: the share of flips whose sum is at least as far from zero. */
 function plainSignFlips(differences: readonly number[]): number {
   const sumsOf = ([first, ...rest]: readonly number[]): number[] =>
     first === undefined ? [0] : sumsOf(rest).flatMap((sum) => [sum + first, sum - first]);
@@ -21,17 +21,17 @@ const someDifferences = Array.from({ length: 60 }, () => {
 });
 
 describe('the sign-flip test', () => {
-  it('finds what Fisher found for Darwin’s plants (The Design of Experiments, §21)', () => {
+  it('reproduces Fisher’s result for Darwin’s plants (The Design of Experiments, §21)', () => {
     const darwin = [49, -67, 8, 16, 6, 23, 28, 41, 14, 29, 56, 24, 75, 60, -48];
     assert.equal(signFlips(darwin).p, 1726 / 2 ** 15);
   });
 
-  it('agrees with flipping one after the other', () => {
+  it('agrees with enumerating all flips', () => {
     for (const differences of someDifferences)
       assert.equal(signFlips(differences).p, plainSignFlips(differences), String(differences));
   });
 
-  it('has an interval of those shifts that it does not reject', () => {
+  it('has a confidence interval of exactly the shifts that it does not reject', () => {
     for (const differences of someDifferences) {
       const { low, high } = signFlips(differences);
       const pIfShiftedBy = (shift: number): number => plainSignFlips(differences.map((it) => it - shift));
@@ -41,14 +41,14 @@ describe('the sign-flip test', () => {
     }
   });
 
-  it('refuses what it cannot decide', () => {
+  it('throws for too few or too many pairs', () => {
     for (const length of [5, 21])
       assert.throws(() => signFlips(Array.from({ length }, () => 1)), /needs 6 to 20/);
   });
 });
 
 describe('Holm’s correction', () => {
-  it('gives what R’s p.adjust gives', () => {
+  it('agrees with R’s p.adjust', () => {
     assert.deepEqual(
       holm([0.01, 0.04, 0.03, 0.005]).map((p) => Number(p.toFixed(9))),
       [0.03, 0.06, 0.06, 0.02],
@@ -59,7 +59,7 @@ describe('Holm’s correction', () => {
 });
 
 describe('the median', () => {
-  it('lies between the two in the middle, if there are two', () => {
+  it('is the mean of the middle two for an even count', () => {
     assert.deepEqual([median([10, 2, 1, 3]), median([3, 10, 1])], [2.5, 3]);
     assert.throws(() => median([]), RangeError);
   });
@@ -81,7 +81,7 @@ describe('comparisons', () => {
       ),
     ]);
     assert(found);
-    // The sixth of the means of subsets from either end: (0.50 + 0.51 + 0.53) / 3, and (0.57 + 0.56 + 0.54) / 3.
+    // The sixth subset mean from either end: (0.50 + 0.51 + 0.53) / 3, and (0.57 + 0.56 + 0.54) / 3.
     const { low, high, ...rest } = found;
     assert.deepEqual([low.toFixed(5), high.toFixed(5)], ['0.51333', '0.55667']);
     const expected = { a: 'a', b: 'b', figure: 'p50', differenceMs: 0.535, pairs: 8 };
@@ -96,7 +96,7 @@ describe('comparisons', () => {
     assert(found.low < 0 && found.high > 0);
   });
 
-  it('pair runs by their blocks, and leave out what has fewer than six pairs', () => {
+  it('pair runs by block, and are omitted with fewer than six pairs', () => {
     const reversed = { name: 'b', runs: subject('b', slowly).runs.toReversed() };
     const [found] = comparisonsOf([subject('a', slowly), reversed]);
     assert.deepEqual([found?.low, found?.high, found?.p], [0, 0, 1]);
@@ -104,7 +104,7 @@ describe('comparisons', () => {
     assert.deepEqual(comparisonsOf([subject('a', slowly), subject('b', withGaps)]), []);
   });
 
-  it('are at most six, and all of them can be significant', () => {
+  it('are limited to six, all of which can be significant', () => {
     for (const count of [2, 3, 4, 5, 7, 12]) {
       const subjects = Array.from({ length: count }, (_, at) =>
         subject(

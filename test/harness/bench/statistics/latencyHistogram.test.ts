@@ -1,4 +1,4 @@
-/** Histograms of latencies, and the percentiles that they carry. */
+/** Latency histograms and their percentiles. */
 import assert from 'node:assert/strict';
 import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
 import { percentilesAt, percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
@@ -14,7 +14,7 @@ function histogramOf(latenciesMs: Iterable<number>): LatencyHistogram {
 const ascending = (count: number): LatencyHistogram =>
   histogramOf(Array.from({ length: count }, (_, at) => (at + 1) / 1000));
 
-describe('a histogram of latencies', () => {
+describe('a latency histogram', () => {
   it('has the percentiles of the sorted latencies, within 0.1 %', () => {
     const prng = createPrng('latencies');
     const latencies = Array.from({ length: 10_007 }, () => 0.01 / (prng.next() + 1e-6));
@@ -29,7 +29,7 @@ describe('a histogram of latencies', () => {
     assert(Math.abs((histogram.meanMs ?? NaN) / mean - 1) < 0.001);
   });
 
-  it('is the same text whether recorded at once, in another order, or merged, and comes back from it', () => {
+  it('has the same encoding for any order of recording or merging, and round-trips', () => {
     const prng = createPrng('merging');
     const latencies = Array.from({ length: 500 }, () => prng.next() * 10 ** prng.int(-2, 6));
     const merged = histogramOf(latencies.slice(300));
@@ -44,19 +44,19 @@ describe('a histogram of latencies', () => {
     assert.equal(decoded.count, 1000);
   });
 
-  it('reads what HdrHistogram for Java has written', () => {
+  it('decodes the output of HdrHistogram for Java', () => {
     const written = LatencyHistogram.decode('HISTFAAAAB542pNpmSzMwMDAxAABzFCaEUoz2X+AMIKZAEARAtM=');
     assert.deepEqual([written.count, written.msAt(50)], [1, 0.042]);
   });
 
-  it('counts what takes longer than an hour as an hour, and refuses what is no latency', () => {
+  it('clamps latencies to an hour, and rejects negative values and NaN', () => {
     assert(Math.abs(histogramOf([1e9]).msAt(100) / 3.6e6 - 1) < 0.001);
     for (const ms of [-1, NaN]) assert.throws(() => histogramOf([ms]), RangeError);
   });
 });
 
 describe('percentiles', () => {
-  it('are those that at least 20 latencies exceed', () => {
+  it('are reported only if at least 20 samples exceed them', () => {
     const names = ['p50', 'p90', 'p99', 'p99.9'] as const;
     const leastCounts = { p50: 40, p90: 200, p99: 2000, 'p99.9': 20_000 };
     for (const name of names) {
@@ -72,7 +72,7 @@ describe('percentiles', () => {
     assert.deepEqual(percentilesAt(ascending(2000), ['p50', 'p99']), { p50: 1, p99: 1.98 });
   });
 
-  it('make a curve that ascends and ends where the sample ends', () => {
+  it('form an ascending curve that ends where there are too few samples', () => {
     const { curve } = percentilesOf(ascending(2000));
     assert.deepEqual(curve.slice(0, 2), [
       [0, 0.001],
@@ -87,7 +87,7 @@ describe('percentiles', () => {
     assert(ascends(0) && ascends(1));
   });
 
-  it('are not there when there is no latency', () => {
+  it('are null for an empty histogram', () => {
     const { meanMs, at, curve, histogram } = percentilesOf(new LatencyHistogram());
     assert.deepEqual(
       { meanMs, at, curve },

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { rankSum } from '../../../../harness/bench/statistics/rankSum.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 
-/** The slow way: every split of the values, each with the ranks counted anew. */
+/** By brute force: enumerates every split of the values, and recomputes the ranks for each. */
 function bySplitting(a: readonly number[], b: readonly number[]): number {
   const all = [...a, ...b];
   const rank = (value: number): number =>
@@ -16,13 +16,13 @@ function bySplitting(a: readonly number[], b: readonly number[]): number {
 }
 
 describe('the rank-sum test', () => {
-  it('agrees with the tables', () => {
+  it('agrees with known values', () => {
     // All of one group above the other: two of C(8, 4) = 70 splits.
     assert.equal(rankSum([1, 2, 3, 4], [5, 6, 7, 8]), 2 / 70);
     assert.equal(rankSum([1, 2, 3], [1, 2, 3]), 1);
   });
 
-  it('counts as trying every split does, also with equal values', () => {
+  it('agrees with enumerating all splits, including ties', () => {
     const prng = createPrng('rank-sum');
     for (let round = 0; round < 60; round++) {
       const draw = (count: number): number[] => Array.from({ length: count }, () => prng.int(0, 8));

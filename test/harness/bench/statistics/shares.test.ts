@@ -1,11 +1,11 @@
-/** Shares with their intervals, and shares that can only grow. */
+/** Confidence intervals of proportions, and isotonic regression. */
 import assert from 'node:assert/strict';
 import { isotonic } from '../../../../harness/bench/statistics/isotonic.ts';
 import { wilson } from '../../../../harness/bench/statistics/wilson.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 
-describe('the interval of a share', () => {
-  it('is that of Newcombe’s table (Statistics in Medicine 1998, method 3)', () => {
+describe('the Wilson interval', () => {
+  it('matches Newcombe’s table (Statistics in Medicine 1998, method 3)', () => {
     const rounded = (successes: number, trials: number): number[] => {
       const { low, high } = wilson(successes, trials);
       return [low, high].map((share) => Number(share.toFixed(4)));
@@ -23,7 +23,7 @@ describe('isotonic smoothing', () => {
   const even = (values: readonly number[]): { value: number; weight: number }[] =>
     values.map((value) => ({ value, weight: 1 }));
 
-  it('gives neighbours in the wrong order their weighted mean', () => {
+  it('replaces out-of-order neighbours with their weighted mean', () => {
     assert.deepEqual(isotonic(even([1, 3, 2, 4])), [1, 2.5, 2.5, 4]);
     assert.deepEqual(
       isotonic([
@@ -36,7 +36,7 @@ describe('isotonic smoothing', () => {
     assert.deepEqual(isotonic([]), []);
   });
 
-  it('agrees with its definition by means of stretches', () => {
+  it('agrees with the max-min formula over interval means', () => {
     const prng = createPrng('isotonic');
     for (let round = 0; round < 50; round++) {
       const points = Array.from({ length: 12 }, () => ({ value: prng.int(0, 9), weight: prng.int(1, 5) }));

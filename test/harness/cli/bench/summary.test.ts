@@ -1,4 +1,4 @@
-/** What a benchmark says on a terminal: while it goes on, and in the end. */
+/** The terminal output of a benchmark: progress and summary. */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { lasting, secondsLeft } from '../../../../harness/cli/workProgress.ts';
@@ -58,7 +58,7 @@ describe('the summary of a benchmark', () => {
     );
   });
 
-  it('shows what breaks its claim above the table', () => {
+  it('shows violated claims above the table', () => {
     const verdict = { valid: false, linearizable: false, runs: 1, why: 'a write was lost' } as const;
     const lines = linesOf(
       subject('raft', { sim: measured() }),
@@ -71,7 +71,7 @@ describe('the summary of a benchmark', () => {
     );
   });
 
-  it('does not keep it quiet when the machine was busy', () => {
+  it('warns if the machine was busy', () => {
     const three = { p50: 5, p90: 8, p99: 20 };
     const run = { seed: 1, all: three, read: three, write: three, perSecond: 9, lagMs: 9, repeated: 2 };
     const runs = [
@@ -90,7 +90,7 @@ describe('the summary of a benchmark', () => {
     );
   });
 
-  it('has an exit code: a broken claim before all else, then a miss, then what was not measured', () => {
+  it('ranks exit codes: a violated claim, then a failed threshold, then an unmeasured one', () => {
     const broken = subject('eventual', {
       sim: measured({ verdict: { valid: false, linearizable: false, runs: 1 } }),
     });
@@ -105,7 +105,7 @@ describe('the summary of a benchmark', () => {
     assert.equal(codeOf(results(fine), [threshold('p99>99ms', 99)], results(fine)), 0);
   });
 
-  it('names whom a threshold says nothing of, unless that is everybody', () => {
+  it('names the subjects without data for a threshold, unless that is all of them', () => {
     const missing = { text: 'x', figure: { kind: 'throughput' }, comparison: '<', bound: 1 } as const;
     const capacity = { perSecond: 9, clients: 1, steps: [] };
     const [one, other] = [subject('raft', { sim: measured() }), subject('crdt', { sim: measured() })];
@@ -134,7 +134,7 @@ describe('the steps of a benchmark', () => {
     assert.deepEqual(told, ['measuring a', '7 s']);
   });
 
-  it('tell how long the rest takes, at the pace of those that are done', () => {
+  it('estimate the remaining time from the pace of the completed ones', () => {
     assert.equal(secondsLeft(0, 0, 300), 300);
     assert.equal(secondsLeft(120, 60, 300), 360);
     assert.deepEqual([2, 44, 300, 9000].map(lasting), ['1 s', '45 s', '5 min', '2.5 h']);

@@ -1,16 +1,16 @@
-/** `npm run check` on files that can be read in two ways, one of which would make a wrong verdict. */
+/** `npm run check` on files with two interpretations, one of which would give a wrong verdict. */
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { assertAmbiguous, check, fileIn, rowOf } from './inProcess.ts';
 
-describe('npm run check on files that can be read in two ways', () => {
+describe('npm run check on ambiguous files', () => {
   const folder = temporaryFolder();
   const table = (names: string, ...rows: readonly string[]): string =>
     fileIn(folder(), 'a.csv', [names, ...rows, ''].join('\n'));
   const verdict = async (path: string, ...flags: readonly string[]): Promise<unknown> =>
     (await rowOf(path, ...flags)).valid;
 
-  it('asks which column has the answers where no read has one, and takes the reply', async () => {
+  it('asks for the output column if no read has a result, and accepts --columns', async () => {
     const seen = (name: string, read: string): string =>
       table(`client,op,value,${name},start,end`, 'a,write,1,,1,2', 'a,write,2,,3,4', `b,read,,${read},5,6`);
     await assert.rejects(check(seen('last seen', '1')), /no read has a result; .*--columns output=last seen/);
@@ -21,10 +21,10 @@ describe('npm run check on files that can be read in two ways', () => {
     const old = table('client,op,old_value,new_value,start,end', 'a,write,,1,1,2', 'b,read,1,,3,4');
     await assert.rejects(check(old), /--columns output=old_value/);
     const tried = table('client,op,value,attempt,start,end', 'a,write,1,1,1,2', 'b,read,,1,3,4');
-    assert.equal(await verdict(tried), false, 'a circumstance is no answer');
+    assert.equal(await verdict(tried), false, 'an attempt count is not a result');
   });
 
-  it('asks the same of events, of which only some have the member', async () => {
+  it('asks for the output field if only some events have it', async () => {
     const events = [
       { process: 0, type: 'invoke', f: 'write', value: 1 },
       { process: 0, type: 'ok', f: 'write', value: 1 },
@@ -37,7 +37,7 @@ describe('npm run check on files that can be read in two ways', () => {
     await assert.rejects(check(path, '--columns', 'output=sene'), /no column 'sene'/);
   });
 
-  it('takes a value beside what is given for the answer, also where a result only says ok', async () => {
+  it('treats value as the output if there is an input column, even if result only says ok', async () => {
     const counted = (read: number, ...more: readonly string[]): string =>
       table(
         ['client,op,amount,value', ...more, 'start,end'].join(','),
@@ -52,7 +52,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(table('client,op,arg,value,result,start,end', ...written)), true);
   });
 
-  it('takes no result of an event for its value where there is another column for that', async () => {
+  it('treats the result of an event as its status if there is a value column', async () => {
     const events = (put: string, read: string): string =>
       table(
         'client,phase,op,value,result',
@@ -82,7 +82,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(reads('consistency', 'strong')), false);
   });
 
-  it('compares no clocks of which only some name their zone', async () => {
+  it('rejects timestamps of which only some have a time zone', async () => {
     const path = (zone: string): string =>
       table(
         'op,value,start,end',
@@ -108,7 +108,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await read('1', '2'), false);
   });
 
-  it('asks whether several runs stand in a file, whatever the verdict is', async () => {
+  it('gives no verdict if a file may hold several runs, whether it looks valid or not', async () => {
     const runs = (...rows: readonly string[]): string => table('run,client,op,value,start,end', ...rows);
     const first = '1,a,write,1,1,2';
     const emptyAgain = runs(first, '2,a,read,,3,4');
@@ -122,7 +122,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(runs(first, '1,b,read,1,3,4')), true);
   });
 
-  it('asks whether a lock can be acquired again by its holder, or by several', async () => {
+  it('asks whether a lock is reentrant, and ignores a mode column', async () => {
     const locked = (name: string, ...rows: readonly string[]): string =>
       table(`client,op,${name},start,end`, ...rows.map((row, at) => `${row},,${2 * at},${2 * at + 1}`));
     const twice = ['A,acquire', 'A,acquire', 'A,release', 'A,release'];
@@ -148,7 +148,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(keys('x', 'y')), false);
   });
 
-  it('asks what a time is that stands in two columns, or in units that nobody names', async () => {
+  it('rejects timestamps that are split across two columns or have unnamed, differing units', async () => {
     const timed = (names: string, ...times: readonly string[]): string =>
       table(`op,value,${names}`, ...['write,1', 'write,2', 'read,1'].map((row, at) => `${row},${times[at]}`));
     const parts = ['1,100,1,200', '1,300,1,400', '1,500,1,600'];
@@ -161,7 +161,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(timed('start_s,end_ms', ...apart)), false);
   });
 
-  it('asks whether a time beside a duration is that of the begin or of the end', async () => {
+  it('asks whether the timestamp next to a duration is the start or the end', async () => {
     const logged = (lasted: number): string =>
       table(
         'time,client,op,value,latency_ms',
@@ -176,7 +176,7 @@ describe('npm run check on files that can be read in two ways', () => {
       assert.equal(await verdict(logged(lasted), '--columns', `${column}=time`), isValid, column);
   });
 
-  it('compares no clocks that differ, and asks what is to be judged', async () => {
+  it('gives no verdict if clock skew could explain a violation', async () => {
     const clocks = (start: number, ...reads: readonly string[]): string =>
       table(
         'client,op,value,start,end',
@@ -190,11 +190,11 @@ describe('npm run check on files that can be read in two ways', () => {
     );
     assert.equal(await verdict(early, '--guarantee', 'sequential'), true);
     assert.equal(await verdict(early, '--spec', 'register'), false);
-    assert.equal(await verdict(clocks(1714557600000, 'read,1', 'read,')), false, 'by any clock');
-    assert.equal(await verdict(clocks(0, 'read,1')), false, 'the times of one clock');
+    assert.equal(await verdict(clocks(1714557600000, 'read,1', 'read,')), false, 'invalid under any skew');
+    assert.equal(await verdict(clocks(0, 'read,1')), false, 'small times come from one clock');
   });
 
-  it('takes a repeated line as a second operation', async () => {
+  it('treats a repeated line as a second operation', async () => {
     const queue = (second: string): string =>
       table('client,op,item,start,end', 'a,enqueue,x,1,3', second, 'b,dequeue,x,4,5', 'b,dequeue,,6,7');
     assert.match((await rowOf(queue('a,enqueue,x,1,3'))).warnings.join(), /overlapping operations/);
@@ -202,7 +202,7 @@ describe('npm run check on files that can be read in two ways', () => {
     assert.equal(await verdict(queue('c,enqueue,x,1,3')), false);
   });
 
-  it('asks what was there at first where something came out before anything went in', async () => {
+  it('asks for the initial value if something was read or removed before anything was added', async () => {
     const sold = table('client,op,product,quantity,start,end', 'a,sell,p,1,1,2', 'b,sell,p,1,3,4');
     await assertAmbiguous(/before anything was added\. .* with --initial/, sold);
     for (const [initial, isValid] of [
@@ -212,13 +212,13 @@ describe('npm run check on files that can be read in two ways', () => {
     ] as const)
       assert.equal(await verdict(sold, '--initial', initial), isValid, initial);
     const early = table('op,item,start,end', 'dequeue,x,1,2', 'enqueue,x,3,4');
-    assert.equal(await verdict(early), false, 'it came later');
+    assert.equal(await verdict(early), false, 'the element was enqueued later');
     const moved = (...reads: readonly string[]): string =>
       table('txn,client,op,key,value,start,end', ...reads, 't1,a,write,A,90,3,4', 't2,b,read,A,90,5,6');
     await assertAmbiguous(/returned 100, .* --initial '100'/, moved('t1,a,read,A,100,1,2'));
     assert.equal(await verdict(moved('t1,a,read,A,100,1,2'), '--initial', '100'), true);
     assert.equal(await verdict(moved('t1,a,read,A,100,1,2'), '--initial', 'null'), false);
-    assert.equal(await verdict(moved('t1,a,read,A,7,1,2', 't0,b,read,A,8,1,2')), false, 'not both');
+    assert.equal(await verdict(moved('t1,a,read,A,7,1,2', 't0,b,read,A,8,1,2')), false, '7 and 8 conflict');
     const counted = (first: string): string =>
       table('client,op,value,start,end', first, 'a,increment,1,2,3', 'b,read,5,4,5');
     await assertAmbiguous(/returned 4 before/, counted('a,read,4,0,1'));

@@ -1,20 +1,20 @@
-/** `npm run check` on what tables say of answers: nothing, errors, failures, and what may be any of these. */
+/** `npm run check` on results in tables: nulls, errors, failures, and ambiguous values. */
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { check, fileIn, type Row, rowOf } from './inProcess.ts';
 
-describe('npm run check on answers in tables', () => {
+describe('npm run check on results in tables', () => {
   const folder = temporaryFolder();
   const file = (name: string, content: string): string => fileIn(folder(), name, content);
 
-  it('knows what databases and programs write for nothing', async () => {
+  it('recognizes common spellings of null', async () => {
     const rows = (nothing: string): string =>
       `op,value,output,start,end\nread,,${nothing},1,2\nwrite,a,${nothing},3,4\nread,,a,5,6\nwrite,b,,7,${nothing}\n`;
     for (const nothing of ['\\N', '(null)', '(nil)', '<nil>', 'NaN', 'N/A', '#N/A', 'NULL', 'not found'])
       assert.equal((await rowOf(file('a.csv', rows(nothing)))).valid, true, nothing);
   });
 
-  it('asks what clients say for nothing where values are deleted, and takes the answer', async () => {
+  it('asks whether a sentinel read after a delete means null, and accepts --initial', async () => {
     const rows = (...reads: readonly string[]): string =>
       [
         'op,value,start,end',
@@ -30,7 +30,7 @@ describe('npm run check on answers in tables', () => {
     assert.equal((await rowOf(file('a.csv', rows('7')))).valid, false);
   });
 
-  it('takes what did not succeed for what it is', async () => {
+  it('maps status words and HTTP codes to ok, fail and info', async () => {
     const valid = async (status: string, seen: string): Promise<unknown> =>
       (await rowOf(file('a.csv', `op,value,start,end,status\nwrite,1,1,2,${status}\nread,${seen},3,4,OK\n`)))
         .valid;
@@ -46,7 +46,7 @@ describe('npm run check on answers in tables', () => {
     assert.equal((await rowOf(file('a.csv', `${asked}GET,,5,6,500\n`))).valid, true);
   });
 
-  it('leaves open what an operation did whose row has an error, and no status', async () => {
+  it('treats a row with an error and no status as indeterminate', async () => {
     const valid = async (error: string, seen: string): Promise<unknown> =>
       (await rowOf(file('a.csv', `op,value,start,end,error\nwrite,1,1,2,${error}\nread,${seen},3,4,\n`)))
         .valid;
@@ -55,7 +55,7 @@ describe('npm run check on answers in tables', () => {
       assert.equal(await valid(none, ''), false, none);
   });
 
-  it('leaves open what a write did that answered an error, and no status tells', async () => {
+  it('treats a write that returned an error and has no status as indeterminate', async () => {
     const valid = async (output: string, seen: string): Promise<unknown> =>
       (await rowOf(file('a.csv', `op,value,output,start,end\nwrite,1,${output},1,2\nread,,${seen},3,4\n`)))
         .valid;
@@ -75,7 +75,7 @@ describe('npm run check on answers in tables', () => {
     assert.equal((await rowOf(file('a.csv', inserted))).valid, true);
   });
 
-  it('asks whether a column says what went wrong, and takes the answer', async () => {
+  it('asks whether a column holds errors, and accepts --columns', async () => {
     const told = (name: string, error: string | number, ...flags: readonly string[]): Promise<Row> =>
       rowOf(
         file('a.csv', `op,value,${name},start,end\nwrite,1,,1,2\nwrite,2,${error},3,4\nread,1,,5,6\n`),
@@ -99,7 +99,7 @@ describe('npm run check on answers in tables', () => {
     assert.equal((await told('is_ok', 'false')).valid, true);
   });
 
-  it('leaves open what went wrong by the answer of a call, as Porcupine has it', async () => {
+  it('treats a call whose Porcupine-style output has an error as indeterminate', async () => {
     const rows = (answer: object): string =>
       [
         { input: { op: 'put', key: 'x', value: 'a' }, output: { err: 'OK' } },
@@ -120,7 +120,7 @@ describe('npm run check on answers in tables', () => {
     assert.equal((await rowOf(file('a.jsonl', lost))).valid, false, 'a confirmed write is gone');
   });
 
-  it('takes a cas that answered a failure for one, and asks where numbers leave it open', async () => {
+  it('recognizes a failed cas, and rejects an ambiguous numeric result', async () => {
     const cas = (output: string): Promise<Row> =>
       rowOf(file('a.csv', `op,value,output,start,end\nwrite,0,,1,2\ncas,5->1,${output},3,4\nread,,0,5,6\n`));
     for (const output of ['False', 'fail', 'FAILED']) assert.equal((await cas(output)).valid, true, output);
@@ -128,14 +128,14 @@ describe('npm run check on answers in tables', () => {
     await assert.rejects(cas('0'), /a\.csv:3: expected true or false in output of cas, found 0/);
   });
 
-  it('takes no error for a value that was read, unless a status says so', async () => {
+  it('accepts an error word as a read value only if the status is ok', async () => {
     const head = 'op,value,output,start,end,status\nwrite,timeout,,1,2,ok\n';
     assert.equal((await rowOf(file('a.csv', `${head}read,,timeout,3,4,ok\n`))).valid, true);
     const asks = /a\.csv:3: .*leave the cell empty .*'status'/;
     await assert.rejects(check(file('a.csv', `${head}read,,timeout,3,4,\n`)), asks);
   });
 
-  it('leaves levels of sessions open where nobody says who did what, unless they are broken', async () => {
+  it('leaves session guarantees unknown without a client column, unless they are violated anyway', async () => {
     const judge = (rows: string, guarantee: string): Promise<Row> =>
       rowOf(file('a.csv', rows), '--spec', 'register', '--guarantee', guarantee);
     const again = (who: readonly string[]): string =>
@@ -146,19 +146,19 @@ describe('npm run check on answers in tables', () => {
       assert.equal((await judge(again([]), level)).valid, 'unknown', level);
     assert.equal((await judge(again(['0', '0', '1', '1']), 'monotonic-reads')).valid, false);
     assert.equal((await judge(again(['0', '0', '1', '2']), 'monotonic-reads')).valid, true);
-    // What nobody wrote is wrong whoever read it.
+    // A value that was never written is wrong for any reader.
     const thinAir = 'op,value,output,start,end\nwrite,1,,1,2\nread,,3,5,6\n';
     assert.equal((await judge(thinAir, 'sequential')).valid, false);
   });
 
-  it('asks whether a lock that answers 0 gives a token', async () => {
+  it('rejects an acquire that returns 0, which may be a token', async () => {
     const lock = (output: string): Promise<Row> =>
       rowOf(file('a.csv', `op,output,start,end\nacquire,1,1,2\nacquire,${output},3,4\n`));
     assert.equal((await lock('false')).valid, true);
     await assert.rejects(lock('0'), /a\.csv:3: expected true, false or {"token":0} in output of acquire/);
   });
 
-  it('skips nothing that a read says beside its answer', async () => {
+  it('rejects a read that has an unexplained argument', async () => {
     const read = (value: string, output: string): Promise<Row> =>
       rowOf(file('a.csv', `op,value,output,start,end\nwrite,1,,1,2\nread,${value},${output},3,4\n`));
     for (const value of ['', '-', '0', '1']) assert.equal((await read(value, '1')).valid, true, value);
@@ -169,7 +169,7 @@ describe('npm run check on answers in tables', () => {
       await assert.rejects(read(value, output), /a\.csv:3: read takes no argument, but value is .*'key'/);
   });
 
-  it('finds errors and answers that no row had before, however late', async () => {
+  it('finds error and result fields that first appear late in the file', async () => {
     const writes = (result?: string): readonly object[] =>
       Array.from({ length: 120 }, (_, value) => ({ op: 'write', value, ...(result && { result }) }));
     const valid = async (...rows: readonly object[]): Promise<unknown> => {
@@ -187,7 +187,7 @@ describe('npm run check on answers in tables', () => {
     assert.equal(await valid(...writes(), last, read(119)), false);
   });
 
-  it('does not blame a read for what a program prints around its answer', async () => {
+  it('rejects a read result that is wrapped in other text, instead of reporting a violation', async () => {
     const read = (output: string): Promise<Row> =>
       rowOf(file('a.csv', `op,value,output,start,end\nwrite,a,,1,2\nread,,"${output}",3,4\n`));
     for (const output of ['Some(a)', '(a, ok)', 'a (3 ms)'])

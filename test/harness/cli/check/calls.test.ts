@@ -1,4 +1,4 @@
-/** `npm run check` on tables where one column has the operation with its key, its value and perhaps its answer. */
+/** `npm run check` on tables where one column holds the operation, its key, its value and perhaps its result. */
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { check, fileIn, rowOf } from './inProcess.ts';
@@ -18,7 +18,7 @@ describe('npm run check on operations in one cell', () => {
       'client,op',
       calls.map((call, at) => `${at},${quoted(call)}`),
     );
-  /** What was answered stands beside each call. */
+  /** Each call has its result in a separate column. */
   const answered = async (...calls: readonly (readonly [call: string, answer: string])[]): Promise<unknown> =>
     (
       await judge(
@@ -27,14 +27,14 @@ describe('npm run check on operations in one cell', () => {
       )
     )[1];
 
-  it('takes calls apart that say what they answered, or name no key', async () => {
+  it('parses calls with inline results or without a key', async () => {
     assert.deepEqual(await judged('write(x, 1)', 'read(x) -> 1'), ['register', true]);
     assert.deepEqual(await judged('write(x, 1)', 'read(y) -> 1'), ['register', false]);
     assert.deepEqual(await judged('write(1)', 'read(): 1'), ['register', true]);
     assert.deepEqual(await judged('write("a, b")', 'read() = a'), ['register', false]);
     assert.deepEqual(await judged('write(x, 1)', 'cas(x, 1, 2)', 'read(x) = 2'), ['cas-register', true]);
     assert.deepEqual(await judged('enqueue(1)', 'dequeue() = 2'), ['queue', false]);
-    // Nobody knows what they are about.
+    // The arguments of these calls cannot be interpreted.
     await assert.rejects(
       judged('write(x, 1)', 'read() = 1', 'read(x) = 1'),
       /no spec has all of these operations/,
@@ -42,7 +42,7 @@ describe('npm run check on operations in one cell', () => {
     await assert.rejects(judged('set x 1 ex 5', 'get x -> 1'), /no spec has all of these operations/);
   });
 
-  it('takes answers behind spaces, and no part of a write for one', async () => {
+  it('parses results in space-separated commands, and rejects ambiguous writes', async () => {
     for (const read of ['read x 1', 'read x -> 1', 'read x = 1', 'read x: 1']) {
       assert.deepEqual(await judged('write x 1', read), ['register', true], read);
       assert.deepEqual(await judged('write x 1', 'write x 2', read), ['register', false], read);
@@ -52,7 +52,7 @@ describe('npm run check on operations in one cell', () => {
       await assert.rejects(judged(write, 'read x 1'), /no spec has all of these operations/, write);
   });
 
-  it('takes no names, quotes of a language or ends of statements for parts of values', async () => {
+  it('rejects named arguments, language-specific quotes and statement terminators', async () => {
     for (const [put, get] of [
       ['put(key=x, value=a)', 'get(key=x)'],
       ['put(key: x, value: a)', 'get(key: x)'],
@@ -65,7 +65,7 @@ describe('npm run check on operations in one cell', () => {
     assert.equal(await answered(["put('x', 'a')", ''], ["get('x')", "'b'"]), false);
   });
 
-  it('refuses to delete one of several keys', async () => {
+  it('rejects a delete of several keys', async () => {
     const calls = (keys: string): Promise<unknown> =>
       answered(['SET x 1', 'OK'], ['SET y 1', 'OK'], [`DEL ${keys}`, '1'], ['GET y', '']);
     assert.equal(await calls('y'), true);
@@ -73,7 +73,7 @@ describe('npm run check on operations in one cell', () => {
     await assert.rejects(calls('x y'), /no spec has all of these operations/);
   });
 
-  it('asks where the first argument may be the client that calls', async () => {
+  it('asks whether the first argument is the client or the key', async () => {
     const asks = /could be the client or the key; .*'key'/;
     const locks = (...rows: readonly string[]): Promise<unknown> => judge('client,op', rows);
     await assert.rejects(locks('0,lock(c0)', '1,lock(c1)'), asks);
@@ -82,7 +82,7 @@ describe('npm run check on operations in one cell', () => {
     assert.deepEqual(await locks('0,lock(a)', '0,unlock(a)', '1,lock(a)', '1,lock(b)'), ['lock', true]);
   });
 
-  it('asks for answers where no read has one, and finds them after many writes', async () => {
+  it('rejects a file in which no read has a result, and finds results after many writes', async () => {
     await assert.rejects(judged('write(x, 1)', 'read(x)'), /a\.csv:2: no read has a result/);
     await assert.rejects(answered(['write x 1', 'ok'], ['read x', 'ok']), /no read has a result/);
     assert.deepEqual(await judged('generate() -> 1', 'generate() -> 1'), ['unique-ids', false]);

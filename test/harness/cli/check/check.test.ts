@@ -1,4 +1,4 @@
-/** `npm run check` on histories of our own: verdicts, exit codes, and what is printed. */
+/** `npm run check` on native histories: verdicts, exit codes and output. */
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 import { parseDrawing } from '../../checkers/notation.ts';
 import { check, fileIn, lines, stale, valid } from './inProcess.ts';
 
-/** A sum that no selection of these amounts makes; to know it, one has to try nearly all of a billion. */
+/** No subset of these amounts has this sum, but proving it means trying nearly a billion subsets. */
 const hard = parseDrawing(
   [
     ...Array.from({ length: 30 }, (_, lane) => `p${lane} |- x: add ${2 * 3 ** lane} -?`),
@@ -22,7 +22,7 @@ describe('npm run check', () => {
   const folder = temporaryFolder();
   const file = (name: string, text: string): string => fileIn(folder(), name, text);
 
-  it('exits with 0 for a valid history, and says of which spec it took it to be', async () => {
+  it('exits with 0 for a valid history, and names the inferred spec', async () => {
     const { exitCode, stdout } = await check(file('a.jsonl', lines(valid)));
     assert.equal(exitCode, 0);
     assert.match(stdout, /a\.jsonl \(register, 2 operations, \d+ ms\)\n {2}linearizable holds\n/);
@@ -43,7 +43,7 @@ describe('npm run check', () => {
     assert.match(stdout, /linearizable is unknown: the check ran out of budget; no result for 1 key: x/);
   });
 
-  it('draws the operations that suffice, and says how far the history was right and what held', async () => {
+  it('draws a minimal counterexample, and prints the longest valid order', async () => {
     const { stdout } = await check(file('b.jsonl', lines(stale)));
     assert.match(
       stdout,
@@ -57,7 +57,7 @@ describe('npm run check', () => {
     );
   });
 
-  it('tells long values without their middle, and cuts no character in two', async () => {
+  it('elides the middle of long values without splitting a character', async () => {
     const long = '\u{1f600}'.repeat(500);
     const { stdout } = await check(
       file('b.jsonl', lines(stale.map((op) => (op.value === 1 ? { ...op, value: long } : op)))),
@@ -68,7 +68,7 @@ describe('npm run check', () => {
     for (const line of stdout.split('\n')) assert(line.length < 1000, line);
   });
 
-  it('lists many operations with the last ones, which the others contradict, and names a product once', async () => {
+  it('shortens a long counterexample, keeps its last operations, and names a product once', async () => {
     const sale = (cantidad: number) => ({ key: 'p', value: { producto_id: 'p', cantidad, region: 'EU' } });
     const steps = [
       { f: 'restock', ...sale(14) },
@@ -89,7 +89,7 @@ describe('npm run check', () => {
     assert.equal(rows.at(-1), 'p0  sell(1 of p in EU) (ops 30–31)');
   });
 
-  it('prints one value with --json that its schema describes, a row for every file', async () => {
+  it('prints one row per file with --json, matching the schema', async () => {
     const files = [file('a.jsonl', lines(valid)), file('b.jsonl', lines(stale))];
     const { exitCode, stdout } = await check(...files, '--json', '--spec', 'cas-register');
     const rows = JSON.parse(stdout) as Record<string, unknown>[];
@@ -113,7 +113,7 @@ describe('npm run check', () => {
     );
   });
 
-  it('says the verdicts alone with --brief', async () => {
+  it('prints only the verdicts with --brief', async () => {
     const files = [file('valid.jsonl', lines(valid)), file('stale.jsonl', lines(stale))];
     const { exitCode, stdout } = await check(...files, '--brief');
     assert.deepEqual([exitCode, stdout], [1, `${files[0]}: valid\n${files[1]}: violated\n`]);
@@ -127,7 +127,7 @@ describe('npm run check', () => {
     );
   });
 
-  it('says with --json why something is unknown', async () => {
+  it('gives the reason for an unknown verdict with --json', async () => {
     const { exitCode, stdout } = await check(file('a.jsonl', lines(hard)), '--budget', '0.05', '--json');
     const rows = JSON.parse(stdout) as { valid: unknown; reasons: string[] }[];
     assert.equal(exitCode, 2);
@@ -136,7 +136,7 @@ describe('npm run check', () => {
     assert.match(rows[0]?.reasons[0] ?? '', /^linearizable: the check ran out of budget/);
   });
 
-  it('Ctrl-C leaves the verdicts on the files before, and ends a search in the middle', async () => {
+  it('stops a search on Ctrl-C, and keeps the verdicts of earlier files', async () => {
     const files = [file('a.jsonl', lines(valid)), file('b.jsonl', lines(hard))];
     const interrupted = async (isUnderWay: RegExp, ...flags: string[]): Promise<CommandResult> => {
       const { child, ended } = startCommand(['check', ...files, ...flags]);
@@ -166,7 +166,7 @@ describe('npm run check', () => {
     );
   });
 
-  it('a history that shows nothing is undecided, and is said to show nothing', async () => {
+  it('gives an unknown verdict, with the reason, if no operation succeeded', async () => {
     const open = parseDrawing('p0  |- x: write 1 -?\np1  |- x: write 2 -?').history;
     for (const [history, why] of [
       [[], 'there are no operations'],
@@ -178,20 +178,20 @@ describe('npm run check', () => {
     }
   });
 
-  it('of failures alone, whatever a named spec demands holds, as in Knossos; a guessed one proves nothing', async () => {
+  it('accepts a history of only failures with an explicit spec, as Knossos does, but not an inferred one', async () => {
     const path = file('a.jsonl', lines(parseDrawing('p0  |- x: write 1 -x  |- x: read -x').history));
     assert.equal((await check(path)).exitCode, exitCodes.unknown);
     assert.equal((await check(path, '--spec', 'register')).exitCode, exitCodes.valid);
   });
 
-  it('tells undecided levels to those who ask for them, and why', async () => {
+  it('lists unknown levels, with reasons, only for --guarantee strongest', async () => {
     const path = file('a.jsonl', lines(stale));
     assert(!(await check(path)).stdout.includes('unknown'));
     const { stdout } = await check(path, '--guarantee', 'strongest');
     assert.match(stdout, /\n {2}unknown for convergence: nothing to compare/);
   });
 
-  it('prints what its page shows', async () => {
+  it('prints the output shown in the manual', async () => {
     const page = readFileSync('harness/docs/checking.md', 'utf8');
     const [, shown = ''] = /```\n(✗ test\/samples\/stale-read[\s\S]*?)```/.exec(page) ?? [];
     const { stdout } = await check('test/samples/stale-read.edn');
@@ -199,7 +199,7 @@ describe('npm run check', () => {
     assert.equal(timeless(stdout), timeless(shown));
   });
 
-  it('takes a run folder, with the spec, the level and all checkers of its run', async () => {
+  it('checks a run folder with the spec, level and checkers of its run', async () => {
     const run = join(folder(), 'run');
     mkdirSync(run);
     const config = {
@@ -236,7 +236,7 @@ describe('npm run check', () => {
     assert.match(stderr, /a\.jsonl:5: the last line is incomplete/);
   });
 
-  it('takes who holds a lock at first', async () => {
+  it('accepts the initial holder of a lock', async () => {
     const path = file('a.jsonl', lines(parseDrawing('p0  |- acquire a -|').history));
     const held = ['--initial', 'b', '--guarantee', 'mutual-exclusion'];
     assert.equal((await check(path)).exitCode, 0);

@@ -1,13 +1,13 @@
-/** `npm run check` on events that others have written: out of order, in tables, under other names. */
+/** `npm run check` on third-party events: out of order, in tables, or with other field names. */
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { check, fileIn, rowOf } from './inProcess.ts';
 
-describe('npm run check on events of others', () => {
+describe('npm run check on third-party events', () => {
   const folder = temporaryFolder();
   const file = (name: string, content: string): string => fileIn(folder(), name, content);
 
-  it('says that the times of events go back, and asks for the order where it decides', async () => {
+  it('warns if timestamps go backwards, and asks for --sort if the order affects the verdict', async () => {
     const event = (process: number, type: string, f: string, value: unknown, time: number): string =>
       `${JSON.stringify({ process, type, f, value, time })}\n`;
     const merged = [
@@ -36,7 +36,7 @@ describe('npm run check on events of others', () => {
     assert.deepEqual([(await rowOf(path)).valid, (await rowOf(path)).operations], [false, 2]);
   });
 
-  it('sorts rows of events that are earlier than the first row', async () => {
+  it('sorts event rows that are earlier than the first row', async () => {
     const written = ['0,invoke,write,1,10', '0,ok,write,1,20'];
     for (const [seen, isValid] of [
       ['1', true],
@@ -49,7 +49,7 @@ describe('npm run check on events of others', () => {
     }
   });
 
-  it('reads events whose parts have other names', async () => {
+  it('reads events whose fields have other names', async () => {
     const events = ['invoke', 'ok'].flatMap((type) => [
       { client: 'c1', type, op: 'write', object: 'x', value: 1, ts: '2024-05-01T10:00:00Z' },
     ]);
@@ -64,7 +64,7 @@ describe('npm run check on events of others', () => {
     }
   });
 
-  it('finds the value of an event under another name, and skips none that is misspelt', async () => {
+  it('finds the value under another name, and rejects a misspelt field', async () => {
     const events = (name: string): string =>
       [
         { process: 0, type: 'invoke', f: 'write', [name]: 1 },
@@ -79,7 +79,7 @@ describe('npm run check on events of others', () => {
     await assert.rejects(check(file('a.jsonl', events('vlaue'))), /a\.jsonl:1: .*unknown field 'vlaue'/);
   });
 
-  it('knows calls and returns, however they are called', async () => {
+  it('recognizes several names for calls and returns', async () => {
     const steps = (seen: unknown): readonly (readonly [string, number, string, unknown])[] => [
       ['c1', 0, 'write', 1],
       ['c1', 1, 'write', 1],
@@ -104,7 +104,7 @@ describe('npm run check on events of others', () => {
       }
   });
 
-  it('leaves open what became of a call that returned with an error', async () => {
+  it('treats a call that returned an error as indeterminate', async () => {
     const verdict = async (ended: object, seen: number): Promise<unknown> => {
       const call = (
         client: number,
@@ -134,7 +134,7 @@ describe('npm run check on events of others', () => {
     );
   });
 
-  it('judges rows without times for what needs none', async () => {
+  it('checks rows without timestamps for guarantees that need none', async () => {
     const log = (last: string): readonly string[] => [
       ...['a,write,x,1', 'b,read,x,1', 'b,write,y,1', 'c,read,y,1', `c,read,x,${last}`],
     ];
@@ -150,11 +150,11 @@ describe('npm run check on events of others', () => {
           causal.warnings.join(),
           /no start and end time columns were found.*--columns start=NAME/,
         );
-        // What is not even causal is not linearizable.
+        // A history that is not causal is not linearizable either.
         const { valid } = await rowOf(path, '--guarantee', 'linearizable');
         assert.equal(valid, last === '1' ? 'unknown' : false);
       }
-    // Two columns may be the times, and events are no operations.
+    // Rejected: two columns that may be timestamps, and rows that are events, not operations.
     const named = file('a.csv', `t0,t1,session,op,key,value\n1,2,${log('1').join('\n1,2,')}`);
     await assert.rejects(check(named), /a\.csv:2: no column found for the start time/);
     const late = 'session,event,op,value\nn,info,cut,\na,invoke,write,1\na,ok,write,1\n';
@@ -164,7 +164,7 @@ describe('npm run check on events of others', () => {
     );
   });
 
-  it('blames nobody because a timeout was written as a failure', async () => {
+  it('gives no verdict if a timeout that is recorded as fail could explain a violation', async () => {
     const events = (error: string, last: number): string =>
       [
         { process: 0, type: 'invoke', f: 'write', value: 1 },
@@ -187,13 +187,13 @@ describe('npm run check on events of others', () => {
         stdout,
         /unknown: write is recorded as fail with error '.*' \(op 1\), so it may or may not .* as info/,
       );
-      assert.equal((await rowOf(file('a.jsonl', events(error, 2)))).valid, false, 'nobody wrote 2');
+      assert.equal((await rowOf(file('a.jsonl', events(error, 2)))).valid, false, '2 was never written');
     }
     for (const error of ['connection refused', '409 another value', 'not the leader'])
       assert.equal((await rowOf(file('a.jsonl', events(error, 1)))).valid, false, error);
   });
 
-  it('says what to do where numbers became texts', async () => {
+  it('explains the fix if a number is read back as a string', async () => {
     const events = ['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'write', value: 1 }));
     const read = ['invoke', 'ok'].map((type) => ({
       process: 0,
@@ -208,7 +208,7 @@ describe('npm run check on events of others', () => {
     );
   });
 
-  it('asks which answer is meant where there are two', async () => {
+  it('rejects an event whose value is null while another field holds a result', async () => {
     const events = (beside: object): string =>
       [
         { process: 0, type: 'invoke', f: 'write', value: 1 },
@@ -226,7 +226,7 @@ describe('npm run check on events of others', () => {
       assert.equal((await rowOf(file('a.jsonl', events(beside)))).valid, false);
   });
 
-  it('finds keys inside of values, as histories of Jepsen have them that were saved as JSON', async () => {
+  it('finds keys inside values, as in Jepsen histories saved as JSON', async () => {
     const steps = (seen: number): readonly (readonly unknown[])[] => [
       [0, 'write', ['x', 1], ['x', 1]],
       [1, 'write', ['y', 2], ['y', 2]],
@@ -284,7 +284,7 @@ describe('npm run check on events of others', () => {
     assert.equal((await rowOf(file('a.jsonl', appended))).spec, 'list-append');
   });
 
-  it('asks whether something was there at first that clients say for nothing', async () => {
+  it('asks whether a sentinel in an early read is the initial value', async () => {
     const events = (first: unknown, last: unknown): string =>
       [
         { process: 1, type: 'invoke', f: 'read', value: null },
@@ -305,7 +305,7 @@ describe('npm run check on events of others', () => {
       assert.equal((await rowOf(path, '--initial', initial)).valid, true);
       assert.equal((await rowOf(path, '--initial', 'null')).valid, false);
     }
-    // Once something was written, there is no excuse.
+    // After a write, the initial value cannot explain the read.
     for (const nothing of [-1, 0, ''])
       assert.equal((await rowOf(file('a.jsonl', events(nothing, nothing)))).valid, false);
     assert.equal((await rowOf(file('a.jsonl', events(7, 5)))).valid, false);

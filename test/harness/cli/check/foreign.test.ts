@@ -1,4 +1,4 @@
-/** `npm run check` on histories of other tools: what their answers mean, and what is refused. */
+/** `npm run check` on histories from other tools: how results are interpreted, and what is rejected. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { UsageError } from '../../../../harness/contract/exit.ts';
@@ -21,7 +21,7 @@ describe('npm run check on foreign histories', () => {
     return rows[0];
   };
 
-  it('checks files of several formats at once, each for itself; the worst decides', async () => {
+  it('checks files of several formats independently, and exits with the worst verdict', async () => {
     const paths = [
       file(
         'a.edn',
@@ -48,7 +48,7 @@ describe('npm run check on foreign histories', () => {
     );
   });
 
-  it('judges counters of Maelstrom by their final reads, each of them', async () => {
+  it('checks every final read of a Maelstrom counter, and only those', async () => {
     const op = (process: number, type: string, f: string, value: string, more = ''): string =>
       `{:process ${process}, :type :${type}, :f :${f}, :value ${value}${more}}`;
     const history = (...final: readonly [number, number]): string =>
@@ -69,7 +69,7 @@ describe('npm run check on foreign histories', () => {
     assert.equal((await row(file('wrong.edn', history(2, 3)))).valid, false);
   });
 
-  it('knows broadcasts as additions to a set', async () => {
+  it('treats broadcasts as additions to a set', async () => {
     const told =
       '{:process 0, :type :invoke, :f :broadcast, :value 1} {:process 0, :type :ok, :f :broadcast, :value 1}';
     const read =
@@ -78,7 +78,7 @@ describe('npm run check on foreign histories', () => {
     assert.deepEqual([judged['spec'], judged.valid], ['set', true]);
   });
 
-  it('takes a register of an EDN file to start at nil, or at 0 where only that explains it', async () => {
+  it('starts an EDN register at nil, or at 0 if only that explains the history', async () => {
     const zero = file('zero.edn', '[[0 :invoke :read nil] [0 :ok :read 0]]');
     const implied = await row(zero);
     assert.equal(implied.valid, true);
@@ -88,7 +88,7 @@ describe('npm run check on foreign histories', () => {
     const one = file('one.edn', '[[0 :invoke :read nil] [0 :ok :read 1]]');
     assert.equal((await row(one)).valid, false);
     assert.equal((await row(one, '--initial', '1')).valid, true);
-    // What is wrong from both is explained from the start that leaves less to blame.
+    // If both initial values give a violation, the one with fewer anomalies is used.
     const both = file(
       'both.edn',
       ':read nil/:read 0/:write 1/:write 1/:write 2/:write 2/:read nil/:read 1'
@@ -101,7 +101,7 @@ describe('npm run check on foreign histories', () => {
     assert.match(stale.warnings.join(), /results assume that registers start at 0/);
     const { anomalies } = await row(both, '--initial', '0');
     assert.deepEqual(stale['anomalies'], anomalies);
-    // Other files mean nil by nil, and may still begin with 0.
+    // In other formats nil is a real value, but registers may still start at 0.
     const log = file(
       'zero.log',
       'INFO  jepsen.util - 0 :invoke :read nil\nINFO  jepsen.util - 0 :ok :read 0\n',
@@ -110,7 +110,7 @@ describe('npm run check on foreign histories', () => {
     assert.equal((await row(log, '--initial', 'nil')).valid, false);
   });
 
-  it('a nil that is read means nothing, or something, as it is asked', async () => {
+  it('ignores a nil read or treats it as a value, according to --nil-read', async () => {
     const path = file(
       'nil.edn',
       '[[0 :invoke :write 1] [0 :ok :write 1] [0 :invoke :read nil] [0 :ok :read nil]]',
@@ -125,7 +125,7 @@ describe('npm run check on foreign histories', () => {
     assert.equal((await row(own, '--nil-read', 'unknown')).valid, true);
   });
 
-  it('a cas that failed tells nothing, or something, as it is asked', async () => {
+  it('ignores a failed cas or treats it as a constraint, according to --failed-cas', async () => {
     const path = file(
       'cas.edn',
       '[[0 :invoke :write 1] [0 :ok :write 1] [0 :invoke :cas [1 2]] [0 :fail :cas [1 2]]]',
@@ -134,7 +134,7 @@ describe('npm run check on foreign histories', () => {
     assert.equal((await row(path, '--failed-cas', 'constrain')).valid, false);
   });
 
-  it('checks transactions, and says of which kind they are', async () => {
+  it('checks transactions, and infers their spec', async () => {
     const text = [
       '{:process 0 :type :invoke :f :txn :value [[:append :x 1] [:append :y 1]]}',
       '{:process 0 :type :ok :f :txn :value [[:append :x 1] [:append :y 1]]}',
@@ -143,13 +143,13 @@ describe('npm run check on foreign histories', () => {
     ];
     const good = await row(file('a.edn', text.join('\n')));
     assert.deepEqual([good['spec'], good['operations'], good.valid], ['list-append', 2, true]);
-    // What a transaction read as nil was not there, as in Elle.
+    // In a transaction, a nil read means that the key was absent, as in Elle.
     const skewed = text.with(3, '{:process 1 :type :ok :f :txn :value [[:r :x nil] [:r :y [1]]]}');
     assert.equal((await row(file('b.edn', skewed.join('\n')))).valid, false);
     assert.equal((await row(file('b.edn', skewed.join('\n')), '--nil-read', 'unknown')).valid, true);
   });
 
-  it('writes the history as EDN that reads the same', async () => {
+  it('exports EDN that gives the same results', async () => {
     const path = file('a.jsonl', lines(stale));
     const out = join(folder(), 'out.edn');
     const first = await row(path, '--export-edn', out);
@@ -161,12 +161,12 @@ describe('npm run check on foreign histories', () => {
     await assert.rejects(check(path, '--export-edn', folder()), /cannot be written/);
   });
 
-  it('asks for the strongest level that held', async () => {
+  it('accepts --guarantee strongest', async () => {
     const strongest = await row(file('a.jsonl', lines(valid)), '--guarantee', 'strongest');
     assert.deepEqual((strongest['guarantee'] as { judged: string[] }).judged, ['linearizable']);
   });
 
-  it('refuses malformed files of every format with file and line, whatever they are taken for', async () => {
+  it('rejects malformed files with file and line, in every format', async () => {
     for (const format of ['jsonl', 'edn', 'jepsen-log', 'porcupine-kv'])
       for (const text of ['\x00\x01\x02', '[{:process 0', '{"index":0}\n{"index":1', '<html>'])
         await assert.rejects(check(file('x.dat', text), '--format', format), (error: unknown) => {

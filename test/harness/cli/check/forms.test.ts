@@ -1,4 +1,4 @@
-/** `npm run check` on files as people save and type them: each gets the verdict of its clean twin. */
+/** `npm run check` on files in various encodings and layouts. Each must get the verdict of its plain equivalent. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { commandLine } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { check, fileIn, type Row, rowOf } from './inProcess.ts';
 
-/** A write, then a read that did or did not see it, in the forms that tell events. */
+/** A write, then a read that did or did not see it, in each event format. */
 const registers = (seen: 'nil' | '1'): Readonly<Record<string, string>> => ({
   edn: `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}
@@ -26,7 +26,7 @@ const registers = (seen: 'nil' | '1'): Readonly<Record<string, string>> => ({
     .join(''),
 });
 
-/** The same text as people's tools save it. */
+/** The ways in which tools save the same text. */
 const savings: Readonly<Record<string, (text: string) => Buffer>> = {
   'with a byte order mark': (text) => Buffer.from(`\uFEFF${text}`),
   'with the line ends of Windows': (text) => Buffer.from(text.replaceAll('\n', '\r\n')),
@@ -39,7 +39,7 @@ const savings: Readonly<Record<string, (text: string) => Buffer>> = {
   'in UTF-16, packed by gzip': (text) => gzipSync(Buffer.from(`\uFEFF${text}`, 'utf16le')),
 };
 
-describe('npm run check on files as people have them', () => {
+describe('npm run check on file encodings and layouts', () => {
   const folder = temporaryFolder();
   const file = (name: string, content: string | Buffer): string => fileIn(folder(), name, content);
   const same = ({ valid, operations, spec, guarantee }: Row): unknown => [
@@ -52,20 +52,20 @@ describe('npm run check on files as people have them', () => {
 
   for (const seen of ['nil', '1'] as const)
     for (const [format, text] of Object.entries(registers(seen)))
-      it(`${format}, a read of ${seen}: however it is saved`, async () => {
+      it(`${format}, a read of ${seen}: same verdict in every encoding`, async () => {
         const clean = await rowOf(file(`clean.${format}`, text));
         for (const [how, save] of Object.entries(savings))
           assert.deepEqual(same(await rowOf(file(`saved.${format}`, save(text)))), same(clean), how);
       });
 
-  it('history.txt says what history.edn says', async () => {
+  it('gives history.txt the same verdict as history.edn', async () => {
     for (const seen of ['nil', '1'] as const) {
       const { edn = '', txt = '' } = registers(seen);
       assert.deepEqual(same(await rowOf(file('a.txt', txt))), same(await rowOf(file('a.edn', edn))));
     }
   });
 
-  it('refuses text in an encoding that nobody told, where it matters', async () => {
+  it('rejects Latin-1 text with non-ASCII characters', async () => {
     const read = '{"process":0,"type":"invoke","f":"read","key":"caf\u00e9"}\n';
     const table = 'op,key,value,start,end\nread,caf\u00e9,,1,2\n';
     const log = '0\t:invoke\t:write\t"caf\u00e9"\n';
@@ -80,7 +80,7 @@ describe('npm run check on files as people have them', () => {
       );
   });
 
-  it('reads standard input, packed or not', () => {
+  it('reads standard input, gzipped or not', () => {
     const { jsonl = '' } = registers('nil');
     for (const input of [jsonl, gzipSync(jsonl)]) {
       const { status, stdout } = spawnSync(process.execPath, [commandLine, 'check', '-'], { input });
@@ -89,7 +89,7 @@ describe('npm run check on files as people have them', () => {
     }
   });
 
-  it('says of files that are packed otherwise how to unpack them', async () => {
+  it('rejects zip archives with a hint, and corrupt gzip files', async () => {
     await assert.rejects(
       check(file('a.xlsx', 'PK\x03\x04…')),
       /a\.xlsx is a zip archive or a spreadsheet; .*CSV/,
@@ -98,7 +98,7 @@ describe('npm run check on files as people have them', () => {
     await assert.rejects(check(file('a.edn.gz', torn)), /a\.edn\.gz is a corrupt gzip file/);
   });
 
-  it('skips lines of an error in history.txt, and no operation with a mistake', async () => {
+  it('skips stack traces in history.txt, but rejects malformed operations', async () => {
     const { txt = '' } = registers('1');
     const row = await rowOf(
       file('a.txt', `3\t:invoke\t:read\tnil\n3\t:info\t:read\tnil\tjava.lang.X: no\n  at y\n${txt}`),
@@ -114,7 +114,7 @@ describe('npm run check on files as people have them', () => {
       await assert.rejects(check(file('a.txt', `${txt}${line}\n`)), /a\.txt:5: expected /);
   });
 
-  it('finds the history in a folder of Jepsen, and the newest one in its store', async () => {
+  it('finds the history in a Jepsen run folder, and the latest one in a store', async () => {
     const { edn = '', txt = '' } = registers('1');
     const run = join(folder(), 'store', 'etcd', '20260101');
     mkdirSync(run, { recursive: true });
@@ -130,7 +130,7 @@ describe('npm run check on files as people have them', () => {
     );
   });
 
-  it('takes [key value] for what it is in logs, too, and any text for an error', async () => {
+  it('reads [key value] pairs in logs, and accepts any text as an error', async () => {
     const log = (lines: readonly string[]): string =>
       lines.map((line) => `INFO  jepsen.util - ${line}\n`).join('');
     const keyed = ['0\t:invoke\t:write\t[0 3]', '0\t:ok\t:write\t[0 3]', '1\t:invoke\t:write\t[1 4]'];
@@ -165,10 +165,10 @@ describe('npm run check on files as people have them', () => {
     );
   });
 
-  it('judges completions alone for levels that need no times', async () => {
+  it('checks a file of completions for levels that need no timestamps', async () => {
     const write = '{:type :ok, :f :txn, :process 0, :value [[:append 1 1]]}';
     const read = (seen: string): string => `{:type :ok, :f :txn, :process 1, :value [[:r 1 ${seen}]]}`;
-    // In which order they were logged says nothing.
+    // The order of the lines does not matter.
     for (const text of [`${write}\n${read('[1]')}`, `${read('[1]')}\n${write}`, `${write}\n${read('nil')}`]) {
       const path = file('a.edn', text);
       const row = await rowOf(path);
@@ -188,7 +188,7 @@ describe('npm run check on files as people have them', () => {
   });
 
   it('reads the transactions of research tools, in each of their forms', async () => {
-    /** By session the transactions, each with what it writes and reads. */
+    /** For each session, its transactions, each a list of reads and writes. */
     type Sessions = readonly (readonly (readonly (readonly [
       f: 'r' | 'w',
       key: number,

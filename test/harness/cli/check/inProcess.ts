@@ -1,4 +1,4 @@
-/** `npm run check` in the process of the test, and histories to give it. */
+/** Runs `npm run check` inside the test process, and provides sample histories. */
 import assert from 'node:assert/strict';
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ export interface Checked {
   readonly stderr: string;
 }
 
-/** Runs the command in this process, with what it prints caught. */
+/** Runs the command in this process and captures its output. */
 export async function check(...args: string[]): Promise<Checked> {
   const written = { stdout: '', stderr: '' };
   const exitCodeBefore = process.exitCode;
@@ -31,7 +31,7 @@ export async function check(...args: string[]): Promise<Checked> {
   }
 }
 
-/** What `--json` says of a file, as far as tests look. */
+/** The fields of a `--json` row that tests use. */
 export interface Row {
   readonly file: string;
   readonly valid: unknown;
@@ -43,7 +43,7 @@ export interface Row {
   readonly table?: CheckRow['table'];
 }
 
-/** The same with `--json`, of the first file. */
+/** Runs the command with `--json`, and returns the row of the first file. */
 export async function rowOf(...args: string[]): Promise<Row> {
   const [row] = JSON.parse((await check(...args, '--json')).stdout) as Row[];
   assert(row);
@@ -66,14 +66,14 @@ export async function assertAmbiguous(choice: RegExp, ...args: string[]): Promis
   assert.match(reasons.join('\n'), choice);
 }
 
-/** The lines of a history's file. */
+/** A history as JSON lines. */
 export const lines = (history: readonly Op[]): string =>
   history.map((op) => `${JSON.stringify(op)}\n`).join('');
 
 export const valid = parseDrawing('p0  |- x: write 1 -|  |- x: read -> 1 -|').history;
 export const stale = parseDrawing('p0  |- x: write 1 -|  |- x: write 2 -|  |- x: read -> 1 -|').history;
 
-/** Writes a file for the command, and answers with its path. */
+/** Writes an input file and returns its path. */
 export function fileIn(folder: string, name: string, content: string | Buffer): string {
   const path = join(folder, name);
   writeFileSync(path, content);

@@ -1,4 +1,4 @@
-/** A program that Ctrl-C ends while it writes; what it says after that has to arrive. */
+/** A program that Ctrl-C interrupts while it writes. Its later output must still arrive. */
 import { finished } from '../../../../harness/cli/check/interruptible.ts';
 import { unbuffered } from '../../../../harness/cli/check/unbuffered.ts';
 

@@ -1,4 +1,4 @@
-/** `npm run check` on logs of programs, which have other lines, too. */
+/** `npm run check` on program logs that also contain other lines. */
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { check, fileIn } from './inProcess.ts';
@@ -7,7 +7,7 @@ describe('npm run check on logs', () => {
   const folder = temporaryFolder();
   const file = (name: string, content: string): string => fileIn(folder(), name, content);
 
-  it('finds operations in a log that prints names and values', async () => {
+  it('finds operations in a log of name=value pairs', async () => {
     const log = (seen: string): string =>
       file(
         'a.log',
@@ -23,7 +23,7 @@ describe('npm run check on logs', () => {
     assert.equal((await check(log(''))).exitCode, 1);
   });
 
-  it('finds operations behind the time and the level of a log, and skips none that is damaged', async () => {
+  it('finds operations after a timestamp and log level, and rejects a truncated one', async () => {
     const log = (...events: readonly string[]): string =>
       file('a.log', ['started', ...events].map((event, at) => `10:00:0${at} INFO ${event}\n`).join(''));
     const event = (type: string, f: string, value: string): string =>

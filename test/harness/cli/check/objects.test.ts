@@ -1,4 +1,4 @@
-/** `npm run check` on objects other than registers, in the columns and words that people have for them. */
+/** `npm run check` on objects other than registers, with common column and operation names. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { temporaryFolder } from '../../../e2e/folder.ts';
@@ -7,7 +7,7 @@ import { assertAmbiguous, check, fileIn } from './inProcess.ts';
 describe('npm run check on tables of queues, locks, sets and counters', () => {
   const folder = temporaryFolder();
 
-  /** The verdict on rows, each a unit of time after the other; what is refused rejects. */
+  /** The verdict on rows that run one after another. Rejects if the file is rejected. */
   async function verdict(
     names: string,
     rows: readonly string[],
@@ -27,7 +27,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     await assertAmbiguous(choice, last());
   }
 
-  it('finds elements, amounts and keys under their own names', async () => {
+  it('finds elements, amounts and keys under domain-specific column names', async () => {
     const queue = (seen: string): Promise<unknown> =>
       verdict('client,op,item,result', ['1,enqueue,a,', '1,enqueue,b,', `2,dequeue,,${seen}`]);
     assert.deepEqual([await queue('a'), await queue('c')], [true, false]);
@@ -39,13 +39,13 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.deepEqual([await stock('5'), await stock('9')], [true, false]);
   });
 
-  it('takes a value beside an argument for what came back', async () => {
+  it('treats value as the output if there is an arg column', async () => {
     const read = (seen: string): Promise<unknown> =>
       verdict('client,op,arg,value', ['a,write,1,', 'a,write,2,', `b,read,,${seen}`]);
     assert.deepEqual([await read('2'), await read('1')], [true, false]);
   });
 
-  it('asks whether a column belongs to the key where that matters, and takes the answer', async () => {
+  it('asks whether a column is part of the key if that affects the verdict, and accepts --columns', async () => {
     const rows = (seen: string): readonly string[] => [
       'a,b1,write,x,1',
       'a,b2,write,x,2',
@@ -57,9 +57,9 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       assert.equal(await verdict(names, rows('1'), '--columns', `key=${name}+key`), true);
       assert.equal(await verdict(names, rows('2'), '--columns', `key=${name}+key`), false);
       assert.equal(await verdict(names, rows('1'), '--columns', 'key=key'), false);
-      assert.equal(await verdict(names, rows('7')), false, 'nobody wrote that');
+      assert.equal(await verdict(names, rows('7')), false, '7 was never written');
     }
-    assert.equal(await verdict('client,region,op,key,value', rows('1')), false, 'a region is no object');
+    assert.equal(await verdict('client,region,op,key,value', rows('1')), false, 'a region is not a key');
     const unkeyed = (name: string): Promise<unknown> =>
       verdict(`client,${name},op,value`, [
         'a,1,write,1',
@@ -72,7 +72,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.equal(await verdict('client,user,op,key,value', rows('1')), false, 'there is a key');
   });
 
-  it('asks the same of events in JSON', async () => {
+  it('asks whether a field of JSON events is part of the key', async () => {
     const event = (type: string, f: string, bucket: string, value: number | null): string =>
       JSON.stringify({ process: 0, type, f, bucket, value });
     const wrote = (bucket: string, value: number): readonly string[] =>
@@ -86,7 +86,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.equal((await check(path, '--columns', 'key=bucket')).exitCode, 0);
   });
 
-  it('knows what an empty queue or stack answers, and asks where that may be an element', async () => {
+  it('recognizes the results of an empty queue or stack, and gives no verdict if one may be an element', async () => {
     for (const [put, take] of [
       ['enqueue', 'dequeue'],
       ['push', 'pop'],
@@ -101,12 +101,12 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
         assert.equal(await taken(nothing, '5'), false, nothing);
       }
       assert.equal(await taken('5', '-1'), 'unknown');
-      assert.equal(await taken('-1', '5'), false, 'wrong as an element, and as nothing');
+      assert.equal(await taken('-1', '5'), false, 'invalid as an element and as empty');
       assert.equal(await taken('5', '7'), false);
     }
   });
 
-  it('knows what a lock answers who does not get it', async () => {
+  it('recognizes the results of a denied acquire', async () => {
     const second = (answer: string): Promise<unknown> =>
       verdict('client,op,output', ['A,acquire,granted', `B,acquire,${answer}`, 'A,release,ok']);
     for (const refusal of ['denied', 'busy', 'REJECTED', 'false'])
@@ -118,10 +118,10 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     const released = ['A,lock,true', 'B,unlock,false', 'B,lock,false', 'A,unlock,true'];
     await ambiguous(verdict(names, released), /release returned false .*--columns value=client/);
     assert.equal(await verdict(names, released, '--columns', 'value=client'), true);
-    assert.equal(await verdict(names, [...released.slice(0, 2), 'B,lock,true']), false, 'it was given twice');
+    assert.equal(await verdict(names, [...released.slice(0, 2), 'B,lock,true']), false, 'granted twice');
   });
 
-  it('reads lists that stand in a cell, and asks where it finds none', async () => {
+  it('parses lists inside a cell, and rejects a cell that is not one', async () => {
     for (const f of ['add', 'append']) {
       const read = (seen: string): Promise<unknown> =>
         verdict('client,op,value,output', [`1,${f},a,`, `1,${f},b,`, `2,read,,"${seen}"`]);
@@ -132,13 +132,13 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     }
   });
 
-  it('takes numbers with commas for a list where a set has them', async () => {
+  it('treats comma-separated numbers as a list when a set is read', async () => {
     const read = (seen: string): Promise<unknown> =>
       verdict('client,op,value', ['1,add,1', '1,add,2', `2,read,"${seen}"`]);
     assert.equal(await read('1,2'), true);
   });
 
-  it('appends numbers as texts where a table has no others', async () => {
+  it('appends numbers as strings if a table has only numbers', async () => {
     const got = (seen: string): Promise<unknown> =>
       verdict('client,op,key,value,output', ['1,put,x,1,', '2,append,x,2,', `3,get,x,,${seen}`]);
     assert.deepEqual([await got('12'), await got('1'), await got('3')], [true, false, false]);
@@ -151,13 +151,13 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.deepEqual([await long('12345678901234567891'), await long('12345678901234567892')], [true, false]);
   });
 
-  it('asks for the value inside of what a store answers', async () => {
+  it('rejects a result that wraps the value in an object', async () => {
     const got = (seen: string): Promise<unknown> =>
       verdict('client,op,key,value,output', ['1,put,x,1,', `2,get,x,,"${seen}"`]);
     await assert.rejects(got('{""value"":1}'), /get returned {value: 1}, .* shape from 1, the value of put/);
   });
 
-  it('asks whether an addition that answered false took place', async () => {
+  it('gives no verdict if an update that returned false may not have taken effect', async () => {
     const set = (seen: string): Promise<unknown> =>
       verdict('client,op,value,output', ['1,add,a,true', '2,add,b,false', `1,read,,"[""${seen}""]"`]);
     assert.deepEqual([await set('a'), await set('b')], ['unknown', false]);
@@ -204,7 +204,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.match((await check(last())).stdout, /ignored columns: ttl/);
   });
 
-  it('asks whether a counter refused what it answered with false', async () => {
+  it('asks whether a counter is bounded if a decrement returned a rejection', async () => {
     const rows = ['a,add,10,', 'a,decrement,30,false', 'b,read,,10'];
     await ambiguous(verdict('client,op,value,output', rows), /for counter but valid for bounded-counter/);
     assert.equal(await verdict('client,op,value,output', rows, '--spec', 'bounded-counter'), true);
@@ -212,13 +212,13 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     await ambiguous(verdict('client,op,value,output', taken), /for bounded-counter but valid for counter/);
   });
 
-  it('puts the statements of a transaction in the order of their times', async () => {
+  it('orders the statements of a transaction by time', async () => {
     const rows = ['2,b,read,x,1,3,4', '2,b,read,y,1,1,2', '1,a,write,y,1,1,2', '1,a,write,x,1,0,1'];
     const path = fileIn(folder(), 'a.csv', ['txn,client,op,key,value,start,end', ...rows].join('\n'));
     assert.equal((await check(path)).exitCode, 0);
   });
 
-  it('puts the parts of a value together that stand in columns or members of their own', async () => {
+  it('assembles a value from separate columns or fields', async () => {
     const cas = (names: string, seen: string): Promise<unknown> =>
       verdict(`client,op,${names},result`, ['a,write,,1,', 'b,cas,1,2,true', `c,read,,,${seen}`]);
     for (const names of ['expected,new', 'old,value'])
@@ -250,7 +250,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       assert.equal(await verdict('client,op,leader,term', [`a,${f},n1,3`, `b,${f},n2,3`]), false, f);
   });
 
-  it('asks what was written where no column says so', async () => {
+  it('asks for the value column if no write has a value', async () => {
     const rows = ['a,write,5,', 'a,read,,5'];
     await assert.rejects(
       verdict('client,op,cargo,result', rows),
@@ -259,7 +259,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.equal(await verdict('client,op,cargo,result', rows, '--columns', 'value=cargo'), true);
   });
 
-  it('knows what operations are called elsewhere, and in other languages', async () => {
+  it('recognizes synonyms and translations of operation names', async () => {
     for (const [put, take] of ['put take', 'send receive', 'publish consume', 'encolar desencolar'].map(
       (pair) => pair.split(' '),
     )) {
@@ -286,7 +286,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       verdict('client,op,value', ['1,add,"1,5"', '2,add,"2,5"', `2,read,"${seen}"`]);
     assert.deepEqual([await weighed('4'), await weighed('3,5')], [true, false], 'decimal commas');
     assert.deepEqual([await balance('5.00'), await balance('5.50')], [true, false]);
-    await assert.rejects(balance('"1,500"'), /must be a number, not "1,500"/, 'which may be a thousand');
+    await assert.rejects(balance('"1,500"'), /must be a number, not "1,500"/, 'the comma is ambiguous');
     const words = (status: string, seen: string): Promise<unknown> =>
       verdict('cliente,operación,clave,valor,estado', [
         'a,escribir,x,1,éxito',
@@ -307,7 +307,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.equal(await verdict('client,op,size,output', rows), false);
   });
 
-  it('takes a status that nothing was there for an answer', async () => {
+  it('treats a not-found status as an empty result', async () => {
     for (const status of ['EMPTY', 'NOT_FOUND', '404']) {
       const rows = (...first: readonly string[]): readonly string[] => [...first, `b,dequeue,,${status}`];
       assert.equal(
@@ -318,7 +318,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     }
   });
 
-  it('finds keys and values in EDN under their own names, unless there is a value', async () => {
+  it('finds keys and values in EDN under other names, unless there is a :value', async () => {
     const event = (type: string, f: string, members: string): string =>
       `{:process 0, :type :${type}, :f :${f}, ${members}}\n`;
     const done = (f: string, members: string): string =>
@@ -336,18 +336,18 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
     assert.equal(await exitCode(done('read', ':value nil, :data "x"')), 0);
   });
 
-  it('asks whether a cas found what nobody wrote, or nothing', async () => {
+  it('gives no verdict if a cas may have matched an unstated initial value', async () => {
     const swapped = (...rows: readonly string[]): Promise<unknown> =>
       verdict('client,op,value,output', ['1,cas,0=>1,true', ...rows]);
     assert.equal(await swapped('2,read,,1'), 'unknown');
-    assert.equal(await swapped('2,read,,0'), false, 'whatever was there at first');
+    assert.equal(await swapped('2,read,,0'), false, 'invalid for any initial value');
     assert.equal(await swapped('2,cas,"[0,2]",true'), false);
     const rows = ['1,cas,0=>1,true', '2,read,,1'];
     assert.equal(await verdict('client,op,value,output', rows, '--initial', '0'), true);
   });
 
-  it('takes a message that a log repeats for no offset', async () => {
-    assert.equal(await verdict('client,op,value', ['1,send,0', '1,send,0']), 'unknown', 'nobody polled');
+  it('does not mistake a repeated log message for an offset', async () => {
+    assert.equal(await verdict('client,op,value', ['1,send,0', '1,send,0']), 'unknown', 'there is no poll');
     assert.equal(await verdict('client,op,value,output', ['1,send,a,0', '1,send,b,0']), false);
   });
 

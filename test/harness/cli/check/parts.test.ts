@@ -1,4 +1,4 @@
-/** Parts of `npm run check`: the guessed spec, its budget and progress, and the tables of its help. */
+/** Parts of `npm run check`: spec inference, the budget, progress, and the help. */
 import assert from 'node:assert/strict';
 import { deadlineBudget } from '../../../../harness/checkers/budget.ts';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
@@ -14,7 +14,7 @@ import { parseDrawing } from '../../checkers/notation.ts';
 import { check, fileIn } from './inProcess.ts';
 
 describe('the spec of a history', () => {
-  it('is guessed from the operations, and from what reads answered', () => {
+  it('is inferred from the operations and the results of reads', () => {
     const guess = (drawing: string): string | undefined =>
       inferSpecs(History.of(parseDrawing(drawing).history))[0]?.name;
     assert.equal(guess('p0  |- read -> 1 -|'), 'register');
@@ -41,7 +41,7 @@ describe('a deadline budget', () => {
   });
 });
 
-describe('the help of check', () => {
+describe('the usage of check', () => {
   it('fits in 65 lines of 80 columns, and gives the exit codes', () => {
     let help = '';
     checkCommand()
@@ -51,7 +51,7 @@ describe('the help of check', () => {
     assert.match(help, /Exit codes: 0 valid/);
   });
 
-  it('is needed when there is no file, or an unknown choice', async () => {
+  it('requires a file, and rejects an unknown choice', async () => {
     const parse = (...args: string[]): Promise<unknown> =>
       checkCommand()
         .exitOverride()
@@ -68,7 +68,7 @@ describe('check --list', () => {
     list = (await check('--list')).stdout;
   });
 
-  it('lists every format with how it is read, and every level that a spec can be judged for', () => {
+  it('lists every format with its defaults, and every level that a spec can be checked for', () => {
     for (const { name, meaning } of historyFormats)
       assert(list.includes(`${name}: ${meaning}\n    operations: --nil-read `));
     for (const { name } of specs) assert(new RegExp(`^  .*\\b${name}\\b.*:$`, 'm').test(list), name);
@@ -83,10 +83,10 @@ describe('check --list', () => {
   });
 });
 
-describe('the histories that the help shows', () => {
+describe('the sample histories in the help', () => {
   const folder = temporaryFolder();
   for (const [name, text] of Object.entries(ownHistories))
-    it(`${name} is judged`, async () => {
+    it(`${name} is valid`, async () => {
       const { exitCode, stdout, stderr } = await check(fileIn(folder(), name, text));
       assert.deepEqual([exitCode, stderr], [0, '']);
       assert.match(stdout, /linearizable holds/);

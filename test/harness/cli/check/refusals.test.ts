@@ -1,4 +1,4 @@
-/** What `npm run check` refuses, and what it says then. */
+/** The inputs that `npm run check` rejects, and its error messages. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ describe('npm run check', () => {
   const folder = temporaryFolder();
   const file = (name: string, text: string): string => fileIn(folder(), name, text);
 
-  it('refuses a file after it has judged the others', async () => {
+  it('checks the other files before it reports a rejected one', async () => {
     const written: string[] = [];
     const streams = { stdout: { write: (text: string) => written.push(text) }, stderr: { write: () => 0 } };
     const bad = file('bad.jsonl', '{}\n');
@@ -43,7 +43,7 @@ describe('npm run check', () => {
     ['it is binary', '\x00\x01\x02'],
     ['it is in another format', '[{:process 0'],
   ] as const)
-    it(`refuses a file when ${what}, with its name and line`, async () => {
+    it(`rejects a file when ${what}, with its name and line`, async () => {
       const path = file('x.jsonl', text);
       await assert.rejects(check(path, '--spec', 'register'), (error: unknown) => {
         assert(error instanceof UsageError);
@@ -53,7 +53,7 @@ describe('npm run check', () => {
       });
     });
 
-  it('says what a file is that stands beside histories, and what to do with it', async () => {
+  it('identifies reports, results and other files that are not histories, and gives a hint', async () => {
     const page = { kind: 'an HTML page', text: '<!DOCTYPE html>\n<html lang="en">' };
     const results = {
       kind: 'the results of a run',
@@ -77,7 +77,7 @@ describe('npm run check', () => {
       );
   });
 
-  it('reads a history that begins as such a file does', async () => {
+  it('reads a history that starts like a manifest, a config or results', async () => {
     const history = [
       { client: 0, op: 'write', value: 1, start: 1, end: 2 },
       { client: 1, op: 'read', value: 1, start: 3, end: 4 },
@@ -91,7 +91,7 @@ describe('npm run check', () => {
       assert.equal((await rowOf(file('a.json', JSON.stringify({ ...beginning, history })))).valid, true);
   });
 
-  it('refuses operations and values that the spec does not have, with the line', async () => {
+  it('rejects operations and values that the spec does not have, with the line', async () => {
     const path = file('a.jsonl', lines(stale));
     await assert.rejects(
       check(path, '--spec', 'queue'),
@@ -116,13 +116,13 @@ describe('npm run check', () => {
     );
   });
 
-  it('says to a program in Python how to write JSON', async () => {
+  it('suggests json.dumps for printed Python dicts', async () => {
     const events = "{'process': 0, 'type': 'invoke', 'f': 'write', 'value': 1}\n";
     for (const text of [events, `[${events}]`])
       await assert.rejects(check(file('a.jsonl', text)), /a\.jsonl:1: expected JSON, .*json\.dumps\(event\)/);
   });
 
-  it('guesses no single value where reads list what was written one by one', async () => {
+  it('does not infer a register if reads return lists of separately written values', async () => {
     const path = file(
       'a.jsonl',
       lines(parseDrawing('p0  |- write 1 -|  |- write 2 -|  |- read -> [1,2] -|').history),
@@ -133,7 +133,7 @@ describe('npm run check', () => {
     assert.equal((await check(whole)).exitCode, 0);
   });
 
-  it('refuses an initial value of what always starts empty, and of the wrong form', async () => {
+  it('rejects an initial value of the wrong type, or for a spec that always starts empty', async () => {
     for (const drawing of [
       '|- acquire a -> 1 -|',
       '|- generate -> 1 -|',
@@ -154,7 +154,7 @@ describe('npm run check', () => {
     );
   });
 
-  it('refuses names that it does not know, and files that are not there', async () => {
+  it('rejects unknown names and missing files', async () => {
     const path = file('a.jsonl', lines(valid));
     await assert.rejects(
       check(path, '--spec', 'registr'),

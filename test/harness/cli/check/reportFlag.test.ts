@@ -18,7 +18,7 @@ describe('check --report', () => {
     );
   });
 
-  it('rejects several files, a place that cannot be written, and overwriting a history', async () => {
+  it('rejects several files, an unwritable path, and overwriting a history', async () => {
     const history = join(folder(), 'history.edn');
     copyFileSync(sample, history);
     await assert.rejects(

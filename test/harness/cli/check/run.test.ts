@@ -1,4 +1,4 @@
-/** `npm run check` on the folder of a run: it tells what the run itself told. */
+/** `npm run check` on a run folder reports what the run itself reported. */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
@@ -17,7 +17,7 @@ const { config, history, results } = syntheticRun({
   staleRead: true,
 });
 
-describe('npm run check of a run', () => {
+describe('npm run check on a run folder', () => {
   const folder = temporaryFolder();
 
   function stored(kept: Results, events = history): RunPaths {
@@ -37,7 +37,7 @@ describe('npm run check of a run', () => {
     assert.doesNotMatch(stdout, /non-linearizable|counterexample/);
   });
 
-  it('judges nothing where the program could not be judged, says why, and exits with 3', async () => {
+  it('skips the check if the program could not be tested, says why, and exits with 3', async () => {
     const problem: Problem = { kind: 'api', explanation: 'team-7 does not answer read\n  read: GET /get/k1' };
     const { folder: run } = stored({ ...results, valid: 'unknown', problem });
     const { exitCode, stdout } = await check(run);
@@ -51,7 +51,7 @@ describe('npm run check of a run', () => {
     );
   });
 
-  it('judges a history whose old results cannot be read', async () => {
+  it('checks a history whose stored results are corrupt', async () => {
     const paths = stored(results);
     writeFileSync(paths.results, '{"problem":');
     assert.equal((await check(paths.folder)).exitCode, 1);

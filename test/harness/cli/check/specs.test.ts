@@ -1,13 +1,13 @@
 /**
- * `npm run check` on what public test suites write: what their operations act on is understood, or asked for; it is never
- * judged as something else.
+ * `npm run check` on the histories of public test suites. It infers the right spec or asks for one, and never checks
+ * against a wrong one.
  */
 import assert from 'node:assert/strict';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { assertAmbiguous, check, fileIn } from './inProcess.ts';
 
-/** An operation after the other, in EDN; without an answer it repeats the question, after `?` it has none. */
+/** One sequential operation, in EDN. The output defaults to the input; `?` means that it is indeterminate. */
 type Step = readonly [process: number, f: string, asked: string, answered?: string];
 
 function edn(steps: readonly Step[]): string {
@@ -24,7 +24,7 @@ function edn(steps: readonly Step[]): string {
     .join('');
 }
 
-describe('npm run check understands what operations act on', () => {
+describe('npm run check infers the spec', () => {
   const folder = temporaryFolder();
 
   /** The spec and the verdict. */
@@ -34,7 +34,7 @@ describe('npm run check understands what operations act on', () => {
     return [row.spec, row.valid];
   }
 
-  /** That somebody has to say what it is. */
+  /** Asserts a usage error that asks the user to choose. */
   async function asks(steps: readonly Step[], what: RegExp, ...flags: readonly string[]): Promise<void> {
     await assert.rejects(judged(steps, ...flags), (error: unknown) => {
       assert(error instanceof UsageError, String(error));
@@ -46,7 +46,7 @@ describe('npm run check understands what operations act on', () => {
   const ambiguous = (steps: readonly Step[], choice: RegExp, ...flags: readonly string[]): Promise<void> =>
     assertAmbiguous(choice, fileIn(folder(), 'a.edn', edn(steps)), ...flags);
 
-  it('registers with versions, in the forms [version value] and {value, version}', async () => {
+  it('for versioned registers, in the forms [version value] and {value, version}', async () => {
     const written: readonly Step[] = [
       [0, 'write', '[7 [nil 3]]', '[7 [1 3]]'],
       [0, 'cas', '[7 [nil [3 4]]]', '[7 [2 [3 4]]]'],
@@ -74,7 +74,7 @@ describe('npm run check understands what operations act on', () => {
     ]);
   });
 
-  it('sets whose elements are rows', async () => {
+  it('for sets whose elements are rows', async () => {
     const added: readonly Step[] = [
       [0, 'add', '0', '{:val 0, :sts 17}'],
       [0, 'add', '1', '{:val 1, :sts 18}'],
@@ -92,7 +92,7 @@ describe('npm run check understands what operations act on', () => {
     );
   });
 
-  it('banks that list balances in the order of the accounts', async () => {
+  it('for banks that list balances in account order', async () => {
     const transfer = (from: number, to: number): Step => [
       0,
       'transfer',
@@ -107,7 +107,7 @@ describe('npm run check understands what operations act on', () => {
     );
   });
 
-  it('banks of which nobody says whether accounts may go below zero', async () => {
+  it('for banks, and asks whether overdrafts are allowed', async () => {
     const transfers: readonly Step[] = [
       [1, 'read', 'nil', '{0 10, 1 5}'],
       [0, 'transfer', '{:from 1, :to 0, :amount 9}'],
@@ -124,7 +124,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged(opened), ['bank', false]);
   });
 
-  it('locks that answer who holds them, asked with a fresh id', async () => {
+  it('for locks that take a fresh id and return their holder', async () => {
     const acquire = (id: string, client: string, fence: number): Step => [
       0,
       'acquire',
@@ -153,7 +153,7 @@ describe('npm run check understands what operations act on', () => {
     );
   });
 
-  it('queues that may be out of order, or repeat elements', async () => {
+  it('for queues, and asks whether they may reorder or repeat elements', async () => {
     const put: readonly Step[] = [
       [0, 'enqueue', '1'],
       [0, 'enqueue', '2'],
@@ -172,7 +172,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged([...put, ...take('2', 'nil')]), ['queue', false]);
   });
 
-  it('tokens of a lock, besides its holders', async () => {
+  it('for locks that return a named token, and checks the tokens', async () => {
     const handed = (token: number): Step[] => [
       [0, 'acquire', '"a"', '{:token 5}'],
       [0, 'release', '"a"'],
@@ -182,7 +182,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged(handed(4)), ['lock', false]);
   });
 
-  it('tokens that nothing names, where they matter', async () => {
+  it('for locks that return a bare number, and asks whether it is a fencing token', async () => {
     const handed = (token: string): Step[] => [
       [0, 'acquire', 'nil', '5'],
       [0, 'release', 'nil'],
@@ -197,14 +197,14 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged(kept('5')), ['lock', false]);
   });
 
-  it('no object at all where reads answer what nothing wrote, with parts of its own', async () => {
+  it('unless reads return structured values and nothing was written', async () => {
     await asks(
       [[0, 'read', 'nil', '{:accounts {0 10}, :total 10}']],
       /nothing was written.*--initial.*--spec/,
     );
   });
 
-  it('a later write that is seen without an earlier one', async () => {
+  it('unless reads list separate writes, which needs --spec write-order', async () => {
     const seen = (answer: string): Step[] => [
       [0, 'write', '1'],
       [1, 'write', '2'],
@@ -215,7 +215,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged(seen('[2]'), '--spec', 'write-order'), ['write-order', false]);
   });
 
-  it('blames no replica that lags behind where the nodes are not named', async () => {
+  it('for counters, and leaves convergence unknown for a lagging read without node names', async () => {
     const early: readonly Step[] = [
       [0, 'add', '3'],
       [1, 'read', 'nil', '0'],
@@ -227,7 +227,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged(invented, '--guarantee', 'convergence'), ['counter', false]);
   });
 
-  it('operations that are called otherwise than in the specs', async () => {
+  it('from synonyms of operation names', async () => {
     const read = (answer: string, f = 'read'): Step => [1, f, 'nil', answer];
     const counted: readonly Step[] = [
       [0, 'inc', 'nil'],
@@ -254,7 +254,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged([...polled, read('1', 'poll'), read('2', 'poll')]), ['queue', true]);
   });
 
-  it('pushes and pops of a stack, or of a queue if somebody says so', async () => {
+  it('for stacks, and asks whether FIFO pushes and pops are a queue', async () => {
     const pushed: readonly Step[] = [
       [0, 'push', '1'],
       [0, 'push', '2'],
@@ -272,7 +272,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged(first, '--spec', 'queue'), ['queue', true]);
   });
 
-  it('increments that answer the sum, or something else', async () => {
+  it('for increments that return the sum, and asks if they return something else', async () => {
     const answered = (...answers: readonly string[]): Step[] =>
       answers.map((answer) => [0, 'inc', 'nil', answer]);
     assert.deepEqual(await judged(answered('1', '2')), ['summing-counter', true]);
@@ -285,7 +285,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged([...answered('0', '1'), read], '--spec', 'counter'), ['counter', true]);
   });
 
-  it('judges by the spec that is named, and says what speaks against it', async () => {
+  it('unless --spec is given, and then warns about evidence against it', async () => {
     const steps: readonly Step[] = [
       [0, 'write', '5'],
       [1, 'read', 'nil', '{:value 5, :version 1}'],
@@ -297,7 +297,7 @@ describe('npm run check understands what operations act on', () => {
     assert.deepEqual(await judged(steps, '--spec', 'versioned-register'), ['versioned-register', true]);
   });
 
-  it('names --initial where a register begins with what nothing wrote', async () => {
+  it('for registers, and suggests --initial if the first read returns an unwritten value', async () => {
     const path = fileIn(folder(), 'a.edn', edn([[0, 'read', 'nil', ':nil']]));
     const { exitCode, stdout } = await check(path);
     assert.equal(exitCode, 2);

@@ -1,10 +1,10 @@
-/** `npm run check` on tables and JSON as programs print them: each gets the verdict of the same history in events. */
+/** `npm run check` on tables and JSON as programs print them. Each must get the verdict of the equivalent events. */
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { parseDrawing } from '../../checkers/notation.ts';
 import { check, fileIn, lines, type Row, rowOf } from './inProcess.ts';
 
-/** Two writes, and a read of the first one that begins later, or with the second write. */
+/** Two writes, and a read of the first value that starts after the second write or together with it. */
 const table = (readAt: number): readonly (readonly string[])[] => [
   ['client', 'op', 'key', 'value', 'output', 'start', 'end'],
   ['c2', 'read', 'x', '', '1', String(readAt), '60'],
@@ -38,7 +38,7 @@ function inOneCell(
   return joined([[client, op, ...others], ...calls], ',');
 }
 
-/** The same table as people save it. */
+/** The same table in various layouts. */
 const forms: Readonly<Record<string, (rows: readonly (readonly string[])[]) => string>> = {
   'with commas': (rows) => joined(rows, ','),
   'with semicolons': (rows) => joined(rows, ';'),
@@ -157,7 +157,7 @@ describe('npm run check on tables', () => {
   ];
 
   for (const [how, form] of Object.entries(forms))
-    it(`${how}: the verdict of the same events`, async () => {
+    it(`${how}: same verdict as the equivalent events`, async () => {
       for (const readAt of [50, 30] as const) {
         const clean = await rowOf(file('clean.jsonl', lines(parseDrawing(twins[readAt]).history)));
         assert.equal(clean.valid, readAt === 30);
@@ -171,7 +171,7 @@ describe('npm run check on tables', () => {
       }
     });
 
-  it('asks which column is what, with those that were found, and takes the answer', async () => {
+  it('lists the columns if it cannot identify them, and accepts --columns', async () => {
     const path = file('a.csv', joined(renamed(table(50), 'who,what,which,that,then,t0,t1'), ','));
     await assert.rejects(
       check(path),
@@ -188,10 +188,10 @@ describe('npm run check on tables', () => {
     await assert.rejects(check(path, '--columns', 'what'), /ROLE=NAME pairs.*'what'; roles: process, f/);
   });
 
-  it('takes nothing from a column without a name, and asks which of two columns is meant', async () => {
+  it('ignores an unnamed column, and rejects a duplicate one', async () => {
     const rows = ['0,a,write,1,1,2', '1,b,read,1,3,4'];
     const named = (names: string): string => file('a.csv', [names, ...rows].join('\n'));
-    // There is no key, and the number of a row is none.
+    // There is no key, and the row number must not become one.
     assert.equal((await rowOf(named(',client,op,value,start,end'))).valid, true);
     await assert.rejects(
       check(named('value,client,op,value,start,end')),
@@ -227,9 +227,9 @@ describe('npm run check on tables', () => {
     );
   });
 
-  it('claims no order that coarse times do not prove', async () => {
+  it('infers no order that coarse timestamps do not prove', async () => {
     const head = 'client,op,key,value,start,end\n';
-    // Both clients go on at once: no order of events has both reads beside both writes.
+    // Both clients continue at the same instant, and no order of events makes both reads concurrent with both writes.
     const crossed = `${head}1,write,x,1,1,5\n1,read,y,,5,9\n2,write,y,1,1,5\n2,read,x,,5,9\n`;
     assert.equal((await rowOf(file('a.csv', crossed))).valid, 'unknown');
     const own = `${head}1,write,x,1,1,5\n1,read,x,,5,9\n2,write,y,1,1,5\n2,read,y,1,5,9\n`;
@@ -238,7 +238,7 @@ describe('npm run check on tables', () => {
     assert.equal((await rowOf(file('a.csv', touching))).valid, true);
   });
 
-  it('compares times by their units, and says how late a read was only where it knows them', async () => {
+  it('converts time units, and reports staleness in time only if the units are known', async () => {
     const told = async (names: string, times: string): Promise<string> => {
       const [a, b, c, d] = times.split(' ');
       const text = `op,value,${names}\nwrite,1,${a},${b}\nread,,${c},${d}\n`;
@@ -264,12 +264,12 @@ describe('npm run check on tables', () => {
     assert.equal(await told('start,end', '1 2 3 4'), 'at most 1 version');
     assert.equal(await told('start_ms,latency_us', '0 999 1.5 500'), 'at most 1 version and 0.501 ms');
     await assert.rejects(told('start,latency', '0 9 15 5'), /a\.csv:2: start and latency need units/);
-    // It may be midnight.
+    // The times may span midnight.
     await assert.rejects(
       told('start,end', '23:59:58 23:59:59 00:00:01 00:00:02'),
       /a\.csv:3: expected a time in start, found "00:00:01"\. Use one form/,
     );
-    // 2 ms are after 1500 µs.
+    // 2 ms is later than 1500 µs.
     assert.equal(await told('start_us,end_ms', '0 2 1500 3'), 'linearizable holds');
     await assert.rejects(
       told('start,end', '1ms 2ms 3 4'),
@@ -277,7 +277,7 @@ describe('npm run check on tables', () => {
     );
   });
 
-  it('puts the statements of a transaction together', async () => {
+  it('groups statements into transactions', async () => {
     const judged = async (...rows: readonly string[]): Promise<unknown> => {
       const timed = rows.map((row, at) => `${row},${2 * at},${2 * at + 1}`);
       const path = file('a.csv', ['txn,client,op,key,value,start,end', ...timed].join('\n'));
@@ -285,7 +285,7 @@ describe('npm run check on tables', () => {
       return [spec, valid];
     };
     const written = ['1,a,BEGIN,,', '1,a,UPDATE,x,1', '1,a,update,y,1'];
-    // The second read is stale, and right in its transaction.
+    // The second read is stale, but consistent within its transaction.
     const repeated = ['2,b,SELECT,x,', ...written, '1,a,COMMIT,,', '2,b,SELECT,x,', '2,b,COMMIT,,'];
     assert.deepEqual(await judged(...repeated), ['rw-register', true]);
     const fractured = ['2,b,select,x,1', '2,b,select,y,', '2,b,commit,,'];
@@ -293,7 +293,7 @@ describe('npm run check on tables', () => {
     const seen = ['2,b,select,x,1', '2,b,select,y,1', '2,b,commit,,'];
     assert.deepEqual(await judged(...written, ...seen), ['rw-register', true], 'its commit is not known');
     assert.deepEqual(await judged(...written, '1,a,ROLLBACK,,', ...seen), ['rw-register', false]);
-    // Where each has one statement, nothing is put together.
+    // Transactions of one statement each are treated as plain operations.
     assert.deepEqual(await judged('1,a,write,x,1', '2,a,cas,x,1 2', '3,a,read,x,2'), ['cas-register', true]);
     await assert.rejects(
       judged(...written, '1,a,vacuum,,'),
@@ -301,7 +301,7 @@ describe('npm run check on tables', () => {
     );
   });
 
-  it('names the line of what it cannot read', async () => {
+  it('gives the line number of a malformed row', async () => {
     const head = 'op,value,start,end\nread,1,1,2\n';
     for (const [row, problem] of [
       ['read,1,soon,2', /a\.csv:3: expected a time in start, found "soon"/],

@@ -24,7 +24,7 @@ describe('npm run check on transactions', () => {
   ];
   const objects = (done: readonly Done[]): unknown => done.map(([op, key, value]) => ({ op, key, value }));
 
-  it('takes an object with a list of what was done for one transaction', async () => {
+  it('treats an object with a list of operations as one transaction', async () => {
     const rows = (y: number | null): readonly unknown[] =>
       [written, seen(y)].map((done, at) => ({
         session: at,
@@ -43,7 +43,7 @@ describe('npm run check on transactions', () => {
     }
   });
 
-  it('knows what was done from objects in the value of an event', async () => {
+  it('reads micro-operations given as objects in the value of an event', async () => {
     const events = (y: number | null): string =>
       [written, seen(y)]
         .flatMap((done, process) =>
@@ -55,7 +55,7 @@ describe('npm run check on transactions', () => {
     assert.deepEqual(await judged(events(null)), ['rw-register', false]);
   });
 
-  it('asks whether rows were there at first that nothing wrote, and takes the answer', async () => {
+  it('gives no verdict if an unwritten value may be the initial one, and accepts --initial', async () => {
     const read = (...values: readonly number[]): string =>
       values
         .flatMap((value) =>
@@ -75,7 +75,7 @@ describe('npm run check on transactions', () => {
     assert.deepEqual(await judged(read(0, 7), '--initial', '0'), ['rw-register', false]);
   });
 
-  it('knows statements under other names, and of several tables', async () => {
+  it('recognizes synonyms of statements, and keys in several tables', async () => {
     const done = (op: string, table: string, value: number): object => ({ op, table, key: 'x', value });
     const rows = (seen: number): string =>
       [[done('put', 'a', 1), done('insert', 'b', 2)], [done('SELECT', 'a', seen)]]
@@ -85,7 +85,7 @@ describe('npm run check on transactions', () => {
     assert.deepEqual(await judged(rows(2)), ['rw-register', false]);
   });
 
-  it('blames nobody for a transaction that was not committed', async () => {
+  it('does not expect the writes of an uncommitted transaction to be visible', async () => {
     const transaction = (op: string, value: number, ended: object): string =>
       `${JSON.stringify({ session: value, ops: [{ op, key: 'x', value }], ...ended })}\n`;
     const times = (start: number): object => ({ start, end: start + 1 });
@@ -102,7 +102,7 @@ describe('npm run check on transactions', () => {
     }
   });
 
-  it('leaves open what a transaction did of which a statement has an error', async () => {
+  it('treats a transaction as indeterminate if a statement has an error', async () => {
     const rows = (error: string): string =>
       `txn,client,op,key,value,error,start,end\n1,a,write,x,1,,0,1\n1,a,write,y,1,,2,3\n` +
       `2,b,write,x,2,,4,5\n2,b,write,y,2,${error},6,7\n3,a,read,x,1,,8,9\n3,a,read,y,1,,10,11\n`;
@@ -110,7 +110,7 @@ describe('npm run check on transactions', () => {
     assert.deepEqual(await judged(rows(''), '--format', 'csv'), ['rw-register', false]);
   });
 
-  it('asks for the numbers of transactions where each has the same', async () => {
+  it('rejects a table whose transaction ids are all 0', async () => {
     const rows = (txn: number): string =>
       `client,tx,op,key,value,start,end\na,${txn},write,x,1,0,1\na,${txn},write,x,2,2,3\nb,${txn},read,x,2,4,5\n`;
     await assert.rejects(judged(rows(0), '--format', 'csv'), /transaction ids in tx, found 0 in every row/);

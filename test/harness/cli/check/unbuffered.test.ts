@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 
-describe('output that is written at once', () => {
-  it('goes on after Ctrl-C ended a write in the middle', async () => {
+describe('unbuffered output', () => {
+  it('still works after Ctrl-C interrupts a write', async () => {
     const program = join(import.meta.dirname, 'interruptedWriting.ts');
     const endOf = async (): Promise<string> => {
       const child = spawn(process.execPath, ['--import', 'tsx', program], {

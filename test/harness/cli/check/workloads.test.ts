@@ -51,7 +51,7 @@ describe('check on the workloads of Maelstrom and Jepsen', () => {
           assert.equal(verdict(sent + reads, options), false);
     });
 
-    it('keeps the marks when it sorts or exports a history', () => {
+    it('keeps the :final? marks when it sorts or exports a history', () => {
       const at = (time: number): string => `, :time ${time}`;
       const unsorted =
         ok(1, 'read', 'nil', '[]', `${at(90)}, :final? true`) +

@@ -1,4 +1,4 @@
-/** `npm run node`: one node by hand. */
+/** `npm run node`: starting a single node manually. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +16,7 @@ const run = (line: string): Promise<unknown> =>
   nodeCommand().exitOverride().parseAsync(line.split(' '), { from: 'user' });
 
 describe('npm run node', () => {
-  it('runs one node in the foreground, says how to ask it, and ends with 0 when told to', async () => {
+  it('runs one node in the foreground, prints example requests, and exits with 0 on SIGTERM', async () => {
     const line = '--model raft --id 2 --port 0 --peers 7001,7003';
     const args = [commandLine, 'node', ...line.split(' ')];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
@@ -33,13 +33,13 @@ describe('npm run node', () => {
     child.kill('SIGTERM');
     const [code] = (await closed) as [number | null];
     assert.deepEqual({ code, stderr, node: status.node }, { code: 0, stderr: '', node: 'n2' });
-    // The ids that are left go to the peers, in the order of their ports.
+    // The peers get the remaining ids, in the order of their ports.
     assert.match(stdout, /peers: n1 at http:\/\/127\.0\.0\.1:7001, n3 at http:\/\/127\.0\.0\.1:7003/);
     assert.match(stdout, /curl '.*\/get\/k1'/);
     assert.match(stdout, /curl -X POST '.*\/put' -d '\{"key":"k1","value":1\}'/);
   });
 
-  it('counts from 0 where a course does, and tells by the ports which way is meant', async () => {
+  it('allows crdt ids that start at 0, and detects them from the ports', async () => {
     const started = async (line: string): Promise<string> => {
       const child = spawn(process.execPath, [commandLine, 'node', ...line.split(' ')], {
         stdio: ['ignore', 'pipe', 'inherit'],
@@ -70,7 +70,7 @@ describe('npm run node', () => {
     assert.ok(usual.startsWith('n1 of crdt') && !usual.includes(note), usual);
   });
 
-  it('refuses what cannot be, and says what would be right', async () => {
+  it('rejects invalid flags with a helpful message', async () => {
     const cases: [string, RegExp][] = [
       ['--model rft --id 1 --port 0', /unknown model 'rft'.*Did you mean 'raft'/],
       ['--model raft --id 0 --port 0', /--id 0 is only allowed for crdt; other ids start at 1/],
@@ -92,7 +92,7 @@ describe('npm run node', () => {
       await assert.rejects(run(line), { name: UsageError.name, message }, line);
   });
 
-  it('says which folder stands in the way of its data', async () => {
+  it('names the path that blocks its data folder', async () => {
     for (const [folder, { name }, message] of [
       ['/dev/null/data', UsageError, /^cannot create the data folder: \/dev\/null: it is a file.* --data$/],
       ['/proc/self', HarnessError, /^cannot store data in \/proc\/self: .* --data$/],
@@ -103,7 +103,7 @@ describe('npm run node', () => {
     }
   });
 
-  it('leaves no folder behind, whenever and however often it is told to end', async () => {
+  it('leaves no folder behind after early or repeated signals', async () => {
     const temporary = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
     const args = [commandLine, 'node', '--model', 'raft', '--id', '1', '--port', '0'];
     const env = { ...process.env, TMPDIR: temporary };

@@ -1,4 +1,4 @@
-/** A broken program costs its own points, whatever it does, and leaves nothing. */
+/** A broken program loses only its own points, whatever it does, and leaves nothing behind. */
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ const rubric = {
 
 const namesWhere = (isMeant: (answer: string | undefined) => boolean): readonly string[] =>
   Object.entries(brokenPrograms).flatMap(([name, { answer }]) => (isMeant(answer) ? [name] : []));
-/** Each class has a right program, too, which must not be hurt. The second one belongs to the long tests. */
+/** Each class includes a correct program, which must be unaffected. The second class runs only in the long tests. */
 const classes = {
   'that run badly': namesWhere((answer) => answer === undefined),
   ...(process.env['ORDEAL_LONG'] !== undefined && {
@@ -36,7 +36,7 @@ describe('programs', () => {
   }
 
   for (const [kind, names] of Object.entries(classes))
-    it(`${kind} lose their own points, for a reason that says what is wrong, and leave nothing behind`, async () => {
+    it(`${kind} lose only their own points, with a specific reason, and leave nothing behind`, async () => {
       const [submissions, outside, temporary, out] = ['class', 'outside', 'temporary', 'out'].map((name) => {
         const place = join(folder(), name);
         mkdirSync(place);

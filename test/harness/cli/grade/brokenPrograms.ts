@@ -1,25 +1,25 @@
-/**
- * Programs as they are handed in on a bad day: stores of one node, each with one thing wrong. All that they reach for belongs to
- * the test which makes them.
- */
+/** Broken submissions: single-node stores with one defect each. They touch only resources that the test owns. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 interface Program {
   /** Runs before the server listens. */
   readonly first?: string;
-  /** Sends `body`, as the right program does with `response.end(JSON.stringify(body))`. */
+  /** Sends `body`. The correct program uses `response.end(JSON.stringify(body))`. */
   readonly answer?: string;
-  /** Its node has to be ready so soon; where another limit ends it, there is more time than a busy machine takes. */
+  /**
+   * The start-up timeout. The default is generous, so that a busy machine does not hit it before the limit under
+   * test.
+   */
   readonly readySeconds?: number;
-  /** What the reason says for which its item is lost; null where its points stay. */
+  /** The expected reason for losing the item; null if the program keeps its points. */
   readonly lostFor: RegExp | null;
 }
 
 const mebibyte = `' '.repeat(2 ** 20)`;
 const markup = '</script><script>document.title = "taken over"</script>';
 
-/** By the names of their folders. */
+/** Keyed by folder name. */
 export const brokenPrograms: Readonly<Record<string, Program>> = {
   right: { lostFor: null },
   'never-ready': {
@@ -40,7 +40,7 @@ export const brokenPrograms: Readonly<Record<string, Program>> = {
     lostFor: /did not listen[^]+still starting/,
   },
   'eats-memory': {
-    // No more than shows it, since other tests run beside this one.
+    // Only just over the limit, since other tests run concurrently.
     answer: `globalThis.kept ??= Buffer.alloc(1.2 * 2 ** 30, 1)`,
     lostFor: /killed for using more than 1024 MiB of memory/,
   },
@@ -90,7 +90,7 @@ createServer(async (request, response) => {
 `;
 }
 
-/** Makes a folder for each. They know the path of `outside`, a folder that is not theirs. */
+/** Creates a folder for each program. Each is given the path `outside`, which is not its own folder. */
 export function makeBrokenPrograms(folder: string, outside: string, names: readonly string[]): void {
   for (const name of names) {
     const program = brokenPrograms[name] ?? { lostFor: null };

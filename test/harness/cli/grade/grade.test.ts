@@ -8,7 +8,7 @@ import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 describe('npm run grade', () => {
   const folder = temporaryFolder();
 
-  /** What the command says of two programs that would be graded next. */
+  /** The usage error that the command prints for these flags and two valid submissions. */
   async function refusal(...flags: readonly string[]): Promise<string> {
     const place = folder();
     for (const name of ['ana', 'bo']) {
@@ -43,7 +43,7 @@ describe('npm run grade', () => {
     assert.match(stderr, /install bubblewrap 0\.7\.0 or later/);
   });
 
-  it('refuses what it could not do with the results before it grades for hours', async () => {
+  it('rejects invalid output options before it starts grading', async () => {
     assert.match(await refusal('--roster', 'nowhere.csv'), /^error: cannot read the roster nowhere\.csv/);
     assert.match(
       await refusal('--reporter', 'gradescope=results.json'),

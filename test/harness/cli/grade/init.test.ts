@@ -13,7 +13,7 @@ describe('a hand-out', () => {
     ['quorum', 'python'],
     ['crdt', 'node'],
   ] as const) {
-    it(`starts as it is, and answers what its contract says: ${model} in ${template}`, async () => {
+    it(`runs unmodified and follows its documented API: ${model} in ${template}`, async () => {
       const out = join(folder, model);
       const made = await runCommand([
         'grade',
@@ -45,17 +45,17 @@ describe('a hand-out', () => {
     });
   }
 
-  it('asks for what the program is graded by, and no more', async () => {
+  it('has the same rubric that is used for grading', async () => {
     const out = join(folder, 'asked');
     const { code, stderr } = await runCommand(['grade', 'init', '--out', out]);
     assert.equal(code, 0, stderr);
     const handedOut = loadRubric(join(out, 'rubric.yaml'));
     assert.deepEqual(handedOut, loadRubric('quorum'));
-    // Majorities are right, and acknowledge a write while one node of three is away.
+    // Majority quorums are correct, and acknowledge a write while one of three nodes is down.
     assert(!JSON.stringify(handedOut).includes('read-one-write-all'));
   });
 
-  it('is never written over files of somebody', async () => {
+  it('never overwrites a folder that is not empty', async () => {
     const { code, stderr } = await runCommand(['grade', 'init', '--out', join(folder, 'quorum')]);
     assert.equal(code, 254);
     assert.match(stderr, /is not empty/);

@@ -5,7 +5,7 @@ import { runCommand } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { makeBrokenPrograms } from './brokenPrograms.ts';
 
-describe('a grading in three shards', () => {
+describe('grading in three shards', () => {
   const folder = temporaryFolder();
 
   async function graded(...words: readonly string[]): Promise<string> {
@@ -21,7 +21,7 @@ describe('a grading in three shards', () => {
     return Object.fromEntries(pages.sort().map((file) => [file, readFileSync(join(out, file), 'utf8')]));
   }
 
-  it('has the scores and pages of one call, in whatever order submissions and shards come', async () => {
+  it('gives the same scores and pages as a single run, in any order of submissions and shards', async () => {
     const at = (name: string): string => join(folder(), name);
     makeBrokenPrograms(at('class'), folder(), ['right', 'hangs', 'constant']);
     mkdirSync(at('class/empty'));
@@ -33,7 +33,7 @@ describe('a grading in three shards', () => {
     const whole = await graded(...submissions, ...flags, '--out', at('whole'));
     const shards = [3, 1, 2];
     for (const number of shards) {
-      // The journal knows all trials, whose times would differ else.
+      // Reuse the journal, because rerun trials would have different times.
       cpSync(at('whole'), at(`${number}`), { recursive: true, verbatimSymlinks: true });
       const part = ['--shard', `${number}/3`, '--out', at(`${number}`)];
       await graded(...submissions.toReversed(), ...flags, ...part);

@@ -107,7 +107,7 @@ describe('the live block', () => {
         assert.ok([...line].length <= Math.max(10, columns - 1), `${columns}: ${line}`);
   });
 
-  it('keeps its text whatever the styles', () => {
+  it('has the same text with and without styles', () => {
     const brackets: Paint = (style, text) => `<${style}>${text}</${style}>`;
     const state = stateOf(viewAt(12_000));
     const styled = renderLive(state, 100, brackets);
@@ -118,12 +118,12 @@ describe('the live block', () => {
     );
   });
 
-  it('passes no escape sequence of a node on to the terminal', () => {
+  it('does not pass escape sequences from nodes to the terminal', () => {
     const warnings = ['n2 exited: \u001b]0;owned\u0007\u001b[2J'];
     assert.doesNotMatch(renderLive(stateOf(viewAt(1, { warnings })), 200).join(''), /\p{Cc}/u);
   });
 
-  it('says so when nobody leads, and when nothing was answered yet', () => {
+  it('says when there is no leader and no latency yet', () => {
     assert.equal(leaderText({ leader: null, term: null }), 'no leader known');
     const lines = renderLive(stateOf(viewAt(1, { leader: null, latencyMs: null })), 100).join('\n');
     assert.match(lines, /no latency yet/);
@@ -139,7 +139,7 @@ describe('the live view in a terminal', () => {
     assert.equal(text.split('\u001b[?25h').length, 2);
   });
 
-  it('restores the cursor when the process exits in the middle', () => {
+  it('registers an exit handler to restore the cursor while it runs', () => {
     const before = process.listenerCount('exit');
     const live = new LiveView(config, new FakeStream(true));
     live.start();
@@ -155,13 +155,13 @@ describe('the live view in a terminal', () => {
     assert.ok(text.split('raft · register').length - 1 <= 10);
   });
 
-  it('writes no colours to a stream that has none', () => {
+  it('writes no colours to a stream that does not support them', () => {
     const text = conducted(new FakeStream(true), (live) => live.onView(viewAt(1_000)));
     assert.doesNotMatch(text, /\u001b\[[\d;]*m/);
   });
 });
 
-describe('the live view elsewhere', () => {
+describe('the live view without a terminal', () => {
   it('writes one line for each change of phase, fault and leader', () => {
     const text = conducted(new FakeStream(false), (live) => {
       live.onView(viewAt(100, { phase: 'warm-up' }));

@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { addRunFlags, settingsIn } from '../../../../harness/cli/jepsen/flags.ts';
 
 describe("Maelstrom's flags", () => {
-  it('mean what they do there', () => {
+  it('map to the equivalent settings', () => {
     const command = addRunFlags(new Command().allowExcessArguments(true));
     command.parse(
       [

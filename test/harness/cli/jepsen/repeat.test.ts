@@ -1,4 +1,4 @@
-/** The line that repeats a run, typed again as it stands, plans the same run: options, faults, schedule and all. */
+/** The repro command of a run plans the same run again, including its options, faults and schedule. */
 import assert from 'node:assert/strict';
 import { Command } from 'commander';
 import { addRunFlags, settingsIn } from '../../../../harness/cli/jepsen/flags.ts';
@@ -9,7 +9,7 @@ import { models } from '../../../../nodes/index.ts';
 import { referenceTarget } from '../../../../harness/targets/reference/target.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 
-/** The flags as the command line reads them. */
+/** Parses flags as the command line does. */
 function flagsOf(words: readonly string[]): RunSettings {
   return settingsIn(
     addRunFlags(new Command())
@@ -18,7 +18,7 @@ function flagsOf(words: readonly string[]): RunSettings {
   );
 }
 
-/** The words of a line as a shell splits them, behind `npm run jepsen --`. */
+/** Splits the words after `npm run jepsen --` as a shell would. */
 function wordsOf(line: string): string[] {
   const [, flags = ''] = /^npm run jepsen --(.*)$/.exec(line) ?? [];
   return [...flags.matchAll(/'([^']*)'|([^\s']+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? '');
@@ -36,7 +36,7 @@ function assertRepeats(words: readonly string[]): void {
   );
 }
 
-describe('the line that repeats a run', () => {
+describe('the repro command of a run', () => {
   for (const model of models) {
     it(`plans the same run of ${model.name}: every workload, every choice of every option`, () => {
       const seed = ['--model', model.name, '--seed', '7'];
@@ -45,7 +45,7 @@ describe('the line that repeats a run', () => {
       for (const option of model.options) {
         const values = option.type === 'choice' ? option.choices : [option.min, option.default];
         for (const value of values) {
-          // A level that every model with this workload can be asked for, so that no claim is too small to be judged.
+          // Every model can be checked for this level, even if its own claim is too weak to check.
           const set = ['--set', `${option.name}=${value}`, '--guarantee', 'no-lost-writes'];
           if (!isPossible([...seed, ...set])) continue;
           assertRepeats([...seed, ...set]);
@@ -56,7 +56,7 @@ describe('the line that repeats a run', () => {
     });
   }
 
-  it('plans the same run with quorums of other sizes than the cluster would have', () => {
+  it('plans the same run with non-default quorum sizes', () => {
     for (const sizes of [['r=1'], ['w=1'], ['r=1', 'w=1'], ['n=5', 'r=2', 'w=4'], ['n=1']])
       for (const nodes of [[], ['--nodes', '5']])
         if (isPossible(['--model', 'quorum', ...nodes, ...sets(sizes)]))
@@ -87,7 +87,7 @@ describe('the line that repeats a run', () => {
 
 const sets = (pairs: readonly string[]): string[] => pairs.flatMap((pair) => ['--set', pair]);
 
-/** Options that exclude each other are refused, and nothing is repeated then. */
+/** Conflicting options are rejected, so there is no run to repeat. */
 function isPossible(words: readonly string[]): boolean {
   try {
     planRun(referenceTarget(flagsOf(words)));

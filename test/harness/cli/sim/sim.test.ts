@@ -60,7 +60,7 @@ describe('npm run sim', () => {
   describe('with a broken invariant', () => {
     const out = temporaryFolder();
 
-    it('stores its shrunk form, which check mentions, and keeps the hash of the campaign', async () => {
+    it('stores the shrunk failure, which check mentions, and keeps the hash of the campaign', async () => {
       const args = [
         'sim',
         '--model',
@@ -100,7 +100,7 @@ describe('npm run sim', () => {
   describe('in shards', () => {
     const folder = temporaryFolder();
 
-    it('becomes the campaign of one machine, once they are merged', async () => {
+    it('gives the same result as an unsharded campaign after merging', async () => {
       const campaign = ['--bug', 'votes-twice', '--seeds', '20', '--seed', '1'];
       const { json: whole } = await simulate(...campaign);
       const files = await Promise.all(
@@ -127,7 +127,7 @@ describe('npm run sim', () => {
     });
   });
 
-  it('refuses what it does not know, with a suggestion', async () => {
+  it('rejects invalid flags with a suggestion', async () => {
     for (const [args, hint] of [
       [['--profile', 'crsh'], /Did you mean 'crash'/],
       [['--bug', 'vote-not-persistd'], /vote-not-persisted/],
@@ -142,7 +142,7 @@ describe('npm run sim', () => {
     }
   });
 
-  it('Ctrl-C ends it with what there is, and leaves nothing behind', async () => {
+  it('stops on Ctrl-C, and leaves nothing behind', async () => {
     const { child, ended } = startCommand([...short, '--seeds', '1000000', '--seed', '1', '--jobs', '2']);
     const isUnderWay = new Promise<void>((resolve) => {
       child.stderr?.on('data', () => {

@@ -19,7 +19,7 @@ describe('the summary of a campaign', () => {
   const told = (more: object): string =>
     stripVTControlCharacters(campaignSummary(simResultOf({ ...summary, ...more }, 29, flags)));
 
-  it('begins with the verdict on all seeds, and then its proofs', () => {
+  it('starts with the overall verdict, followed by the failures', () => {
     const clean = '✓ no violation found in 1 seed\n  1 seed, 1,331 operations, 29 seeds/min\nhash a1\n';
     assert.equal(told({}), clean);
     const failure = { seed: 7, profile: 'crash', kind: 'linearizable', explanation: 'a read was stale' };
@@ -29,7 +29,7 @@ describe('the summary of a campaign', () => {
     );
   });
 
-  it('names seeds that were not judged only where there are any, and last', () => {
+  it('counts unknown and vacuous seeds last, and only if there are any', () => {
     assert.match(
       told({ seeds: 9, unknown: 1, vacuous: 2 }),
       /^\? verdict unknown\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,

@@ -5,7 +5,7 @@ import { benchCases } from '../../../../../harness/bench/self/checkers/cases.ts'
 
 const page = readFileSync('harness/docs/performance.md', 'utf8');
 
-/** By the words of the first column, the last one in milliseconds. */
+/** Maps the first column to the last one, in milliseconds. */
 const aims = new Map(
   [...page.matchAll(/^\|(.*?)\|.*\|([\d.]+) (ms|s)\|$/gm)].map(
     ([, name = '', amount, unit]) =>
@@ -13,10 +13,10 @@ const aims = new Map(
   ),
 );
 
-describe('the table of benchmarks', () => {
-  it('has the aims of the cases that it names one by one', () => {
+describe('the performance table in the manual', () => {
+  it('has the same targets as the cases that it names', () => {
     const named = benchCases.filter(({ meaning }) => aims.has(meaning));
-    assert(named.length >= 5, `only ${named.length} of the cases are found there`);
+    assert(named.length >= 5, `only ${named.length} of the cases are in the table`);
     for (const { meaning, aimMs } of named) assert.equal(aims.get(meaning), aimMs, meaning);
   });
 });

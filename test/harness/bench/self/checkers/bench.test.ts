@@ -23,14 +23,14 @@ const measured = (milliseconds: number, result = 'valid', expected = 'valid'): M
 });
 
 describe('bench:checkers', () => {
-  it('sums the rounds of a case up', () => {
+  it('summarizes the rounds of a case', () => {
     const summary = summaryOf(benchCase('a', 10), [measured(30), measured(10), measured(20)]);
     assert.deepEqual(summary.milliseconds, [10, 20, 30]);
     assert.equal(summary.medianMs, 20);
     assert.equal(summary.peakMib, 30);
   });
 
-  it('knows an answer that is not the expected one, in any round', () => {
+  it('detects an unexpected result in any round', () => {
     const isExpected = (...rounds: Measured[]): boolean => summaryOf(benchCase('a', 1), rounds).isExpected;
     assert.ok(isExpected(measured(1), measured(1)));
     assert.ok(!isExpected(measured(1), measured(1, 'unknown: no time')));
@@ -40,7 +40,7 @@ describe('bench:checkers', () => {
     assert.ok(!isExpected(measured(1, 'invalid: G0')));
   });
 
-  it('shows figures beside their aims', () => {
+  it('shows measurements next to their targets', () => {
     const summaries = [
       summaryOf(benchCase('small', 10), [measured(9)]),
       summaryOf(benchCase('large', 10), [measured(90, 'unknown: no time')]),
@@ -59,13 +59,13 @@ describe('bench:checkers', () => {
     ]);
   });
 
-  it('has cases with names of their own, and grows only between them', () => {
+  it('has unique case names, and growth pairs that refer to them', () => {
     const names = benchCases.map(({ name }) => name);
     assert.equal(new Set(names).size, names.length);
     for (const { small, large } of growths) assert.ok(names.includes(small) && names.includes(large));
   });
 
-  it('measures a case in a process of its own, and prints JSON that its schema describes', async () => {
+  it('measures a case in its own process, and prints JSON that matches its schema', async () => {
     const { code, stdout, stderr } = await runCommand([
       'bench-checkers',
       '--only',
@@ -87,7 +87,7 @@ describe('bench:checkers', () => {
     assert.match(stderr, /^cas-30-clients: .* ms/);
   });
 
-  it('refuses words that no case has, and a folder that is not there', async () => {
+  it('rejects a filter that matches no case, and a missing folder', async () => {
     for (const [args, words] of [
       [['--only', 'nonsense'], /no case matches 'nonsense'.*reading-1m/],
       [['--histories', '/nowhere'], /\/nowhere is not a folder/],

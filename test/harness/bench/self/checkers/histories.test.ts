@@ -12,8 +12,8 @@ const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 const casRegister = (seed: number): History =>
   registerHistory({ operations: 400, clients: 10, keys: 1, values: 5, seed });
 
-describe('histories for the benchmark', () => {
-  it('are the same for the same seed, and others for others', () => {
+describe('generated benchmark histories', () => {
+  it('are deterministic for a seed, and differ between seeds', () => {
     const histories = [1, 1, 2].flatMap((seed) => [
       [
         casRegister(seed),
@@ -25,7 +25,7 @@ describe('histories for the benchmark', () => {
     for (const [at, ops] of (histories[0] ?? []).entries()) assert.notDeepEqual(ops, histories[2]?.[at]);
   });
 
-  it('of cas registers are linearizable, concurrent, and answer cas in both ways', () => {
+  it('are linearizable and concurrent for CAS registers, with both matching and failing CAS', () => {
     for (const seed of seeds)
       assert.equal(judge('linearizable', 'cas-register', casRegister(seed)).valid, true);
     const { start, end, length } = casRegister(1).operations;
@@ -38,7 +38,7 @@ describe('histories for the benchmark', () => {
     assert.ok(answers.has('casoktrue') && answers.has('casokfalse'));
   });
 
-  it('of registers with unique writes are linearizable, and write no value twice', () => {
+  it('are linearizable for registers with unique writes, and write no value twice', () => {
     for (const seed of seeds) {
       const history = registerHistory({ operations: 400, clients: 10, keys: 5, seed });
       assert.equal(judge('linearizable', 'register', history).valid, true);
@@ -47,7 +47,7 @@ describe('histories for the benchmark', () => {
     }
   });
 
-  it('with a corrupted read are not linearizable, though the value was really written', () => {
+  it('are not linearizable with a corrupted read, although its value was written', () => {
     for (const seed of seeds) {
       const correct = [...casRegister(seed).ops()];
       const corrupt = withCorruptedRead(casRegister(seed));
@@ -61,7 +61,7 @@ describe('histories for the benchmark', () => {
     }
   });
 
-  it('of the lagging store are causally convergent, and not linearizable', () => {
+  it('are causally convergent but not linearizable for the lagging store', () => {
     for (const seed of seeds) {
       const history = causalHistory({ operations: 400, sessions: 4, keys: 4, seed });
       for (const level of ['cc', 'ccv', 'monotonic-reads', 'read-your-writes'] as const)
@@ -70,14 +70,14 @@ describe('histories for the benchmark', () => {
     }
   });
 
-  it('of lists are strict serializable', () => {
+  it('are strict serializable for list-append', () => {
     for (const seed of seeds) {
       const history = listAppendHistory({ transactions: 300, clients: 10, seed });
       assert.equal(judge('strict-serializable', 'list-append', history).valid, true);
     }
   });
 
-  it('of lists retire keys before the lists grow long', () => {
+  it('retire list-append keys before the lists grow long', () => {
     const history = listAppendHistory({ transactions: 3000, clients: 10, seed: 1 });
     const reads = [...history.ops()].flatMap(({ value }: Op) =>
       (value as readonly (readonly [string, number, readonly number[] | null])[]).filter(([f]) => f === 'r'),
@@ -87,7 +87,7 @@ describe('histories for the benchmark', () => {
   });
 
   for (const planted of plantedCycles)
-    it(`of lists with a planted ${planted.kind} hold that cycle`, () => {
+    it(`contain a planted ${planted.kind} cycle`, () => {
       for (const seed of seeds) {
         const history = listAppendHistory({ transactions: 300, clients: 10, seed, planted });
         const { valid, anomalies } = judge('strict-serializable', 'list-append', history);
