@@ -80,8 +80,8 @@ describe('object checkers agree with their definitions', () => {
         faults.some(({ overtakes }) => overtakes),
       );
       if (valid === true) assert.ok(!faults.some(({ undecided }) => undecided));
-      if (valid === 'unknown' && deeds.length > 0)
-        assert.ok(faults.some(({ undecided, lost }) => undecided && lost === 0) || sum(() => 1) > 0);
+      if (valid === 'unknown' && deeds.some(({ f }) => f === 'enqueue'))
+        assert.ok(faults.some(({ undecided, lost }) => undecided && lost === 0));
     },
   );
 
