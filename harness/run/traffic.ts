@@ -59,7 +59,8 @@ export interface Threshold {
   readonly isMissed: (value: number) => boolean;
 }
 
-const units: Readonly<Record<string, number>> = { '': 1, ms: 1, s: 1000, '%': 0.01 };
+/** Powers of ten. Bounds are parsed from text, because 99.9 · 0.01 exceeds 0.999 in floating point. */
+const exponents: Readonly<Record<string, number>> = { '': 0, ms: 0, s: 3, '%': -2 };
 
 /** For each `--fail-if` operator, the opposite requirement and the failure test. */
 const signs = {
@@ -80,7 +81,7 @@ export function thresholdIn(text: string): Threshold {
         `Use one of ${figureNames.join(', ')}, then >, >=, < or <=, and a number, as in 'msgs-per-op>30'`,
     );
   }
-  const bound = Number(amount) * (units[unit] ?? 1);
+  const bound = Number(`${amount}e${exponents[unit] ?? 0}`);
   const { wanted, isMissed } = signs[sign as keyof typeof signs];
   return { name, wanted: `${wanted} ${amount}${unit}`, isMissed: (value) => isMissed(value, bound) };
 }

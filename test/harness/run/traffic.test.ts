@@ -39,6 +39,13 @@ describe('challenge metrics', () => {
     ]);
   });
 
+  it('meet a percentage threshold that they equal exactly', () => {
+    assert.deepEqual(
+      missedOf({ ...traffic, availability: 999 / 1000 }, [thresholdIn('availability<99.9%')]),
+      [],
+    );
+  });
+
   it('omit the time to reach every node after a violation', () => {
     assert.equal(trafficOf({ ...results, valid: false }).spreadMs, null);
   });
