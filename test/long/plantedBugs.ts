@@ -2,6 +2,21 @@
  * The planted bugs, and the flags of `npm run jepsen` under which clients observe each of them on real processes.
  * Invariants are not checked there, so only the history can show a bug. Bugs that it is unlikely to show are listed
  * with the reason, and left to the simulator.
+ *
+ * Clients see some bugs only if faults come in a certain order. The files in schedules/ are for eight-second runs:
+ * - bridged: two nodes are connected only through a third, so a write overtakes its dependency
+ * - deposed: successive leaders are partitioned and return with uncommitted writes
+ * - doubled: messages are duplicated during a partition
+ * - hints-lost: the node holding an isolated node's hints dies
+ * - lagging: a lagging node returns as the leader dies
+ * - late-acknowledgements: a paused leader resumes, deposed, and receives old acknowledgements
+ * - longer-log: an isolated leader has a longer log than its successor, which dies
+ * - overtaken: reordered messages arrive after the leader dies
+ * - promise-forgotten: a new leader is partitioned before its first message, then all nodes restart
+ * - slow-cut-drop, slow-then-cut: messages in flight are dropped, or delayed, as the leader is partitioned
+ * - straddled: partitions fall between the two phases of a write
+ * - two-removed: a leader in the minority is asked to remove two members
+ * - unheard-commits: the leader dies; one follower lacks the last entries, the other their commit
  */
 
 /** The flags that expose a bug to clients, or the reason why none do. */

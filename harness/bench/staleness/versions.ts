@@ -1,7 +1,8 @@
 /**
  * Passive measurement of staleness: for each read of a load, the number of newer versions that had been acknowledged
  * when it started. Written values must be unique, as they are in a load. Two writes can be ordered only if one
- * started after the other had taken effect, so the result is a lower bound.
+ * started after the other had taken effect, so the result is a lower bound. A write with an unknown outcome may take
+ * effect at any time: it never counts as missed, and reads of its value are excluded and counted separately.
  */
 import type { Staleness } from '../../contract/bench.ts';
 import { accessesOf, initialId, noValue } from '../../checkers/accesses.ts';

@@ -1,6 +1,9 @@
 /**
  * Tests whether latency differences between subjects are significant. The runs of a block ran back to back on the
  * same machine, so they are compared as pairs.
+ *
+ * With k pairs, the uncorrected p is at least 2/2^k, and Holm's correction multiplies the smallest p by the number of
+ * comparisons. Eight pairs therefore allow six comparisons (6 × 2/256 < 0.05), seven allow three, and five allow none.
  */
 import type { Comparison, LoadRunResults } from '../../contract/bench.ts';
 import { holm } from './holm.ts';

@@ -41,9 +41,13 @@ const value: fc.Arbitrary<Json> = fc.letrec<{ value: Json }>((tie) => ({
 })).value;
 
 describe('lossless JSON', () => {
-  agreesOn('parses two numbers to the same value if and only if they are equal', fc.tuple(number, number), ([a, b]) => {
-    assert.equal(parseExactly(a) === parseExactly(b), scaled(a) === scaled(b));
-  });
+  agreesOn(
+    'parses two numbers to the same value if and only if they are equal',
+    fc.tuple(number, number),
+    ([a, b]) => {
+      assert.equal(parseExactly(a) === parseExactly(b), scaled(a) === scaled(b));
+    },
+  );
 
   agreesOn('writes the number that it read', number, (text) => {
     assert.equal(scaled(exactText(parseExactly(text))), scaled(text));
@@ -53,11 +57,15 @@ describe('lossless JSON', () => {
     assert.deepEqual(parseExactly(exactText(given)), given);
   });
 
-  agreesOn('keeps distinct values distinct, even strings that look like numbers', fc.tuple(value, value), ([a, b]) => {
-    const [first, second] = [a, b].map((each) => JSON.stringify(each));
-    const [read, other] = [first, second].map((text) => JSON.stringify(parseExactly(text ?? '')));
-    assert.equal(read === other, first === second);
-  });
+  agreesOn(
+    'keeps distinct values distinct, even strings that look like numbers',
+    fc.tuple(value, value),
+    ([a, b]) => {
+      const [first, second] = [a, b].map((each) => JSON.stringify(each));
+      const [read, other] = [first, second].map((text) => JSON.stringify(parseExactly(text ?? '')));
+      assert.equal(read === other, first === second);
+    },
+  );
 
   agreesOn(
     'rejects the same syntax errors as JSON.parse',

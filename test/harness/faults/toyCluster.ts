@@ -31,7 +31,10 @@ export class ToyCluster {
       case 'kill':
       case 'stop':
         assert(!this.down.has(action.node));
-        assert(action.kind === 'kill' || !this.paused.has(action.node), 'a paused node cannot stop gracefully');
+        assert(
+          action.kind === 'kill' || !this.paused.has(action.node),
+          'a paused node cannot stop gracefully',
+        );
         this.down.add(action.node);
         this.paused.delete(action.node);
         return;

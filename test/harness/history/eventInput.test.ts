@@ -167,7 +167,11 @@ describe('a history passed as data', () => {
 
   for (const [name, events, message] of [
     ['two operations of a process in flight', [invoke, invoke], /process 0 invokes an operation before/],
-    ['a completion without an invocation', [{ ...invoke, type: 'ok' }], /completes an operation that it never invoked/],
+    [
+      'a completion without an invocation',
+      [{ ...invoke, type: 'ok' }],
+      /completes an operation that it never invoked/,
+    ],
     [
       'a completion of another operation',
       [invoke, { ...invoke, type: 'ok', f: 'write' }],
@@ -203,7 +207,11 @@ describe('a history passed as data', () => {
       [{ ...invoke, process: 1.5 }],
       /event 0: process must be a non-negative integer or "nemesis", not 1.5/,
     ],
-    ['an invalid type', [{ ...invoke, type: 'done' }], /type must be one of invoke, ok, fail, info, not 'done'/],
+    [
+      'an invalid type',
+      [{ ...invoke, type: 'done' }],
+      /type must be one of invoke, ok, fail, info, not 'done'/,
+    ],
     ['an f that is not a string', [{ ...invoke, f: 7 }], /f must be the name of the operation, not 7/],
     ['a key that is not a string', [{ ...invoke, key: 7 }], /key must be a string, not 7/],
     ['a time that is not a number', [{ ...invoke, timeNs: '1' }], /timeNs must be a number, not '1'/],

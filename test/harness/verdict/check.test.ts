@@ -166,11 +166,7 @@ describe('check', () => {
   });
 
   for (const [name, options, message] of [
-    [
-      'an unknown spec',
-      { spec: 'heap' },
-      /unknown spec 'heap'; available specs: register, cas-register/,
-    ],
+    ['an unknown spec', { spec: 'heap' }, /unknown spec 'heap'; available specs: register, cas-register/],
     ['a missing spec', { spec: undefined }, /spec is required; available specs: register, cas-register/],
     ['a misspelt spec', { spec: 'regsiter' }, /unknown spec 'regsiter'; did you mean 'register'/],
     [

@@ -76,10 +76,7 @@ describe('minimal sub-histories', () => {
         const culprits = rows.filter((row) => !isWrong(without(rows, row)));
         const lacksNothing = (culprit: number): boolean =>
           smaller.every((part) => !part.includes(culprit) || isWrong(without(part, culprit)));
-        assert(
-          smaller.length === 0 || culprits.some(lacksNothing),
-          `rows ${rows.join()} are not minimal`,
-        );
+        assert(smaller.length === 0 || culprits.some(lacksNothing), `rows ${rows.join()} are not minimal`);
       }
       assert.deepEqual(
         withMinimal(history, checker, verdict, unlimited, { observers: spec.observers }),

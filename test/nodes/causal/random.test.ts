@@ -82,7 +82,11 @@ function play(acts: readonly Act[], keptWrites: number): Stepper {
       const session = sessions[one.client] ?? '';
       const response = cluster.response(cluster.put(at, one.key, value, session));
       const [write] = cluster.status(at).writes;
-      assert.equal(response !== null, covers(before, vectorOf(session)), 'served once the session is covered');
+      assert.equal(
+        response !== null,
+        covers(before, vectorOf(session)),
+        'served once the session is covered',
+      );
       if (write !== undefined) twin.taken(write, before);
       if (response?.type === 'written') sessions[one.client] = textOfVector(response.session ?? {});
     } else if (one.kind === 'sync') cluster.fire(at, 'sync');

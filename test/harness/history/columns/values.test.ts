@@ -60,11 +60,15 @@ const nested = (levels: number): Json => {
 };
 
 describe('the table of values', () => {
-  agreesOn('gives two values the same id if and only if they are equal as JSON', fc.tuple(json, json), ([a, b]) => {
-    const values = new Values();
-    assert.equal(values.idOf(a) === values.idOf(b), isDeepStrictEqual(plain(a), plain(b)));
-    assert.equal(values.idOf(reordered(a)), values.idOf(a));
-  });
+  agreesOn(
+    'gives two values the same id if and only if they are equal as JSON',
+    fc.tuple(json, json),
+    ([a, b]) => {
+      const values = new Values();
+      assert.equal(values.idOf(a) === values.idOf(b), isDeepStrictEqual(plain(a), plain(b)));
+      assert.equal(values.idOf(reordered(a)), values.idOf(a));
+    },
+  );
 
   agreesOn('returns the values that it was given', fc.array(json), (given) => {
     const values = new Values();

@@ -115,11 +115,7 @@ describe('Jepsen logs', () => {
       'INFO  jepsen.util - 0 :ok 5 nil',
       /etcd\.log:2: expected an operation name/,
     ],
-    [
-      'an invalid number',
-      'INFO  jepsen.util - 0 :ok :read 1x',
-      /etcd\.log:2: expected a number, found '1x'/,
-    ],
+    ['an invalid number', 'INFO  jepsen.util - 0 :ok :read 1x', /etcd\.log:2: expected a number, found '1x'/],
   ] as const)
     it(`rejects a line with ${name}`, () =>
       assert.throws(

@@ -109,26 +109,20 @@ describe('a run of a submission', () => {
     },
   );
 
-  atLength(
-    'in C is built and is valid, and is caught if it persists nothing',
-    async function () {
-      needs(this, lackingProgram('cc'));
-      const results = await holds('counter-c', '--time-limit', '3', '--seed', '1');
-      assert.ok(existsSync(join(results.folder, 'nodes', 'n2', 'copy', 'counter')));
-      assert.ok(
-        !existsSync(join(examples, 'counter-c', 'counter')),
-        'a build leaves the submission unchanged',
-      );
-      await isFound(
-        'counter-c-wrong',
-        ['lost-write', 'out-of-bounds'],
-        '--faults',
-        'kill',
-        '--time-limit',
-        '3',
-      );
-    },
-  );
+  atLength('in C is built and is valid, and is caught if it persists nothing', async function () {
+    needs(this, lackingProgram('cc'));
+    const results = await holds('counter-c', '--time-limit', '3', '--seed', '1');
+    assert.ok(existsSync(join(results.folder, 'nodes', 'n2', 'copy', 'counter')));
+    assert.ok(!existsSync(join(examples, 'counter-c', 'counter')), 'a build leaves the submission unchanged');
+    await isFound(
+      'counter-c-wrong',
+      ['lost-write', 'out-of-bounds'],
+      '--faults',
+      'kill',
+      '--time-limit',
+      '3',
+    );
+  });
 
   atLength(
     'over gRPC is valid, and is caught losing writes if it accepts every incoming update',
