@@ -22,7 +22,7 @@ function anyProtocol<P extends Protocol>(model: NodeModel<P>): NodeModel {
 export const frontModels: readonly NodeModel[] = [anyProtocol(proxy)];
 
 /** Implements the `proxy` and `proxyReads` options: two proxies, configured for the model behind them. */
-function behindProxies(model: NodeModel): NodeModel {
+function withProxies(model: NodeModel): NodeModel {
   const { deduplicates } = model;
   const settings = (options: OptionValues): OptionValues => ({
     reads: options['proxyReads'] === 'quorum' ? 'any' : (options['proxyReads'] ?? 'follower'),
@@ -39,8 +39,8 @@ function behindProxies(model: NodeModel): NodeModel {
 }
 
 export const models: readonly NodeModel[] = [
-  behindProxies(anyProtocol(raft)),
-  behindProxies(anyProtocol(leaderFollower)),
+  withProxies(anyProtocol(raft)),
+  withProxies(anyProtocol(leaderFollower)),
   anyProtocol(quorum),
   anyProtocol(eventual),
   anyProtocol(crdt),

@@ -5,21 +5,21 @@ import { outcomesOf } from '../harness/checkers/stats.ts';
 import type { Op } from '../harness/contract/event.ts';
 import type { Problem } from '../harness/contract/results.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
-import type { Judgement } from '../harness/verdict/judgeHistory.ts';
+import type { CheckOutcome } from '../harness/verdict/runChecks.ts';
 import { linearizationsOf } from '../harness/verdict/linearizations.ts';
 import { describerOf } from './data/describe.ts';
-import { happeningsOf, type HistoryResults } from './data/view.ts';
+import { historyDataOf, type HistoryResults } from './data/view.ts';
 import { renderPage } from './report.tsx';
 
 export interface CheckReportInput {
-  readonly judgement: Judgement;
+  readonly outcome: CheckOutcome;
   readonly spec: SequentialSpec;
   /** Identifies the history, e.g. by its file name. */
   readonly title: string;
   /** Search budget for finding the linearizations. */
   readonly budget: Budget;
   /** Set if the timestamps have an unknown unit. */
-  readonly hasOwnUnit?: boolean | undefined;
+  readonly hasUnknownUnit?: boolean | undefined;
   /** The model, if Ordeal ran it. The history then records the faults, so a cause can be inferred. */
   readonly model?: string | undefined;
   /** Why the run's program could not be tested. */
@@ -29,10 +29,10 @@ export interface CheckReportInput {
 }
 
 export function renderCheckReport(input: CheckReportInput): string {
-  const { judgement, spec, title, budget, hasOwnUnit = false } = input;
-  const { plan } = judgement;
-  const recorded = [...judgement.history.ops()];
-  const isTimed = !hasOwnUnit && hasTimes(recorded);
+  const { outcome, spec, title, budget, hasUnknownUnit = false } = input;
+  const { plan } = outcome;
+  const recorded = [...outcome.history.ops()];
+  const isTimed = !hasUnknownUnit && hasTimes(recorded);
   const history = isTimed ? fromZero(recorded) : recorded.map((op) => ({ ...op, timeNs: op.index }));
   const results = resultsOf(input);
   const checkers = [
@@ -43,11 +43,11 @@ export function renderCheckReport(input: CheckReportInput): string {
   const view = {
     history,
     results,
-    ...happeningsOf(history, describerOf(spec)),
+    ...historyDataOf(history, describerOf(spec)),
     isTimed,
     meanings: Object.fromEntries(checkers.map(({ name, meaning }) => [name, meaning])),
     linearizations: linearizationsOf(
-      judgement.history,
+      outcome.history,
       plan.checkerOf('linearizable'),
       results.guarantee,
       budget,
@@ -60,16 +60,16 @@ export function renderCheckReport(input: CheckReportInput): string {
   return renderPage(view, { title, facts });
 }
 
-function resultsOf({ judgement, model, problem, warnings = [], repro }: CheckReportInput): HistoryResults {
-  const { valid, levels, checkers, deciding, plan, history } = judgement;
+function resultsOf({ outcome, model, problem, warnings = [], repro }: CheckReportInput): HistoryResults {
+  const { valid, levels, checkers, deciding, plan, history } = outcome;
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
-  const unknown = deciding.flatMap((name) => {
+  const unknownReasons = deciding.flatMap((name) => {
     const verdict = checkers.get(name);
     return verdict?.valid === 'unknown' ? `${name}: ${verdict.reason ?? 'unknown'}` : [];
   });
   return {
     valid,
-    reasons: [...(plan.nothing === undefined ? [] : [plan.nothing]), ...unknown],
+    reasons: [...(plan.nothing === undefined ? [] : [plan.nothing]), ...unknownReasons],
     ...(model === undefined ? { isRecorded: true } : { model }),
     guarantee: {
       ...{ claimed: [], judged: plan.levels, held, violated, undecided, strongestHeld },

@@ -80,14 +80,14 @@ function columnsOf(text: string): number {
 
 /** Assigns columns in event order, leaving enough room for each text. */
 function placeInTime(boxes: readonly Box[]): void {
-  const moments = boxes
+  const endpoints = boxes
     .flatMap((box) => [
       { at: box.start, box, isStart: true },
       ...(box.end === Infinity ? [] : [{ at: box.end, box, isStart: false }]),
     ])
     .sort((a, b) => a.at - b.at);
   let column = -2;
-  for (const { box, isStart } of moments) {
+  for (const { box, isStart } of endpoints) {
     column += 2;
     if (isStart) box.column = column;
     else {

@@ -23,20 +23,20 @@ const lock = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
 };
 
 /** These build the package, which requires a clone with the development dependencies. */
-const forBuilding = ['build/packageMain.ts', 'build/shell.ts', 'build/loader.js'];
+const buildScripts = ['build/packageMain.ts', 'build/shell.ts', 'build/loader.js'];
 
 /** The packages that the files in these folders import at run time. */
 function packagesOf(folders: readonly string[]): ReadonlySet<string> {
   const files = folders.flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((file) => /\.(c?js|tsx?)$/.test(file) && !forBuilding.some((name) => file.endsWith(name)))
+      .filter((file) => /\.(c?js|tsx?)$/.test(file) && !buildScripts.some((name) => file.endsWith(name)))
       .map((file) => join(folder, file)),
   );
-  const stated = /^(?:import|export)(?!\s+type)[^;'"]*?from\s+['"]([^'"]+)['"]/gm;
-  const asked = /\bimport\(\s*'([^']+)'\s*\)/g;
+  const staticImport = /^(?:import|export)(?!\s+type)[^;'"]*?from\s+['"]([^'"]+)['"]/gm;
+  const dynamicImport = /\bimport\(\s*'([^']+)'\s*\)/g;
   const named = files
     .map((file) => readFileSync(file, 'utf8'))
-    .flatMap((text) => [...text.matchAll(stated), ...text.matchAll(asked)]);
+    .flatMap((text) => [...text.matchAll(staticImport), ...text.matchAll(dynamicImport)]);
   const packages = named
     .map(([, name = '']) => name)
     .filter((name) => !name.startsWith('.') && !isBuiltin(name) && !name.startsWith('ordeal:'))

@@ -30,7 +30,7 @@ export interface Outcome {
 /** Far above what any test takes on a busy machine: it catches hangs, not slowness. Matches `.mocharc.json`. */
 const timeoutMs = 180_000;
 /** How long handles may stay open after the last test. */
-const endingMs = 30_000;
+const exitTimeoutMs = 30_000;
 
 async function run({ file, module }: TestFile): Promise<Outcome> {
   const startedMs = performance.now();
@@ -73,7 +73,7 @@ function titleOf(failing: Mocha.Test | Mocha.Hook): string {
 }
 
 /** A file that cannot even be loaded is a failure like any other. */
-function unloadable(file: string, error: unknown): Outcome {
+function loadFailure(file: string, error: unknown): Outcome {
   const text = `${file}\n${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
   return {
     file,
@@ -88,12 +88,12 @@ function unloadable(file: string, error: unknown): Outcome {
 process.setSourceMapsEnabled(true);
 process.on('message', (test: TestFile) => {
   void run(test)
-    .catch((error: unknown) => unloadable(test.file, error))
+    .catch((error: unknown) => loadFailure(test.file, error))
     .then((outcome) => process.send?.(outcome));
 });
 process.on('disconnect', () => {
   setTimeout(() => {
     process.stderr.write(`still open after the tests: ${process.getActiveResourcesInfo().join(', ')}\n`);
     process.exit(1);
-  }, endingMs).unref();
+  }, exitTimeoutMs).unref();
 });

@@ -71,7 +71,7 @@ const mistakes: Readonly<Record<string, string>> = {
   'typescript/unbound-method': 'const { toString } = new Date();\nexport const text = toString;',
 };
 
-interface Answer {
+interface LintOutput {
   readonly diagnostics: readonly { readonly code: string; readonly filename: string }[];
 }
 
@@ -86,7 +86,7 @@ function found(): ReadonlyMap<string, readonly string[]> {
     rules.forEach((rule, at) => writeFileSync(join(folder, `${at}.mts`), `${mistakes[rule]}\n`));
     const args = ['node_modules/oxlint/bin/oxlint', '--config', '.oxlintrc.json', '--format', 'json', folder];
     const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-    const { diagnostics } = JSON.parse(stdout) as Answer;
+    const { diagnostics } = JSON.parse(stdout) as LintOutput;
     // `typescript(no-namespace)`, `eslint(no-var)`
     const ruleOf = (code: string): string =>
       code.replace(/^eslint\((.*)\)$/, '$1').replace(/\((.*)\)$/, '/$1');

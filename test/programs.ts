@@ -12,16 +12,16 @@ const packages = {
 } as const;
 
 /** The program with its install command if it is missing; otherwise empty. */
-export function lackingProgram(program: keyof typeof packages): readonly string[] {
+export function missingProgram(program: keyof typeof packages): readonly string[] {
   const folders = (process.env['PATH'] ?? '').split(delimiter);
-  const isThere = folders.some((folder) => existsSync(join(folder, program)));
-  return isThere ? [] : [`${program} (apt-get install ${packages[program]})`];
+  const isInstalled = folders.some((folder) => existsSync(join(folder, program)));
+  return isInstalled ? [] : [`${program} (apt-get install ${packages[program]})`];
 }
 
 /** Skips a test if anything is missing, and lists it in the title. */
-export function needs(context: Mocha.Context, lacking: readonly string[]): void {
-  if (lacking.length === 0) return;
+export function needs(context: Mocha.Context, missing: readonly string[]): void {
+  if (missing.length === 0) return;
   const { test } = context;
-  if (test) test.title += ` (needs ${lacking.join(', ')})`;
+  if (test) test.title += ` (needs ${missing.join(', ')})`;
   context.skip();
 }

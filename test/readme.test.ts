@@ -16,7 +16,7 @@ import { cliReference, referencePage } from './cliReference.ts';
 import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
 import { databases } from '../harness/targets/database/index.ts';
-import { installLine } from '../harness/targets/database/installed.ts';
+import { installProblem } from '../harness/targets/database/installed.ts';
 import { eventually } from './eventually.ts';
 import { needs } from './programs.ts';
 
@@ -77,17 +77,17 @@ describe('the README', () => {
   for (const line of others.filter((each) => isCommand(each) && each !== first)) {
     it(line, async function () {
       const args = argumentsOf(line);
-      if (args.includes('--system')) needs(this, lackingFor(args[args.indexOf('--system') + 1] ?? ''));
+      if (args.includes('--system')) needs(this, missingFor(args[args.indexOf('--system') + 1] ?? ''));
       const result = await tryOut(args, folder());
       assert.match(String(result.code), expectedExit(args), result.stdout + result.stderr);
     });
   }
 
   it('has no other commands except those that install the package, which is tested separately', () => {
-    const strange = others.filter(
+    const unexpected = others.filter(
       (line) => !isCommand(line) && !/^npm (ci && npm pack|install)\b/.test(line),
     );
-    assert.deepEqual(strange, []);
+    assert.deepEqual(unexpected, []);
   });
 
   it('fits on three screens', () => {
@@ -155,7 +155,7 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
     const { submission, system, maelstrom } = command.opts<Readonly<Record<string, string | undefined>>>();
     const isOther = submission !== undefined || maelstrom !== undefined;
     if (name === 'jepsen' && operands.length === 0 && !isOther) {
-      if (lackingFor(system ?? '').length === 0)
+      if (missingFor(system ?? '').length === 0)
         await planTest({ ...settingsIn(command), ...(system !== undefined && { network: 'netns' }) });
     }
     if (name === 'sim' && !args.includes('--replay') && (submission === undefined || existsSync(submission)))
@@ -167,17 +167,17 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
 }
 
 /** A folder, such as that of a custom database, has no prerequisites here. */
-function lackingFor(system: string): readonly string[] {
+function missingFor(system: string): readonly string[] {
   const database = databases.find(({ name }) => name === system);
-  const line = database === undefined ? null : installLine(database);
+  const line = database === undefined ? null : installProblem(database);
   return line === null ? [] : [line];
 }
 
 /** Where the README demonstrates a violation, exit code 1 is expected or allowed. */
 function expectedExit(args: readonly string[]): RegExp {
-  const looksForOne = ['--bug', 'reads=leader', '--system'].some((word) => args.includes(word));
-  const hasOne = args.includes('test/samples/stale-read.edn') && !args.includes('--guarantee');
-  return hasOne ? /^1$/ : looksForOne ? /^[01]$/ : /^0$/;
+  const mayViolate = ['--bug', 'reads=leader', '--system'].some((word) => args.includes(word));
+  const mustViolate = args.includes('test/samples/stale-read.edn') && !args.includes('--guarantee');
+  return mustViolate ? /^1$/ : mayViolate ? /^[01]$/ : /^0$/;
 }
 
 async function tryOut(args: readonly string[], out: string): Promise<CommandResult> {
@@ -188,15 +188,15 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   if (command === 'bench-harness') return runCommand([...args, '--rounds', '1', '--seconds', '2']);
   if (command === 'bench-checkers') return runCommand([...args, '--only', 'cas-30', '--rounds', '1']);
   if (command === 'bench-sim') return runCommand([...args, '--seeds', '10', '--rounds', '1']);
-  if (command === 'bench') return startAndEnd([...args, '--out', out], ' measured');
+  if (command === 'bench') return startThenInterrupt([...args, '--out', out], ' measured');
   if (command === 'sim') return runCommand([...seeded, '--seeds', '10', '--no-shrink']);
-  if (command === 'check' && args.some((word) => word.startsWith('runs/'))) return checkAfresh(args, out);
-  if (command === 'node' || command === 'cluster') return startAndEnd(args, 'curl');
+  if (command === 'check' && args.some((word) => word.startsWith('runs/'))) return runThenCheck(args, out);
+  if (command === 'node' || command === 'cluster') return startThenInterrupt(args, 'curl');
   return runCommand(args);
 }
 
 /** Does a short run first, so that there is a history to check. */
-async function checkAfresh(args: readonly string[], out: string): Promise<CommandResult> {
+async function runThenCheck(args: readonly string[], out: string): Promise<CommandResult> {
   const run = [
     'jepsen',
     '--model',
@@ -215,7 +215,7 @@ async function checkAfresh(args: readonly string[], out: string): Promise<Comman
 }
 
 /** For a long-running command: it must print `expected`, and then exit on SIGINT. */
-async function startAndEnd(args: readonly string[], expected: string): Promise<CommandResult> {
+async function startThenInterrupt(args: readonly string[], expected: string): Promise<CommandResult> {
   const { child, ended } = startCommand(args);
   let seen = '';
   child.stdout?.on('data', (chunk: Buffer) => (seen += chunk.toString()));

@@ -38,7 +38,7 @@ const kinds = {
 };
 
 const print = (text: string): boolean => process.stdout.write(`${text}\n`);
-const rounded = (seconds: number): string => `${seconds.toFixed(1)} s`;
+const formatSeconds = (seconds: number): string => `${seconds.toFixed(1)} s`;
 
 type Task = (lane: Lane) => Promise<void>;
 
@@ -54,7 +54,7 @@ let passed = 0;
 /** Runs an npm script to its end; its output is shown only when it fails. */
 async function check(script: string): Promise<void> {
   const { ok, stdall, duration } = await $({ nothrow: true })`npm run --silent ${script}`;
-  print(`${ok ? '✔' : '✘'} ${script} (${rounded(duration / 1000)})`);
+  print(`${ok ? '✔' : '✘'} ${script} (${formatSeconds(duration / 1000)})`);
   if (ok) passed++;
   else failed.push({ title: script, text: `${script}\n${stdall}`, command: `npm run ${script}` });
 }
@@ -89,7 +89,7 @@ class Lane {
         command: `npm test -- ${test.file}`,
       });
       print(`✘ ${test.file}: ${outcome}`);
-    } else tell(outcome);
+    } else recordOutcome(outcome);
   }
 
   /** A handle that a test has leaked keeps the process alive, which is detected here. */
@@ -104,21 +104,21 @@ class Lane {
   }
 }
 
-function tell(outcome: Outcome): void {
+function recordOutcome(outcome: Outcome): void {
   const { file, failures, skipped, seconds } = outcome;
   const counts = [
     `${outcome.passed} passed`,
     ...(failures.length > 0 ? [`${failures.length} failed`] : []),
     ...(skipped > 0 ? [`${skipped} skipped`] : []),
   ];
-  print(`${failures.length > 0 ? '✘' : '✔'} ${file}: ${counts.join(', ')} (${rounded(seconds)})`);
+  print(`${failures.length > 0 ? '✘' : '✔'} ${file}: ${counts.join(', ')} (${formatSeconds(seconds)})`);
   for (const { title } of failures) print(`    ✘ ${title}`);
   outcomes.push(outcome);
   passed += outcome.passed;
-  failed.push(...failures.map((failure) => ({ ...failure, command: repeatLine(file, failure.title) })));
+  failed.push(...failures.map((failure) => ({ ...failure, command: reproCommand(file, failure.title) })));
 }
 
-function repeatLine(file: string, title: string): string {
+function reproCommand(file: string, title: string): string {
   const filter = title === '' ? '' : ` -f ${shellQuote(title)}`;
   return `npx mocha ${file}${filter}`;
 }
@@ -154,8 +154,8 @@ async function runAll(checks: readonly string[], files: readonly string[]): Prom
     ...tasks('computing'),
   ];
   const work = async (lane: Lane, at: number): Promise<void> => {
-    const [own, others] = at < lanes.length - 1 ? [waiting, computing] : [computing, waiting];
-    const next = (): Task | undefined => own.shift() ?? others.shift();
+    const [preferred, others] = at < lanes.length - 1 ? [waiting, computing] : [computing, waiting];
+    const next = (): Task | undefined => preferred.shift() ?? others.shift();
     for (let task = next(); task !== undefined; task = next()) await task(lane);
     return lane.end();
   };
@@ -165,9 +165,9 @@ async function runAll(checks: readonly string[], files: readonly string[]): Prom
 function report(seconds: number): void {
   const slowest = outcomes.map(({ file, slowest }) => ({ file, ...slowest }));
   slowest.sort((one, other) => other.seconds - one.seconds);
-  print(`\n${rounded(seconds)}; the slowest tests:`);
+  print(`\n${formatSeconds(seconds)}; the slowest tests:`);
   for (const { title, seconds: took } of slowest.slice(0, slowestShown))
-    print(`  ${rounded(took)}  ${title}`);
+    print(`  ${formatSeconds(took)}  ${title}`);
   for (const { text, command } of failed) print(`\n✘ ${text.trim()}\n\n  repeat  ${command}`);
   const skipped = outcomes.reduce((sum, outcome) => sum + outcome.skipped, 0);
   const skipsFail = Boolean(process.env['CI']) && skipped > 0;

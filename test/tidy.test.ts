@@ -39,12 +39,12 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/specs': ['nodes/kernel', 'harness/contract'],
   'harness/latency': ['nodes/kernel', 'harness/contract'],
   'harness/faults': ['nodes/kernel', 'harness/contract'],
-  'harness/history': ['nodes/kernel', ...rooms('contract', 'specs'), 'node:'],
-  'harness/checkers': ['nodes/kernel', ...rooms('contract', 'specs', 'history')],
-  'harness/verdict': ['nodes/kernel', ...rooms('contract', 'specs', 'history', 'checkers')],
+  'harness/history': ['nodes/kernel', ...modules('contract', 'specs'), 'node:'],
+  'harness/checkers': ['nodes/kernel', ...modules('contract', 'specs', 'history')],
+  'harness/verdict': ['nodes/kernel', ...modules('contract', 'specs', 'history', 'checkers')],
   'harness/index.ts': [
     'nodes/kernel',
-    ...rooms('contract', 'specs', 'history', 'checkers', 'verdict'),
+    ...modules('contract', 'specs', 'history', 'checkers', 'verdict'),
     'harness/engine/check/library.ts',
     'harness/engine/runTest.ts',
     'harness/engine/verify.ts',
@@ -52,23 +52,23 @@ const mayImport: Record<string, readonly string[]> = {
     'harness/targets/database/database.ts',
     'harness/engine/renderReport.ts',
   ],
-  'harness/generator': ['nodes/kernel', ...rooms('contract', 'specs'), 'harness/checkers/checker.ts'],
-  'harness/client': ['nodes/kernel', ...rooms('contract', 'specs', 'generator')],
-  workloads: ['nodes/kernel', ...rooms('contract', 'specs', 'checkers', 'verdict', 'generator')],
+  'harness/generator': ['nodes/kernel', ...modules('contract', 'specs'), 'harness/checkers/checker.ts'],
+  'harness/client': ['nodes/kernel', ...modules('contract', 'specs', 'generator')],
+  workloads: ['nodes/kernel', ...modules('contract', 'specs', 'checkers', 'verdict', 'generator')],
   'harness/run': [
     'nodes/kernel',
-    ...rooms('contract', 'specs', 'faults', 'history', 'checkers', 'verdict', 'generator', 'client'),
+    ...modules('contract', 'specs', 'faults', 'history', 'checkers', 'verdict', 'generator', 'client'),
     'node:',
   ],
   'harness/directed': [
     'nodes/kernel',
-    ...rooms('contract', 'specs', 'faults', 'checkers', 'verdict', 'generator', 'client', 'run'),
+    ...modules('contract', 'specs', 'faults', 'checkers', 'verdict', 'generator', 'client', 'run'),
     'workloads/index.ts',
   ],
   'harness/build': ['nodes/', 'harness/contract', 'node:', 'esbuild', 'ajv', 'tsx', 'zx'],
   'harness/runtime': [
     'nodes/',
-    ...rooms('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build'),
+    ...modules('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build'),
     'node:',
     '@grpc/proto-loader',
     'esbuild',
@@ -76,8 +76,8 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   'harness/targets': [
     'nodes/',
-    ...rooms('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build', 'runtime'),
-    ...rooms('specs', 'verdict'),
+    ...modules('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build', 'runtime'),
+    ...modules('specs', 'verdict'),
     'workloads/',
     'node:',
     'ioredis',
@@ -88,15 +88,15 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   'harness/engine': [
     'nodes/',
-    ...rooms('contract', 'specs', 'latency', 'faults', 'history', 'checkers', 'verdict', 'generator'),
-    ...rooms('client', 'run', 'directed', 'build', 'runtime', 'targets'),
+    ...modules('contract', 'specs', 'latency', 'faults', 'history', 'checkers', 'verdict', 'generator'),
+    ...modules('client', 'run', 'directed', 'build', 'runtime', 'targets'),
     'workloads/',
     'reports/',
     'node:',
   ],
   reports: [
     'nodes/kernel',
-    ...rooms('contract', 'specs', 'faults', 'checkers', 'verdict'),
+    ...modules('contract', 'specs', 'faults', 'checkers', 'verdict'),
     'node:crypto',
     'node:zlib',
     'preact',
@@ -105,8 +105,8 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   'harness/grading': [
     'nodes/',
-    ...rooms('contract', 'faults', 'history', 'checkers', 'client', 'run', 'directed', 'build'),
-    ...rooms('verdict', 'runtime', 'targets', 'engine'),
+    ...modules('contract', 'faults', 'history', 'checkers', 'client', 'run', 'directed', 'build'),
+    ...modules('verdict', 'runtime', 'targets', 'engine'),
     'workloads/index.ts',
     'reports/',
     'node:',
@@ -119,8 +119,8 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/bench': [
     'nodes/kernel',
     'nodes/index.ts',
-    ...rooms('contract', 'specs', 'latency', 'history', 'checkers', 'verdict'),
-    ...rooms('generator', 'client', 'faults', 'run', 'build', 'runtime', 'targets', 'engine'),
+    ...modules('contract', 'specs', 'latency', 'history', 'checkers', 'verdict'),
+    ...modules('generator', 'client', 'faults', 'run', 'build', 'runtime', 'targets', 'engine'),
     'reports/data/format.ts',
     'node:',
     'autocannon',
@@ -129,7 +129,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/cli': ['nodes/', 'harness/', 'workloads/', 'reports/', 'node:', 'commander'],
 };
 
-function rooms(...names: readonly string[]): readonly string[] {
+function modules(...names: readonly string[]): readonly string[] {
   return names.map((name) => `harness/${name}/`);
 }
 
@@ -150,7 +150,7 @@ function ruleFor(file: string): readonly string[] {
  * The files that are in an import cycle, or on a path between two cycles: those left after repeatedly removing the
  * rest.
  */
-function circlesOf(imports: ReadonlyMap<string, readonly string[]>): readonly string[] {
+function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly string[] {
   let left = [...imports.keys()];
   for (let before = Infinity; left.length < before;) {
     before = left.length;
@@ -181,7 +181,7 @@ describe('the tree is tidy', () => {
 
   it('there are no import cycles', () => {
     assert.deepEqual(
-      circlesOf(new Map(files.map((file) => [file, importsOf(file).map(({ target }) => target)]))),
+      cyclesOf(new Map(files.map((file) => [file, importsOf(file).map(({ target }) => target)]))),
       [],
     );
   });
@@ -203,8 +203,8 @@ describe('the tree is tidy', () => {
 
   it('files are short, and start with a comment', () => {
     const long = files.filter((file) => textOf(file).split('\n').length > 350);
-    const silent = files.filter((file) => !/^(\/\*\*|\/\/|#!)/.test(textOf(file)));
-    assert.deepEqual({ long, silent }, { long: [], silent: [] });
+    const undocumented = files.filter((file) => !/^(\/\*\*|\/\/|#!)/.test(textOf(file)));
+    assert.deepEqual({ long, silent: undocumented }, { long: [], silent: [] });
   });
 
   it('there are no leftover markers, and no vague file names', () => {

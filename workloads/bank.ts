@@ -19,9 +19,9 @@ import type { Json } from '../nodes/kernel/wire.ts';
 
 const accounts = ['a0', 'a1', 'a2', 'a3', 'a4'];
 /** Low enough that some transfers are rejected. */
-const balanceAtFirst = 20;
+const initialBalance = 20;
 const amountMax = 8;
-const opened: Json = Object.fromEntries(accounts.map((account) => [account, balanceAtFirst]));
+const initialBalances: Json = Object.fromEntries(accounts.map((account) => [account, initialBalance]));
 
 const retryMs = 200;
 const finalAttempts = 20;
@@ -35,14 +35,15 @@ export const bank: Workload = {
   ],
   spec: bankSpec.name,
   // Reopening the accounts does not change the total, so `open` is retried until it succeeds.
-  generator: () => concat([untilOk(delay(retryMs, repeat({ f: 'open', value: opened }))), business]),
+  generator: () =>
+    concat([untilOk(delay(retryMs, repeat({ f: 'open', value: initialBalances }))), transfersAndReads]),
   precondition: ({ f }, acknowledged) => f === 'open' || acknowledged.some((op) => op.f === 'open'),
   finalGenerator: () => untilOk(limit(finalAttempts, delay(retryMs, repeat({ f: 'read', value: null })))),
   action: ({ f, value }, service) => {
     switch (f) {
       case 'open':
-        if (service?.knows('open')) return { kind: 'open', accounts, balance: balanceAtFirst };
-        return { kind: 'txn', txn: accounts.map((account) => ['w', account, balanceAtFirst]) };
+        if (service?.knows('open')) return { kind: 'open', accounts, balance: initialBalance };
+        return { kind: 'txn', txn: accounts.map((account) => ['w', account, initialBalance]) };
       case 'read':
         return { kind: 'balances', accounts };
       default:
@@ -54,14 +55,14 @@ export const bank: Workload = {
     // If no accounts exist, every balance is null.
     return result ?? Object.fromEntries(accounts.map((account) => [account, null]));
   },
-  checker: (level) => (level === 'snapshot-isolation' ? steadyTotal : null),
+  checker: (level) => (level === 'snapshot-isolation' ? constantTotal : null),
   always: [],
   // Once the accounts are open, every read must find them. Snapshot isolation alone allows an older snapshot.
   entails: { 'strict-serializable': [books({ overdraft: 'forbidden' })] },
 };
 
 /** Snapshot isolation for a bank: every snapshot has the same total, and no account is overdrawn. */
-const steadyTotal: Checker = {
+const constantTotal: Checker = {
   ...books({ overdraft: 'forbidden', reads: 'past' }),
   name: 'snapshot-isolation',
 };
@@ -72,7 +73,7 @@ interface Transfer {
   readonly amount: number;
 }
 
-const business: Generator = fromFunction(({ prng }) => {
+const transfersAndReads: Generator = fromFunction(({ prng }) => {
   if (prng.chance(0.5)) return { f: 'read', value: null };
   const from = prng.pick(accounts);
   const to = prng.pick(accounts.filter((account) => account !== from));

@@ -46,7 +46,7 @@ function oneCounter(onlyReads: OnlyReads, { service }: WorkloadOptions): Generat
     const thread = prng.pick(free);
     if (onlyReads(thread, context) || prng.chance(0.25)) return { f: 'read', value: null, thread };
     const amount = prng.int(1, 6);
-    const isTaken = prng.chance(0.3) && service?.onlyGrows !== true;
-    return { f: 'add', value: isTaken ? -amount : amount, thread };
+    const isDecrement = prng.chance(0.3) && service?.onlyGrows !== true;
+    return { f: 'add', value: isDecrement ? -amount : amount, thread };
   });
 }

@@ -10,15 +10,15 @@ import type { Workload } from '../harness/generator/workload.ts';
 import { assert } from '../nodes/kernel/assert.ts';
 import type { Guarantee } from '../nodes/kernel/model.ts';
 import type { Prng } from '../nodes/kernel/prng.ts';
-import { drawKey, firstSlots, type KeySlots } from './keySlots.ts';
+import { pickKey, initialSlots, type KeySlots } from './keySlots.ts';
 import type { FinalRead } from './settlingReads.ts';
-import { finalReads, onKeys, rareExchangeMs } from './singleKey.ts';
+import { finalReads, onKeys, slowSyncMs } from './singleKey.ts';
 
 /**
  * Enough concurrent keys that each is in use for about a second. Values are then replicated before they are deleted,
  * so there is something to resurrect. If replicas sync rarely, keys wait for a sync instead (singleKey.ts).
  */
-const keysAtATime = 20;
+const activeKeys = 20;
 const operationsMax = 100;
 
 const read: FinalRead = { f: 'get', value: () => null };
@@ -37,7 +37,7 @@ export const deletion: Workload = {
   needs: [['read', 'write', 'delete']],
   spec: kv.name,
   generator: (options) =>
-    rareExchangeMs(options) === null
+    slowSyncMs(options) === null
       ? onManyKeys()
       : onKeys({ key: (index) => `k${index}`, generator: oneKey, operationsMax, read }, options),
   finalGenerator: (options, keys) => finalReads(keys, options, read),
@@ -60,12 +60,12 @@ interface State {
 
 function onManyKeys(): Generator {
   return fromState<State>(
-    { slots: firstSlots(keysAtATime), written: 0 },
+    { slots: initialSlots(activeKeys), written: 0 },
     {
       next: (state, context) => {
         const { prng, free } = context;
-        const { key, rest } = drawKey(state.slots, context, { operationsMax });
-        const f = drawKind(prng);
+        const { key, rest } = pickKey(state.slots, context, { operationsMax });
+        const f = randomKind(prng);
         const written = f === 'put' ? state.written + 1 : state.written;
         const op = { f, key: `k${key}`, value: f === 'put' ? written : null, thread: prng.pick(free) };
         return { op, state: { slots: rest, written } };
@@ -78,7 +78,7 @@ function onManyKeys(): Generator {
 function oneKey(): Generator {
   return fromState(0, {
     next: (written, { prng, free }) => {
-      const f = drawKind(prng);
+      const f = randomKind(prng);
       const state = f === 'put' ? written + 1 : written;
       return { op: { f, value: f === 'put' ? state : null, thread: prng.pick(free) }, state };
     },
@@ -86,7 +86,7 @@ function oneKey(): Generator {
 }
 
 /** Slightly more writes than deletions, so that reads usually find a value. */
-function drawKind(prng: Prng): 'get' | 'put' | 'delete' {
+function randomKind(prng: Prng): 'get' | 'put' | 'delete' {
   const fraction = prng.next();
   if (fraction < 0.4) return 'get';
   return fraction < 0.75 ? 'put' : 'delete';

@@ -31,7 +31,7 @@ export const inventory: Workload = {
     ['restock', 'sell', 'stock'],
     ['write', 'stock'],
   ],
-  misjudges: (service, claims) =>
+  whyUnsound: (service, claims) =>
     isAtomic(service) || !claims.some((level) => implies(level, 'never-oversold'))
       ? null
       : 'there is no atomic sell operation, so even a correct store could sell a unit twice',
@@ -49,7 +49,7 @@ export const inventory: Workload = {
   finalGenerator: (options, keys) =>
     finalReads(keys, options, { f: 'read', value: (key) => ({ producto_id: key }) }),
   action: firstAction,
-  following: ({ f, key = '', value }, results, service) => {
+  nextAction: ({ f, key = '', value }, results, service) => {
     const [stock = null] = results;
     if (f !== 'sell' || isAtomic(service) || results.length > 1) return null;
     const left = unitsOf(stock) - lotIn(value).cantidad;
@@ -93,24 +93,24 @@ function unitsOf(stock: Json): number {
 }
 
 /** `none`: not stocked yet. `coming`: a restock is in flight. */
-type Shelf = 'none' | 'coming' | 'stocked';
+type StockState = 'none' | 'coming' | 'stocked';
 
 function oneProduct(product: string): Generator {
-  return fromState<Shelf>('none', {
-    next: (shelf, { prng, free, threads }) => {
-      if (shelf === 'coming') return 'pending';
+  return fromState<StockState>('none', {
+    next: (stockState, { prng, free, threads }) => {
+      if (stockState === 'coming') return 'pending';
       const thread = prng.pick(free);
       // Each client belongs to one region.
       const region = regions[threads.indexOf(thread) % regions.length] ?? '';
       const lot = (cantidad: number): Json => ({ producto_id: product, cantidad, region });
-      if (shelf === 'none')
+      if (stockState === 'none')
         return { op: { f: 'restock', value: lot(prng.int(stockMin, stockMax)), thread }, state: 'coming' };
       if (prng.chance(0.2))
-        return { op: { f: 'read', value: { producto_id: product, region }, thread }, state: shelf };
-      return { op: { f: 'sell', value: lot(prng.int(1, quantityMax + 1)), thread }, state: shelf };
+        return { op: { f: 'read', value: { producto_id: product, region }, thread }, state: stockState };
+      return { op: { f: 'sell', value: lot(prng.int(1, quantityMax + 1)), thread }, state: stockState };
     },
-    update: (shelf, { type, f }) => {
-      if (f !== 'restock' || type === 'invoke') return shelf;
+    update: (stockState, { type, f }) => {
+      if (f !== 'restock' || type === 'invoke') return stockState;
       return type === 'fail' ? 'none' : 'stocked';
     },
   });

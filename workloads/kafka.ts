@@ -11,7 +11,7 @@ import { jsonOf, moved, offsetOf, pageOf, type Offset } from '../harness/specs/o
 import { checkerOf } from '../harness/verdict/levels.ts';
 import { assert } from '../nodes/kernel/assert.ts';
 import type { Json } from '../nodes/kernel/wire.ts';
-import { pollsToTheEnd } from './pollsToTheEnd.ts';
+import { finalPolls } from './finalPolls.ts';
 import { groupsOf } from './singleKey.ts';
 
 /** Some programs store a log as one value and rewrite it on every send, so logs must stay short. */
@@ -27,10 +27,10 @@ export const kafka: Workload = {
     perKeyGroups({
       groups: groupsOf(options),
       key: (index) => `k${index}`,
-      generator: () => fromState(beginning, { next: nextOperation, update: learned }),
+      generator: () => fromState(initialState, { next: nextOperation, update: afterEvent }),
       operationsMax,
     }),
-  finalGenerator: pollsToTheEnd,
+  finalGenerator: finalPolls,
   action: ({ f, key, value }) => {
     assert(key !== undefined, 'an operation of this workload has a key');
     if (f === 'send') return { kind: 'send', key, message: value };
@@ -48,7 +48,7 @@ interface Progress {
   readonly next: ReadonlyMap<number, Offset>;
 }
 
-const beginning: Progress = { sent: 0, next: new Map() };
+const initialState: Progress = { sent: 0, next: new Map() };
 
 type Context = Parameters<Generator['next']>[0];
 
@@ -59,22 +59,22 @@ function nextOperation(
   const thread = prng.pick(free);
   const next = state.next.get(thread) ?? 0;
   const choice = prng.next();
-  const asking = (f: string, value: Json): ReturnType<typeof nextOperation> => ({
+  const invoke = (f: string, value: Json): ReturnType<typeof nextOperation> => ({
     op: { f, value, thread },
     state,
   });
   if (choice < 0.45)
     return { op: { f: 'send', value: state.sent + 1, thread }, state: { ...state, sent: state.sent + 1 } };
-  if (choice < 0.55 && next > 0) return asking('commit', jsonOf(moved(next, -1)));
-  if (choice < 0.63) return asking('committed', null);
-  return asking('poll', jsonOf(next));
+  if (choice < 0.55 && next > 0) return invoke('commit', jsonOf(moved(next, -1)));
+  if (choice < 0.63) return invoke('committed', null);
+  return invoke('poll', jsonOf(next));
 }
 
 /**
  * A consumer continues after the last message that it polled, or at the committed offset. Some programs list the next
  * offset, or 0 if nothing was committed, and crash on a poll past the end.
  */
-function learned(
+function afterEvent(
   state: Progress,
   { f, type, value, process }: Parameters<Generator['update']>[1],
   context: Context,

@@ -16,10 +16,10 @@ export interface KeySlots {
   readonly keys: number;
 }
 
-export function firstSlots(atATime: number): KeySlots {
+export function initialSlots(count: number): KeySlots {
   return {
-    slots: Array.from({ length: atATime }, (_, key) => ({ key, sinceNs: null, operations: 0 })),
-    keys: atATime,
+    slots: Array.from({ length: count }, (_, key) => ({ key, sinceNs: null, operations: 0 })),
+    keys: count,
   };
 }
 
@@ -27,19 +27,19 @@ export function firstSlots(atATime: number): KeySlots {
 export interface Retirement {
   readonly operationsMax: number;
   /** The key's minimum lifetime, regardless of how many operations it gets. */
-  readonly livesMs?: number;
+  readonly lifetimeMinMs?: number;
 }
 
 /** Picks a key for one operation, and returns it with the updated slots. */
-export function drawKey(
+export function pickKey(
   { slots, keys }: KeySlots,
   { prng, timeNs }: Pick<GeneratorContext, 'prng' | 'timeNs'>,
-  { operationsMax, livesMs = 0 }: Retirement,
+  { operationsMax, lifetimeMinMs = 0 }: Retirement,
 ): { readonly key: number; readonly rest: KeySlots } {
   const at = prng.int(0, slots.length);
   const { key, operations, sinceNs } = slots[at] ?? { key: 0, operations: 0, sinceNs: null };
   const firstNs = sinceNs ?? timeNs;
-  const isSpent = operations + 1 >= operationsMax && timeNs - firstNs >= livesMs * 1e6;
+  const isSpent = operations + 1 >= operationsMax && timeNs - firstNs >= lifetimeMinMs * 1e6;
   const slot = isSpent
     ? { key: keys, sinceNs: null, operations: 0 }
     : { key, sinceNs: firstNs, operations: operations + 1 };

@@ -4,9 +4,9 @@
  */
 import type { Workload } from '../harness/generator/workload.ts';
 import { listAppend as spec } from '../harness/specs/txn.ts';
-import { ofTransactions } from './transactions.ts';
+import { transactionWorkload } from './transactions.ts';
 
-export const listAppend: Workload = ofTransactions(
+export const listAppend: Workload = transactionWorkload(
   'list-append',
   'transactions append unique elements to several lists, and read several lists',
   spec,

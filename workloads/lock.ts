@@ -39,12 +39,12 @@ export const lock: Workload = {
   },
   completed: ({ f, value }, token) => (f === 'acquire' && token !== null ? { owner: value, token } : value),
   // Locks are never read, so convergence and lost writes cannot be observed.
-  checker: (level) => (unseen.includes(level) ? null : checkerOf(level, { spec: lockSpec })),
+  checker: (level) => (unobservable.includes(level) ? null : checkerOf(level, { spec: lockSpec })),
   always: [],
   entails: { 'mutual-exclusion': [fencingTokens()] },
 };
 
-const unseen: readonly Guarantee[] = ['convergence', 'no-lost-writes'];
+const unobservable: readonly Guarantee[] = ['convergence', 'no-lost-writes'];
 
 /** Checks fencing tokens, if the service issues any. */
 function fencingTokens(): Checker {

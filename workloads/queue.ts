@@ -27,7 +27,7 @@ export const queue: Workload = {
       generator: () => oneQueue(),
       operationsMax,
     }),
-  finalGenerator: drained,
+  finalGenerator: drainAll,
   action: ({ f, key, value }) => {
     assert(key !== undefined, 'an operation of this workload has a key');
     return f === 'dequeue' ? { kind: 'dequeue', key } : { kind: 'enqueue', key, value };
@@ -48,10 +48,10 @@ interface Progress {
   readonly isEmpty: boolean;
 }
 
-const beginning: Progress = { enqueued: 0, operations: 0, crashes: 0, enqueueing: 0, isEmpty: false };
+const initialState: Progress = { enqueued: 0, operations: 0, crashes: 0, enqueueing: 0, isEmpty: false };
 
 function oneQueue(): Generator {
-  return fromState(beginning, {
+  return fromState(initialState, {
     next: (state, { prng, free }) => {
       if (state.isEmpty) return 'exhausted';
       const thread = prng.pick(free);
@@ -74,7 +74,7 @@ function oneQueue(): Generator {
 }
 
 /** Dequeues from each queue, newest first, until it is empty. Any element not dequeued by then is lost. */
-function drained({ concurrency }: WorkloadOptions, keys: readonly UsedKey[]): Generator {
+function drainAll({ concurrency }: WorkloadOptions, keys: readonly UsedKey[]): Generator {
   const chosen = finalKeys(keys).toReversed();
   return perKeyGroups({
     groups: concurrency,

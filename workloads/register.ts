@@ -56,7 +56,7 @@ interface Candidate {
 }
 
 /** The generator's state for one key. */
-interface Knowledge {
+interface KeyState {
   /** The values 1 … written have been used. */
   readonly written: number;
   /** Newest first. */
@@ -66,7 +66,7 @@ interface Knowledge {
 }
 
 /** An absent key reads as null, and a cas from null creates it. */
-const nothingKnown: Knowledge = {
+const initialState: KeyState = {
   written: 0,
   candidates: [{ value: null, invokedAt: -1 }],
   open: [],
@@ -75,21 +75,21 @@ const nothingKnown: Knowledge = {
 const candidatesMax = 3;
 
 /** The operations on a key. */
-function oneRegister(onlyReads: OnlyReads, drawKind: DrawKind): Generator {
-  return fromState<Knowledge>(nothingKnown, {
+function oneRegister(onlyReads: OnlyReads, randomKind: KindPicker): Generator {
+  return fromState<KeyState>(initialState, {
     next: (state, context) => {
       const thread = context.prng.pick(context.free);
-      const f = onlyReads(thread, context) ? 'read' : drawKind(context);
+      const f = onlyReads(thread, context) ? 'read' : randomKind(context);
       const written = f === 'read' ? state.written : state.written + 1;
       const { candidates, open } = state;
       return { op: operation(f, written, state, thread, context), state: { written, candidates, open } };
     },
-    update: learn,
+    update: afterEvent,
   });
 }
 
 /** Updates the state with an event on the key. */
-function learn(state: Knowledge, event: Op): Knowledge {
+function afterEvent(state: KeyState, event: Op): KeyState {
   const { type, f, value, process, index } = event;
   const { written } = state;
   if (type === 'invoke') {
@@ -108,7 +108,7 @@ function learn(state: Knowledge, event: Op): Knowledge {
   return { written, open, candidates: state.candidates.filter((candidate) => !isLost(candidate)) };
 }
 
-function withCandidate({ candidates }: Knowledge, value: Json, invokedAt: number): readonly Candidate[] {
+function withCandidate({ candidates }: KeyState, value: Json, invokedAt: number): readonly Candidate[] {
   const others = candidates.filter((candidate) => candidate.value !== value);
   const older = others.findIndex((other) => other.invokedAt < invokedAt);
   const at = older < 0 ? others.length : older;
@@ -117,14 +117,14 @@ function withCandidate({ candidates }: Knowledge, value: Json, invokedAt: number
 
 type Kind = 'read' | 'write' | 'cas';
 
-type DrawKind = (context: GeneratorContext) => Kind;
+type KindPicker = (context: GeneratorContext) => Kind;
 
 /**
  * No cas is generated if the service lacks it, or if only reads are pinned to one node. In the latter case a cas may
  * go to another node and observe a newer value. A cas is also a read, so that would violate every guarantee claimed
  * for reads.
  */
-function kindsFor({ sessions, service }: WorkloadOptions): DrawKind {
+function kindsFor({ sessions, service }: WorkloadOptions): KindPicker {
   const hasCas = service?.knows('cas') ?? true;
   if (sessions === 'reads-at-one-node' || !hasCas) return ({ prng }) => (prng.chance(0.5) ? 'read' : 'write');
   return ({ prng }) => {
@@ -137,7 +137,7 @@ function kindsFor({ sessions, service }: WorkloadOptions): DrawKind {
 function operation(
   f: Kind,
   newValue: number,
-  { candidates }: Knowledge,
+  { candidates }: KeyState,
   thread: number,
   { prng }: GeneratorContext,
 ): Invocation {

@@ -4,9 +4,9 @@
  */
 import type { Workload } from '../harness/generator/workload.ts';
 import { rwRegister as spec } from '../harness/specs/txn.ts';
-import { ofTransactions, type Micro } from './transactions.ts';
+import { transactionWorkload, type Micro } from './transactions.ts';
 
-export const rwRegister: Workload = ofTransactions(
+export const rwRegister: Workload = transactionWorkload(
   'rw-register',
   'transactions read and write several registers, usually reading before they write',
   spec,

@@ -10,24 +10,24 @@ import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts
 import { assert } from '../nodes/kernel/assert.ts';
 import { nodeId } from '../nodes/kernel/ids.ts';
 import type { Guarantee } from '../nodes/kernel/model.ts';
-import { drawKey, firstSlots, type KeySlots } from './keySlots.ts';
-import { finalReads, rareExchangeMs } from './singleKey.ts';
+import { pickKey, initialSlots, type KeySlots } from './keySlots.ts';
+import { finalReads, slowSyncMs } from './singleKey.ts';
 
 /** The number of active keys, and the number of operations after which a key is replaced. */
-const keysAtATime = 4;
+const activeKeys = 4;
 const operationsMax = 300;
 /** If replicas sync rarely, a key stays active for at least this many sync intervals. */
-const exchangesMin = 3;
+const syncsMin = 3;
 
 /** The session guarantees, which matter to a process that moves between nodes. */
-const ofSessions: readonly Guarantee[] = [
+const sessionLevels: readonly Guarantee[] = [
   'read-your-writes',
   'monotonic-reads',
   'monotonic-writes',
   'writes-follow-reads',
 ];
-const ofTheEnd: readonly Guarantee[] = ['convergence', 'no-lost-writes'];
-const levels: ReadonlySet<Guarantee> = new Set(['ccv', 'cc', ...ofSessions, ...ofTheEnd]);
+const finalStateLevels: readonly Guarantee[] = ['convergence', 'no-lost-writes'];
+const levels: ReadonlySet<Guarantee> = new Set(['ccv', 'cc', ...sessionLevels, ...finalStateLevels]);
 
 export const session: Workload = {
   name: 'session',
@@ -42,7 +42,7 @@ export const session: Workload = {
   },
   completed: ({ f, value }, result) => (f === 'read' ? result : value),
   checker: (level) => (levels.has(level) ? checkerOf(level, { spec: registerSpec }) : null),
-  standIns: [...ofSessions, ...ofTheEnd],
+  standIns: [...sessionLevels, ...finalStateLevels],
   always: [onlyWritten(registerSpec)],
   entails: { siblings: [onlyConcurrent(registerSpec)] },
 };
@@ -55,13 +55,13 @@ interface State {
 
 function roaming(options: WorkloadOptions): Generator {
   const { nodes, sessions = 'roaming' } = options;
-  const livesMs = exchangesMin * (rareExchangeMs(options) ?? 0);
+  const lifetimeMinMs = syncsMin * (slowSyncMs(options) ?? 0);
   return fromState<State>(
-    { slots: firstSlots(keysAtATime), written: 0 },
+    { slots: initialSlots(activeKeys), written: 0 },
     {
       next: (state, context) => {
         const { prng, free } = context;
-        const { key, rest } = drawKey(state.slots, context, { operationsMax, livesMs });
+        const { key, rest } = pickKey(state.slots, context, { operationsMax, lifetimeMinMs });
         const isRead = prng.chance(0.6);
         const written = isRead ? state.written : state.written + 1;
         const op = {

@@ -45,7 +45,7 @@ export const set: Workload = {
 };
 
 /** The generator's state for one set. */
-interface Knowledge {
+interface SetState {
   /** The elements 1 … added have been used. */
   readonly added: number;
   /** Elements with an acknowledged add and no attempted remove. No element is removed twice. */
@@ -54,16 +54,16 @@ interface Knowledge {
 
 function oneSet(onlyReads: OnlyReads, service?: Service): Generator {
   const removes = service?.knows('remove') ?? true;
-  return fromState<Knowledge>(
+  return fromState<SetState>(
     { added: 0, present: [] },
     {
       next: (state, context) => {
         const { prng, free } = context;
         const thread = prng.pick(free);
-        const draw = prng.next();
-        if (onlyReads(thread, context) || draw < 0.25)
+        const choice = prng.next();
+        if (onlyReads(thread, context) || choice < 0.25)
           return { op: { f: 'read', value: null, thread }, state };
-        if (removes && draw < 0.45 && state.present.length > 0) {
+        if (removes && choice < 0.45 && state.present.length > 0) {
           const element = prng.pick(state.present);
           const present = state.present.filter((other) => other !== element);
           return { op: { f: 'remove', value: element, thread }, state: { ...state, present } };

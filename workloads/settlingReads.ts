@@ -15,7 +15,7 @@ import type { Op } from '../harness/contract/event.ts';
 import { nameOfValue } from '../harness/specs/describe.ts';
 import { nodesOf, type UsedKey, type WorkloadOptions } from '../harness/generator/workload.ts';
 import type { NodeId } from '../nodes/kernel/ids.ts';
-import type { Settling } from '../nodes/kernel/model.ts';
+import type { ConvergenceTiming } from '../nodes/kernel/model.ts';
 import type { Json } from '../nodes/kernel/wire.ts';
 
 /** How to read a key, and whether the response is an unordered list. */
@@ -60,7 +60,7 @@ interface State {
 
 interface Plan {
   readonly read: FinalRead;
-  readonly settling: Settling;
+  readonly settling: ConvergenceTiming;
   readonly nodes: readonly NodeId[];
   /** Whether each session must stay at one node. */
   readonly isSticky: boolean;
@@ -69,7 +69,7 @@ interface Plan {
 export function settlingReads(
   keys: readonly UsedKey[],
   options: WorkloadOptions,
-  settling: Settling,
+  settling: ConvergenceTiming,
   read: FinalRead,
 ): Generator {
   const { sessions = 'roaming' } = options;
@@ -103,28 +103,29 @@ function settlingIn(plan: Plan, state: State): Generator {
   return {
     next(context) {
       const { timeNs } = context;
-      let now = state.startNs < 0 ? roundOf(plan, { ...state, startNs: timeNs }) : state;
-      if (now.open === 0 && now.targets.length === 0) {
-        const isLate = timeNs >= now.startNs + plan.settling.deadlineMs * 1e6;
-        if (now.watched.length === 0 || isLate) return { kind: 'exhausted' };
-        if (timeNs < now.nextNs) return { kind: 'pending', rest: settlingIn(plan, now), untilNs: now.nextNs };
-        now = roundOf(plan, now);
+      let current = state.startNs < 0 ? startRound(plan, { ...state, startNs: timeNs }) : state;
+      if (current.open === 0 && current.targets.length === 0) {
+        const isLate = timeNs >= current.startNs + plan.settling.deadlineMs * 1e6;
+        if (current.watched.length === 0 || isLate) return { kind: 'exhausted' };
+        if (timeNs < current.nextNs)
+          return { kind: 'pending', rest: settlingIn(plan, current), untilNs: current.nextNs };
+        current = startRound(plan, current);
       }
-      const asked = nextTarget(plan, now, context);
-      if (asked === null) return { kind: 'pending', rest: settlingIn(plan, now) };
-      const { target, op } = asked;
-      const targets = now.targets.filter((other) => other !== target);
-      return { kind: 'op', op, rest: settlingIn(plan, { ...now, targets, open: now.open + 1 }) };
+      const chosen = nextTarget(plan, current, context);
+      if (chosen === null) return { kind: 'pending', rest: settlingIn(plan, current) };
+      const { target, op } = chosen;
+      const targets = current.targets.filter((other) => other !== target);
+      return { kind: 'op', op, rest: settlingIn(plan, { ...current, targets, open: current.open + 1 }) };
     },
     update(_context, event) {
       if (event.type === 'invoke' || event.key === undefined) return this;
-      return settlingIn(plan, learned(plan, state, event));
+      return settlingIn(plan, afterEvent(plan, state, event));
     },
   };
 }
 
 /** Starts a new round. */
-function roundOf({ nodes }: Plan, state: State): State {
+function startRound({ nodes }: Plan, state: State): State {
   const targets = state.watched.flatMap(({ key }) => nodes.map((node) => ({ key, node })));
   return { ...state, targets, answers: new Map() };
 }
@@ -148,20 +149,23 @@ function nextTarget(
   return null;
 }
 
-function learned(plan: Plan, state: State, event: Op): State {
+function afterEvent(plan: Plan, state: State, event: Op): State {
   const { key = '', node, type, value } = event;
   const answers = new Map(state.answers);
   if (type === 'ok' && node !== undefined)
-    answers.set(key, new Map(answers.get(key)).set(node, answerName(value, plan.read.isUnordered === true)));
+    answers.set(
+      key,
+      new Map(answers.get(key)).set(node, canonicalName(value, plan.read.isUnordered === true)),
+    );
   const after = { ...state, answers, open: Math.max(0, state.open - 1) };
-  return after.open > 0 || after.targets.length > 0 ? after : judged(plan, after, event.timeNs);
+  return after.open > 0 || after.targets.length > 0 ? after : finishRound(plan, after, event.timeNs);
 }
 
 /** Finishes a round: drops the settled keys and schedules the next round. */
-function judged(plan: Plan, state: State, nowNs: number): State {
+function finishRound(plan: Plan, state: State, nowNs: number): State {
   const intervalNs = plan.settling.intervalMs * 1e6;
   const watched = state.watched
-    .map((key) => seen(key, state.answers.get(key.key) ?? new Map(), plan.nodes.length, nowNs))
+    .map((key) => afterRound(key, state.answers.get(key.key) ?? new Map(), plan.nodes.length, nowNs))
     .filter((key) => {
       const isQuiet = nowNs - key.quietSinceNs >= quietIntervals * intervalNs;
       return key.agreed < agreeingRounds && !(key.quietRounds >= key.quietRoundsMin && isQuiet);
@@ -171,7 +175,7 @@ function judged(plan: Plan, state: State, nowNs: number): State {
 }
 
 /** Updates a key's state after a round. The round is ignored if some node did not respond. */
-function seen(key: Watched, names: ReadonlyMap<NodeId, string>, nodes: number, nowNs: number): Watched {
+function afterRound(key: Watched, names: ReadonlyMap<NodeId, string>, nodes: number, nowNs: number): Watched {
   if (names.size < nodes) return key;
   const isSame = [...names].every(([node, name]) => key.names.get(node) === name);
   return {
@@ -184,9 +188,9 @@ function seen(key: Watched, names: ReadonlyMap<NodeId, string>, nodes: number, n
 }
 
 /** A canonical name for a response, ignoring the order of siblings and of unordered lists. */
-function answerName(answer: Json, isUnordered: boolean): string {
-  const isSiblings = typeof answer === 'object' && answer !== null && Object.hasOwn(answer, 'values');
-  const list = isSiblings ? (answer as { readonly values: Json }).values : answer;
-  if (!Array.isArray(list) || !(isSiblings || isUnordered)) return nameOfValue(answer);
+function canonicalName(output: Json, isUnordered: boolean): string {
+  const isSiblings = typeof output === 'object' && output !== null && Object.hasOwn(output, 'values');
+  const list = isSiblings ? (output as { readonly values: Json }).values : output;
+  if (!Array.isArray(list) || !(isSiblings || isUnordered)) return nameOfValue(output);
   return (list as readonly Json[]).map(nameOfValue).sort().join();
 }

@@ -39,11 +39,11 @@ export interface KeyedWork {
  * At the default rate, replicas that sync at least this often do so several times while a key is in use. With a
  * longer interval, the workload would move on before a key had been replicated.
  */
-const frequentMs = 1000;
+const fastSyncMaxMs = 1000;
 
 /** The sync interval, if it is so long that workloads must wait for it. Otherwise null. */
-export function rareExchangeMs({ converges }: Pick<WorkloadOptions, 'converges'>): number | null {
-  return converges !== undefined && converges.intervalMs > frequentMs ? converges.intervalMs : null;
+export function slowSyncMs({ converges }: Pick<WorkloadOptions, 'converges'>): number | null {
+  return converges !== undefined && converges.intervalMs > fastSyncMaxMs ? converges.intervalMs : null;
 }
 
 /**
@@ -58,9 +58,9 @@ export function onKeys(work: KeyedWork, options: WorkloadOptions): Generator {
       key: (index) => (index === 0 ? onlyKey : null),
       generator: () => generator(readersOf(0)),
     });
-  const exchangeMs = rareExchangeMs(options);
+  const exchangeMs = slowSyncMs(options);
   const visited = (name: string, exchangeMs: number): Generator =>
-    inVisits({ exchangeMs, look: { f: read.f, value: read.value(name) } }, generator(nobody));
+    inVisits({ exchangeMs, look: { f: read.f, value: read.value(name) } }, generator(noReaders));
   return perKeyGroups({
     groups: groupsOf(options),
     key,
@@ -68,7 +68,7 @@ export function onKeys(work: KeyedWork, options: WorkloadOptions): Generator {
       exchangeMs === null ? generator(readersOf(index)) : visited(name, exchangeMs),
     operationsMax,
     crashesMax,
-    takesTurns: exchangeMs !== null,
+    suspendsKeys: exchangeMs !== null,
   });
 }
 
@@ -85,7 +85,7 @@ export function groupsOf({ nodes, concurrency }: WorkloadOptions): number {
 /** Whether a thread only reads a key. */
 export type OnlyReads = (thread: number, context: GeneratorContext) => boolean;
 
-const nobody: OnlyReads = () => false;
+const noReaders: OnlyReads = () => false;
 
 /**
  * Makes a third of the group's threads read-only, with a different third for each key. A reader never blocks in a

@@ -30,14 +30,19 @@ export type Micro = readonly [f: string, key: string, value: Json];
 /** The micro-operations of one step of a transaction on a key. They may write `unused` at most once. */
 export type Step = (key: string, unused: number, prng: Prng) => readonly Micro[];
 
-export function ofTransactions(name: string, meaning: string, spec: SequentialSpec, step: Step): Workload {
+export function transactionWorkload(
+  name: string,
+  meaning: string,
+  spec: SequentialSpec,
+  step: Step,
+): Workload {
   return {
     name,
     meaning,
     needs: [['txn']],
     spec: spec.name,
     generator: ({ options }) => transactions(step, { ...defaults, ...options }),
-    finalGenerator: readsOfAll,
+    finalGenerator: readAllKeys,
     keysOf: ({ value }) => [...new Set((value as readonly Micro[]).map(([, key]) => key))],
     action: ({ value }) => ({ kind: 'txn', txn: value as readonly Json[] }),
     completed: (_invocation, result) => result,
@@ -58,11 +63,11 @@ interface State {
 }
 
 function transactions(step: Step, { keyCount, maxTxnLength, maxWritesPerKey }: Shape): Generator {
-  const beginning: State = {
+  const initialState: State = {
     slots: Array.from({ length: keyCount }, (_, key) => ({ key, written: 0 })),
     keys: keyCount,
   };
-  return fromState(beginning, {
+  return fromState(initialState, {
     next: (state, { prng }) => {
       const txn: Micro[] = [];
       let after = state;
@@ -85,20 +90,20 @@ function afterWrite({ slots, keys }: State, at: number, slot: Slot, writesMax: n
 }
 
 /** The numbered groups of keys that remain to be read, and the group that each process is reading. */
-interface Left {
+interface FinalReadState {
   readonly groups: readonly number[];
   readonly open: ReadonlyMap<Op['process'], number>;
   readonly attempts: number;
 }
 
 /** Transactions that read the final keys in batches, retrying each batch until it succeeds. */
-function readsOfAll(_options: WorkloadOptions, keys: readonly UsedKey[]): Generator {
+function readAllKeys(_options: WorkloadOptions, keys: readonly UsedKey[]): Generator {
   const chosen = finalKeys(keys);
   const count = Math.ceil(chosen.length / keysInFinalRead);
   const txnOf = (group: number): readonly Json[] =>
     chosen.slice(group * keysInFinalRead, (group + 1) * keysInFinalRead).map(({ key }) => ['r', key, null]);
   const groups = Array.from({ length: count }, (_, group) => group);
-  return fromState<Left>(
+  return fromState<FinalReadState>(
     { groups, open: new Map(), attempts: finalAttempts * count },
     {
       next: ({ groups: [group, ...others], open, attempts }, context) => {

@@ -41,7 +41,7 @@ export function candidateOf(results: SubjectResults, measured: Measured | undefi
 }
 
 /** Ranks the weaknesses that outweigh any difference in latency; 0 is best. */
-export function flawsOf({ stops, failed }: Candidate): number {
+export function weaknessRank({ stops, failed }: Candidate): number {
   return (failed > 0 ? 2 : 0) + (stops === null ? 0 : 1);
 }
 
@@ -49,17 +49,17 @@ export function nodesOf({ results }: Candidate): number {
   return results.subject.nodes;
 }
 
-export function costOf({ load }: Candidate): string {
+export function describeCost({ load }: Candidate): string {
   const kinds = [
     ['reads', load.read],
     ['writes', load.write],
   ] as const;
-  const parts = kinds.flatMap(([kind, times]) => (times.count === 0 ? [] : [[kind, timesInWords(times)]]));
+  const parts = kinds.flatMap(([kind, times]) => (times.count === 0 ? [] : [[kind, formatTimes(times)]]));
   return parts.map((words, at) => words.join(at === 0 ? ' take ' : ' ')).join(', ');
 }
 
 /** The median, and the highest percentile up to p99 for which there are enough samples. */
-function timesInWords({ response: { at, meanMs } }: Times): string {
+function formatTimes({ response: { at, meanMs } }: Times): string {
   if (at.p50 === null) return `${milliseconds(meanMs ?? 0)} on average`;
   const high = (['p99', 'p90'] as const).find((name) => at[name] !== null);
   return `${milliseconds(at.p50)}${high === undefined ? '' : ` (${high} ${milliseconds(at[high] ?? 0)})`}`;
@@ -70,8 +70,8 @@ export function namesOf(candidates: readonly Candidate[], nodes?: number): strin
   return candidates
     .map((candidate) => {
       const [name, size] = [candidate.name, nodesOf(candidate)];
-      const isSaid = size === nodes || new RegExp(`\\bn(odes)?=${size}\\b`).test(name);
-      return nodes === undefined || isSaid ? name : `${name} on ${size} nodes`;
+      const showsSize = size === nodes || new RegExp(`\\bn(odes)?=${size}\\b`).test(name);
+      return nodes === undefined || showsSize ? name : `${name} on ${size} nodes`;
     })
     .join(', ');
 }

@@ -1,7 +1,7 @@
 /** The options that determine a benchmark's results, and the commands that reproduce or resume it. */
 import { relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
-import { flagWords } from '../contract/flags.ts';
+import { flagArgs } from '../contract/flags.ts';
 import { shellCommand } from '../contract/shellQuote.ts';
 
 /** The flags of `bench`. Plain JSON, because the journal stores it. */
@@ -54,7 +54,7 @@ const flags: readonly (keyof BenchConfig)[] = [
 
 /** `npm run bench -- --sim --seed 5` */
 export function reproCommand(config: BenchConfig): string {
-  return `npm run bench -- ${shellCommand(flagWords(config, flags))}`;
+  return `npm run bench -- ${shellCommand(flagArgs(config, flags))}`;
 }
 
 /** Names the folder, so that the command still works after a newer benchmark has run. */
@@ -69,7 +69,7 @@ export function resumeCommand(folder: string): string {
  */
 export function resumedConfig(stored: BenchConfig, given: Partial<BenchConfig>, folder: string): BenchConfig {
   const differences = flags.flatMap((flag) => {
-    const [now, before] = [given, stored].map((config) => shellCommand(flagWords(config, [flag])));
+    const [now, before] = [given, stored].map((config) => shellCommand(flagArgs(config, [flag])));
     return now === '' || now === before ? [] : [`${now} instead of ${before || `no --${flag}`}`];
   });
   if (differences.length === 0) return stored;

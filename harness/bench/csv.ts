@@ -9,20 +9,20 @@ type Cell = string | number | null | undefined;
 type Row = ReadonlyMap<string, Cell>;
 
 /** Spreadsheets need a byte order mark to detect UTF-8. */
-const mark = '\ufeff';
+const byteOrderMark = '\ufeff';
 
 export function benchCsv({ subjects }: BenchResults): string {
   const rows = subjects.flatMap(rowsOf);
   const names = [...new Set(rows.flatMap((row) => [...row.keys()]))];
   const text = [names, ...rows.map((row) => names.map((name) => row.get(name)))]
-    .map((cells) => `${csvLine(cells.map(written))}\r\n`)
+    .map((cells) => `${csvLine(cells.map(formatCell))}\r\n`)
     .join('');
-  return /\P{ASCII}/u.test(text) ? mark + text : text;
+  return /\P{ASCII}/u.test(text) ? byteOrderMark + text : text;
 }
 
 function rowsOf(results: SubjectResults): Row[] {
   const { subject, sim, real } = results;
-  const about: [string, Cell][] = [
+  const subjectCells: [string, Cell][] = [
     ['subject', subject.name],
     ['model', subject.model],
     ['nodes', subject.nodes],
@@ -36,10 +36,10 @@ function rowsOf(results: SubjectResults): Row[] {
     (measured?.loads ?? []).map((load) => [
       ['measured in', name] as const,
       ...cellsOfLoad(load),
-      ...(measured ? cellsOfAll(measured) : []),
+      ...(measured ? cellsOfSubject(measured) : []),
     ]),
   );
-  return (rows.length === 0 ? [[]] : rows).map((cells) => new Map([...about, ...cells]));
+  return (rows.length === 0 ? [[]] : rows).map((cells) => new Map([...subjectCells, ...cells]));
 }
 
 function cellsOfLoad(load: LoadResults): [string, Cell][] {
@@ -64,7 +64,7 @@ function cellsOfTimes(kind: string, { count, errors, dropped, response }: Times)
   ];
 }
 
-function cellsOfAll({ capacity, staleness, failures, verdict, overhead }: Measured): [string, Cell][] {
+function cellsOfSubject({ capacity, staleness, failures, verdict, overhead }: Measured): [string, Cell][] {
   return [
     ['most per second', capacity?.perSecond],
     ['most per second: clients', capacity?.clients],
@@ -84,8 +84,8 @@ function cellsOfAll({ capacity, staleness, failures, verdict, overhead }: Measur
       [`${failure}: recovered after ms`, recoveredMs],
     ]),
     ...(overhead ? cellsOfOverhead(overhead) : []),
-    ['keeps its claim', validityInWords[`${verdict.valid}`]],
-    ['linearizable', validityInWords[`${verdict.linearizable}`]],
+    ['keeps its claim', validityLabels[`${verdict.valid}`]],
+    ['linearizable', validityLabels[`${verdict.linearizable}`]],
   ];
 }
 
@@ -96,10 +96,10 @@ function cellsOfOverhead({ readMs, writeMs }: NonNullable<Measured['overhead']>)
   ];
 }
 
-const validityInWords = { true: 'no violation found', false: 'violated', unknown: 'undecided' } as const;
+const validityLabels = { true: 'no violation found', false: 'violated', unknown: 'undecided' } as const;
 
 /** No measurement has more than six significant digits. */
-function written(cell: Cell): string {
+function formatCell(cell: Cell): string {
   if (cell === null || cell === undefined) return '';
   return typeof cell === 'number' ? String(Number(cell.toPrecision(6))) : plainText(cell);
 }

@@ -13,19 +13,19 @@
 import { appendFileSync, existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
-import { newFolder, writeWhole, recoverLines } from '../run/runFolder.ts';
+import { newFolder, writeAtomically, recoverLines } from '../run/runFolder.ts';
 import type { BenchConfig } from './config.ts';
 
 const journalName = 'journal.jsonl';
 const latestName = 'latest-bench';
 
-interface Head {
+interface JournalHeader {
   /** In version 1, the same flags selected one quorum grid and the long form. */
   readonly version: 1 | 2;
   readonly question: BenchConfig;
 }
 
-interface Entry {
+interface JournalEntry {
   readonly step: string;
   readonly result: unknown;
 }
@@ -45,19 +45,21 @@ export class BenchFolder {
     const name = `bench-${label}-${config.seed}`;
     const path = newFolder(name, latestName, { startedAt: new Date(), ...(out !== undefined && { out }) });
     const folder = new BenchFolder(path, config, new Map());
-    folder.append({ version: 2, question: config } satisfies Head);
+    folder.append({ version: 2, question: config } satisfies JournalHeader);
     return folder;
   }
 
   /** Opens the folder itself, or the latest benchmark in it. Throws UsageError if there is none. */
   static resume(out = 'runs'): BenchFolder {
-    const places = [out, join(out, latestName)].filter((place) => existsSync(join(place, journalName)));
-    const [place] = places;
-    if (place === undefined)
+    const candidates = [out, join(out, latestName)].filter((candidate) =>
+      existsSync(join(candidate, journalName)),
+    );
+    const [candidate] = candidates;
+    if (candidate === undefined)
       throw new UsageError(
         `there is nothing to resume in ${resolve(out)}: neither ${journalName} nor ${latestName}/${journalName} exists. Omit --resume to start a new benchmark`,
       );
-    const path = realpathSync(place);
+    const path = realpathSync(candidate);
     const { head, entries } = readJournal(join(path, journalName));
     const config: BenchConfig = head.version === 1 ? { ...head.question, isLegacy: true } : head.question;
     return new BenchFolder(path, config, new Map(entries.map(({ step, result }) => [step, result])));
@@ -74,7 +76,7 @@ export class BenchFolder {
 
   store(step: string, result: unknown): void {
     this.results.set(step, result);
-    this.append({ step, result } satisfies Entry);
+    this.append({ step, result } satisfies JournalEntry);
   }
 
   file(name: string): string {
@@ -82,10 +84,10 @@ export class BenchFolder {
   }
 
   write(name: string, text: string): void {
-    writeWhole(this.file(name), text);
+    writeAtomically(this.file(name), text);
   }
 
-  private append(value: Head | Entry): void {
+  private append(value: JournalHeader | JournalEntry): void {
     const file = this.file(journalName);
     try {
       appendFileSync(file, `${JSON.stringify(value)}\n`);
@@ -96,7 +98,10 @@ export class BenchFolder {
 }
 
 /** A step whose line is incomplete, because the benchmark was killed, is measured again. */
-function readJournal(file: string): { readonly head: Head; readonly entries: readonly Entry[] } {
+function readJournal(file: string): {
+  readonly head: JournalHeader;
+  readonly entries: readonly JournalEntry[];
+} {
   const [head, ...entries] = recoverLines(file).map((line, at) => {
     try {
       return JSON.parse(line) as unknown;
@@ -106,7 +111,7 @@ function readJournal(file: string): { readonly head: Head; readonly entries: rea
       );
     }
   });
-  if (![1, 2].includes((head as Partial<Head> | undefined)?.version ?? 0))
+  if (![1, 2].includes((head as Partial<JournalHeader> | undefined)?.version ?? 0))
     throw new UsageError(`${file} is not a benchmark journal that this version of Ordeal can resume`);
-  return { head: head as Head, entries: entries as Entry[] };
+  return { head: head as JournalHeader, entries: entries as JournalEntry[] };
 }

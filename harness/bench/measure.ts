@@ -14,7 +14,7 @@ import { subjectResults, type Measurements, type PhaseResults } from './results.
 import type { SimTask } from './simulated/benchSimMain.ts';
 import type { BenchSteps } from './steps.ts';
 
-export interface Measuring {
+export interface MeasureContext {
   readonly folder: BenchFolder;
   readonly steps: BenchSteps;
   /** Simulator processes. */
@@ -26,13 +26,13 @@ export interface Measuring {
 
 const skipped: PhaseResults = { measured: new Map(), error: null };
 
-export async function measure(plan: BenchPlan, measuring: Measuring): Promise<Measurements> {
-  const { signal } = measuring;
-  const sim = plan.modes.sim ? await simulate(plan, measuring) : skipped;
+export async function measure(plan: BenchPlan, context: MeasureContext): Promise<Measurements> {
+  const { signal } = context;
+  const sim = plan.modes.sim ? await simulate(plan, context) : skipped;
   const isFinished = !plan.modes.real || signal.aborted || sim.error !== null;
   if (!isFinished && plan.modes.sim)
-    await measuring.onSimulated({ sim: sim.measured, real: new Map(), isPartial: true, error: null });
-  const real = isFinished ? skipped : await runShortlist(plan, sim.measured, measuring);
+    await context.onSimulated({ sim: sim.measured, real: new Map(), isPartial: true, error: null });
+  const real = isFinished ? skipped : await runShortlist(plan, sim.measured, context);
   const error = sim.error ?? real.error;
   return { sim: sim.measured, real: real.measured, isPartial: signal.aborted || error !== null, error };
 }
@@ -40,7 +40,7 @@ export async function measure(plan: BenchPlan, measuring: Measuring): Promise<Me
 /** An estimate for the steps that are not in the journal yet. */
 export function secondsToMeasure(
   { subjects, loads, pairs, modes, effort }: BenchPlan,
-  { folder, jobs }: Measuring,
+  { folder, jobs }: MeasureContext,
 ): number {
   const pending = subjects.filter(({ name }) => modes.sim && folder.stored(`sim ${name}`) === undefined);
   const shortlisted = modes.sim ? shortlistSize(subjects.length) : subjects.length;
@@ -54,7 +54,7 @@ export function secondsToMeasure(
 
 async function simulate(
   { config, subjects }: BenchPlan,
-  { steps, jobs, signal }: Measuring,
+  { steps, jobs, signal }: MeasureContext,
 ): Promise<PhaseResults> {
   const measured = new Map<string, Measured>();
   for (const { name } of subjects) {
@@ -89,7 +89,7 @@ async function simulate(
 async function runShortlist(
   plan: BenchPlan,
   sim: ReadonlyMap<string, Measured>,
-  { folder, steps, signal }: Measuring,
+  { folder, steps, signal }: MeasureContext,
 ): Promise<PhaseResults> {
   const results = subjectResults(plan, { sim, real: new Map() });
   const subjects = plan.modes.sim ? shortlistOf(results, recommend(results)) : plan.subjects;

@@ -14,7 +14,7 @@ import { primaryMode, isBroken, wasLinearizable, measurementsOf } from '../contr
 import type { Validity } from '../contract/verdict.ts';
 import { cheapestOf, isAboutAsCheap, isFresh, isLinearizable } from '../verdict/benchChoice.ts';
 import { percent, share } from '../../reports/data/format.ts';
-import { candidateOf, costOf, flawsOf, namesOf, nodesOf, type Candidate } from './candidates.ts';
+import { candidateOf, describeCost, weaknessRank, namesOf, nodesOf, type Candidate } from './candidates.ts';
 
 const freshAfterMs = 10;
 
@@ -82,7 +82,7 @@ export function recommend(
   });
 }
 
-interface Found {
+interface CandidatePool {
   readonly candidates: readonly Candidate[];
   readonly comparisons: readonly Comparison[];
   /** Subjects that are not measured yet may be cheaper. */
@@ -91,54 +91,57 @@ interface Found {
   readonly all: string;
 }
 
-function recommendationFor(requirement: Requirement, found: Found): Recommendation {
+function recommendationFor(requirement: Requirement, found: CandidatePool): Recommendation {
   const { candidates, comparisons, isUnfinished } = found;
   const decided = candidates.map((candidate) => ({ candidate, does: requirement.decide(candidate.results) }));
-  const having = (wanted: Validity): Candidate[] =>
+  const withVerdict = (wanted: Validity): Candidate[] =>
     decided.filter(({ does }) => does === wanted).map(({ candidate }) => candidate);
-  const [suitable, open] = [having(true), having('unknown')];
-  const leastFlaws = Math.min(...suitable.map(flawsOf));
-  const best = cheapestOf(suitable.filter((candidate) => flawsOf(candidate) === leastFlaws));
-  if (!best) return { question: requirement.name, subject: null, ...withoutAny(requirement, found, open) };
+  const [suitable, unknown] = [withVerdict(true), withVerdict('unknown')];
+  const leastFlaws = Math.min(...suitable.map(weaknessRank));
+  const best = cheapestOf(suitable.filter((candidate) => weaknessRank(candidate) === leastFlaws));
+  if (!best)
+    return { question: requirement.name, subject: null, ...noRecommendation(requirement, found, unknown) };
   // Faster subjects may have lost to it on this condition alone.
   const condition = best.wasNodeDown && best.stops === null ? ' that survives one node failure' : '';
   return {
     question: requirement.name,
     subject: best.name,
-    sentence: `${best.name} is the best ${requirement.is}${isUnfinished ? ' so far' : ''}${condition}: ${costOf(best)}.`,
+    sentence: `${best.name} is the best ${requirement.is}${isUnfinished ? ' so far' : ''}${condition}: ${describeCost(best)}.`,
     details: [
       ...onFewerNodes(best, suitable),
       ...comparedWithFastest(best, candidates, requirement),
-      ...failuresOf(best),
-      ...claimOf(best),
+      ...failureNotes(best),
+      ...claimNotes(best),
       ...(candidates.some(wasDisturbed)
         ? ['The machine was busy during the benchmark, so another run may give a different result.']
         : []),
       ...warningsOf(best, suitable),
-      ...perhapsByChance(best, suitable, comparisons),
-      ...undecided(open.filter((other) => other.meanMs < best.meanMs || flawsOf(other) < flawsOf(best))),
+      ...significanceNotes(best, suitable, comparisons),
+      ...evidenceNotes(
+        unknown.filter((other) => other.meanMs < best.meanMs || weaknessRank(other) < weaknessRank(best)),
+      ),
     ],
   };
 }
 
-function withoutAny(
+function noRecommendation(
   requirement: Requirement,
-  { candidates, all }: Found,
-  open: readonly Candidate[],
+  { candidates, all }: CandidatePool,
+  unknown: readonly Candidate[],
 ): Pick<Recommendation, 'sentence' | 'details'> {
   if (candidates.length === 0)
     return {
       sentence: `Nothing has been measured yet, so the best ${requirement.is} is unknown.`,
       details: [],
     };
-  if (open.length === 0)
+  if (unknown.length === 0)
     return {
       sentence: `No ${all} ${requirement.none(candidates)}.`,
       details: requirement.name === 'fresh' ? freshestOf(candidates) : [],
     };
   return {
     sentence: `The best ${requirement.is} is unknown.`,
-    details: [...undecided(open), ...(requirement.open ? [requirement.open] : [])],
+    details: [...evidenceNotes(unknown), ...(requirement.open ? [requirement.open] : [])],
   };
 }
 
@@ -152,8 +155,8 @@ function freshestOf(candidates: readonly Candidate[]): string[] {
   return first ? [`The closest is ${first.name}, with ${share(first.fresh)}.`] : [];
 }
 
-function undecided(open: readonly Candidate[]): string[] {
-  return open.length === 0 ? [] : [`Not enough evidence for: ${namesOf(open)}.`];
+function evidenceNotes(unknown: readonly Candidate[]): string[] {
+  return unknown.length === 0 ? [] : [`Not enough evidence for: ${namesOf(unknown)}.`];
 }
 
 function wasDisturbed({ load }: Candidate): boolean {
@@ -161,36 +164,38 @@ function wasDisturbed({ load }: Candidate): boolean {
 }
 
 /** Lists the other suitable candidates that are not significantly slower. */
-function perhapsByChance(
+function significanceNotes(
   best: Candidate,
   suitable: readonly Candidate[],
   comparisons: readonly Comparison[],
 ): string[] {
-  const alike = suitable.filter((other) => {
+  const similar = suitable.filter((other) => {
     const names = [best.name, other.name];
     const both = comparisons.filter(({ a, b }) => a !== b && names.includes(a) && names.includes(b));
     return both.length > 0 && !both.some(({ isSignificant }) => isSignificant);
   });
-  return alike.length === 0 ? [] : [`No significant difference from: ${namesOf(alike, nodesOf(best))}.`];
+  return similar.length === 0 ? [] : [`No significant difference from: ${namesOf(similar, nodesOf(best))}.`];
 }
 
-function failuresOf({ failed }: Candidate): string[] {
+function failureNotes({ failed }: Candidate): string[] {
   return failed === 0
     ? []
     : [`${percent(failed, 1)} of its operations failed; the latencies do not include them.`];
 }
 
 /** Reads may be fresh only until a node fails and loses the writes that it acknowledged. */
-function claimOf({ results: { claim } }: Candidate): string[] {
+function claimNotes({ results: { claim } }: Candidate): string[] {
   return claim.guarantees.length === 0 ? [`It guarantees nothing: ${claim.because}.`] : [];
 }
 
 /** A slightly lower latency may not be worth more machines. */
 function onFewerNodes(best: Candidate, suitable: readonly Candidate[]): string[] {
   const smaller = cheapestOf(
-    suitable.filter((other) => nodesOf(other) < nodesOf(best) && flawsOf(other) <= flawsOf(best)),
+    suitable.filter((other) => nodesOf(other) < nodesOf(best) && weaknessRank(other) <= weaknessRank(best)),
   );
-  return smaller ? [`On ${nodesOf(smaller)} nodes, the best is ${smaller.name}: ${costOf(smaller)}.`] : [];
+  return smaller
+    ? [`On ${nodesOf(smaller)} nodes, the best is ${smaller.name}: ${describeCost(smaller)}.`]
+    : [];
 }
 
 function comparedWithFastest(
@@ -200,12 +205,12 @@ function comparedWithFastest(
 ): string[] {
   const broken = candidates.filter(({ results, meanMs }) => isBroken(results) && meanMs < best.meanMs);
   const fastest = cheapestOf(candidates.filter(({ results }) => !isBroken(results)));
-  const ofWhich = broken.length > 0 ? 'without a violation' : 'overall';
+  const scope = broken.length > 0 ? 'without a violation' : 'overall';
   const fresh = name === 'fresh' && fastest ? pointOf(fastest.staleness) : undefined;
-  const butStale = fresh ? `, and ${share(fresh.fresh)} of its reads are fresh` : '';
+  const freshnessNote = fresh ? `, and ${share(fresh.fresh)} of its reads are fresh` : '';
   return [
     ...(fastest && fastest !== best
-      ? [`The fastest ${ofWhich} is ${fastest.name}: ${costOf(fastest)}${butStale}.`]
+      ? [`The fastest ${scope} is ${fastest.name}: ${describeCost(fastest)}${freshnessNote}.`]
       : []),
     ...(fastest === best && broken.length === 0
       ? [`No other configuration is faster${candidates[0] === best ? '' : ' by more than 5 %'}.`]
@@ -219,25 +224,25 @@ function comparedWithFastest(
 function warningsOf(best: Candidate, suitable: readonly Candidate[]): string[] {
   const others = suitable.filter((other) => other !== best);
   const [unreliable] = others.filter(({ failed, meanMs }) => failed > best.failed && meanMs < best.meanMs);
-  const beside = unreliable
+  const errorNotes = unreliable
     ? [`${unreliable.name} is faster, but ${percent(unreliable.failed, 1)} of its operations failed.`]
     : [];
   if (best.stops !== null)
     return [
       `Its ${best.stops} fail while one node is down${others.every(({ stops }) => stops !== null) ? ', as in every configuration that qualifies' : ''}.`,
-      ...beside,
+      ...errorNotes,
     ];
   const [fragile] = others.filter(
     (other) => other !== unreliable && other.stops !== null && other.meanMs < best.meanMs,
   );
-  const alike = others.filter(
-    (other) => flawsOf(other) === flawsOf(best) && isAboutAsCheap(other.meanMs, best),
+  const similar = others.filter(
+    (other) => weaknessRank(other) === weaknessRank(best) && isAboutAsCheap(other.meanMs, best),
   );
   return [
-    ...beside,
+    ...errorNotes,
     ...(best.wasNodeDown ? [] : ['Its availability with one node down was not measured.']),
     ...(fragile ? [`${fragile.name} is faster, but its ${fragile.stops} fail while one node is down.`] : []),
-    ...(alike.length > 0 ? [`Within 5 % of its latency: ${namesOf(alike, nodesOf(best))}.`] : []),
+    ...(similar.length > 0 ? [`Within 5 % of its latency: ${namesOf(similar, nodesOf(best))}.`] : []),
   ];
 }
 

@@ -83,13 +83,13 @@ export async function writeResults(
   results: BenchResults,
   state: { readonly isRunning?: boolean } = {},
 ): Promise<void> {
-  const facts = { ...environment(), ...commitOfCheckout(), folder: folder.path };
+  const metadata = { ...environment(), ...commitOfCheckout(), folder: folder.path };
   folder.write('bench.json', benchJson(results));
   folder.write('bench.csv', benchCsv(results));
-  folder.write('environment.json', `${JSON.stringify(facts, null, 2)}\n`);
+  folder.write('environment.json', `${JSON.stringify(metadata, null, 2)}\n`);
   // Imported late, because loading the renderer takes as long as rendering.
   const { renderBench } = await import('../../reports/bench/report.tsx');
-  folder.write('bench.html', renderBench(results, facts, state));
+  folder.write('bench.html', renderBench(results, metadata, state));
 }
 
 export function benchJson(results: BenchResults): string {

@@ -91,14 +91,14 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
     onProgress({ type: 'simulated', folder: folder.path });
   };
   const steps = new BenchSteps(folder, onProgress, plan.effort);
-  const measuring = { folder, jobs, signal, steps, onSimulated };
+  const context = { folder, jobs, signal, steps, onSimulated };
   onProgress({
     type: 'planned',
     repro: spellFor(launcher, reproOf(plan)),
     skipped: plan.skipped,
-    estimatedSeconds: secondsToMeasure(plan, measuring),
+    estimatedSeconds: secondsToMeasure(plan, context),
   });
-  const measured = await measure(plan, measuring);
+  const measured = await measure(plan, context);
   const results = resultsOf(plan, measured, launcher);
   await writeResults(folder, results);
   const assessment = assess(results, thresholds, baseline);

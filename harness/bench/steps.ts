@@ -26,7 +26,7 @@ export class BenchSteps {
   }
 
   /** Whether the benchmark is well behind its estimate, which leaves no time to repeat disturbed runs. */
-  get areLate(): boolean {
+  get isBehindSchedule(): boolean {
     return (performance.now() - this.startedMs) / 1000 > lateFactor * (this.finishedSeconds + graceSeconds);
   }
 

@@ -6,7 +6,7 @@ import type { BenchVerdict, Measured } from '../contract/bench.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { implies } from '../verdict/levels.ts';
 
-export interface Claimant {
+export interface ClaimingSystem {
   readonly model: Pick<NodeModel, 'claim'>;
   readonly config: { readonly options: OptionValues };
 }
@@ -14,11 +14,14 @@ export interface Claimant {
 /** The result of checking some histories against one level. */
 export type LevelVerdict = Omit<BenchVerdict, 'linearizable'>;
 
-/** `judge` receives a level, or null for the system's claim. */
-export function verdictBy(system: Claimant, judge: (level: Guarantee | null) => LevelVerdict): BenchVerdict {
-  const claim = judge(null);
+/** `check` receives a level, or null for the system's claim. */
+export function verdictBy(
+  system: ClaimingSystem,
+  check: (level: Guarantee | null) => LevelVerdict,
+): BenchVerdict {
+  const claim = check(null);
   if (claimsLinearizable(system) && claim.valid === true) return { ...claim, linearizable: true };
-  const linearizable = judge('linearizable');
+  const linearizable = check('linearizable');
   return {
     ...(claim.valid === true ? linearizable : claim),
     valid: claim.valid,
@@ -27,12 +30,12 @@ export function verdictBy(system: Claimant, judge: (level: Guarantee | null) => 
   };
 }
 
-export function claimsLinearizable({ model, config }: Claimant): boolean {
+export function claimsLinearizable({ model, config }: ClaimingSystem): boolean {
   return model.claim(config.options).guarantees.some((level) => implies(level, 'linearizable'));
 }
 
 /** Unless linearizability is claimed, runs without a violation give `unknown`, since they prove nothing. */
-export function ifClaimed(system: Claimant, linearizable: Validity): Validity {
+export function ifClaimed(system: ClaimingSystem, linearizable: Validity): Validity {
   return linearizable === true && !claimsLinearizable(system) ? 'unknown' : linearizable;
 }
 

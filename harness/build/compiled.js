@@ -1,17 +1,17 @@
 /**
  * Compiles the sources ahead of time. Commands start several times faster than under a TypeScript loader, and also
- * run faster without the loader's function-name bookkeeping. Plain JavaScript, for the same reason as kept.js.
+ * run faster without the loader's function-name bookkeeping. Plain JavaScript, for the same reason as cache.js.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { kept, ownRoot } from './kept.js';
+import { cached, projectRoot } from './cache.js';
 
 /** The identifiers that replace `import.meta.url` and `import.meta.dirname`. */
-const ownPlace = { url: 'ownUrl', folder: 'ownFolder' };
+const metaIdentifiers = { url: 'ownUrl', folder: 'ownFolder' };
 
 /** Packages that are not bundled: few commands need them, and some read files from their own directory. */
-const aloof = ['esbuild', 'autocannon', '@grpc/*', 'sql.js'];
+const externalPackages = ['esbuild', 'autocannon', '@grpc/*', 'sql.js'];
 
 /** The folders that contain runtime code. */
 export const sourceFolders = ['nodes', 'harness', 'workloads', 'reports'];
@@ -29,8 +29,8 @@ export const sourceFolders = ['nodes', 'harness', 'workloads', 'reports'];
  * @param {Sources} sources
  * @returns {Promise<string>}
  */
-export function compiled({ entries, folders, format = 'esm', root = ownRoot }) {
-  return kept({ what: [...entries, format], folders, root }, async (outdir) => {
+export function compiled({ entries, folders, format = 'esm', root = projectRoot }) {
+  return cached({ what: [...entries, format], folders, root }, async (outdir) => {
     const { build } = await import('esbuild');
     await build({
       ...settingsFor(format),
@@ -40,14 +40,14 @@ export function compiled({ entries, folders, format = 'esm', root = ownRoot }) {
       outbase: '.',
       // Modules shared by several entries are emitted once.
       splitting: format === 'esm',
-      ...(format === 'esm' ? { packages: 'external', alias: {} } : { external: aloof }),
+      ...(format === 'esm' ? { packages: 'external', alias: {} } : { external: externalPackages }),
       // Stack traces point to the sources.
       sourcemap: true,
       sourcesContent: false,
-      define: { 'import.meta.url': ownPlace.url, 'import.meta.dirname': ownPlace.folder },
-      plugins: [{ name: 'own-place', setup: keepPlaces }],
+      define: { 'import.meta.url': metaIdentifiers.url, 'import.meta.dirname': metaIdentifiers.folder },
+      plugins: [{ name: 'own-place', setup: preserveImportMeta }],
     });
-    if (format === 'cjs') escapeIn(outdir);
+    if (format === 'cjs') escapeNonAscii(outdir);
   });
 }
 
@@ -56,7 +56,7 @@ export function compiled({ entries, folders, format = 'esm', root = ownRoot }) {
  * them in strings, but not in regular expressions.
  * @param {string} folder
  */
-export function escapeIn(folder) {
+export function escapeNonAscii(folder) {
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     if (!name.endsWith('.cjs')) continue;
     const file = join(folder, name);
@@ -92,14 +92,14 @@ export function settingsFor(format) {
  * Makes `import.meta` refer to a module's source file, so that the module can find neighbouring files.
  * @param {import('esbuild').PluginBuild} setup
  */
-function keepPlaces(setup) {
+function preserveImportMeta(setup) {
   setup.onLoad({ filter: /\.(tsx?|js)$/, namespace: 'file' }, ({ path }) => {
     const text = readFileSync(path, 'utf8');
     if (!text.includes('import.meta')) return undefined;
     const url = JSON.stringify(pathToFileURL(path).href);
     const folder = JSON.stringify(dirname(path));
     // Prepended to the first line, to preserve line numbers.
-    const contents = `const ${ownPlace.url} = ${url}, ${ownPlace.folder} = ${folder};${text}`;
+    const contents = `const ${metaIdentifiers.url} = ${url}, ${metaIdentifiers.folder} = ${folder};${text}`;
     return { contents, loader: 'default' };
   });
 }

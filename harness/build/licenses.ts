@@ -7,7 +7,7 @@ import { join } from 'node:path';
  * Maps packages that declare Apache-2.0 but ship no copy of it to a package that ships the unmodified text. That text
  * names no copyright holder, so any copy will do.
  */
-const borrowedFrom: Readonly<Record<string, string>> = { '@assemblyscript/loader': '@grpc/grpc-js' };
+const licenseSources: Readonly<Record<string, string>> = { '@assemblyscript/loader': '@grpc/grpc-js' };
 
 /** One notice for each package among the inputs, whose paths are relative to `root`. Throws if a package has no license text. */
 export function licenseNotices(root: string, builds: readonly Pick<Metafile, 'inputs'>[]): string {
@@ -16,8 +16,8 @@ export function licenseNotices(root: string, builds: readonly Pick<Metafile, 'in
     .flatMap((input) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(input) ?? []);
   const notices = [...new Set(folders)].sort().map((folder) => {
     const name = folder.replace(/^.*node_modules\//, '');
-    const lender = borrowedFrom[name];
-    const text = licenseIn(join(root, lender === undefined ? folder : `node_modules/${lender}`));
+    const source = licenseSources[name];
+    const text = licenseIn(join(root, source === undefined ? folder : `node_modules/${source}`));
     if (text === undefined) throw new Error(`cannot bundle ${name}: no license text in ${folder}`);
     return `${name}\n\n${text}\n`;
   });

@@ -6,20 +6,20 @@
 import { build, type Metafile } from 'esbuild';
 import { cd, fs } from 'zx';
 import { settingsFor } from './compiled.js';
-import { ownRoot } from './kept.js';
+import { projectRoot } from './cache.js';
 import { licenseNotices } from './licenses.ts';
 import { bundlePrograms } from './programBundle.ts';
 import { $ } from './shell.ts';
 
-cd(ownRoot);
+cd(projectRoot);
 await fs.emptyDir('dist');
 const [library, programs] = await Promise.all([
   bundleLibrary(),
-  process.argv.includes('programs') ? bundlePrograms(`${ownRoot}dist/programs`) : [],
+  process.argv.includes('programs') ? bundlePrograms(`${projectRoot}dist/programs`) : [],
   emitTypes(),
-  describeLibrary(),
+  writeLibraryMetadata(),
 ]);
-await fs.writeFile('dist/LICENSES.txt', licenseNotices(ownRoot, [...library, ...programs]));
+await fs.writeFile('dist/LICENSES.txt', licenseNotices(projectRoot, [...library, ...programs]));
 
 /** One file of plain JavaScript for each module format. */
 async function bundleLibrary(): Promise<Metafile[]> {
@@ -30,7 +30,7 @@ async function bundleLibrary(): Promise<Metafile[]> {
   const builds = formats.map(({ format, outfile, url }) =>
     build({
       ...settingsFor(format),
-      ...{ absWorkingDir: ownRoot, entryPoints: ['harness/index.ts'], outfile, outExtension: {} },
+      ...{ absWorkingDir: projectRoot, entryPoints: ['harness/index.ts'], outfile, outExtension: {} },
       // Sources expect the package root two folders up, as it is from dist/programs. The getter keeps `check` working
       // for users who bundle the library into a format without `import.meta`.
       define: { 'import.meta.url': 'ownPlace.url' },
@@ -52,7 +52,7 @@ async function emitTypes(): Promise<void> {
 }
 
 /** Writes the manifest, license and README of the library package. */
-async function describeLibrary(): Promise<void> {
+async function writeLibraryMetadata(): Promise<void> {
   const text = (await fs.readFile('package.json', 'utf8')).replaceAll('"./dist/', '"./');
   const manifest = JSON.parse(text) as Readonly<Record<string, unknown>>;
   const fields = ['name', 'version', 'description', 'license', 'type', 'engines', 'main', 'types', 'exports'];

@@ -9,7 +9,7 @@ import { copyFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { schemaSettings, type NamedSchema } from '../../nodes/host/compile.ts';
-import { schemasOf, type Described } from '../../nodes/host/validation.ts';
+import { schemasOf, type ModelSchemas } from '../../nodes/host/validation.ts';
 import { frontModels, models } from '../../nodes/index.ts';
 import { HarnessError } from '../contract/exit.ts';
 import { settingsFor } from './compiled.js';
@@ -18,7 +18,7 @@ export interface ProcessSettings {
   /** Entry points by program name. */
   readonly entries: Readonly<Record<string, string>>;
   /** The models that these programs can run (default: all). */
-  readonly models?: readonly Described[];
+  readonly models?: readonly ModelSchemas[];
 }
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
@@ -48,7 +48,7 @@ export async function bundleProcesses(folder: string, settings: ProcessSettings)
       splitting: true,
       // Keeps class and function names readable in stack traces.
       keepNames: true,
-      plugins: [schemasBeside],
+      plugins: [precompiledSchemas],
       banner: { js: requireForPackages },
     });
     await Promise.all(
@@ -62,7 +62,7 @@ export async function bundleProcesses(folder: string, settings: ProcessSettings)
 }
 
 /** Replaces nodes/host/compile.ts, which would load ajv. A node loads only its own model's precompiled validators. */
-const schemasBeside: Plugin = {
+const precompiledSchemas: Plugin = {
   name: 'schemas-beside',
   setup(setup) {
     const replaced = pathOf('../../nodes/host/compile.ts');
@@ -75,7 +75,7 @@ export const compileSchemas = ([first]) =>
   },
 };
 
-async function compileSchemas(outfile: string, model: Described): Promise<void> {
+async function compileSchemas(outfile: string, model: ModelSchemas): Promise<void> {
   const contents = schemaModule(schemasOf(model));
   const stdin = { contents, resolveDir: dirname(pathOf('.')) };
   await build({ ...settingsFor('cjs'), stdin, outfile, minify: true });

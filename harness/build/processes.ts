@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compiled, sourceFolders } from './compiled.js';
-import { kept } from './kept.js';
+import { cached } from './cache.js';
 
 /** The path of a cluster program. */
 export async function processProgram(name: 'node' | 'supervisor'): Promise<string> {
@@ -16,7 +16,7 @@ export async function processProgram(name: 'node' | 'supervisor'): Promise<strin
     const { bundleProcesses, processEntries } = await import('./processBundle.ts');
     await bundleProcesses(folder, { entries: processEntries });
   };
-  return packed(file) ?? join(await kept({ what: ['processes'], folders: sourceFolders }, make), file);
+  return prebuilt(file) ?? join(await cached({ what: ['processes'], folders: sourceFolders }, make), file);
 }
 
 /**
@@ -42,11 +42,11 @@ export function benchJobProgram(): Promise<string> {
 async function jobProgram(entry: string): Promise<string> {
   const entries = [`${entry}.ts`];
   const compile = (): Promise<string> => compiled({ entries, folders: sourceFolders, format: 'cjs' });
-  return packed(`${basename(entry)}.cjs`) ?? join(await compile(), `${entry}.cjs`);
+  return prebuilt(`${basename(entry)}.cjs`) ?? join(await compile(), `${entry}.cjs`);
 }
 
 /** The path of a prebuilt file in the package; undefined in a checkout. */
-function packed(name: string): string | undefined {
+function prebuilt(name: string): string | undefined {
   const file = fileURLToPath(new URL(name, import.meta.url));
   return existsSync(file) ? file : undefined;
 }

@@ -22,9 +22,9 @@ const longWorkMs = 300;
  */
 const bytesBeforeOptimising = 400_000;
 /** The fallback for a missing source map. */
-const noMap = '{"version":3,"sources":[],"names":[],"mappings":""}';
+const emptyMap = '{"version":3,"sources":[],"names":[],"mappings":""}';
 /** The cache file's header: checksums of the source and of the bytecode. */
-const headBytes = 8;
+const headerBytes = 8;
 
 /**
  * Runs the program. `use` selects the cache file, since each command needs different functions.
@@ -36,25 +36,32 @@ export function runProgram(file, use) {
   if (process.version.startsWith('v20.')) setFlagsFromString(`--interrupt-budget=${bytesBeforeOptimising}`);
   const codeFile = `${file}.${use.replace(/[^a-z-]/g, '')}.code`;
   const text = readFileSync(file);
-  const textSum = crc32(text);
-  const known = codeIn(contentOf(codeFile), textSum);
+  const sourceChecksum = crc32(text);
+  const cached = codeIn(contentOf(codeFile), sourceChecksum);
   // The source is pure ASCII (see escapeIn in compiled.js), and Latin-1 is the fastest to decode.
   const script = new Script(Module.wrap(text.toString('latin1')), {
     filename: file,
-    ...(known === undefined ? {} : { cachedData: known }),
+    ...(cached === undefined ? {} : { cachedData: cached }),
   });
-  const knownBytes = known === undefined || script.cachedDataRejected ? 0 : known.length;
+  const cachedBytes = cached === undefined || script.cachedDataRejected ? 0 : cached.length;
   process.once('exit', () => {
     const { user, system } = process.cpuUsage();
-    if (knownBytes > 0 && user + system < 1000 * longWorkMs) return;
+    if (cachedBytes > 0 && user + system < 1000 * longWorkMs) return;
     const code = script.createCachedData();
     // V8 flushes unused bytecode, so never replace the cache with a smaller one.
-    if (code.length > knownBytes) keep(codeFile, textSum, code);
+    if (code.length > cachedBytes) writeCache(codeFile, sourceChecksum, code);
   });
   Error.prepareStackTrace = (error, frames) => stackOf(file, error, frames);
-  const own = { exports: {} };
+  const programModule = { exports: {} };
   const main = /** @type {(...its: unknown[]) => void} */ (script.runInThisContext());
-  main.call(own.exports, own.exports, createRequire(file), own, file, dirname(file));
+  main.call(
+    programModule.exports,
+    programModule.exports,
+    createRequire(file),
+    programModule,
+    file,
+    dirname(file),
+  );
 }
 
 /** @param {string} file */
@@ -69,27 +76,29 @@ function contentOf(file) {
 /**
  * The cached bytecode, if it is intact and matches this source.
  * @param {Buffer | undefined} content
- * @param {number} textSum
+ * @param {number} sourceChecksum
  */
-function codeIn(content, textSum) {
-  if (content === undefined || content.length < headBytes) return undefined;
-  const code = content.subarray(headBytes);
-  return content.readUInt32LE(0) === textSum && content.readUInt32LE(4) === crc32(code) ? code : undefined;
+function codeIn(content, sourceChecksum) {
+  if (content === undefined || content.length < headerBytes) return undefined;
+  const code = content.subarray(headerBytes);
+  return content.readUInt32LE(0) === sourceChecksum && content.readUInt32LE(4) === crc32(code)
+    ? code
+    : undefined;
 }
 
 /**
  * Writes the cache atomically, since several processes may do so at once. Errors are ignored.
  * @param {string} file
- * @param {number} textSum
+ * @param {number} sourceChecksum
  * @param {Buffer} code
  */
-function keep(file, textSum, code) {
+function writeCache(file, sourceChecksum, code) {
   const unfinished = `${file}.${process.pid}`;
-  const head = Buffer.alloc(headBytes);
-  head.writeUInt32LE(textSum, 0);
-  head.writeUInt32LE(crc32(code), 4);
+  const header = Buffer.alloc(headerBytes);
+  header.writeUInt32LE(sourceChecksum, 0);
+  header.writeUInt32LE(crc32(code), 4);
   try {
-    writeFileSync(unfinished, Buffer.concat([head, code]));
+    writeFileSync(unfinished, Buffer.concat([header, code]));
     renameSync(unfinished, file);
   } catch {
     return;
@@ -110,7 +119,7 @@ let sourceMap;
  */
 function stackOf(file, error, frames) {
   const lines = frames.map(
-    (frame) => `    at ${frame.getFileName() === file ? placed(file, frame) : String(frame)}`,
+    (frame) => `    at ${frame.getFileName() === file ? mapFrame(file, frame) : String(frame)}`,
   );
   return [String(error), ...lines].join('\n');
 }
@@ -119,7 +128,7 @@ function stackOf(file, error, frames) {
  * @param {string} file
  * @param {Frame} frame
  */
-function placed(file, frame) {
+function mapFrame(file, frame) {
   const line = frame.getLineNumber() ?? 0;
   const column = frame.getColumnNumber() ?? 0;
   sourceMap ??= new SourceMap(mapOf(file));
@@ -132,6 +141,6 @@ function placed(file, frame) {
 
 /** @param {string} file */
 function mapOf(file) {
-  const map = contentOf(`${file}.map`)?.toString() ?? noMap;
+  const map = contentOf(`${file}.map`)?.toString() ?? emptyMap;
   return /** @type {Module.SourceMapPayload} */ (JSON.parse(map));
 }

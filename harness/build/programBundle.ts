@@ -6,13 +6,13 @@ import { build, type Metafile, type Plugin } from 'esbuild';
 import { copyFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { escapeIn, settingsFor } from './compiled.js';
+import { escapeNonAscii, settingsFor } from './compiled.js';
 import { bundleProcesses, processEntries } from './processBundle.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
 /** Packages that few commands need, and the names of their separate bundles. */
-const seldomNeeded: Readonly<Record<string, string>> = {
+const lazyPackages: Readonly<Record<string, string>> = {
   autocannon: 'autocannon',
   '@grpc/grpc-js': 'grpc',
   '@grpc/proto-loader': 'protobuf',
@@ -20,7 +20,7 @@ const seldomNeeded: Readonly<Record<string, string>> = {
 };
 
 /** Files that the sources locate through `import.meta.url`. */
-const filesBeside = ['harness/runtime/process/monotonic.c', 'harness/bench/self/maelstromNode.mjs'];
+const assets = ['harness/runtime/process/monotonic.c', 'harness/bench/self/maelstromNode.mjs'];
 
 /** Fills `folder`, which must be in the package root or one level deeper. Returns each build's metafile. */
 export async function bundlePrograms(folder: string): Promise<Metafile[]> {
@@ -40,21 +40,21 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
     external: ['esbuild', './processBundle.ts'],
     define: { 'import.meta.url': 'ownUrl' },
     banner: { js: "const ownUrl = require('node:url').pathToFileURL(__filename).href;" },
-    plugins: [besidePrograms],
+    plugins: [lazyPackagesPlugin],
   });
-  const byName = Object.entries(seldomNeeded).map(([name, file]) => ({ in: name, out: file }));
+  const byName = Object.entries(lazyPackages).map(([name, file]) => ({ in: name, out: file }));
   const packages = await build({ ...common, entryPoints: byName });
-  escapeIn(folder);
+  escapeNonAscii(folder);
   const processes = await bundleProcesses(folder, { entries: processEntries });
-  for (const file of filesBeside) copyFileSync(join(root, file), join(folder, basename(file)));
+  for (const file of assets) copyFileSync(join(root, file), join(folder, basename(file)));
   return [commands.metafile, packages.metafile, processes];
 }
 
-const besidePrograms: Plugin = {
+const lazyPackagesPlugin: Plugin = {
   name: 'beside-programs',
   setup(setup) {
     setup.onResolve({ filter: /^[^.]/ }, ({ path }) => {
-      const file = seldomNeeded[path];
+      const file = lazyPackages[path];
       return file === undefined ? undefined : { path: `./${file}.cjs`, external: true };
     });
   },

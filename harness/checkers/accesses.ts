@@ -68,7 +68,7 @@ export function accessesOf(history: History, spec: SequentialSpec): Accesses | u
     if (outcome[row] === failOutcome) continue;
     const isOk = outcome[row] === okOutcome;
     if (!reader.read(row, isOk)) return undefined;
-    if (reader.isNothing) continue;
+    if (reader.isNoOp) continue;
     columns.row[at] = row;
     columns.kind[at] = reader.kind;
     columns.key[at] = spec.byKey ? keys.of(key[row] ?? 0) : 0;
@@ -112,7 +112,7 @@ export class AccessReader {
   seen = noValue;
   left = noValue;
   /** Whether the row neither read a value nor can have written one. */
-  isNothing = false;
+  isNoOp = false;
   private readonly history: History;
   private readonly kinds: readonly (AccessKind | undefined)[];
   private readonly aliases: readonly number[];
@@ -133,14 +133,14 @@ export class AccessReader {
   /** Decodes a row that did not fail. Returns false if it is not a well-formed access. */
   read(row: number, isOk: boolean): boolean {
     const { f, input, output } = this.history.operations;
-    this.isNothing = false;
+    this.isNoOp = false;
     switch (this.kinds[f[row] ?? 0]) {
       case 'read':
-        this.isNothing = !isOk;
-        this.set(readAccess, this.meant(output[row] ?? 0), noValue);
+        this.isNoOp = !isOk;
+        this.set(readAccess, this.normalize(output[row] ?? 0), noValue);
         return true;
       case 'write':
-        this.set(writeAccess, noValue, this.meant(input[row] ?? 0));
+        this.set(writeAccess, noValue, this.normalize(input[row] ?? 0));
         return true;
       case 'clear':
         this.set(writeAccess, noValue, nullId);
@@ -157,11 +157,11 @@ export class AccessReader {
     const pair = values.get(input);
     if (!Array.isArray(pair) || pair.length !== 2) return false;
     const [from, to] = pair as unknown as readonly [Json, Json];
-    const seen = this.meant(values.idOf(from));
-    const left = this.meant(values.idOf(to));
+    const seen = this.normalize(values.idOf(from));
+    const left = this.normalize(values.idOf(to));
     if (isOk && output === falseId) this.set(mismatchAccess, seen, noValue);
     else if (seen === left) {
-      this.isNothing = !isOk;
+      this.isNoOp = !isOk;
       this.set(readAccess, seen, noValue);
     } else this.set(updateAccess, seen, left);
     return true;
@@ -174,7 +174,7 @@ export class AccessReader {
   }
 
   /** Maps all values that mean "absent" to null. */
-  private meant(id: number): number {
+  private normalize(id: number): number {
     return this.aliases.includes(id) ? nullId : id;
   }
 }

@@ -40,8 +40,8 @@ export function atMost(nodes: number, budget: Budget): Budget {
 function within(inner: Budget, outer: Budget): Budget {
   return {
     spend(count) {
-      const isLeftInside = inner.spend(count);
-      return outer.spend(count) && isLeftInside;
+      const hasInnerLeft = inner.spend(count);
+      return outer.spend(count) && hasInnerLeft;
     },
     share: (part) => within(shareOf(inner, part), outer),
   };

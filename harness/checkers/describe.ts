@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Op, Operation } from '../contract/event.ts';
-import { describeAsked, describeValue, isSaleOf, withoutMiddle } from '../specs/describe.ts';
+import { describeInput, describeValue, isSaleOf, elideMiddle } from '../specs/describe.ts';
 
 /** The indices of an operation's events. */
 export function indicesOf({ invocation, completion }: Operation): number[] {
@@ -26,7 +26,7 @@ export function nodeOf({ invocation, completion }: Operation): string | undefine
 /** ` at n1`, or an empty string if the node is unknown. */
 export function atNode(operation: Operation): string {
   const node = nodeOf(operation);
-  return node === undefined ? '' : ` at ${withoutMiddle(node)}`;
+  return node === undefined ? '' : ` at ${elideMiddle(node)}`;
 }
 
 /** `process 7, ops 120–123`, which locates the operation in the history. */
@@ -34,10 +34,10 @@ export function processAndOps(operation: Operation): string {
   return `process ${operation.invocation.process}, ${reference(operation)}`;
 }
 
-function asked(op: Op): string {
+function describeRequest(op: Op): string {
   const { f, value, key } = op;
-  if (value === null) return key === undefined ? f : `${f} of ${withoutMiddle(key)}`;
-  return `${f} ${withoutMiddle(describeAsked({ f, value }))}${isKeyless(op) ? '' : ` on ${withoutMiddle(String(key))}`}`;
+  if (value === null) return key === undefined ? f : `${f} of ${elideMiddle(key)}`;
+  return `${f} ${elideMiddle(describeInput({ f, value }))}${isKeyless(op) ? '' : ` on ${elideMiddle(String(key))}`}`;
 }
 
 /**
@@ -51,12 +51,12 @@ export function isKeyless({ value, key }: Pick<Op, 'value' | 'key'>): boolean {
 export function describeOperation(operation: Operation): string {
   const { invocation } = operation;
   return nodeOf(operation) === undefined
-    ? `${asked(invocation)} by process ${invocation.process} (${reference(operation)})`
-    : `${asked(invocation)}${atNode(operation)} (${processAndOps(operation)})`;
+    ? `${describeRequest(invocation)} by process ${invocation.process} (${reference(operation)})`
+    : `${describeRequest(invocation)}${atNode(operation)} (${processAndOps(operation)})`;
 }
 
 /** Like `describeOperation`, with the response added unless it only repeats the request. */
-export function describeWithAnswer(operation: Operation, verb = 'returned'): string {
+export function describeWithResponse(operation: Operation, verb = 'returned'): string {
   const { invocation, completion } = operation;
   if (completion?.type !== 'ok') return describeOperation(operation);
   const repeats = JSON.stringify(completion.value) === JSON.stringify(invocation.value);
@@ -67,8 +67,8 @@ export function describeWithAnswer(operation: Operation, verb = 'returned'): str
 
 /** Describes a successful operation: `read of x by process 0 (ops 1–2) returned 3`, `write … (ops 1–2) succeeded`. */
 export function describeOutcome(operation: Operation): string {
-  const words = describeWithAnswer(operation);
-  return words === describeOperation(operation) ? `${words} succeeded` : words;
+  const text = describeWithResponse(operation);
+  return text === describeOperation(operation) ? `${text} succeeded` : text;
 }
 
 /** The two values of a cas. */

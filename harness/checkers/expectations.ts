@@ -15,7 +15,7 @@ import type { Anomaly, Verdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import type { Checker } from './checker.ts';
 import { describeOperation, indicesOf } from './describe.ts';
-import { conclude } from './undecided.ts';
+import { conclude } from './conclude.ts';
 
 export interface Expected {
   /** The index of the invocation. */
@@ -50,7 +50,7 @@ function check(history: History): Verdict {
     const isDone = operation.completion?.type === 'ok';
     if (outcome === undefined || isDone === (outcome !== 'refusal')) continue;
     if (outcome === 'done')
-      reasons.push(`the test is inconclusive: ${describeOperation(operation)} ${endOf(operation)}`);
+      reasons.push(`the test is inconclusive: ${describeOperation(operation)} ${describeEnd(operation)}`);
     else anomalies.push(anomalyOf(operation, outcome, since ?? ''));
   }
   for (const index of expected.keys())
@@ -71,7 +71,7 @@ function expectedIn(history: History): Map<number, Pick<Expected, 'since'> & { o
 
 function anomalyOf(operation: Operation, outcome: string, since: string): Anomaly {
   const { key } = operation.invocation;
-  const end = outcome === 'refusal' ? 'was acknowledged' : endOf(operation);
+  const end = outcome === 'refusal' ? 'was acknowledged' : describeEnd(operation);
   return {
     kind: outcome === 'refusal' ? 'not-refused' : 'unanswered',
     ops: indicesOf(operation),
@@ -81,7 +81,7 @@ function anomalyOf(operation: Operation, outcome: string, since: string): Anomal
 }
 
 /** Describes how an unsuccessful operation ended. */
-function endOf({ completion }: Operation): string {
+function describeEnd({ completion }: Operation): string {
   if (completion?.error === undefined || completion.error === 'timeout') return 'got no response';
   return completion.type === 'info'
     ? `had an unknown outcome (${completion.error})`

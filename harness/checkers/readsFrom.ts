@@ -70,14 +70,14 @@ export interface SetAside {
 /** Maximum length of `thinAir`. */
 const thinAirMax = 64;
 
-interface Traced {
+interface CacheEntry {
   readonly spec: SequentialSpec;
   readonly initial: Json | undefined;
   readonly readsFrom: ReadsFrom | undefined;
 }
 
 /** Caches the last result for each history, because several levels need it. */
-const traced = new WeakMap<History, Traced>();
+const cache = new WeakMap<History, CacheEntry>();
 
 /** Matches every read to its write. Returns undefined if any operation is not a read, write or cas. O(operations). */
 export function readsFromOf(
@@ -85,19 +85,23 @@ export function readsFromOf(
   spec: SequentialSpec,
   initial: Json | undefined,
 ): ReadsFrom | undefined {
-  const known = traced.get(history);
+  const known = cache.get(history);
   if (known?.spec === spec && known.initial === initial) return known.readsFrom;
-  const readsFrom = trace(history, spec, initial);
-  traced.set(history, { spec, initial, readsFrom });
+  const readsFrom = computeReadsFrom(history, spec, initial);
+  cache.set(history, { spec, initial, readsFrom });
   return readsFrom;
 }
 
-function trace(history: History, spec: SequentialSpec, initial: Json | undefined): ReadsFrom | undefined {
+function computeReadsFrom(
+  history: History,
+  spec: SequentialSpec,
+  initial: Json | undefined,
+): ReadsFrom | undefined {
   const accesses = accessesOf(history, spec);
   if (accesses === undefined) return undefined;
   const writers = new Writers(accesses);
   const from = sourcesOf(accesses, writers, initialId(history, spec, initial));
-  const happened = whatHappened(accesses, from);
+  const happened = tookEffect(accesses, from);
   return {
     history,
     ...setAsideOf(accesses, writers, from, happened),
@@ -120,7 +124,7 @@ function sourcesOf(accesses: Accesses, writers: Writers, initial: number): Int32
 }
 
 /** Per access, 1 if it is known to have taken effect. For an open access, that requires a read of its value. */
-function whatHappened({ length, end }: Accesses, from: Int32Array): Uint8Array {
+function tookEffect({ length, end }: Accesses, from: Int32Array): Uint8Array {
   const happened = new Uint8Array(length);
   for (let at = 0; at < length; at++) {
     // Follow chains of open cas operations. Each access is visited once, so the total is linear.
@@ -164,12 +168,12 @@ function columnsOf(
   from: Int32Array,
   happened: Uint8Array,
 ): Omit<ReadsFrom, 'history' | 'thinAir' | 'setAside'> {
-  const takesPart = (at: number): boolean =>
+  const isRelevant = (at: number): boolean =>
     happened[at] === 1 && ((accesses.left[at] ?? noValue) !== noValue || (from[at] ?? 0) >= fromInitial);
-  const taking = new Int32Array(accesses.length);
+  const relevant = new Int32Array(accesses.length);
   let length = 0;
-  for (let at = 0; at < accesses.length; at++) if (takesPart(at)) taking[length++] = at;
-  const places = taking.subarray(0, length);
+  for (let at = 0; at < accesses.length; at++) if (isRelevant(at)) relevant[length++] = at;
+  const places = relevant.subarray(0, length);
   const sessions = sessionNumbers(
     history,
     places.map((at) => accesses.row[at] ?? 0),

@@ -32,8 +32,8 @@ export function sessionNumbers(
   let count = processes.size;
   for (let at = rows.length - 1; at >= 0; at--) {
     const row = rows[at] ?? 0;
-    const goesOn = (lastRow[session[at] ?? 0] ?? 0) > row;
-    if (goesOn && outcome[row] !== okOutcome) session[at] = count++;
+    const continues = (lastRow[session[at] ?? 0] ?? 0) > row;
+    if (continues && outcome[row] !== okOutcome) session[at] = count++;
   }
   return { session, count };
 }

@@ -6,7 +6,7 @@ import type { History } from '../history/columns/history.ts';
 import { okOutcome, failOutcome } from '../history/columns/operations.ts';
 import type { Checker } from './checker.ts';
 import type { Verdict } from '../contract/verdict.ts';
-import { conclude } from './undecided.ts';
+import { conclude } from './conclude.ts';
 
 export interface Outcomes {
   ok: number;
@@ -52,9 +52,9 @@ function check(history: History): Verdict {
 
 function reasonOf(counts: ReadonlyMap<string, Outcomes>): string | undefined {
   if (counts.size === 0) return 'nothing to check: the history has no operations';
-  const barren = [...counts].filter(([, { ok }]) => ok === 0);
-  if (barren.length === 0) return undefined;
-  const tried = barren.map(([f, { fail, info }]) => `${f} (${fail} failed, ${info} unknown)`);
+  const neverSucceeded = [...counts].filter(([, { ok }]) => ok === 0);
+  if (neverSucceeded.length === 0) return undefined;
+  const tried = neverSucceeded.map(([f, { fail, info }]) => `${f} (${fail} failed, ${info} unknown)`);
   return `too little to check: no ${listed(tried, 'or')} ever succeeded`;
 }
 

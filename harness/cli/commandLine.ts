@@ -22,7 +22,7 @@ function report(error: unknown): number {
     if (error instanceof ProgramError) return exitCodes.program;
     return error instanceof Interrupted ? exitCodes.interrupted : exitCodes.harness;
   }
-  if (isOfMachine(error)) {
+  if (isSystemError(error)) {
     process.stderr.write(`error: system call failed: ${legible(error.message)}\n`);
     return exitCodes.harness;
   }
@@ -31,7 +31,7 @@ function report(error: unknown): number {
 }
 
 /** Errors caused by the environment, not the harness: a full disk, missing permissions, no temporary folder. */
-function isOfMachine(error: unknown): error is Error {
+function isSystemError(error: unknown): error is Error {
   const codes = ['ENOSPC', 'EDQUOT', 'EFBIG', 'EROFS', 'EACCES', 'EPERM', 'EMFILE', 'ENFILE', 'EIO'];
   if (!(error instanceof Error)) return false;
   const { code = '', syscall }: NodeJS.ErrnoException = error;
@@ -65,8 +65,8 @@ function withExcess(text: string, { args, registeredArguments }: Command): strin
 /** Suggests `--model` for `-model`, since some other tools accept a single dash. */
 function withDashes(text: string, { options }: Command): string {
   const [, name = ''] = /unknown option '-(\w[\w-]+)/.exec(text) ?? [];
-  const meant = options.find(({ long }) => long === `--${name}`);
-  return meant === undefined ? text : `${text.trimEnd()}\n(Did you mean --${name}?)\n`;
+  const intended = options.find(({ long }) => long === `--${name}`);
+  return intended === undefined ? text : `${text.trimEnd()}\n(Did you mean --${name}?)\n`;
 }
 
 /** The commands of an entry point. */
@@ -79,21 +79,21 @@ export interface Commands {
 
 async function run(
   { commandNamed, overview }: Commands,
-  asked: string | undefined,
+  name: string | undefined,
   args: readonly string[],
 ): Promise<void> {
-  const [named] = args;
-  if (asked === 'help' && named !== undefined) return run({ commandNamed, overview }, named, ['--help']);
-  if (['--version', '-V', '-v'].includes(asked ?? '')) return void process.stdout.write(`${release()}\n`);
-  if (['--help', '-h', 'help'].includes(asked ?? ''))
+  const [topic] = args;
+  if (name === 'help' && topic !== undefined) return run({ commandNamed, overview }, topic, ['--help']);
+  if (['--version', '-V', '-v'].includes(name ?? '')) return void process.stdout.write(`${release()}\n`);
+  if (['--help', '-h', 'help'].includes(name ?? ''))
     return void process.stdout.write(spelled(await overview()));
-  if (asked === undefined) {
+  if (name === undefined) {
     process.stderr.write(spelled(await overview()));
     process.exitCode = exitCodes.usage;
     return;
   }
-  if (asked.startsWith('-')) throw new UsageError(`a command is missing.\n\n${await overview()}`);
-  const command = await commandNamed(asked);
+  if (name.startsWith('-')) throw new UsageError(`a command is missing.\n\n${await overview()}`);
+  const command = await commandNamed(name);
   prepare(command);
   const script = command.name();
   const corrected = correctedLine(script, command.options, args, process.env);

@@ -6,7 +6,7 @@
 import type { Option } from 'commander';
 
 /** npm's own flags, whose presence in the environment does not indicate a mistake. */
-const npmsOwn = new Set(['json', 'help', 'version', 'yes', 'force', 'silent', 'quiet', 'verbose', 'out']);
+const npmFlags = new Set(['json', 'help', 'version', 'yes', 'force', 'silent', 'quiet', 'verbose', 'out']);
 
 type Flag = Pick<Option, 'long' | 'required' | 'parseArg' | 'flags'>;
 
@@ -23,19 +23,19 @@ export function correctedLine(
   rest: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
 ): string | null {
-  const kept = (flag: Flag): string | undefined =>
+  const recorded = (flag: Flag): string | undefined =>
     environment[`npm_config_${nameOf(flag).replaceAll('-', '_')}`];
-  const swallowed = flags.filter((flag) => !npmsOwn.has(nameOf(flag)) && kept(flag) !== undefined);
+  const swallowed = flags.filter((flag) => !npmFlags.has(nameOf(flag)) && recorded(flag) !== undefined);
   if (swallowed.length === 0) return null;
   const numbers = rest.filter((word) => /^-?[\d.]+$/.test(word));
   const words = rest.filter((word) => !numbers.includes(word));
-  const open = swallowed.filter((flag) => flag.required && ['true', ''].includes(kept(flag) ?? ''));
+  const unresolved = swallowed.filter((flag) => flag.required && ['true', ''].includes(recorded(flag) ?? ''));
   const valueOf = (flag: Flag): string => {
-    if (!open.includes(flag)) return kept(flag) ?? '';
-    const rivals = open.filter((other) => isNumeric(other) === isNumeric(flag));
+    if (!unresolved.includes(flag)) return recorded(flag) ?? '';
+    const candidates = unresolved.filter((other) => isNumeric(other) === isNumeric(flag));
     const values = isNumeric(flag) ? numbers : words;
     // A value can be matched only if there is exactly one candidate flag and one candidate value.
-    return rivals.length === 1 && values.length === 1
+    return candidates.length === 1 && values.length === 1
       ? (values[0] ?? '')
       : (/<.*>/.exec(flag.flags)?.[0] ?? '');
   };

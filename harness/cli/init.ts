@@ -42,7 +42,7 @@ export function initCommand(): Command {
 
 async function init(folder: string, flags: Flags): Promise<void> {
   const file = manifestToCreate(folder, flags.force === true);
-  const manifest = draftManifest(folder, await completed(flags));
+  const manifest = draftManifest(folder, await promptForMissing(flags));
   const note = (line: string): void => void process.stderr.write(`${legible(line)}\n`);
   note(`writing ${file}, and trying a write and a read`);
   const stop = stopOnSignals(() => note('stopping'));
@@ -73,7 +73,7 @@ function failureOf({ problem, valid, reasons, warnings }: RunResult): string | u
 }
 
 /** Prompts only if a required flag is missing. */
-async function completed(flags: Flags): Promise<InitSettings> {
+async function promptForMissing(flags: Flags): Promise<InitSettings> {
   const { model, run } = flags;
   if (model !== undefined && run !== undefined) return { ...flags, model, run };
   if (!process.stdin.isTTY)

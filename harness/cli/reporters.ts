@@ -4,7 +4,7 @@ import { InvalidArgumentError, Option } from 'commander';
 import { githubAnnotations, githubSummary } from '../../reports/ci/github.ts';
 import { junitXml } from '../../reports/ci/junit.ts';
 import type { Suite } from '../../reports/ci/cases.ts';
-import { writeWhole } from '../run/runFolder.ts';
+import { writeAtomically } from '../run/runFolder.ts';
 
 export interface Reporter {
   readonly kind: string;
@@ -13,26 +13,28 @@ export interface Reporter {
 
 const forms = 'junit=FILE or github';
 
-/** `further`: additional reporter kinds that a command supports, each of which writes a file. */
-export function reporterOption(...further: readonly string[]): Option {
-  const known = [...further.map((kind) => `${kind}=FILE`), forms].join(', ');
+/** `extraKinds`: additional reporter kinds that a command supports, each of which writes a file. */
+export function reporterOption(...extraKinds: readonly string[]): Option {
+  const known = [...extraKinds.map((kind) => `${kind}=FILE`), forms].join(', ');
   return new Option('--reporter <kind>', `also report to a CI system: ${known}; repeatable`)
     .default([], 'none')
-    .argParser((text: string, earlier: readonly Reporter[]) => [...earlier, reporterIn(text, further)]);
+    .argParser((text: string, earlier: readonly Reporter[]) => [...earlier, parseReporter(text, extraKinds)]);
 }
 
-function reporterIn(text: string, further: readonly string[]): Reporter {
+function parseReporter(text: string, extraKinds: readonly string[]): Reporter {
   const at = text.indexOf('=');
   const [kind, file] = at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
   if (kind === 'github' && at < 0) return { kind };
-  if (['junit', ...further].includes(kind) && file !== '') return { kind, file };
-  throw new InvalidArgumentError(`Expected ${[...further.map((name) => `${name}=FILE`), forms].join(', ')}.`);
+  if (['junit', ...extraKinds].includes(kind) && file !== '') return { kind, file };
+  throw new InvalidArgumentError(
+    `Expected ${[...extraKinds.map((name) => `${name}=FILE`), forms].join(', ')}.`,
+  );
 }
 
 /** Annotations go to stderr, which GitHub also reads, because stdout may have to be JSON. */
 export function reportTo(reporters: readonly Reporter[], name: string, suites: readonly Suite[]): void {
   for (const { kind, file } of reporters) {
-    if (kind === 'junit' && file !== undefined) writeWhole(file, junitXml(name, suites));
+    if (kind === 'junit' && file !== undefined) writeAtomically(file, junitXml(name, suites));
     if (kind !== 'github') continue;
     const summary = process.env['GITHUB_STEP_SUMMARY'];
     if (summary !== undefined) appendFileSync(summary, `${githubSummary(suites)}\n`);

@@ -7,11 +7,11 @@ export interface Shard {
   readonly of: number;
 }
 
-export function shardOption(meaning: string): Option {
-  return new Option('--shard <i/n>', meaning).argParser(shardIn);
+export function shardOption(description: string): Option {
+  return new Option('--shard <i/n>', description).argParser(parseShard);
 }
 
-function shardIn(text: string): Shard {
+function parseShard(text: string): Shard {
   const [, number, of] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
   if (number === undefined || of === undefined || number < 1 || number > of)
     throw new InvalidArgumentError('Expected i/n with i from 1 to n, such as 1/3.');

@@ -1,7 +1,7 @@
 /** The verdict of a run as printed in the terminal. It explains one violation; the report and `--json` have the rest. */
 import { styleText } from 'node:util';
 import { guarantees } from '../../nodes/kernel/model.ts';
-import { stalenessInWords } from '../checkers/staleness/staleness.ts';
+import { summarizeStaleness } from '../checkers/staleness/staleness.ts';
 import type { Explanation } from '../contract/explanation.ts';
 import type { Results } from '../contract/results.ts';
 import { challengeOutcome } from '../../reports/data/challenge.ts';
@@ -122,7 +122,7 @@ function metricLines({ figures, checkers: { staleness } }: Results): string[] {
       ? []
       : [`  replicas converged ${count(convergedMs)} ms after the last fault was healed`]),
     ...(lost === null ? [] : [`  acknowledged writes lost: ${lost === 0 ? 'none' : count(lost)}`]),
-    ...(staleReads === null || staleness === undefined ? [] : [`  ${stalenessInWords(staleness)}`]),
+    ...(staleReads === null || staleness === undefined ? [] : [`  ${summarizeStaleness(staleness)}`]),
   ];
 }
 

@@ -12,7 +12,7 @@ export class WorkProgress {
   /** In estimated seconds. */
   private total: number;
   private done = 0;
-  private doing = '';
+  private label = '';
 
   constructor(estimatedSeconds: number) {
     this.total = estimatedSeconds;
@@ -20,8 +20,8 @@ export class WorkProgress {
   }
 
   /** Starts a step with this label. */
-  begin(doing: string): void {
-    this.doing = doing;
+  begin(label: string): void {
+    this.label = label;
     if (this.isTerminal) this.paint();
     else process.stderr.write(`${this.line()}\n`);
   }
@@ -46,7 +46,7 @@ export class WorkProgress {
   }
 
   private line(): string {
-    return `${this.doing} · about ${lasting(secondsLeft(this.seconds, this.done, this.total))} left`;
+    return `${this.label} · about ${formatSeconds(secondsLeft(this.seconds, this.done, this.total))} left`;
   }
 
   private get seconds(): number {
@@ -56,13 +56,13 @@ export class WorkProgress {
 
 /** The first steps are a poor guide to the pace, so the initial estimate is weighted as one minute of observation. */
 export function secondsLeft(spent: number, done: number, total: number): number {
-  const trust = 60;
-  const pace = (spent + trust) / (done + trust);
+  const priorSeconds = 60;
+  const pace = (spent + priorSeconds) / (done + priorSeconds);
   return Math.max(0, (total - done) * pace);
 }
 
 /** `40 s`, `7 min`, `2.5 h`. */
-export function lasting(seconds: number): string {
+export function formatSeconds(seconds: number): string {
   if (seconds < 90) return `${Math.max(1, Math.round(seconds / 5) * 5)} s`;
   if (seconds < 90 * 60) return `${Math.round(seconds / 60)} min`;
   return `${(seconds / 3600).toFixed(1)} h`;

@@ -19,10 +19,10 @@ import type { Sessions } from '../../nodes/kernel/model.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
 import { Contexts } from './contexts.ts';
-import { attemptOutcome, typeWithoutOk, type AttemptOutcome } from './outcome.ts';
+import { attemptOutcome, failureType, type AttemptOutcome } from './outcome.ts';
 import { toWire } from './profile.ts';
 import { NodeChoice } from './nodeChoice.ts';
-import type { WireOutcome } from '../contract/world.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 
@@ -73,7 +73,7 @@ export type ClientResult =
       readonly endsSession?: true;
     };
 
-interface Current {
+interface PendingOperation {
   readonly operation: ClientOperation;
   readonly request: WireRequest;
   readonly deadlineNs: number;
@@ -101,7 +101,7 @@ export class Client {
   private readonly choice: NodeChoice;
   private readonly contexts: Contexts;
   private readonly routes: Set<string>;
-  private current: Current | null = null;
+  private current: PendingOperation | null = null;
   private sequence = 0;
   /** An acknowledged write to resend after the next write, when its sequence number is stale. */
   private late: { request: WireRequest; node: NodeId } | null = null;
@@ -136,20 +136,20 @@ export class Client {
     const { profile, deduplicates, prng, operationTimeoutMs } = this.options;
     const repeatable = deduplicates && !operation.isObserver;
     const requestId = repeatable ? `${operation.process}/${++this.sequence}` : undefined;
-    const again = repeatable && prng.chance(duplicateRatio) ? prng.pick(resends) : 'no';
+    const duplicate = repeatable && prng.chance(duplicateRatio) ? prng.pick(resends) : 'no';
     const contexts = this.contexts.of(operation.process, keyOf(operation.action));
     this.current = {
       operation,
       request: toWire(profile, operation.action, requestId, contexts),
       deadlineNs: nowNs + operationTimeoutMs * 1e6,
-      resend: again === 'together' ? 'no' : again,
+      resend: duplicate === 'together' ? 'no' : duplicate,
       open: [],
       unclear: null,
       redirects: 0,
       pause: null,
     };
     this.attempt(this.current, operation.node, nowNs);
-    if (again !== 'together') return;
+    if (duplicate !== 'together') return;
     this.options.port.count('duplicates');
     this.attempt(this.current, operation.node, nowNs);
   }
@@ -164,17 +164,17 @@ export class Client {
     const { profile } = this.options;
     const { action } = current.operation;
     const route = `${node} ${action.kind}`;
-    const ended = attemptOutcome(profile, action, outcome, this.routes.has(route));
-    if (ended.kind === 'ok') this.routes.add(route);
-    switch (ended.kind) {
+    const classified = attemptOutcome(profile, action, outcome, this.routes.has(route));
+    if (classified.kind === 'ok') this.routes.add(route);
+    switch (classified.kind) {
       case 'ok':
         if (outcome.kind === 'answer' && outcome.body !== undefined)
           this.contexts.learn(keyOf(action), outcome.body);
-        return this.onOk(current, ended.result, node);
+        return this.onOk(current, classified.result, node);
       case 'noEffect':
-        return this.onNoEffect(current, ended, node, nowNs);
+        return this.onNoEffect(current, classified, node, nowNs);
       case 'unclear':
-        return this.onUnclear(current, ended.error, node, nowNs);
+        return this.onIndeterminate(current, classified.error, node, nowNs);
     }
   }
 
@@ -198,37 +198,37 @@ export class Client {
     return null;
   }
 
-  private onOk(current: Current, result: Json, node: NodeId): ClientResult {
+  private onOk(current: PendingOperation, result: Json, node: NodeId): ClientResult {
     const { operation, request, resend } = current;
-    this.answered(operation, node);
-    if (!operation.isObserver) this.sendAgain(request, node, resend);
+    this.onResponse(operation, node);
+    if (!operation.isObserver) this.sendDuplicates(request, node, resend);
     return this.end({ type: 'ok', result, node });
   }
 
   private onNoEffect(
-    current: Current,
+    current: PendingOperation,
     { decided, error, leader }: Extract<AttemptOutcome, { kind: 'noEffect' }>,
     node: NodeId,
     nowNs: number,
   ): ClientResult | null {
     const { isObserver, isPinned = false } = current.operation;
     if (decided) {
-      this.answered(current.operation, node);
-      return this.end({ type: typeWithoutOk(current.operation, false), error, node });
+      this.onResponse(current.operation, node);
+      return this.end({ type: failureType(current.operation, false), error, node });
     }
     if (isPinned) {
       // A pinned operation cannot follow a leader hint.
-      this.choice.troubled();
-      return this.goOn(current, error, node, nowNs);
+      this.choice.increaseBackoff();
+      return this.retryOrEnd(current, error, node, nowNs);
     }
     const hint = this.nodes.find((other) => other === leader && other !== node);
-    if (this.choice.stays(isObserver)) {
+    if (this.choice.isSticky(isObserver)) {
       this.choice.failed(isObserver, node);
       if (hint !== undefined) this.choice.redirected(isObserver, hint);
       // A redirect ends the session of a process that is bound to its node.
       const endsSession =
         hint !== undefined && !(isObserver && this.options.sessions === 'reads-at-one-node');
-      return this.goOn(current, error, node, nowNs, endsSession);
+      return this.retryOrEnd(current, error, node, nowNs, endsSession);
     }
     if (hint !== undefined) this.choice.redirected(isObserver, hint);
     else this.choice.failed(isObserver, node);
@@ -240,16 +240,16 @@ export class Client {
       return null;
     }
     if (hint !== undefined) this.choice.failed(isObserver, hint);
-    return this.goOn(current, error, node, nowNs);
+    return this.retryOrEnd(current, error, node, nowNs);
   }
 
-  private onUnclear(current: Current, error: string, node: NodeId, nowNs: number): null {
+  private onIndeterminate(current: PendingOperation, error: string, node: NodeId, nowNs: number): null {
     const { isObserver, isPinned = false } = current.operation;
     this.options.port.count('unclear-attempts');
-    if (isPinned) this.choice.troubled();
+    if (isPinned) this.choice.increaseBackoff();
     else this.choice.failed(isObserver, node);
     current.unclear ??= error;
-    return this.goOn(current, error, node, nowNs);
+    return this.retryOrEnd(current, error, node, nowNs);
   }
 
   /**
@@ -257,14 +257,20 @@ export class Client {
    * taken effect, the system deduplicates and time is left; otherwise ends the operation. Both happen after a pause,
    * to avoid a tight loop against a system that rejects everything.
    */
-  private goOn(current: Current, error: string, node: NodeId, nowNs: number, endsSession = false): null {
+  private retryOrEnd(
+    current: PendingOperation,
+    error: string,
+    node: NodeId,
+    nowNs: number,
+    endsSession = false,
+  ): null {
     const { operation, unclear, open, deadlineNs } = current;
     if (open.length > 0) return null;
     const atNs = nowNs + this.choice.pauseMs * 1e6;
-    const type = typeWithoutOk(operation, unclear !== null);
+    const type = failureType(operation, unclear !== null);
     if (unclear !== null && !operation.isObserver && this.options.deduplicates && atNs < deadlineNs) {
-      const { isPinned = false, node: only } = operation;
-      current.pause = { kind: 'retry', node: isPinned ? only : this.choice.next(false) };
+      const { isPinned = false, node: pinnedNode } = operation;
+      current.pause = { kind: 'retry', node: isPinned ? pinnedNode : this.choice.next(false) };
     } else {
       const result = { type, error: unclear ?? error, node, ...(endsSession && { endsSession }) };
       current.pause = { kind: 'end', result };
@@ -273,8 +279,8 @@ export class Client {
     return null;
   }
 
-  private answered({ isObserver, isPinned = false }: ClientOperation, node: NodeId): void {
-    if (isPinned) this.choice.calm();
+  private onResponse({ isObserver, isPinned = false }: ClientOperation, node: NodeId): void {
+    if (isPinned) this.choice.resetBackoff();
     else this.choice.answered(isObserver, node);
   }
 
@@ -285,7 +291,7 @@ export class Client {
     return result;
   }
 
-  private attempt(current: Current, node: NodeId, nowNs: number): void {
+  private attempt(current: PendingOperation, node: NodeId, nowNs: number): void {
     const leftMs = Math.max(1, (current.deadlineNs - nowNs) / 1e6);
     const timeoutMs = Math.min(this.options.attemptTimeoutMs, leftMs);
     current.open.push({ id: this.options.port.send(node, current.request, timeoutMs), node });
@@ -293,7 +299,7 @@ export class Client {
   }
 
   /** Sends the deliberate duplicates after an acknowledged write. Their outcomes are ignored. */
-  private sendAgain(request: WireRequest, node: NodeId, resend: Current['resend']): void {
+  private sendDuplicates(request: WireRequest, node: NodeId, resend: PendingOperation['resend']): void {
     const { port, attemptTimeoutMs } = this.options;
     const copies = [this.late, resend === 'after' ? { request, node } : null];
     this.late = resend === 'late' ? { request, node } : null;

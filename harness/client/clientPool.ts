@@ -4,7 +4,7 @@
  */
 import { assert } from '../../nodes/kernel/assert.ts';
 import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Sessions, Settling } from '../../nodes/kernel/model.ts';
+import type { Sessions, ConvergenceTiming } from '../../nodes/kernel/model.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
 import { Client, type ClientResult } from './client.ts';
@@ -16,7 +16,7 @@ import { serviceOf } from './profile.ts';
 import type { RunView } from '../contract/runView.ts';
 import { specOfWorkload, type Workload, type WorkloadOptions } from '../generator/workload.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
-import type { WireOutcome } from '../contract/world.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 import { isObserver, type Action, type Service } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 
@@ -28,7 +28,7 @@ export interface ClientPoolOptions {
   readonly deduplicates: boolean;
   readonly sessions: Sessions;
   /** The system's convergence claim, if any. */
-  readonly converges?: Settling | undefined;
+  readonly converges?: ConvergenceTiming | undefined;
   readonly attemptTimeoutMs: number;
   readonly operationTimeoutMs: number;
   readonly prng: Prng;
@@ -56,7 +56,7 @@ interface Thread {
 export class ClientPool {
   readonly probes: Record<string, number> = {};
   /** The latest request that has a request id, and so can be replayed. */
-  identified: WireRequest | undefined;
+  replayableRequest: WireRequest | undefined;
   private readonly options: ClientPoolOptions;
   private readonly interpreter: Interpreter;
   private readonly threads: readonly Thread[];
@@ -69,7 +69,7 @@ export class ClientPool {
   private readonly latencies = new LatencyWindow();
   private readonly service: Service;
   /** Keys touched by multi-key operations. */
-  private readonly furtherKeys = new Set<string>();
+  private readonly extraKeys = new Set<string>();
   private nodes: readonly NodeId[];
 
   constructor(options: ClientPoolOptions) {
@@ -120,12 +120,12 @@ export class ClientPool {
     const thread = this.senders.get(id);
     if (thread === undefined) return false;
     this.senders.delete(id);
-    this.settle(thread, this.threadOf(thread).client.onOutcome(id, outcome, nowNs), nowNs);
+    this.afterStep(thread, this.threadOf(thread).client.onOutcome(id, outcome, nowNs), nowNs);
     return true;
   }
 
   onTimer(thread: number, nowNs: number): void {
-    this.settle(thread, this.threadOf(thread).client.onTimer(nowNs), nowNs);
+    this.afterStep(thread, this.threadOf(thread).client.onTimer(nowNs), nowNs);
   }
 
   /** Applies a membership change. A process bound to a node that has left is retired. */
@@ -147,7 +147,7 @@ export class ClientPool {
   startFinalReads(): void {
     const { workload, sessions, converges } = this.options;
     const { interpreter } = this;
-    const keys = [...interpreter.keys, ...this.furtherKeys].map((key) => ({
+    const keys = [...interpreter.keys, ...this.extraKeys].map((key) => ({
       key,
       crashes: interpreter.crashes(key),
     }));
@@ -183,7 +183,7 @@ export class ClientPool {
     const send = (node: NodeId, request: WireRequest, timeoutMs: number): number => {
       const id = this.options.send(node, request, timeoutMs);
       this.senders.set(id, thread);
-      if (request.requestId !== undefined) this.identified = request;
+      if (request.requestId !== undefined) this.replayableRequest = request;
       return id;
     };
     const count = (probe: string): void => {
@@ -212,17 +212,17 @@ export class ClientPool {
     thread.sinceNs = nowNs;
     thread.results = [];
     thread.hasChanged = false;
-    for (const key of this.options.workload.keysOf?.(invocation) ?? []) this.furtherKeys.add(key);
+    for (const key of this.options.workload.keysOf?.(invocation) ?? []) this.extraKeys.add(key);
     const { index, timeNs, process, type, f, key, value } = op;
     this.options.record(
       key === undefined
         ? { index, timeNs, process, type, f, value, node }
         : { index, timeNs, process, type, f, key, value, node },
     );
-    this.carryOut(thread, dispatch, this.options.workload.action(invocation, this.service), node, nowNs);
+    this.execute(thread, dispatch, this.options.workload.action(invocation, this.service), node, nowNs);
   }
 
-  private carryOut(
+  private execute(
     thread: Thread,
     { process, invocation, thread: number }: Dispatch,
     action: Action,
@@ -231,16 +231,16 @@ export class ClientPool {
   ): void {
     thread.action = action;
     const { hasChanged } = thread;
-    const observes = this.observers.includes(invocation.f) || isObserver(action.kind);
+    const isReadOnly = this.observers.includes(invocation.f) || isObserver(action.kind);
     const isPinned = invocation.node !== undefined;
-    thread.client.invoke({ process, action, isObserver: observes, hasChanged, node, isPinned }, nowNs);
+    thread.client.invoke({ process, action, isObserver: isReadOnly, hasChanged, node, isPinned }, nowNs);
     this.options.setTimer(number, thread.client.timerNs);
   }
 
   /**
    * Follows each client step: updates the timer, then starts the operation's next action or records its completion.
    */
-  private settle(number: number, result: ClientResult | null, nowNs: number): void {
+  private afterStep(number: number, result: ClientResult | null, nowNs: number): void {
     const thread = this.threadOf(number);
     this.options.setTimer(number, thread.client.timerNs);
     if (result === null) return;
@@ -250,8 +250,8 @@ export class ClientPool {
     if (result.type === 'ok') {
       thread.results = [...thread.results, result.result];
       thread.hasChanged ||= !isObserver(action.kind);
-      const next = this.options.workload.following?.(invocation, thread.results, this.service) ?? null;
-      if (next !== null) return this.carryOut(thread, dispatch, next, result.node, nowNs);
+      const next = this.options.workload.nextAction?.(invocation, thread.results, this.service) ?? null;
+      if (next !== null) return this.execute(thread, dispatch, next, result.node, nowNs);
     }
     thread.dispatch = null;
     this.complete(thread, dispatch, result, nowNs);
@@ -261,7 +261,7 @@ export class ClientPool {
     const { invocation } = dispatch;
     const { workload, record } = this.options;
     const { type, node } = result;
-    const isOver = thread.endsSession;
+    const mustEndSession = thread.endsSession;
     thread.endsSession = false;
     const completion =
       result.type === 'ok'
@@ -269,19 +269,19 @@ export class ClientPool {
             type,
             value: workload.completed(invocation, result.result, thread.results),
             node,
-            endsSession: isOver,
+            endsSession: mustEndSession,
           }
         : {
             type,
             value: invocation.value,
             error: result.error,
             node,
-            endsSession: isOver || result.endsSession === true,
+            endsSession: mustEndSession || result.endsSession === true,
           };
     this.counts[type]++;
     if (type === 'ok') this.latencies.add((nowNs - thread.sinceNs) / 1e6, nowNs);
     record(this.interpreter.complete(dispatch.thread, completion, nowNs));
-    if (invocation.endsSession === true || isOver || type === 'info') thread.client.endSession();
+    if (invocation.endsSession === true || mustEndSession || type === 'info') thread.client.endSession();
   }
 
   private threadOf(number: number): Thread {

@@ -28,26 +28,29 @@ export class Contexts {
 
   /** The contexts to send with this process's request for this key. */
   of(process: number, key: string): Fields {
-    if (process !== this.process) this.forget(process);
-    const ofKey = this.byKey.get(key);
-    return ofKey === undefined ? this.session : { ...this.session, ...ofKey };
+    if (process !== this.process) this.reset(process);
+    const keyContexts = this.byKey.get(key);
+    return keyContexts === undefined ? this.session : { ...this.session, ...keyContexts };
   }
 
   /** Stores the contexts found in a response. The latest response wins. */
-  learn(key: string, answer: Json): void {
+  learn(key: string, response: Json): void {
     if (this.profile.contexts === undefined) return;
-    const found = Object.entries(contextsIn(this.profile, answer));
+    const found = Object.entries(contextsIn(this.profile, response));
     if (found.length === 0) return;
-    const isOfKey = (name: string): boolean => this.profile.contexts?.[name]?.scope === 'key';
-    this.session = { ...this.session, ...Object.fromEntries(found.filter(([name]) => !isOfKey(name))) };
-    const ofKey = { ...this.byKey.get(key), ...Object.fromEntries(found.filter(([name]) => isOfKey(name))) };
+    const isKeyScoped = (name: string): boolean => this.profile.contexts?.[name]?.scope === 'key';
+    this.session = { ...this.session, ...Object.fromEntries(found.filter(([name]) => !isKeyScoped(name))) };
+    const keyContexts = {
+      ...this.byKey.get(key),
+      ...Object.fromEntries(found.filter(([name]) => isKeyScoped(name))),
+    };
     this.byKey.delete(key);
-    this.byKey.set(key, ofKey);
+    this.byKey.set(key, keyContexts);
     const [oldest] = this.byKey.keys();
     if (this.byKey.size > keysMax && oldest !== undefined) this.byKey.delete(oldest);
   }
 
-  private forget(process: number): void {
+  private reset(process: number): void {
     this.process = process;
     this.session = {};
     this.byKey.clear();

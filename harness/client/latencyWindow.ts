@@ -12,7 +12,7 @@ export class LatencyWindow {
   private second = 0;
 
   add(latencyMs: number, nowNs: number): void {
-    this.turn(nowNs);
+    this.rotate(nowNs);
     const bucket = Math.round(Math.log(Math.max(latencyMs, 0.01) / 0.01) / growth);
     const at = Math.min(bucketCount - 1, bucket);
     this.recent[at] = (this.recent[at] ?? 0) + 1;
@@ -20,14 +20,14 @@ export class LatencyWindow {
 
   /** Both quantiles, within 5 %; null when the window is empty. */
   quantiles(nowNs: number): { readonly p50: number; readonly p99: number } | null {
-    this.turn(nowNs);
+    this.rotate(nowNs);
     const counts = this.recent.map((count, at) => count + (this.older[at] ?? 0));
     const total = counts.reduce((sum, count) => sum + count, 0);
     if (total === 0) return null;
     return { p50: quantile(counts, total * 0.5), p99: quantile(counts, total * 0.99) };
   }
 
-  private turn(nowNs: number): void {
+  private rotate(nowNs: number): void {
     const second = Math.floor(nowNs / 1e9);
     if (second === this.second) return;
     this.older = second === this.second + 1 ? this.recent : new Uint32Array(bucketCount);

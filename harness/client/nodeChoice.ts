@@ -26,7 +26,7 @@ export class NodeChoice {
   private readNode: NodeId;
   private writeNode: NodeId;
   /** The node to which a `one-node` session is bound, once it has started. */
-  private stay: NodeId | null = null;
+  private boundNode: NodeId | null = null;
   private readonly sessions: Sessions;
   /** Consecutive failed attempts. */
   private failures = 0;
@@ -46,36 +46,36 @@ export class NodeChoice {
    */
   setNodes(nodes: readonly NodeId[], home: NodeId): boolean {
     const isGone = (node: NodeId | null): boolean => node !== null && !nodes.includes(node);
-    const isStranded = isGone(this.stay) || (this.sessions === 'reads-at-one-node' && isGone(this.home));
+    const isStranded = isGone(this.boundNode) || (this.sessions === 'reads-at-one-node' && isGone(this.home));
     this.nodes = nodes;
     if (isGone(this.home)) this.home = home;
     if (isGone(this.readNode)) this.readNode = this.home;
     if (isGone(this.writeNode)) this.writeNode = this.home;
-    if (isGone(this.stay)) this.stay = null;
+    if (isGone(this.boundNode)) this.boundNode = null;
     return isStranded;
   }
 
   /** The node to try first for a new operation. */
   entry(isObserver: boolean): NodeId {
-    if (this.stays(isObserver)) return this.next(isObserver);
+    if (this.isSticky(isObserver)) return this.next(isObserver);
     return this.prng.chance(homeRatio) ? this.home : this.next(isObserver);
   }
 
   /** The remembered node. */
   next(isObserver: boolean): NodeId {
-    if (this.stay !== null) return this.stay;
-    if (this.stays(isObserver)) return this.home;
+    if (this.boundNode !== null) return this.boundNode;
+    if (this.isSticky(isObserver)) return this.home;
     return isObserver ? this.readNode : this.writeNode;
   }
 
   /** Whether operations of this kind are bound to one node. */
-  stays(isObserver: boolean): boolean {
-    return this.stay !== null || (isObserver && this.sessions === 'reads-at-one-node');
+  isSticky(isObserver: boolean): boolean {
+    return this.boundNode !== null || (isObserver && this.sessions === 'reads-at-one-node');
   }
 
   /** Called when a new process takes over the thread. */
   endSession(): void {
-    this.stay = null;
+    this.boundNode = null;
   }
 
   /** Exponential backoff, from 5 ms to 200 ms. */
@@ -85,17 +85,17 @@ export class NodeChoice {
 
   answered(isObserver: boolean, node: NodeId): void {
     this.failures = 0;
-    if (this.sessions === 'one-node') this.stay ??= node;
+    if (this.sessions === 'one-node') this.boundNode ??= node;
     this.remember(isObserver, node);
   }
 
   /** A pinned operation got a response: resets the backoff, but keeps the remembered nodes. */
-  calm(): void {
+  resetBackoff(): void {
     this.failures = 0;
   }
 
   /** A pinned operation failed: increases the backoff. */
-  troubled(): void {
+  increaseBackoff(): void {
     this.failures++;
   }
 
@@ -113,8 +113,8 @@ export class NodeChoice {
 
   private remember(isObserver: boolean, node: NodeId): void {
     // The first operation of a session, read or write, determines the node for all of them.
-    const isForAll = this.sessions === 'one-node';
-    if (isObserver || isForAll) this.readNode = node;
-    if (!isObserver || isForAll) this.writeNode = node;
+    const isOneNode = this.sessions === 'one-node';
+    if (isObserver || isOneNode) this.readNode = node;
+    if (!isObserver || isOneNode) this.writeNode = node;
   }
 }

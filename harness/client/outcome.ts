@@ -8,20 +8,20 @@
  *   are indeterminate.
  * - A success status (200, 201, 204, or one listed in the profile) needs a body that agrees. With an `error`, a
  *   `status` other than success, or a missing result, the outcome is indeterminate. No body is needed if no result is
- *   expected. A profile may define the meaning of body fields (answers.ts).
+ *   expected. A profile may define the meaning of body fields (responses.ts).
  * - Any other outcome is indeterminate if the request may have been sent.
  */
 import { errorKinds, isDefinite } from '../../nodes/kernel/errors.ts';
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
-import { finds, meaningOf } from './answers.ts';
-import { soundsDone } from './foreignAnswers.ts';
+import { lookupKinds, meaningOf } from './responses.ts';
+import { doneStatus } from './foreignResponses.ts';
 import { malformed, resultOf } from './profile.ts';
-import type { WireOutcome } from '../contract/world.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 
-type WireAnswered = Extract<WireOutcome, { readonly kind: 'answer' }>;
+type ResponseOutcome = Extract<WireOutcome, { readonly kind: 'answer' }>;
 
 export type AttemptOutcome =
   /** The attempt took effect, with this result. */
@@ -48,13 +48,13 @@ export function attemptOutcome(
     case 'refused':
       return noEffect(outcome.why === undefined ? 'connection refused' : `cannot connect: ${outcome.why}`);
     case 'broken':
-      return unclear(
+      return indeterminate(
         `${profile.name === 'operations' ? 'client error' : 'connection broken'}: ${outcome.why}`,
       );
     case 'timeout':
-      return unclear('timeout');
+      return indeterminate('timeout');
     case 'answer':
-      return answerOutcome(profile, action, outcome, hasRoute);
+      return responseOutcome(profile, action, outcome, hasRoute);
   }
 }
 
@@ -63,70 +63,73 @@ export function attemptOutcome(
  * either no attempt can have taken effect, or the operation is read-only. Changes made by the operation's earlier
  * actions count too, since they are not rolled back.
  */
-export function typeWithoutOk(
+export function failureType(
   { isObserver, hasChanged = false }: { readonly isObserver: boolean; readonly hasChanged?: boolean },
   mayHaveTakenEffect: boolean,
 ): 'fail' | 'info' {
   return hasChanged || (mayHaveTakenEffect && !isObserver) ? 'info' : 'fail';
 }
 
-function answerOutcome(
+function responseOutcome(
   profile: ApiProfile,
   action: Action,
-  answer: WireAnswered,
+  response: ResponseOutcome,
   hasRoute: boolean,
 ): AttemptOutcome {
-  const { status, body } = answer;
+  const { status, body } = response;
   const fields = fieldsOf(body);
   const { kind } = action;
   // A user's operations have no status; theirs is made up by the client.
   const error = profile.name === 'operations' ? textOf(fields['error'] ?? status) : errorText(status, fields);
   const { ok, fail, info } = profile.operations[kind]?.statuses ?? {};
-  if (info?.includes(status)) return unclear(error);
+  if (info?.includes(status)) return indeterminate(error);
   if (fail?.includes(status)) return noEffect(error, false, fields);
-  if (ok?.includes(status)) return successOutcome(profile, action, answer, finds.has(kind));
+  if (ok?.includes(status)) return successOutcome(profile, action, response, lookupKinds.has(kind));
   if (successStatuses.has(status))
-    return successOutcome(profile, action, answer, profile.isForeign === true && finds.has(kind));
+    return successOutcome(profile, action, response, profile.isForeign === true && lookupKinds.has(kind));
   const code = codeOf(fields);
   if ((body !== undefined || hasRoute) && (code === null || decidedCodes.has(code))) {
-    if (status === 404 && finds.has(kind) && (code ?? keyMissing) === keyMissing)
+    if (status === 404 && lookupKinds.has(kind) && (code ?? keyMissing) === keyMissing)
       return { kind: 'ok', result: null };
     if (status === 409 && kind === 'sell') return { kind: 'ok', result: false };
   }
   if (code !== null)
-    return isDefinite(code) ? noEffect(error, decidedCodes.has(code), fields) : unclear(error);
+    return isDefinite(code) ? noEffect(error, decidedCodes.has(code), fields) : indeterminate(error);
   if (definiteStatuses.has(status)) return noEffect(error, false, fields);
-  const didNotMatch = (status === 404 && concerns.has(kind)) || (status === 409 && requires.has(kind));
+  const didNotMatch =
+    (status === 404 && needsTarget.has(kind)) || (status === 409 && hasPrecondition.has(kind));
   if (didNotMatch && body !== undefined) return noEffect(error, true);
-  return unclear(error);
+  return indeterminate(error);
 }
 
-/** `mayFindNothing`: an empty body means that the key is missing, unless the status is 200. */
+/** `mayBeMissing`: an empty body means that the key is missing, unless the status is 200. */
 function successOutcome(
   profile: ApiProfile,
   action: Action,
-  { status: sent, body: content, isEmpty }: WireAnswered,
-  mayFindNothing: boolean,
+  { status: statusCode, body: content, isEmpty }: ResponseOutcome,
+  mayBeMissing: boolean,
 ): AttemptOutcome {
   if (isEmpty && profile.operations[action.kind]?.result !== undefined)
-    return mayFindNothing && sent !== 200 ? { kind: 'ok', result: null } : unclear(`${sent} without a body`);
+    return mayBeMissing && statusCode !== 200
+      ? { kind: 'ok', result: null }
+      : indeterminate(`${statusCode} without a body`);
   const body = isEmpty ? {} : content;
-  if (!isObject(body)) return unclear(`${sent} without a JSON object`);
+  if (!isObject(body)) return indeterminate(`${statusCode} without a JSON object`);
   const meaning = meaningOf(profile, action.kind, body);
   if (meaning === 'nothing') return { kind: 'ok', result: null };
   if (meaning === 'fail' || meaning === 'mismatch')
-    return noEffect(`${sent} with ${textOf(body)}`, meaning === 'mismatch');
-  if (meaning === 'info') return unclear(`${sent} with ${textOf(body)}`);
+    return noEffect(`${statusCode} with ${textOf(body)}`, meaning === 'mismatch');
+  if (meaning === 'info') return indeterminate(`${statusCode} with ${textOf(body)}`);
   const { error = null, status = null } = meaning === 'ok' ? {} : body;
-  if (isError(error)) return unclear(`${sent} with error: ${textOf(error)}`);
-  const isDone = isSuccess(status) || (profile.isForeign === true && soundsDone.test(textOf(status)));
-  if (!isDone) return unclear(`${sent} with status ${textOf(status)}`);
+  if (isError(error)) return indeterminate(`${statusCode} with error: ${textOf(error)}`);
+  const isDone = isSuccess(status) || (profile.isForeign === true && doneStatus.test(textOf(status)));
+  if (!isDone) return indeterminate(`${statusCode} with status ${textOf(status)}`);
   const result = resultOf(profile, action, body);
   if (result !== malformed) return { kind: 'ok', result };
   // A translating client moves the result to another field, so include the original value in the error.
-  const told = profile.isTranslated === true ? body['result'] : undefined;
-  return unclear(
-    `${sent} without the result${told === undefined ? '' : `; its "result" is ${textOf(JSON.stringify(told))}`}`,
+  const original = profile.isTranslated === true ? body['result'] : undefined;
+  return indeterminate(
+    `${statusCode} without the result${original === undefined ? '' : `; its "result" is ${textOf(JSON.stringify(original))}`}`,
   );
 }
 
@@ -145,9 +148,16 @@ export function isSuccess(status: Json): boolean {
 }
 
 /** Actions that have no effect if their target does not exist. */
-const concerns: ReadonlySet<ActionKind> = new Set(['cas', 'delete', 'remove', 'release', 'transfer', 'sell']);
+const needsTarget: ReadonlySet<ActionKind> = new Set([
+  'cas',
+  'delete',
+  'remove',
+  'release',
+  'transfer',
+  'sell',
+]);
 /** Actions that have no effect if their precondition fails. */
-const requires: ReadonlySet<ActionKind> = new Set([
+const hasPrecondition: ReadonlySet<ActionKind> = new Set([
   'cas',
   'delete',
   'txn',
@@ -177,7 +187,7 @@ function noEffect(error: string, decided = false, fields: JsonObject = {}): Atte
   };
 }
 
-function unclear(error: string): AttemptOutcome {
+function indeterminate(error: string): AttemptOutcome {
   return { kind: 'unclear', error };
 }
 

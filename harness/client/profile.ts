@@ -5,8 +5,8 @@
  */
 import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
 import { offsetOf, pageOf } from '../specs/offsets.ts';
-import { withNumbers } from './foreignAnswers.ts';
-import { bodyTemplate, pathTemplate, type Fields, type Known, type Template } from './template.ts';
+import { withNumbers } from './foreignResponses.ts';
+import { bodyTemplate, pathTemplate, type Fields, type Lookup, type Template } from './template.ts';
 import type { Action, ActionKind, Service } from '../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../contract/apiProfile.ts';
 
@@ -35,20 +35,20 @@ export function toWire(
   const operation = operationOf(profile, action.kind);
   const { path, body } = templatesOf(operation);
   const fields: Fields = profile.hasStringValues === true ? withStringValues(action) : action;
-  const known: Known = (name) => {
+  const lookup: Lookup = (name) => {
     if (name.startsWith('context.')) {
       const context = name.slice('context.'.length);
-      return memberOf(contexts, context) ?? profile.contexts?.[context]?.initial;
+      return ownField(contexts, context) ?? profile.contexts?.[context]?.initial;
     }
-    if (name.startsWith('option.')) return memberOf(profile.options ?? {}, name.slice('option.'.length));
-    return memberOf(fields, name);
+    if (name.startsWith('option.')) return ownField(profile.options ?? {}, name.slice('option.'.length));
+    return ownField(fields, name);
   };
   const request: { -readonly [name in keyof WireRequest]: WireRequest[name] } = {
     method: operation.method,
-    path: path(known),
+    path: path(lookup),
   };
   if (requestId !== undefined) request.requestId = requestId;
-  if (body !== null) request.body = body(known);
+  if (body !== null) request.body = body(lookup);
   return request;
 }
 
@@ -63,7 +63,7 @@ function withStringValues(action: Fields): Fields {
   return Object.fromEntries(Object.entries(action).map(quoted));
 }
 
-function memberOf(fields: Fields, name: string): Json | undefined {
+function ownField(fields: Fields, name: string): Json | undefined {
   return Object.hasOwn(fields, name) ? fields[name] : undefined;
 }
 

@@ -15,9 +15,9 @@ import { plainText } from '../contract/exactJson.ts';
 /** Values by name. */
 export type Fields = Readonly<Record<string, Json>>;
 /** Resolves a placeholder; returns undefined if it has no value. */
-export type Known = (name: string) => Json | undefined;
+export type Lookup = (name: string) => Json | undefined;
 /** A compiled template. */
-export type Template<T extends Json> = (known: Known) => T;
+export type Template<T extends Json> = (lookup: Lookup) => T;
 
 const placeholder = /\{(-?[\w.]+)\}/;
 const wholePlaceholder = /^\{(-?[\w.]+)\}$/;
@@ -36,10 +36,10 @@ export function pathTemplate(template: string): Template<string> {
       filled: textTemplate(parameter, encodeURIComponent),
     }));
   if (parameters.length === 0) return filledPath;
-  return (known) => {
-    const left = parameters.filter(({ needs }) => isThere(needs, known));
-    if (left.length === 0) return filledPath(known);
-    return `${filledPath(known)}?${left.map(({ filled }) => filled(known)).join('&')}`;
+  return (lookup) => {
+    const included = parameters.filter(({ needs }) => isIncluded(needs, lookup));
+    if (included.length === 0) return filledPath(lookup);
+    return `${filledPath(lookup)}?${included.map(({ filled }) => filled(lookup)).join('&')}`;
   };
 }
 
@@ -48,42 +48,43 @@ export function bodyTemplate(template: Json): Template<Json> {
   if (typeof template === 'string') {
     const whole = wholePlaceholder.exec(template)?.[1];
     if (whole === undefined) return textTemplate(template);
-    return (known) => {
-      const value = valueOf(whole, known);
+    return (lookup) => {
+      const value = valueOf(whole, lookup);
       return value === undefined ? template : value;
     };
   }
   if (template === null || typeof template !== 'object') return () => template;
   if (Array.isArray(template)) return listTemplate(template as readonly Json[]);
-  const members = Object.entries(template).map(([name, value]) => ({
+  const fields = Object.entries(template).map(([name, value]) => ({
     needs: neededBy(value),
     name: textTemplate(name),
     value: bodyTemplate(value),
   }));
-  return (known) => {
+  return (lookup) => {
     const body: Record<string, Json> = {};
-    for (const { needs, name, value } of members) if (isThere(needs, known)) body[name(known)] = value(known);
+    for (const { needs, name, value } of fields)
+      if (isIncluded(needs, lookup)) body[name(lookup)] = value(lookup);
     return body;
   };
 }
 
 function listTemplate(template: readonly Json[]): Template<Json> {
-  const members = template.map((member) => ({
-    each: typeof member === 'string' ? eachItem.exec(member)?.[1] : undefined,
-    filled: bodyTemplate(member),
+  const elements = template.map((element) => ({
+    each: typeof element === 'string' ? eachItem.exec(element)?.[1] : undefined,
+    filled: bodyTemplate(element),
   }));
-  return (known) => {
+  return (lookup) => {
     const itemsAt = (at: number): readonly Json[] | null => {
-      const name = members[at]?.each;
-      const items = name === undefined ? undefined : known(name);
+      const name = elements[at]?.each;
+      const items = name === undefined ? undefined : lookup(name);
       return Array.isArray(items) ? (items as readonly Json[]) : null;
     };
-    return members.flatMap(({ filled }, at) => {
+    return elements.flatMap(({ filled }, at) => {
       if (itemsAt(at) !== null) return [];
       const items = itemsAt(at - 1);
       return items === null
-        ? [filled(known)]
-        : items.map((each) => filled((name) => (name === 'each' ? each : known(name))));
+        ? [filled(lookup)]
+        : items.map((each) => filled((name) => (name === 'each' ? each : lookup(name))));
     });
   };
 }
@@ -93,27 +94,24 @@ function neededBy(template: Json): string | null {
   return (typeof template === 'string' ? optionalPlaceholder.exec(template)?.[1] : undefined) ?? null;
 }
 
-function isThere(needs: string | null, known: Known): boolean {
-  return needs === null || known(needs) !== undefined;
+function isIncluded(needs: string | null, lookup: Lookup): boolean {
+  return needs === null || lookup(needs) !== undefined;
 }
 
-function valueOf(name: string, known: Known): Json | undefined {
-  if (!name.startsWith('-')) return known(name);
-  const positive = known(name.slice(1));
+function valueOf(name: string, lookup: Lookup): Json | undefined {
+  if (!name.startsWith('-')) return lookup(name);
+  const positive = lookup(name.slice(1));
   return typeof positive === 'number' ? -positive : undefined;
 }
 
-function textTemplate(
-  template: string,
-  spelled: (text: string) => string = (text) => text,
-): Template<string> {
+function textTemplate(template: string, encode: (text: string) => string = (text) => text): Template<string> {
   // Literal text and placeholder names alternate.
   const parts = template.split(placeholder);
   if (parts.length === 1) return () => template;
-  return (known) =>
+  return (lookup) =>
     parts.reduce((text, part, at) => {
       if (at % 2 === 0) return text + part;
-      const value = valueOf(part, known);
-      return text + (value === undefined ? `{${part}}` : spelled(plainText(value)));
+      const value = valueOf(part, lookup);
+      return text + (value === undefined ? `{${part}}` : encode(plainText(value)));
     });
 }

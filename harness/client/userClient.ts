@@ -3,16 +3,16 @@
  * exclusive use of a connection. A connection is discarded after a timeout or an indeterminate error.
  */
 import { nodeId } from '../../nodes/kernel/ids.ts';
-import { errorAnswer, fieldsOf, type WireRequest } from '../../nodes/kernel/wire.ts';
+import { errorResponse, fieldsOf, type WireRequest } from '../../nodes/kernel/wire.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ClientDefinition, NodeAddress } from '../contract/clientDefinition.ts';
 import type { NotApplied, Rejected } from '../contract/definiteErrors.ts';
-import type { WireOutcome } from '../contract/world.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 import { causeOf, resultOfOperation } from './userResults.ts';
 
 type Operation<Connection, Node> = (connection: Connection, action: object, node: Node) => unknown;
 
-const refusal = /ECONNREFUSED|connection refused/i;
+const connectionRefused = /ECONNREFUSED|connection refused/i;
 
 /** Boxed, because a connection may be any value, including null or one that equals another. */
 interface Lease<Connection> {
@@ -77,7 +77,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     const noteTimeout = (step: string): unknown =>
       this.errors.set(node, `${step} took more than ${Math.round(timeoutMs)} ms`);
     try {
-      const connecting = this.take(node);
+      const connecting = this.acquire(node);
       const lease = await Promise.race([connecting, overdue]);
       if (lease === null) {
         // A connection that opens after the deadline is not used.
@@ -98,13 +98,13 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     } catch (error) {
       const why = causeOf(error);
       this.errors.set(node, `connect threw: ${why}`);
-      return { kind: 'refused', ...(!refusal.test(why) && { why }) };
+      return { kind: 'refused', ...(!connectionRefused.test(why) && { why }) };
     } finally {
       clearTimeout(timer);
     }
   }
 
-  private async take(node: Node): Promise<Lease<Connection>> {
+  private async acquire(node: Node): Promise<Lease<Connection>> {
     const idle = this.idle.get(node) ?? [];
     this.idle.set(node, idle);
     for (let last = idle.pop(); last !== undefined; last = idle.pop()) {
@@ -143,15 +143,15 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
       this.errors.set(node, "the client's status function reported that the node is not ready");
       return {
         kind: 'answer',
-        ...errorAnswer('temporarily-unavailable', 'the node has not joined the cluster yet'),
+        ...errorResponse('temporarily-unavailable', 'the node has not joined the cluster yet'),
       };
     }
     // Null makes faults wait for an election. A ready node that omits the field will never name a leader.
-    const known = isReady && leader === undefined ? {} : { leader: this.nameOf(leader) };
+    const leaderField = isReady && leader === undefined ? {} : { leader: this.nameOf(leader) };
     return {
       kind: 'answer',
       status: 200,
-      body: { ...known, ...(term !== undefined && { term }) },
+      body: { ...leaderField, ...(term !== undefined && { term }) },
     };
   }
 
@@ -160,10 +160,10 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     const why = causeOf(error);
     if (applied !== false) return { kind: 'broken', why };
     // Drivers that connect on first use report an unreachable node here, not in `connect`.
-    if (decided !== true && leader === undefined && refusal.test(why)) return { kind: 'refused' };
-    const known = this.nameOf(leader);
+    if (decided !== true && leader === undefined && connectionRefused.test(why)) return { kind: 'refused' };
+    const leaderName = this.nameOf(leader);
     const name = decided === true ? 'precondition-failed' : 'temporarily-unavailable';
-    return { kind: 'answer', ...errorAnswer(name, why, known === null ? {} : { leader: known }) };
+    return { kind: 'answer', ...errorResponse(name, why, leaderName === null ? {} : { leader: leaderName }) };
   }
 
   /** Null unless exactly one node matches, since several may share an address. */

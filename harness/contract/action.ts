@@ -68,7 +68,7 @@ export type Action =
 export type ActionKind = Action['kind'];
 
 /** The fields of each kind of action, other than `kind`. Requests can refer to them. */
-export const membersOf: Readonly<Record<ActionKind, readonly string[]>> = {
+export const actionFields: Readonly<Record<ActionKind, readonly string[]>> = {
   read: ['key'],
   write: ['key', 'value'],
   cas: ['key', 'from', 'to'],

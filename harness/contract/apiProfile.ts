@@ -24,11 +24,11 @@ export interface ApiOperation {
    * Classifies successful responses by the values at these paths. If `ok` is set, unmatched responses are
    * indeterminate.
    */
-  readonly answers?: { readonly [meaning in AnswerMeaning]?: Readonly<Record<string, Json>> };
+  readonly answers?: { readonly [meaning in ResponseMeaning]?: Readonly<Record<string, Json>> };
 }
 
 /** `nothing`: the operation succeeded and found no value. */
-export type AnswerMeaning = 'ok' | 'fail' | 'info' | 'nothing';
+export type ResponseMeaning = 'ok' | 'fail' | 'info' | 'nothing';
 
 /**
  * A response field that a client sends back with its next request, so that the service knows what the client has

@@ -22,8 +22,8 @@ export function isBroken(results: SubjectResults): boolean {
 
 /** False if either mode found a violation, otherwise true if either mode reached a verdict. */
 export function wasLinearizable(results: SubjectResults): Validity {
-  const judged = measurementsOf(results).map(({ verdict }) => verdict.linearizable);
-  return !judged.includes(false) && (judged.includes(true) || 'unknown');
+  const verdicts = measurementsOf(results).map(({ verdict }) => verdict.linearizable);
+  return !verdicts.includes(false) && (verdicts.includes(true) || 'unknown');
 }
 
 /**

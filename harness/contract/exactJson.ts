@@ -15,11 +15,11 @@ export class DuplicateName extends Error {
 }
 
 /**
- * Parses JSON, or throws SyntaxError or DuplicateName. If `exactMembers` is given, only those top-level fields are
+ * Parses JSON, or throws SyntaxError or DuplicateName. If `exactFields` is given, only those top-level fields are
  * parsed losslessly, and the rest as by JSON.parse. O(length).
  */
-export function parseExactly(text: string, exactMembers?: ReadonlySet<string>): Json {
-  const reader = new Reader(text, exactMembers);
+export function parseExactly(text: string, exactFields?: ReadonlySet<string>): Json {
+  const reader = new Reader(text, exactFields);
   try {
     return reader.whole();
   } catch (error) {
@@ -35,17 +35,17 @@ export const mayBeRounded = /[\d.]{16}|\d[eE]/;
 /**
  * Like `parseExactly`, but as fast as JSON.parse if no number can be rounded. Used for responses, which are numerous.
  */
-export function parseAnswer(text: string): Json {
+export function parseResponse(text: string): Json {
   return mayBeRounded.test(text) ? parseExactly(text) : (JSON.parse(text) as Json);
 }
 
 /**
- * Like JSON.stringify, but numbers that were stored as strings are written as numbers. If `exactMembers` is given,
+ * Like JSON.stringify, but numbers that were stored as strings are written as numbers. If `exactFields` is given,
  * this applies only to those top-level fields.
  */
-export function exactText(value: Json, exactMembers?: ReadonlySet<string>): string {
+export function exactText(value: Json, exactFields?: ReadonlySet<string>): string {
   const text = JSON.stringify(value);
-  return /\d[NM]+"/.test(text) ? textOf(value, exactMembers) : text;
+  return /\d[NM]+"/.test(text) ? textOf(value, exactFields) : text;
 }
 
 /** Formats a value for embedding in text: strings unquoted, everything else as JSON. */
@@ -61,7 +61,7 @@ export function exactNumber(text: string): number | string {
   if (text.length <= 15 && !/[eE]/.test(text)) return value;
   const written = decimalOf(text);
   const kept = Number.isFinite(value) ? decimalOf(String(value)) : undefined;
-  return written.digits === kept?.digits && written.exponent === kept.exponent ? value : spelled(written);
+  return written.digits === kept?.digits && written.exponent === kept.exponent ? value : decimalText(written);
 }
 
 /** Escapes an input string that looks like a number stored as a string. Other strings are unchanged. */
@@ -76,18 +76,18 @@ function textOfString(text: string): string {
   return isString ? JSON.stringify(text.slice(0, -1)) : text.slice(0, -1);
 }
 
-function textOf(value: Json, exactMembers?: ReadonlySet<string>): string {
+function textOf(value: Json, exactFields?: ReadonlySet<string>): string {
   if (typeof value === 'string') return textOfString(value);
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
   if (Array.isArray(value)) return `[${(value as readonly Json[]).map((item) => textOf(item)).join()}]`;
-  const members = Object.entries(value as Readonly<Record<string, Json | undefined>>).flatMap(
-    ([name, member]) => {
-      if (member === undefined) return [];
-      const isExact = exactMembers?.has(name) ?? true;
-      return [`${JSON.stringify(name)}:${isExact ? textOf(member) : JSON.stringify(member)}`];
+  const fields = Object.entries(value as Readonly<Record<string, Json | undefined>>).flatMap(
+    ([name, field]) => {
+      if (field === undefined) return [];
+      const isExact = exactFields?.has(name) ?? true;
+      return [`${JSON.stringify(name)}:${isExact ? textOf(field) : JSON.stringify(field)}`];
     },
   );
-  return `{${members.join()}}`;
+  return `{${fields.join()}}`;
 }
 
 /** Whether `text` is a number stored as a string, or an escaped string that looks like one. */
@@ -103,9 +103,9 @@ interface Decimal {
 }
 
 function decimalOf(text: string): Decimal {
-  const [, sign = '', whole = '', fraction = '', exponent = '0'] =
+  const [, sign = '', document = '', fraction = '', exponent = '0'] =
     /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([-+]?\d+))?$/.exec(text) ?? [];
-  const all = `${whole}${fraction}`.replace(/^0+/, '');
+  const all = `${document}${fraction}`.replace(/^0+/, '');
   // Just past the last nonzero digit.
   const end = all.search(/[1-9]0*$/) + 1;
   if (end === 0) return { digits: '0', exponent: 0n };
@@ -119,7 +119,7 @@ function decimalOf(text: string): Decimal {
 const zerosMax = 30n;
 
 /** The canonical text of a number. */
-function spelled({ digits, exponent }: Decimal): string {
+function decimalText({ digits, exponent }: Decimal): string {
   if (exponent >= 0n && exponent <= zerosMax) return `${digits}${'0'.repeat(Number(exponent))}N`;
   if (exponent > 0n || exponent < -zerosMax) return `${digits}e${exponent}M`;
   const places = -Number(exponent);
@@ -152,20 +152,20 @@ const constants = [
 
 class Reader {
   private readonly text: string;
-  private readonly exactMembers: ReadonlySet<string> | undefined;
+  private readonly exactFields: ReadonlySet<string> | undefined;
   private isExact: boolean;
   private at = 0;
 
-  constructor(text: string, exactMembers: ReadonlySet<string> | undefined) {
+  constructor(text: string, exactFields: ReadonlySet<string> | undefined) {
     this.text = text;
-    this.exactMembers = exactMembers;
-    this.isExact = exactMembers === undefined;
+    this.exactFields = exactFields;
+    this.isExact = exactFields === undefined;
   }
 
   whole(): Json {
     const value = this.value(0);
     this.peek();
-    return this.at === this.text.length ? value : this.refuse();
+    return this.at === this.text.length ? value : this.fail();
   }
 
   private value(depth: number): Json {
@@ -177,7 +177,7 @@ class Reader {
     if (first === arrayStart) return this.array(depth + 1);
     if (first === objectStart) return this.object(depth + 1);
     if (first === minus || (first >= 0x30 && first <= 0x39)) return this.number();
-    const found = constants.find(([word]) => this.text.startsWith(word, this.at)) ?? this.refuse();
+    const found = constants.find(([word]) => this.text.startsWith(word, this.at)) ?? this.fail();
     this.at += found[0].length;
     return found[1];
   }
@@ -198,7 +198,7 @@ class Reader {
     if (this.peek() === arrayEnd) this.at++;
     else
       do items.push(this.value(depth));
-      while (this.goesOn(arrayEnd));
+      while (this.hasNext(arrayEnd));
     return items;
   }
 
@@ -209,11 +209,11 @@ class Reader {
     if (this.peek() === objectEnd) this.at++;
     else
       do {
-        if (this.peek() !== quote) this.refuse();
+        if (this.peek() !== quote) this.fail();
         const name = this.string();
-        if (this.peek() !== colon) this.refuse();
+        if (this.peek() !== colon) this.fail();
         this.at++;
-        if (depth === 1 && this.exactMembers !== undefined) this.isExact = this.exactMembers.has(name);
+        if (depth === 1 && this.exactFields !== undefined) this.isExact = this.exactFields.has(name);
         const value = this.value(depth);
         if (Object.hasOwn(object, name)) throw new DuplicateName(`duplicate field ${JSON.stringify(name)}`);
         // Treat `__proto__` as an ordinary field.
@@ -225,14 +225,14 @@ class Reader {
             writable: true,
           });
         else object[name] = value;
-      } while (this.goesOn(objectEnd));
+      } while (this.hasNext(objectEnd));
     return object;
   }
 
   /** Consumes a comma or the closing delimiter, and returns whether another item follows. */
-  private goesOn(end: number): boolean {
+  private hasNext(end: number): boolean {
     const next = this.peek();
-    if (next !== comma && next !== end) this.refuse();
+    if (next !== comma && next !== end) this.fail();
     this.at++;
     return next === comma;
   }
@@ -243,7 +243,7 @@ class Reader {
     let isPlain = true;
     let end = from + 1;
     for (let code; (code = text.charCodeAt(end)) !== quote; end++) {
-      if (!(code >= 0x20)) this.refuse();
+      if (!(code >= 0x20)) this.fail();
       if (code !== backslash) continue;
       isPlain = false;
       end++;
@@ -268,12 +268,12 @@ class Reader {
       return natural;
     }
     numberToken.lastIndex = this.at;
-    const [token] = numberToken.exec(this.text) ?? this.refuse();
+    const [token] = numberToken.exec(this.text) ?? this.fail();
     this.at += token.length;
     return this.isExact ? exactNumber(token) : Number(token);
   }
 
-  private refuse(): never {
+  private fail(): never {
     throw new SyntaxError(`invalid JSON at position ${this.at}`);
   }
 }

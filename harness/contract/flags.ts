@@ -3,7 +3,7 @@
 type FlagValue = string | number | boolean | readonly string[] | undefined;
 
 /** `timeLimit: 5` becomes `--time-limit 5`. A list repeats its flag, `true` stands alone, and `false` is omitted. */
-export function flagWords<Name extends string>(
+export function flagArgs<Name extends string>(
   options: Readonly<Partial<Record<NoInfer<Name>, FlagValue>>>,
   names: readonly Name[],
 ): readonly string[] {

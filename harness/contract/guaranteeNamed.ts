@@ -3,7 +3,7 @@ import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
 import { choose } from './choice.ts';
 
 /** Aliases are lowercase letters only. An alias for a family of guarantees maps to its weakest member. */
-const otherNames: Readonly<Record<string, Guarantee>> = {
+const aliases: Readonly<Record<string, Guarantee>> = {
   linearizability: 'linearizable',
   strictserializability: 'strict-serializable',
   serializability: 'serializable',
@@ -24,7 +24,7 @@ export function guaranteeNamed<Other extends string = never>(
   ...others: readonly Other[]
 ): Guarantee | Other {
   const plain = name.toLowerCase().replace(/[^a-z]/g, '');
-  if (Object.hasOwn(otherNames, plain)) return otherNames[plain] as Guarantee;
+  if (Object.hasOwn(aliases, plain)) return aliases[plain] as Guarantee;
   const levels = [...guarantees, ...others].map((level) => ({ name: level }));
   return choose('guarantee', levels, name).name;
 }

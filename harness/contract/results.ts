@@ -16,7 +16,7 @@ export interface FaultReport {
 }
 
 /** Headline metrics, independent of the claimed guarantee. A metric is null if the run cannot measure it. */
-export interface Figures {
+export interface RunMetrics {
   /** Time from healing the last fault until all nodes were observed to agree. */
   readonly convergedMs: number | null;
   /** Acknowledged writes that are missing at the end of the run. */
@@ -24,7 +24,7 @@ export interface Figures {
   /** The number of reads that missed the latest value, and the total number of reads. */
   readonly staleReads: { readonly stale: number; readonly reads: number } | null;
   /** For each null metric, why it could not be measured. */
-  readonly whyNot?: Readonly<Partial<Record<FigureName, string>>>;
+  readonly whyNot?: Readonly<Partial<Record<MetricName, string>>>;
 }
 
 /** Traffic metrics of a Maelstrom run. A metric is null if the run cannot measure it. */
@@ -49,7 +49,7 @@ export interface Traffic {
   };
 }
 
-export type FigureName = 'convergedMs' | 'lost' | 'staleReads';
+export type MetricName = 'convergedMs' | 'lost' | 'staleReads';
 
 /** A client request and the node's response, formatted for display. */
 export interface Exchange {
@@ -120,7 +120,7 @@ export interface Results {
   };
   readonly checkers: Readonly<Record<string, Verdict>>;
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
-  readonly figures?: Figures;
+  readonly figures?: RunMetrics;
   readonly faults: Readonly<Record<string, FaultReport>>;
   /** Counts of notable events, such as leader changes and retries. */
   readonly probes: Readonly<Record<string, number>>;

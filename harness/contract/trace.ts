@@ -1,9 +1,9 @@
 /** The simulator's trace of one run. Each list is sorted by time, on the history's clock. */
 import type { Json } from '../../nodes/kernel/wire.ts';
-import type { CarriedMessage } from './carriedMessage.ts';
+import type { MessageRecord } from './messageRecord.ts';
 
-export interface Traced {
-  readonly messages: readonly CarriedMessage[];
+export interface SimTrace {
+  readonly messages: readonly MessageRecord[];
   readonly logs: readonly NodeLog[];
   /** Recorded only for reference models. */
   readonly states: readonly NodeState[];

@@ -36,6 +36,6 @@ export function worst(validities: readonly Validity[]): Validity {
   return validities.includes('unknown') ? 'unknown' : true;
 }
 
-export function undecided(reason: string): Verdict {
+export function unknownVerdict(reason: string): Verdict {
   return { valid: 'unknown', anomalies: [], reason, stats: {} };
 }

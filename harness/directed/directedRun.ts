@@ -4,14 +4,14 @@ import { expectations } from '../checkers/expectations.ts';
 import type { Workload } from '../generator/workload.ts';
 import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
-import { repeats, type DirectedTest } from './directedTest.ts';
+import { sendsDuplicates, type DirectedTest } from './directedTest.ts';
 import { Script } from './script.ts';
 
 /**
  * Adds the test's per-operation expectations to a workload's checks. At level `none`, no consistency level is
  * checked.
  */
-export function expecting(workload: Workload, { level }: Pick<DirectedTest, 'level'>): Workload {
+export function withExpectations(workload: Workload, { level }: Pick<DirectedTest, 'level'>): Workload {
   const always = [...workload.always, expectations];
   return level === 'none' ? { ...workload, always, checker: () => null } : { ...workload, always };
 }
@@ -20,12 +20,12 @@ export function expecting(workload: Workload, { level }: Pick<DirectedTest, 'lev
 const timings = { attemptTimeoutMs: 5_000, operationTimeoutMs: 5_000 };
 
 /** Removes the simulator's invariants, which inspect node state that clients cannot see. */
-export function asClientsSee(model: NodeModel): NodeModel {
+export function withoutInvariants(model: NodeModel): NodeModel {
   const { front, ...others } = model;
   return {
     ...others,
     invariants: [],
-    ...(front && { front: { ...front, model: asClientsSee(front.model) } }),
+    ...(front && { front: { ...front, model: withoutInvariants(front.model) } }),
   };
 }
 
@@ -37,14 +37,14 @@ const noClaim: Claim = {
 /** The runner for a test. For determinism, requests are sent only once unless the test is about duplicates. */
 export function directedRun(test: DirectedTest, options: DirectedOptions): Runner {
   const { model, profile, leader } = options;
-  const isTold = leader !== undefined || profile?.leader !== undefined;
-  const leadership = model.leaderless ? 'none' : isTold ? 'told' : 'untold';
+  const reportsLeader = leader !== undefined || profile?.leader !== undefined;
+  const leadership = model.leaderless ? 'none' : reportsLeader ? 'told' : 'untold';
   return new Runner({
     ...options,
     // If no level is checked, the run need not wait for replicas to converge.
     model: {
       ...model,
-      ...(!repeats(test) && { deduplicates: false }),
+      ...(!sendsDuplicates(test) && { deduplicates: false }),
       ...(test.level === 'none' && { claim: () => noClaim }),
     },
     timings: { ...options.timings, ...timings },

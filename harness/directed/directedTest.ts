@@ -15,7 +15,7 @@ export interface DirectedTest {
   readonly mistake: string;
   /** The models that the test applies to. */
   readonly models: readonly string[];
-  /** The minimum number of nodes. Default: `nodesUsual`. */
+  /** The minimum number of nodes. Default: `nodesMinDefault`. */
   readonly nodesMin?: number;
   /** The workload that supplies the operations and checkers. */
   readonly workload: string;
@@ -31,12 +31,12 @@ export interface DirectedTest {
   readonly steps: readonly Step[];
 }
 
-export const nodesUsual = 3;
+export const nodesMinDefault = 3;
 
-export type Step = Ask | Repeat | Start | Stop | Sweep | Wait;
+export type Step = OperationStep | Repeat | Start | Stop | Sweep | Wait;
 
 /** An operation of the workload. */
-export interface Ask {
+export interface OperationStep {
   readonly ask: string;
   /** Default: `x`. Null for operations without a key. */
   readonly key?: string | null;
@@ -130,7 +130,7 @@ export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[]
 }
 
 /** Whether a test sends duplicate requests. */
-export function repeats(test: Pick<DirectedTest, 'steps'>): boolean {
+export function sendsDuplicates(test: Pick<DirectedTest, 'steps'>): boolean {
   return stepsIn(test).some((step) => 'repeat' in step);
 }
 

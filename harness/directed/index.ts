@@ -1,10 +1,10 @@
 /** The registry of directed tests, with one file per family. */
-import type { Ask, DirectedTest } from './directedTest.ts';
+import type { OperationStep, DirectedTest } from './directedTest.ts';
 import { anyStoreTests } from './tests/anyStore.ts';
 import { dataTypeTests } from './tests/dataTypes.ts';
 import { electionTests } from './tests/elections.ts';
 import { leaderTests } from './tests/leaders.ts';
-import { oneCopyTests } from './tests/oneCopy.ts';
+import { singleCopyTests } from './tests/singleCopy.ts';
 import { quorumTests } from './tests/quorums.ts';
 import { replicaTests } from './tests/replicas.ts';
 import { serviceTests } from './tests/services.ts';
@@ -12,25 +12,25 @@ import { sweepTests } from './tests/sweeps.ts';
 import { transactionTests } from './tests/transactions.ts';
 
 export { faultsIn, type DirectedTest } from './directedTest.ts';
-export { asClientsSee, directedRun, expecting } from './directedRun.ts';
+export { withoutInvariants, directedRun, withExpectations } from './directedRun.ts';
 
-const another = { key: 'another', value: 71, at: 1 } as const;
+const otherKey = { key: 'another', value: 71, at: 1 } as const;
 
 /**
  * A step prepended to each test so that a program that always returns the same value cannot pass: another key gets a
  * different value, or a counter is read while it is still zero.
  */
-const first: Readonly<Record<string, Ask>> = {
-  register: { ask: 'write', ...another },
-  session: { ask: 'write', ...another },
-  deletion: { ask: 'put', ...another },
-  append: { ask: 'append', ...another },
+const firstSteps: Readonly<Record<string, OperationStep>> = {
+  register: { ask: 'write', ...otherKey },
+  session: { ask: 'write', ...otherKey },
+  deletion: { ask: 'put', ...otherKey },
+  append: { ask: 'append', ...otherKey },
   counter: { ask: 'read', key: 'counter', at: 1 },
 };
 
 export const directedTests: readonly DirectedTest[] = [
   ...anyStoreTests,
-  ...oneCopyTests,
+  ...singleCopyTests,
   ...leaderTests,
   ...electionTests,
   ...quorumTests,
@@ -39,7 +39,7 @@ export const directedTests: readonly DirectedTest[] = [
   ...transactionTests,
   ...serviceTests,
   ...sweepTests,
-].map((test) => ({ ...test, steps: [first[test.workload] ?? [], test.steps].flat() }));
+].map((test) => ({ ...test, steps: [firstSteps[test.workload] ?? [], test.steps].flat() }));
 
 export function directedTestNamed(name: string): DirectedTest | undefined {
   return directedTests.find((test) => test.name === name);

@@ -9,14 +9,14 @@ import {
   type BreakpointHit,
   type ObservedMessage,
 } from '../contract/breakpoint.ts';
-import type { BreakpointReport } from '../contract/world.ts';
-import type { LedRun, Next } from '../run/lead.ts';
-import type { Asking } from './asking.ts';
+import type { BreakpointReport } from '../contract/runtime.ts';
+import type { DirectedRun, Next } from '../run/director.ts';
+import type { RetryingOperation } from './retryingOperation.ts';
 
 export interface InterruptionOptions {
-  readonly run: LedRun;
+  readonly run: DirectedRun;
   /** The operation, not yet invoked. */
-  readonly asking: Asking;
+  readonly asking: RetryingOperation;
   readonly operation: Pick<BreakpointHit, 'f' | 'key'>;
   readonly node: NodeId;
   /** If null, or if the operation completes first, the faults follow the response. */
@@ -37,10 +37,10 @@ type Waits = Generator<Exclude<Next, 'done'>, void>;
 export class Interruption {
   /** The messages that were delivered between the invocation and the faults. */
   readonly messages: ObservedMessage[] = [];
-  readonly asking: Asking;
+  readonly asking: RetryingOperation;
   private readonly options: InterruptionOptions;
   private readonly waits: Waits = this.steps();
-  private isSet = false;
+  private isBreakpointSet = false;
 
   constructor(options: InterruptionOptions) {
     this.options = options;
@@ -51,13 +51,13 @@ export class Interruption {
     return this.options.after === null;
   }
 
-  goOn(): Next {
+  proceed(): Next {
     return this.waits.next().value ?? 'done';
   }
 
   onReport(report: BreakpointReport): void {
-    if (report.kind === 'breakpoint-set') this.isSet = true;
-    else if (this.isSet) this.messages.push(report.message);
+    if (report.kind === 'breakpoint-set') this.isBreakpointSet = true;
+    else if (this.isBreakpointSet) this.messages.push(report.message);
   }
 
   private get hit(): ObservedMessage | undefined {
@@ -72,8 +72,8 @@ export class Interruption {
     const { port, clients } = run;
     yield* this.until(() => false, port.inMs(drainMs));
     port.setBreakpoint({ node, after });
-    yield* this.until(() => this.isSet);
-    asking.goOn(port.nowNs);
+    yield* this.until(() => this.isBreakpointSet);
+    asking.proceed(port.nowNs);
     yield* this.until(() => asking.hasCompleted || this.hit !== undefined);
     yield* this.until(() => asking.hasCompleted, port.inMs(reactionMs));
     for (const start of faults) {

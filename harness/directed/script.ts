@@ -8,18 +8,18 @@ import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
 import { expectedEvent, type Expected } from '../checkers/expectations.ts';
 import type { Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import type { BreakpointReport } from '../contract/world.ts';
+import type { BreakpointReport } from '../contract/runtime.ts';
 import { fromFunction, limit } from '../generator/index.ts';
-import type { LedRun, Lead, Next } from '../run/lead.ts';
-import { Asking } from './asking.ts';
+import type { DirectedRun, Director, Next } from '../run/director.ts';
+import { RetryingOperation } from './retryingOperation.ts';
 import { Interruption } from './interruption.ts';
-import { Repeating } from './repeating.ts';
-import { Sweeping } from './sweeping.ts';
-import type { AnyOf, Ask, DirectedTest, Group, Repeat, Start, Step } from './directedTest.ts';
+import { DuplicateRequest } from './duplicateRequest.ts';
+import { SweepRounds } from './sweepRounds.ts';
+import type { AnyOf, OperationStep, DirectedTest, Group, Repeat, Start, Step } from './directedTest.ts';
 
 /** Systems with a leader get extra time to detect its failure and elect a new one. */
-const patienceMs = { none: 8_000, told: 15_000, untold: 15_000 } as const;
-const exchangeMsUsual = 500;
+const timeoutMs = { none: 8_000, told: 15_000, untold: 15_000 } as const;
+const exchangeMsDefault = 500;
 /** Data that is sent every interval arrives within two intervals. `lateMs` adds slack for busy machines. */
 const exchanges = 2;
 const lateMs = 1_000;
@@ -27,27 +27,27 @@ const lateMs = 1_000;
 /** Whether the system has a leader and, if so, whether nodes report it (`told`) or not (`untold`). */
 export type Leadership = 'none' | 'told' | 'untold';
 
-export class Script implements Lead {
-  private readonly run: LedRun;
+export class Script implements Director {
+  private readonly run: DirectedRun;
   private readonly steps: Step[];
   private readonly leadership: Leadership;
   readonly readsAll: true | undefined;
   readonly warnings: string[] = [];
   /** The nodes in the order of the test's node numbers. Null while the leader is unknown. */
-  private cast: readonly NodeId[] | null = null;
-  private asking: Asking | null = null;
-  private repeating: Repeating | null = null;
+  private numbered: readonly NodeId[] | null = null;
+  private retrying: RetryingOperation | null = null;
+  private duplicate: DuplicateRequest | null = null;
   private interruption: Interruption | null = null;
-  private sweeping: Sweeping | null = null;
+  private sweepRounds: SweepRounds | null = null;
   /** The remaining steps of the sweep's current round. */
   private round: Step[] = [];
   private sweptKeys = 0;
   /** The node that served the last successful operation. */
-  private served: NodeId | null = null;
+  private lastServedBy: NodeId | null = null;
   /** Whether the next successful operation identifies the leader. */
-  private isRecasting = false;
+  private isRenumbering = false;
   private untilNs = 0;
-  private isWaitingForAnswers = false;
+  private isAwaitingResponses = false;
   /** Maps each value in the test to the value that was actually written. */
   private readonly written = new Map<Json, Json>();
   /** Maps each value in the test to the request that was sent for it. */
@@ -55,7 +55,7 @@ export class Script implements Lead {
 
   constructor(
     { steps, readsAll }: Pick<DirectedTest, 'steps' | 'readsAll'>,
-    run: LedRun,
+    run: DirectedRun,
     leadership: Leadership,
   ) {
     this.run = run;
@@ -64,29 +64,29 @@ export class Script implements Lead {
     this.leadership = leadership;
   }
 
-  private get patienceMs(): number {
-    return patienceMs[this.leadership];
+  private get timeoutMs(): number {
+    return timeoutMs[this.leadership];
   }
 
   dispatch(nowNs: number): Next {
     const { clients, faults, port } = this.run;
-    if (this.cast === null && !this.findLeader(nowNs)) return { untilNs: port.atMs(this.patienceMs) };
+    if (this.numbered === null && !this.findLeader(nowNs)) return { untilNs: port.atMs(this.timeoutMs) };
     for (;;) {
-      const next = (this.interruption ?? this.asking ?? this.repeating)?.goOn(nowNs) ?? 'done';
+      const next = (this.interruption ?? this.retrying ?? this.duplicate)?.proceed(nowNs) ?? 'done';
       if (next !== 'done') return next;
       this.endInterruption();
-      this.endAsking();
+      this.endOperation();
       if (nowNs < this.untilNs) return { untilNs: this.untilNs };
-      if (faults.isBusy || (this.isWaitingForAnswers && clients.busy > 0)) return { untilNs: null };
-      this.isWaitingForAnswers = false;
+      if (faults.isBusy || (this.isAwaitingResponses && clients.busy > 0)) return { untilNs: null };
+      this.isAwaitingResponses = false;
       const step = this.nextStep();
       if (step === undefined) return 'done';
-      this.begin(step);
+      this.startStep(step);
     }
   }
 
   hear(op: Op): void {
-    if (op.process !== 'nemesis') (this.interruption?.asking ?? this.asking)?.hear(op);
+    if (op.process !== 'nemesis') (this.interruption?.asking ?? this.retrying)?.hear(op);
   }
 
   onBreakpoint(report: BreakpointReport): void {
@@ -94,42 +94,42 @@ export class Script implements Lead {
   }
 
   private nextStep(): Step | undefined {
-    if (this.sweeping !== null && this.round.length === 0) this.startRound(this.sweeping);
+    if (this.sweepRounds !== null && this.round.length === 0) this.startRound(this.sweepRounds);
     return this.round.shift() ?? this.steps.shift();
   }
 
-  private startRound(sweeping: Sweeping): void {
-    const steps = sweeping.nextRound(`x${this.sweptKeys + 1}`, this.run.port.nowNs);
+  private startRound(sweepRounds: SweepRounds): void {
+    const steps = sweepRounds.nextRound(`x${this.sweptKeys + 1}`, this.run.port.nowNs);
     if (steps === null) {
-      const { swept, total } = sweeping.coverage;
+      const { swept, total } = sweepRounds.coverage;
       if (swept < total)
         this.warnings.push(
           `the sweep stopped early: it injected the fault at only ${swept} of the ${total} planned points during the operation`,
         );
-      this.sweeping = null;
+      this.sweepRounds = null;
       return;
     }
     this.sweptKeys += 1;
     this.round = [{ wait: 'answers' }, ...steps];
-    if (this.leadership === 'none' || sweeping.isRecording) return;
+    if (this.leadership === 'none' || sweepRounds.isRecording) return;
     // Node 1 may have been deposed without knowing it yet.
     const { leader } = this.run.faults;
-    this.recast(leader === null || leader === this.cast?.[0] ? this.served : leader);
-    this.isRecasting = true;
+    this.renumber(leader === null || leader === this.numbered?.[0] ? this.lastServedBy : leader);
+    this.isRenumbering = true;
   }
 
-  private recast(leader: NodeId | null): void {
-    if (leader !== null && this.run.members.includes(leader)) this.cast = this.castBy(leader);
+  private renumber(leader: NodeId | null): void {
+    if (leader !== null && this.run.members.includes(leader)) this.numbered = this.withLeaderFirst(leader);
   }
 
-  private begin(step: Step): void {
+  private startStep(step: Step): void {
     const { faults, port } = this.run;
-    if ('ask' in step) this.ask(step);
+    if ('ask' in step) this.startOperation(step);
     else if ('repeat' in step) this.repeat(step);
     else if ('start' in step) this.start(step);
-    else if ('sweep' in step) this.sweeping = new Sweeping(step, port.nowNs);
+    else if ('sweep' in step) this.sweepRounds = new SweepRounds(step, port.nowNs);
     else if ('stop' in step) faults.stop(step.stop, step.isFirst);
-    else if (step.wait === 'answers') this.isWaitingForAnswers = true;
+    else if (step.wait === 'answers') this.isAwaitingResponses = true;
     else this.untilNs = port.inMs(step.wait === 'exchange' ? this.exchangeMs : step.wait);
   }
 
@@ -141,28 +141,28 @@ export class Script implements Lead {
   }
 
   private get exchangeMs(): number {
-    return exchanges * (this.run.settling?.intervalMs ?? exchangeMsUsual) + lateMs;
+    return exchanges * (this.run.settling?.intervalMs ?? exchangeMsDefault) + lateMs;
   }
 
-  private ask(step: Ask): void {
+  private startOperation(step: OperationStep): void {
     const { port, clients, entrances } = this.run;
     const { ask: f, key = 'x', value = null, at, by, until, interrupt } = step;
     if (at === 'each') {
-      (this.sweeping === null ? this.steps : this.round).unshift(
-        ...entrances.map((_, index): Ask => ({ ...step, at: index + 1 })),
+      (this.sweepRounds === null ? this.steps : this.round).unshift(
+        ...entrances.map((_, index): OperationStep => ({ ...step, at: index + 1 })),
       );
       return;
     }
     const nodes = this.nodesAt(at);
     // Behind a proxy, a different node may serve the request, so a rejection cannot be required.
-    const isOpen = step.expect === 'refusal' && nodes.some((node) => !this.run.members.includes(node));
-    const asking = new Asking({
-      step: isOpen ? { ...step, expect: 'anything' } : step,
+    const isBehindProxy = step.expect === 'refusal' && nodes.some((node) => !this.run.members.includes(node));
+    const retrying = new RetryingOperation({
+      step: isBehindProxy ? { ...step, expect: 'anything' } : step,
       nodes,
       value: this.asWritten(value),
       until: until === undefined ? undefined : this.asWritten(until),
       deadlineNs: port.inMs(
-        until === undefined || step.expect === 'answer' ? this.patienceMs : this.exchangeMs,
+        until === undefined || step.expect === 'answer' ? this.timeoutMs : this.exchangeMs,
       ),
       invoke: (attempt) => {
         // Sessions stay with one node, so each node has threads of its own.
@@ -176,28 +176,28 @@ export class Script implements Lead {
       },
       expected: (expected) => this.expect(expected),
     });
-    const [node] = this.cast ?? [];
+    const [node] = this.numbered ?? [];
     if (interrupt === undefined || node === undefined) {
-      this.asking = asking;
+      this.retrying = retrying;
       return;
     }
-    const after = interrupt.after === 'each' ? (this.sweeping?.boundary ?? null) : interrupt.after;
+    const after = interrupt.after === 'each' ? (this.sweepRounds?.boundary ?? null) : interrupt.after;
     const faults = interrupt.by.map((fault) => () => this.start(fault));
     const operation = { f, key: key ?? '' };
-    this.interruption = new Interruption({ run: this.run, asking, operation, node, after, faults });
+    this.interruption = new Interruption({ run: this.run, asking: retrying, operation, node, after, faults });
   }
 
   /** If a program is slow to recover from a sweep's many faults, the sweep ends early. Earlier rounds still count. */
   private expect(expected: Expected): void {
-    const { sweeping, run } = this;
-    if (sweeping === null || sweeping.isRecording || expected.outcome !== 'done')
+    const { sweepRounds, run } = this;
+    if (sweepRounds === null || sweepRounds.isRecording || expected.outcome !== 'done')
       return run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
-    sweeping.abandon();
+    sweepRounds.abandon();
     this.round = this.round.filter((step) => 'stop' in step);
   }
 
   private endInterruption(): void {
-    if (this.interruption?.isRecording === true) this.sweeping?.record(this.interruption.messages);
+    if (this.interruption?.isRecording === true) this.sweepRounds?.record(this.interruption.messages);
     this.interruption = null;
   }
 
@@ -206,35 +206,35 @@ export class Script implements Lead {
     const request = this.sent.get(repeat);
     if (request === undefined) return;
     const { port, requests } = this.run;
-    const deadlineNs = port.inMs(this.patienceMs);
-    this.repeating = new Repeating({ request, nodes: this.nodesAt(at), deadlineNs, requests });
+    const deadlineNs = port.inMs(this.timeoutMs);
+    this.duplicate = new DuplicateRequest({ request, nodes: this.nodesAt(at), deadlineNs, requests });
   }
 
-  private endAsking(): void {
-    const { asking } = this;
-    this.asking = null;
-    this.repeating = null;
-    if (asking?.success === undefined) return;
-    const { identified } = this.run.clients;
-    if (identified !== undefined) this.sent.set(asking.meant, identified);
-    if (asking.isWrite) this.written.set(asking.meant, asking.value);
+  private endOperation(): void {
+    const { retrying } = this;
+    this.retrying = null;
+    this.duplicate = null;
+    if (retrying?.success === undefined) return;
+    const { replayableRequest } = this.run.clients;
+    if (replayableRequest !== undefined) this.sent.set(retrying.intended, replayableRequest);
+    if (retrying.isWrite) this.written.set(retrying.intended, retrying.value);
     // If nodes do not report the leader, the node that serves the first operation is assumed to be it.
-    this.served = asking.success.completion.node ?? null;
-    this.cast ??= this.castBy(this.served);
-    if (this.isRecasting) this.recast(this.served);
-    this.isRecasting = false;
+    this.lastServedBy = retrying.success.completion.node ?? null;
+    this.numbered ??= this.withLeaderFirst(this.lastServedBy);
+    if (this.isRenumbering) this.renumber(this.lastServedBy);
+    this.isRenumbering = false;
   }
 
   /** Returns true once node numbers are assigned, or once it is pointless to keep waiting for a reported leader. */
   private findLeader(nowNs: number): boolean {
     const { faults, port } = this.run;
-    const { leader, isLeaderUntold } = faults;
-    if (this.leadership === 'none' || leader !== null) this.cast = this.castBy(leader);
-    const isUntold = this.leadership === 'untold' || isLeaderUntold;
-    return this.cast !== null || isUntold || nowNs >= port.atMs(this.patienceMs);
+    const { leader, isLeaderUnreported } = faults;
+    if (this.leadership === 'none' || leader !== null) this.numbered = this.withLeaderFirst(leader);
+    const isUnreported = this.leadership === 'untold' || isLeaderUnreported;
+    return this.numbered !== null || isUnreported || nowNs >= port.atMs(this.timeoutMs);
   }
 
-  private castBy(leader: NodeId | null): readonly NodeId[] {
+  private withLeaderFirst(leader: NodeId | null): readonly NodeId[] {
     const { members } = this.run;
     return leader === null ? members : [leader, ...members.filter((node) => node !== leader)];
   }
@@ -242,7 +242,7 @@ export class Script implements Lead {
   /** The target nodes of an operation, to be tried in turn. While the leader is unknown, all nodes are targets. */
   private nodesAt(at: number | AnyOf): readonly NodeId[] {
     const { members, entrances } = this.run;
-    if (this.cast === null) return entrances;
+    if (this.numbered === null) return entrances;
     if (typeof at === 'number') return [this.entranceOf(at)];
     const numbers = members.map((_, index) => index + 1).slice(at === 'any' ? 0 : 1);
     return numbers.map((number) => this.entranceOf(number));
@@ -251,7 +251,7 @@ export class Script implements Lead {
   /** Behind proxies, numbers refer to the proxies, of which there may be fewer. */
   private entranceOf(number: number): NodeId {
     const { entrances } = this.run;
-    const node = this.cast?.[number - 1];
+    const node = this.numbered?.[number - 1];
     const entrance = entrances.find((one) => one === node) ?? entrances[(number - 1) % entrances.length];
     if (entrance === undefined) throw new RangeError('no node accepts client requests');
     return entrance;
@@ -260,8 +260,8 @@ export class Script implements Lead {
   private paramsOf({ start: _, nodes, from, to, ...others }: Start): ScheduleEntry['params'] {
     const named = (group: Group): readonly NodeId[] =>
       typeof group === 'string'
-        ? (this.cast ?? []).slice(group === 'all' ? 0 : 1)
-        : group.flatMap((number) => this.cast?.[number - 1] ?? []);
+        ? (this.numbered ?? []).slice(group === 'all' ? 0 : 1)
+        : group.flatMap((number) => this.numbered?.[number - 1] ?? []);
     return {
       ...others,
       ...(nodes && { nodes: named(nodes) }),

@@ -3,7 +3,7 @@ import type { ActionKind } from '../contract/action.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { faultsIn } from '../directed/index.ts';
-import { testsFor } from '../directed/suited.ts';
+import { testsFor } from '../directed/applicable.ts';
 import { openTarget } from '../targets/index.ts';
 import { planRun } from './plan.ts';
 

@@ -3,9 +3,9 @@ import type { System } from '../../nodes/kernel/model.ts';
 import { choose } from '../contract/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
-import { nodesUsual } from '../directed/directedTest.ts';
-import { directedTests, expecting, faultsIn, type DirectedTest } from '../directed/index.ts';
-import { neededOptions } from '../directed/suited.ts';
+import { nodesMinDefault } from '../directed/directedTest.ts';
+import { directedTests, withExpectations, faultsIn, type DirectedTest } from '../directed/index.ts';
+import { neededOptions } from '../directed/applicable.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { implies } from '../verdict/levels.ts';
@@ -27,7 +27,7 @@ export function planDirected<Model extends System>(
   const test = choose('directed test', directedTests, name);
   requireApplicable(test, baseModel.name);
   const level = test.level === 'none' ? undefined : test.level;
-  const { nodesMin = nodesUsual } = test;
+  const { nodesMin = nodesMinDefault } = test;
   const plan = planRun(target, {
     nodes: Math.max(nodesMin, target.model.nodesDefault),
     seed: defaultSeed,
@@ -50,7 +50,7 @@ export function planDirected<Model extends System>(
   const guarantee = settings.guarantee === undefined && isClaimed ? null : config.guarantee;
   return {
     ...plan,
-    workload: expecting(workload, test),
+    workload: withExpectations(workload, test),
     // Each node has two clients of its own.
     config: { ...config, test: name, faults, concurrency: 2 * nodes, guarantee },
   };

@@ -41,10 +41,10 @@ const viewIntervalMs = 100;
 
 /** How long a run may take before it counts as hung. */
 export function deadlineMsOf({ target, model, config }: Plan): number {
-  const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
+  const settleMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
   // Both healing and recovery may wait for a node to start.
   const restartsMs = 2 * (target.startupMs ?? 0);
-  return config.timeLimitSeconds * 1000 + graceMs + settlingMs + restartsMs;
+  return config.timeLimitSeconds * 1000 + graceMs + settleMs + restartsMs;
 }
 
 /** Throws ProgramError if the system does not start. */

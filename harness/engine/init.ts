@@ -6,9 +6,9 @@ import type { JsonObject } from '../../nodes/kernel/wire.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunResult } from '../contract/runOptions.ts';
 import type { Manifest } from '../contract/submission.ts';
-import { laidOut } from '../run/preflight/problem.ts';
+import { formatJson } from '../run/preflight/problem.ts';
 import { parseCommand } from '../targets/submission/commandText.ts';
-import { formProblems, manifestProblems } from '../targets/submission/manifest.ts';
+import { manifestSchemaProblems, manifestProblems } from '../targets/submission/manifest.ts';
 import { manifestName } from '../targets/submission/manifestFile.ts';
 import { runTest } from './runTest.ts';
 
@@ -51,7 +51,7 @@ export function draftManifest(folder: string, settings: InitSettings): Manifest 
     ...(hosts && { hosts }),
     ...(ports && { ports }),
   };
-  const malformed = formProblems(manifest as unknown as JsonObject);
+  const malformed = manifestSchemaProblems(manifest as unknown as JsonObject);
   const problems = malformed.length > 0 ? malformed : manifestProblems(manifest, models);
   if (problems.length > 0) throw new UsageError(problems.join('\n  '));
   return manifest;
@@ -74,13 +74,14 @@ export async function writeAndTry(
   let manifest = draft as unknown as JsonObject;
   const tried = new Set<string>();
   for (;;) {
-    const text = laidOut(manifest);
+    const text = formatJson(manifest);
     tried.add(text);
     writeFileSync(join(folder, manifestName), `${text}\n`);
     const result = await runTest(settings);
     const suggestion = result.problem?.suggestion;
     manifest = { ...manifest, ...suggestion };
-    if (suggestion === undefined || tried.has(laidOut(manifest)) || tried.size === trialsMax) return result;
+    if (suggestion === undefined || tried.has(formatJson(manifest)) || tried.size === trialsMax)
+      return result;
     onFix?.(suggestion);
   }
 }

@@ -1,26 +1,26 @@
 /** Looks up messages in a run's messages.jsonl. The file may be large, so only matching lines are parsed. */
 import { readFileSync } from 'node:fs';
-import type { CarriedMessage } from '../contract/carriedMessage.ts';
+import type { MessageRecord } from '../contract/messageRecord.ts';
 import type { FindMessages } from '../../reports/messages/transit.ts';
 import { orElse } from '../contract/orElse.ts';
 
 /** A diagram with more messages than this would be unreadable. */
-const foundMax = 20_000;
-const timeAt = '{"timeNs":'.length;
+const messagesMax = 20_000;
+const timeOffset = '{"timeNs":'.length;
 
 /** Returns undefined if no messages were logged. */
 export function messagesIn(file: string): FindMessages | undefined {
   const text = orElse(() => readFileSync(file, 'utf8'), undefined);
   if (text === undefined) return undefined;
   return (fromNs, toNs, isWanted) => {
-    const found: CarriedMessage[] = [];
-    for (let start = firstLineFrom(text, fromNs), end = 0; found.length < foundMax; start = end + 1) {
+    const found: MessageRecord[] = [];
+    for (let start = firstLineFrom(text, fromNs), end = 0; found.length < messagesMax; start = end + 1) {
       end = text.indexOf('\n', start);
       // The last line may be incomplete.
       if (end < 0) break;
       if (timeIn(text, start) > toNs) break;
       const line = text.slice(start, end);
-      if (isWanted(line)) found.push(JSON.parse(line) as CarriedMessage);
+      if (isWanted(line)) found.push(JSON.parse(line) as MessageRecord);
     }
     return found;
   };
@@ -40,5 +40,5 @@ function firstLineFrom(text: string, fromNs: number): number {
 }
 
 function timeIn(text: string, start: number): number {
-  return Number.parseInt(text.slice(start + timeAt, start + timeAt + 20), 10);
+  return Number.parseInt(text.slice(start + timeOffset, start + timeOffset + 20), 10);
 }

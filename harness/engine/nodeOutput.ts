@@ -10,19 +10,19 @@ import { textBefore } from '../runtime/process/tailOf.ts';
 
 const streams = ['stdout', 'stderr'] as const;
 /** Output up to this long after the requested time is included. */
-const afterNs = 250e6;
+const slackNs = 250e6;
 /** Limits on the lines shown, and on the bytes read to find them. */
 const linesMax = 20;
 const bytesMax = 8 * 1024;
 
-interface Length {
+interface SizeSample {
   readonly timeNs: number;
   readonly bytes: number;
 }
 
 export class NodeOutput {
   private readonly folder: string;
-  private readonly lengths = new Map<string, Length[]>();
+  private readonly samples = new Map<string, SizeSample[]>();
 
   /** `folder` has one subfolder per node. */
   constructor(folder: string) {
@@ -35,10 +35,10 @@ export class NodeOutput {
       for (const stream of streams) {
         const file = this.fileOf(node, stream);
         const bytes = orElse(() => statSync(file).size, 0);
-        const noted = this.lengths.get(file) ?? [];
-        if (bytes === (noted.at(-1)?.bytes ?? 0)) continue;
-        noted.push({ timeNs, bytes });
-        this.lengths.set(file, noted);
+        const fileSamples = this.samples.get(file) ?? [];
+        if (bytes === (fileSamples.at(-1)?.bytes ?? 0)) continue;
+        fileSamples.push({ timeNs, bytes });
+        this.samples.set(file, fileSamples);
       }
   }
 
@@ -53,7 +53,7 @@ export class NodeOutput {
   }
 
   private lastLines(file: string, timeNs: number): readonly string[] {
-    const end = this.lengths.get(file)?.findLast((length) => length.timeNs <= timeNs + afterNs)?.bytes ?? 0;
+    const end = this.samples.get(file)?.findLast((sample) => sample.timeNs <= timeNs + slackNs)?.bytes ?? 0;
     const lines = textBefore(file, end, bytesMax).split('\n');
     // Drop the first line if it may be partial, and the empty string after the final newline.
     return lines.slice(end <= bytesMax ? 0 : 1, lines.at(-1) === '' ? -1 : undefined).slice(-linesMax);

@@ -17,8 +17,9 @@ interface Rule {
   readonly parse: (value: unknown) => unknown;
 }
 
-const isText = (value: unknown): value is string => typeof value === 'string';
-const isTexts = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isText);
+const isString = (value: unknown): value is string => typeof value === 'string';
+const isStringArray = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) && value.every(isString);
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   Object.prototype.toString.call(value) === '[object Object]';
 
@@ -40,25 +41,35 @@ function seconds(max: number): Rule {
   );
 }
 
-const text = rule('a string', isText);
-const texts: Rule = {
+const text = rule('a string', isString);
+const strings: Rule = {
   expected: 'an array of strings',
-  parse: (value) => (isText(value) ? [value] : isTexts(value) ? value : undefined),
+  parse: (value) => (isString(value) ? [value] : isStringArray(value) ? value : undefined),
 };
 const clients = wholeNumber(runLimits.concurrency);
 
 const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
-  ...{ model: text, bug: text, submission: text, manifest: text, system: text, maelstrom: text, args: texts },
-  ...{ bin: text, topology: text, challenge: text, failIf: texts, latency: text, latencyDist: text },
+  ...{
+    model: text,
+    bug: text,
+    submission: text,
+    manifest: text,
+    system: text,
+    maelstrom: text,
+    args: strings,
+  },
+  ...{ bin: text, topology: text, challenge: text, failIf: strings, latency: text, latencyDist: text },
   ...{ workload: text, test: text, schedule: text, network: text, guarantee: text, out: text },
   set: {
     expected: `an object such as { reads: 'leader' }, or an array such as ['reads=leader']`,
     parse: (value) =>
-      isRecord(value) ? Object.entries(value).map((pair) => pair.map(String).join('=')) : texts.parse(value),
+      isRecord(value)
+        ? Object.entries(value).map((pair) => pair.map(String).join('='))
+        : strings.parse(value),
   },
   faults: {
     expected: `an array of fault names, 'all' or 'none'`,
-    parse: (value) => (isTexts(value) ? value.join(',') || 'none' : text.parse(value)),
+    parse: (value) => (isStringArray(value) ? value.join(',') || 'none' : text.parse(value)),
   },
   rules: {
     expected: 'an object, or its JSON',
@@ -66,7 +77,7 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   },
   concurrency: {
     expected: `${clients.expected}, or a multiple of the node count, such as '2n'`,
-    parse: (value) => (isText(value) && perNodeConcurrency.test(value) ? value : clients.parse(value)),
+    parse: (value) => (isString(value) && perNodeConcurrency.test(value) ? value : clients.parse(value)),
   },
   nodes: wholeNumber(runLimits.nodes),
   rate: wholeNumber(runLimits.rate),
@@ -102,7 +113,7 @@ function parse(name: string, value: unknown): unknown {
 }
 
 function describe(value: unknown): string {
-  if (isText(value)) return `'${value}'`;
+  if (isString(value)) return `'${value}'`;
   if (Array.isArray(value)) return `[${value.map(describe).join(', ')}]`;
   return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }

@@ -12,7 +12,7 @@ import { runLimits, type RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { customFault } from '../faults/custom.ts';
 import { faults as allFaults, faultsDefault } from '../faults/index.ts';
-import { drawSchedule, withoutLeader } from '../faults/schedule.ts';
+import { generateSchedule, withoutLeader } from '../faults/schedule.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../run/repro.ts';
 import { optionsForWorkload, sizedFor } from '../targets/modelOptions.ts';
@@ -57,7 +57,7 @@ export function planRun<Model extends System>(
       : [...new Set(scripted.map(({ fault }) => fault))];
   target.validateFaults(faults, { hasProxies: fronts.length > 0, isScripted: scripted !== null });
   const generate = (): readonly ScheduleEntry[] => {
-    const entries = drawSchedule(createPrng(seed).fork('schedule'), {
+    const entries = generateSchedule(createPrng(seed).fork('schedule'), {
       ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
       customFaults: model.customFaults,
       duplicates: target.toleratesDuplicates === true,

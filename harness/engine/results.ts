@@ -6,13 +6,13 @@ import { outcomesOf } from '../checkers/stats.ts';
 import { serviceOf } from '../client/profile.ts';
 import { MalformedHistory, type Op } from '../contract/event.ts';
 import type { Results } from '../contract/results.ts';
-import type { Traced } from '../contract/trace.ts';
+import type { SimTrace } from '../contract/trace.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { History } from '../history/columns/history.ts';
 import { partitioned } from '../history/partitioned.ts';
 import { failureWarnings } from '../run/failureWarnings.ts';
-import { judge, meaningsOf } from '../run/judgeRun.ts';
+import { checkRun, meaningsOf } from '../run/checkRun.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { RunFolder } from '../run/runFolder.ts';
 import { linkWarnings } from '../runtime/process/linkReport.ts';
@@ -34,7 +34,7 @@ function check({ target, config, model, workload, profile }: Plan, run: Executio
   const { history, view, interrupted, linkProbes, output } = run;
   const faults = faultReports(history, config);
   const service = serviceOf(profile);
-  const results = judge({
+  const results = checkRun({
     ...{ history, config, model, workload, budget, faults },
     claim: model.claim(config.options),
     probes: { ...view.probes, ...linkProbes },
@@ -59,7 +59,7 @@ function uncheckedResults(
   const [reason = ''] = problem.explanation.split('\n');
   const claim = model.claim(config.options);
   return {
-    ...judge({ history: [], config, claim, workload, budget, faults: {}, model }),
+    ...checkRun({ history: [], config, claim, workload, budget, faults: {}, model }),
     valid: 'unknown',
     reasons: [reason],
     problem,
@@ -73,7 +73,7 @@ export async function writeResults(
   folder: RunFolder,
   outcome: Pick<Execution, 'history' | 'output'> | RunFailure,
   results: Results,
-  trace?: Traced,
+  trace?: SimTrace,
 ): Promise<void> {
   folder.writeResults(results);
   // Loading the renderer takes as long as rendering, so it must not delay the start of the run.
@@ -82,7 +82,7 @@ export async function writeResults(
   folder.writeReport(
     renderReport({
       ...{ config, results, history: outcome.history, environment: environment() },
-      ...(results.problem === undefined && explored(outcome.history, workload, results)),
+      ...(results.problem === undefined && explorerInput(outcome.history, workload, results)),
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
       ...('output' in outcome && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),
@@ -92,7 +92,11 @@ export async function writeResults(
 }
 
 /** The input for the history explorer. A malformed history has no linearization; its report explains why. */
-function explored(events: readonly Op[], workload: Workload, { guarantee }: Results): Partial<ReportInput> {
+function explorerInput(
+  events: readonly Op[],
+  workload: Workload,
+  { guarantee }: Results,
+): Partial<ReportInput> {
   const spec = specOfWorkload(workload);
   if (spec === undefined) return {};
   try {

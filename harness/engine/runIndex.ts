@@ -5,7 +5,7 @@ import { indexTitle, renderRunIndex, type RunSummary } from '../../reports/runIn
 import { UsageError } from '../contract/exit.ts';
 import { orElse } from '../contract/orElse.ts';
 import { describeTarget } from '../contract/target.ts';
-import { readConfig, readResults, runPaths, startTimeOf, writeWhole } from '../run/runFolder.ts';
+import { readConfig, readResults, runPaths, startTimeOf, writeAtomically } from '../run/runFolder.ts';
 
 /** Newest first. Links such as `latest`, and folders without a valid config.json, are left out. */
 export function listRuns(out: string): readonly RunSummary[] {
@@ -41,6 +41,6 @@ export function writeRunIndex(out: string, runs: readonly RunSummary[]): string 
     throw new UsageError(
       `${file} is not an index of runs and would be overwritten: move it, or move the runs to another folder`,
     );
-  writeWhole(file, renderRunIndex(runs));
+  writeAtomically(file, renderRunIndex(runs));
   return file;
 }

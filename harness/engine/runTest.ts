@@ -23,13 +23,13 @@ export async function runTest(options: RunTestOptions): Promise<RunResult> {
     if (progress.kind === 'checked') ({ interrupted } = progress);
     options.onProgress?.(progress);
   };
-  let undecided: RunResult | undefined;
+  let firstUnknown: RunResult | undefined;
   for (let run = 0; ; run++) {
     const seed = settings.seed === undefined ? {} : { seed: (settings.seed + run) % (runLimits.seed[1] + 1) };
     const result = await runInWorker({ ...settings, ...seed }, { signal, onProgress });
     if (hasFailed(result)) return result;
-    if (result.valid === 'unknown') undecided ??= result;
-    if (interrupted || run + 1 >= repeat) return undecided ?? result;
+    if (result.valid === 'unknown') firstUnknown ??= result;
+    if (interrupted || run + 1 >= repeat) return firstUnknown ?? result;
   }
 }
 

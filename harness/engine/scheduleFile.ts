@@ -10,12 +10,12 @@ import { messageOf, UsageError } from '../contract/exit.ts';
 import { customFault } from '../faults/custom.ts';
 import { MalformedEntry, type Fault } from '../faults/fault.ts';
 import { faults } from '../faults/index.ts';
-import { Population } from '../faults/population.ts';
+import { MembershipTracker } from '../faults/membershipTracker.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 
 /** The required fields of an entry. The others have defaults. */
-type WrittenEntry = Pick<ScheduleEntry, 'fault' | 'atMs' | 'durationMs'> & Partial<ScheduleEntry>;
+type RawEntry = Pick<ScheduleEntry, 'fault' | 'atMs' | 'durationMs'> & Partial<ScheduleEntry>;
 
 /** Reads a schedule for a cluster of these nodes. Throws UsageError. */
 export function readSchedule(
@@ -24,32 +24,35 @@ export function readSchedule(
   customFaults: readonly string[] = [],
 ): readonly ScheduleEntry[] {
   const known = [...faults, ...customFaults.map(customFault)];
-  const written = entriesOf(file);
-  const problems = schemaProblems('schedule', written);
-  if (problems.length > 0) throw unusable(file, problems);
-  const entries = (written as readonly WrittenEntry[]).map((entry, at) => ({
+  const raw = entriesOf(file);
+  const problems = schemaProblems('schedule', raw);
+  if (problems.length > 0) throw invalidSchedule(file, problems);
+  const entries = (raw as readonly RawEntry[]).map((entry, at) => ({
     id: at,
     params: {},
     seed: String(at),
     ...entry,
   }));
-  const wrong = [...repeatedIds(entries), ...entries.flatMap((entry) => problemsOf(entry, nodes, known))];
-  if (wrong.length > 0) throw unusable(file, wrong);
+  const entryProblems = [
+    ...repeatedIds(entries),
+    ...entries.flatMap((entry) => problemsOf(entry, nodes, known)),
+  ];
+  if (entryProblems.length > 0) throw invalidSchedule(file, entryProblems);
   return entries;
 }
 
 function entriesOf(file: string): unknown {
-  const content = parsed(file);
+  const content = parseFile(file);
   const isList = Array.isArray(content) || typeof content !== 'object' || content === null;
   return !isList && 'schedule' in content ? content.schedule : content;
 }
 
-function parsed(file: string): unknown {
+function parseFile(file: string): unknown {
   if (!existsSync(file)) throw new UsageError(`--schedule: there is no file ${file}`);
   try {
     return JSON.parse(textOf(readFileSync(file)));
   } catch (error) {
-    throw unusable(file, [messageOf(error)]);
+    throw invalidSchedule(file, [messageOf(error)]);
   }
 }
 
@@ -71,7 +74,7 @@ function problemsOf(
   }
   try {
     // Assume the initial membership: later changes are known only at run time.
-    const { view: membership } = new Population(nodes, false);
+    const { view: membership } = new MembershipTracker(nodes, false);
     const view = { nodes, leader: nodes[0] ?? null, ...(membership && { membership }) };
     const effect = fault.effect(params, view, createPrng(seed));
     return 'unavailable' in effect ? [`entry ${id}: ${effect.unavailable}`] : [];
@@ -81,7 +84,7 @@ function problemsOf(
   }
 }
 
-function unusable(file: string, problems: readonly string[]): UsageError {
+function invalidSchedule(file: string, problems: readonly string[]): UsageError {
   return new UsageError(
     `--schedule ${file} is not a valid schedule: ${problems.join('; ')}. An entry looks like ` +
       '{"fault": "kill", "atMs": 1000, "durationMs": 500, "params": {"target": "leader"}}',

@@ -12,7 +12,7 @@ export interface PoolWork<Task, Result> {
   readonly tasks: IterableIterator<Task>;
   readonly onResult: (result: Result, task: Task) => void;
   /** The result of a task whose worker died, if that is an expected outcome. The worker is then replaced. */
-  readonly resultOfDeath?: (task: Task, stderr: string) => Result | undefined;
+  readonly resultOnCrash?: (task: Task, stderr: string) => Result | undefined;
   /** Kills the workers and resolves the promise. Tasks in progress are discarded. */
   readonly signal: AbortSignal;
 }
@@ -40,7 +40,7 @@ export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Pro
         onResult(response.result, task);
         continue;
       }
-      const result = response.stderr === undefined ? undefined : work.resultOfDeath?.(task, response.stderr);
+      const result = response.stderr === undefined ? undefined : work.resultOnCrash?.(task, response.stderr);
       if (result === undefined) throw deserializeError(response.error);
       request = undefined;
       onResult(result, task);

@@ -7,10 +7,10 @@ import { choose, namesOf } from '../contract/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { Workload } from '../generator/workload.ts';
-import { seesNothing } from '../run/claimCheckers.ts';
+import { cannotCheckClaim } from '../run/claimCheckers.ts';
 import { optionsForWorkload } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
-import { isServed, needsOf, whyNot, workloadsOf } from './workloadSupport.ts';
+import { isSupportedBy, needsOf, whyUnsupported, workloadsOf } from './workloadSupport.ts';
 
 export function chooseWorkload(target: SystemUnderTest, settings: RunSettings): Workload {
   const builtIn = (): Workload => builtInWorkload(target, settings);
@@ -25,7 +25,7 @@ function builtInWorkload(target: SystemUnderTest, { workload, set = [] }: RunSet
   const unsupported = supported.some((one) => one.name === name) ? undefined : workloadNamed(name);
   if (unsupported === undefined) return choose(`${baseModel.name} workload`, supported, name);
   throw new UsageError(
-    `${baseModel.name} does not run the workload ${name}: ${whyNot(baseModel, unsupported, profileOf)}. It runs ${namesOf(supported)}`,
+    `${baseModel.name} does not run the workload ${name}: ${whyUnsupported(baseModel, unsupported, profileOf)}. It runs ${namesOf(supported)}`,
   );
 }
 
@@ -41,7 +41,9 @@ function defaultWorkload(
   const { model } = target;
   const candidates = supported.flatMap((workload) => {
     const options = optionsForWorkload(model, set, workload.name);
-    return isServed(workload, target.profile(options)) ? [{ workload, claim: model.claim(options) }] : [];
+    return isSupportedBy(workload, target.profile(options))
+      ? [{ workload, claim: model.claim(options) }]
+      : [];
   });
   const chosen =
     candidates.find(({ workload, claim }) =>
@@ -49,7 +51,7 @@ function defaultWorkload(
     ) ??
     candidates.find(
       ({ workload, claim }) =>
-        !seesNothing(workload, claim) && workload.needs.flat().some((kind) => !isObserver(kind)),
+        !cannotCheckClaim(workload, claim) && workload.needs.flat().some((kind) => !isObserver(kind)),
     );
   return chosen?.workload.name ?? model.workloads[0] ?? '';
 }
@@ -57,7 +59,7 @@ function defaultWorkload(
 /** Options can remove operations: the gRPC service has no SQL, for example. The error names the option to change. */
 export function requireSupported(target: SystemUnderTest, workload: Workload, options: OptionValues): void {
   const { model } = target;
-  const isSupportedWith = (values: OptionValues): boolean => isServed(workload, target.profile(values));
+  const isSupportedWith = (values: OptionValues): boolean => isSupportedBy(workload, target.profile(values));
   if (isSupportedWith(options)) return;
   const changed = model.options.filter((option) => options[option.name] !== option.default);
   const given = changed.map(({ name }) => `${name}=${options[name]}`).join(' ');
@@ -74,10 +76,10 @@ export function requireSupported(target: SystemUnderTest, workload: Workload, op
 export function requireCheckable(target: SystemUnderTest, workload: Workload, options: OptionValues): void {
   const { name } = target.model;
   const claim = target.model.claim(options);
-  const unsound = workload.misjudges?.(serviceOf(target.profile(options)), claim.guarantees) ?? null;
+  const unsound = workload.whyUnsound?.(serviceOf(target.profile(options)), claim.guarantees) ?? null;
   if (unsound !== null)
     throw new UsageError(`the workload ${workload.name} would give a wrong verdict for ${name}: ${unsound}`);
-  if (!seesNothing(workload, claim)) return;
+  if (!cannotCheckClaim(workload, claim)) return;
   const checkable = guarantees.filter((level) => workload.checker(level) !== null);
   throw new UsageError(
     `${name} with these options claims ${claim.guarantees.join(', ')}, which the workload ${workload.name} cannot check; ` +

@@ -7,7 +7,7 @@ import { serviceOf } from '../client/profile.ts';
 import { clientProfileOf } from '../client/profiles/index.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Workload } from '../generator/workload.ts';
-import { claimCheckers, seesNothing } from '../run/claimCheckers.ts';
+import { claimCheckers, cannotCheckClaim } from '../run/claimCheckers.ts';
 
 export interface WorkloadRow {
   readonly model: string;
@@ -18,15 +18,15 @@ export interface WorkloadRow {
 }
 
 /** A model's workloads: those that it lists, default first, followed by any others that apply. */
-export function workloadsOf(model: System, profileOf = usualProfileOf(model)): readonly Workload[] {
-  const made = model.workloads.flatMap((name) => workloadNamed(name) ?? []);
-  const others = workloads.filter((workload) => !made.includes(workload));
-  return [...made, ...others.filter((workload) => whyNot(model, workload, profileOf) === null)];
+export function workloadsOf(model: System, profileOf = defaultProfileOf(model)): readonly Workload[] {
+  const listed = model.workloads.flatMap((name) => workloadNamed(name) ?? []);
+  const others = workloads.filter((workload) => !listed.includes(workload));
+  return [...listed, ...others.filter((workload) => whyUnsupported(model, workload, profileOf) === null)];
 }
 
 type ProfileOf = (options: OptionValues) => ApiProfile;
 
-const usualProfileOf =
+const defaultProfileOf =
   (model: System): ProfileOf =>
   (options) =>
     clientProfileOf(model, options);
@@ -35,24 +35,24 @@ const usualProfileOf =
  * Explains why a model cannot run a workload that it does not list; null if it can. A submission that implements the
  * model may support more operations.
  */
-export function whyNot(
+export function whyUnsupported(
   model: System,
   workload: Workload,
-  profileOf: ProfileOf = usualProfileOf(model),
+  profileOf: ProfileOf = defaultProfileOf(model),
 ): string | null {
   const { name } = workload;
   if (model.unsuited?.[name] !== undefined) return model.unsuited[name];
-  const options = usualOptions(model, workload);
+  const options = workloadOptions(model, workload);
   const profile = profileOf(options);
-  if (!isServed(workload, profile) && !isServed(workload, clientProfileOf(model, options)))
+  if (!isSupportedBy(workload, profile) && !isSupportedBy(workload, clientProfileOf(model, options)))
     return `it needs ${needsOf(workload)}, which ${model.name} does not support`;
   const claim = model.claim(options);
-  if (seesNothing(workload, claim)) return `it cannot check anything that ${model.name} claims`;
-  return workload.misjudges?.(serviceOf(profile), claim.guarantees) ?? null;
+  if (cannotCheckClaim(workload, claim)) return `it cannot check anything that ${model.name} claims`;
+  return workload.whyUnsound?.(serviceOf(profile), claim.guarantees) ?? null;
 }
 
 /** Whether this profile supports the actions that the workload needs. */
-export function isServed({ needs }: Workload, profile: ApiProfile): boolean {
+export function isSupportedBy({ needs }: Workload, profile: ApiProfile): boolean {
   const service = serviceOf(profile);
   return needs.some((kinds) => kinds.every((kind) => service.knows(kind)));
 }
@@ -62,7 +62,7 @@ export function needsOf({ needs }: Workload): string {
   return needs.map((kinds) => kinds.join(' and ')).join(', or ');
 }
 
-function usualOptions(model: System, { name }: Workload): OptionValues {
+function workloadOptions(model: System, { name }: Workload): OptionValues {
   const options = { ...defaultOptions(model), ...model.defaultsFor?.(name) };
   return model.sized?.(options, model.nodesDefault) ?? options;
 }
@@ -70,15 +70,15 @@ function usualOptions(model: System, { name }: Workload): OptionValues {
 /** One row per model and workload, with workloads in registry order. */
 export function workloadTable(models: readonly System[]): readonly WorkloadRow[] {
   return models.flatMap((model) => {
-    const served = workloadsOf(model);
+    const supported = workloadsOf(model);
     return workloads
-      .filter((workload) => served.includes(workload))
+      .filter((workload) => supported.includes(workload))
       .map((workload) => rowOf(model, workload));
   });
 }
 
 function rowOf(model: System, workload: Workload): WorkloadRow {
-  const claim = model.claim(usualOptions(model, workload));
+  const claim = model.claim(workloadOptions(model, workload));
   const { levels, entailed } = claimCheckers(workload, claim, null);
   const names = [...levels, ...[...entailed, ...workload.always].map(({ name }) => name)];
   return {

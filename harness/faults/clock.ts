@@ -25,7 +25,7 @@ const jumpsMs = [20, 100, 500, 2_000, 10_000, 60_000] as const;
  * If replicas sync less often than this, jumps are scaled up and drift is disabled: skew below the sync interval does
  * not reorder the versions that meet.
  */
-const exchangeUsualMs = 500;
+const exchangeBaselineMs = 500;
 const offsetMsMax = 1e9;
 
 /** The interval and size of drift steps: 2% to 50% of elapsed time. */
@@ -42,7 +42,7 @@ export const clock: Fault = {
   draw: (prng, { aim, exchangeMs = 0 }) => {
     const target = pickWeighted(prng, weights);
     const sign = prng.chance(0.5) ? 1 : -1;
-    const scale = Math.max(1, exchangeMs / exchangeUsualMs);
+    const scale = Math.max(1, exchangeMs / exchangeBaselineMs);
     const jumpMs = sign * Math.round(prng.pick(jumpsMs) * (0.5 + prng.next()) * scale);
     const stepMs = sign * prng.pick(driftStepsMs);
     const isDrift = prng.chance(0.3) && scale === 1;
@@ -56,29 +56,29 @@ export const clock: Fault = {
     const nodes = target === 'named' ? (named ?? []) : resolveTarget(target, view, prng);
     if ('unavailable' in nodes) return nodes;
     const clocks = nodes.map((node) => {
-      const share = target === 'all' ? shareOf(prng) : 1;
-      return { node, offsetMs: scaled(offsetMs, share), driftMs: scaled(driftMs, share) };
+      const factor = target === 'all' ? randomFactor(prng) : 1;
+      return { node, offsetMs: scaled(offsetMs, factor), driftMs: scaled(driftMs, factor) };
     });
-    return { clocks, resolved: { target, nodes, mode: modeOf(driftMs), clocks: shown(clocks) } };
+    return { clocks, resolved: { target, nodes, mode: modeOf(driftMs), clocks: describeClocks(clocks) } };
   },
 };
 
 /** A random factor between −1 and 1, with a magnitude of at least 0.1. */
-function shareOf(prng: Prng): number {
+function randomFactor(prng: Prng): number {
   return (prng.chance(0.5) ? 1 : -1) * (0.1 + 0.9 * prng.next());
 }
 
 /** Rounds away from zero to whole milliseconds. */
-function scaled(ms: number, share: number): number {
+function scaled(ms: number, factor: number): number {
   if (ms === 0) return 0;
-  return Math.sign(ms * share) * Math.ceil(Math.abs(ms * share));
+  return Math.sign(ms * factor) * Math.ceil(Math.abs(ms * factor));
 }
 
 function modeOf(driftMs: number): 'drift' | 'jump' {
   return driftMs === 0 ? 'jump' : 'drift';
 }
 
-function shown(clocks: NonNullable<FaultEffect['clocks']>): Record<NodeId, string> {
+function describeClocks(clocks: NonNullable<FaultEffect['clocks']>): Record<NodeId, string> {
   return Object.fromEntries(
     clocks.map(({ node, offsetMs, driftMs }) => [
       node,

@@ -4,11 +4,11 @@
  * effect. Actions are the difference between two states.
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Downing, FaultEffect } from './fault.ts';
-import { openLink, type ClusterAction, type LinkRule } from '../contract/world.ts';
+import type { DownMode, FaultEffect } from './fault.ts';
+import { openLink, type ClusterAction, type LinkRule } from '../contract/runtime.ts';
 
 export interface ClusterState {
-  readonly down: ReadonlyMap<NodeId, Downing>;
+  readonly down: ReadonlyMap<NodeId, DownMode>;
   /** May include nodes that are down: they are paused again after they restart. */
   readonly paused: ReadonlySet<NodeId>;
   /** Wall clock offsets. A node keeps its offset while it is down. */
@@ -33,12 +33,12 @@ function linkName(from: NodeId, to: NodeId): string {
 
 /** The combined state of these effects. O(size of the effects). */
 export function unionOf(effects: readonly FaultEffect[]): ClusterState {
-  const down = new Map<NodeId, Downing>();
+  const down = new Map<NodeId, DownMode>();
   const paused = new Set<NodeId>();
   const clocks = new Map<NodeId, number>();
   const links = new Map<string, LinkRule>();
   for (const effect of effects) {
-    for (const { node, by } of effect.down ?? []) down.set(node, harder(by, down.get(node) ?? by));
+    for (const { node, by } of effect.down ?? []) down.set(node, moreSevere(by, down.get(node) ?? by));
     for (const node of effect.paused ?? []) paused.add(node);
     for (const { node, offsetMs } of effect.clocks ?? [])
       clocks.set(node, (clocks.get(node) ?? 0) + offsetMs);
@@ -56,10 +56,10 @@ export function unionOf(effects: readonly FaultEffect[]): ClusterState {
 }
 
 /** From least to most destructive. */
-const hardness: readonly Downing[] = ['stop', 'kill', 'flip', 'tear', 'cut'];
+const severity: readonly DownMode[] = ['stop', 'kill', 'flip', 'tear', 'cut'];
 
-function harder(a: Downing, b: Downing): Downing {
-  return hardness.indexOf(a) >= hardness.indexOf(b) ? a : b;
+function moreSevere(a: DownMode, b: DownMode): DownMode {
+  return severity.indexOf(a) >= severity.indexOf(b) ? a : b;
 }
 
 const strictness: readonly LinkRule['mode'][] = ['pass', 'hold', 'drop', 'reset', 'refuse'];
@@ -101,16 +101,16 @@ function sameRule(a: LinkRule, b: LinkRule): boolean {
   );
 }
 
-/** The state without the nodes that `moves` discard. */
-export function without(state: ClusterState, moves: readonly ClusterAction[]): ClusterState {
+/** The state without the nodes that `actions` discard. */
+export function withoutDiscarded(state: ClusterState, actions: readonly ClusterAction[]): ClusterState {
   const down = new Map(state.down);
   const paused = new Set(state.paused);
   const clocks = new Map(state.clocks);
-  for (const move of moves) {
-    if (move.kind !== 'discard') continue;
-    down.delete(move.node);
-    paused.delete(move.node);
-    clocks.delete(move.node);
+  for (const action of actions) {
+    if (action.kind !== 'discard') continue;
+    down.delete(action.node);
+    paused.delete(action.node);
+    clocks.delete(action.node);
   }
   return { ...state, down, paused, clocks };
 }
@@ -132,36 +132,36 @@ export interface Transition {
  */
 export function transition(
   current: ClusterState,
-  wanted: ClusterState,
+  desired: ClusterState,
   nodes: readonly NodeId[],
 ): Transition {
   const actions: ClusterAction[] = [];
   const down = new Map(current.down);
   const paused = new Set(current.paused);
   for (const node of nodes) {
-    const by = wanted.down.get(node);
+    const by = desired.down.get(node);
     if (by !== undefined) {
       if (down.has(node)) continue;
       if (by === 'stop' && paused.has(node)) {
         actions.push({ kind: 'resume', node });
       } else {
-        actions.push(downing(node, by));
+        actions.push(downAction(node, by));
         down.set(node, by);
       }
       paused.delete(node);
     } else if (down.has(node)) {
       actions.push({ kind: 'start', node });
       down.delete(node);
-    } else if (wanted.paused.has(node) !== paused.has(node)) {
-      actions.push({ kind: wanted.paused.has(node) ? 'pause' : 'resume', node });
-      if (wanted.paused.has(node)) paused.add(node);
+    } else if (desired.paused.has(node) !== paused.has(node)) {
+      actions.push({ kind: desired.paused.has(node) ? 'pause' : 'resume', node });
+      if (desired.paused.has(node)) paused.add(node);
       else paused.delete(node);
     }
   }
-  const clocks = moveClocks(current.clocks, wanted.clocks, nodes, actions);
-  actions.push(...linkActions(current.links, wanted.links, nodes));
-  actions.push(...customActions(current, wanted, 'stop'), ...customActions(wanted, current, 'start'));
-  return { actions, next: { ...wanted, down, paused, clocks } };
+  const clocks = appendClockActions(current.clocks, desired.clocks, nodes, actions);
+  actions.push(...linkActions(current.links, desired.links, nodes));
+  actions.push(...customActions(current, desired, 'stop'), ...customActions(desired, current, 'start'));
+  return { actions, next: { ...desired, down, paused, clocks } };
 }
 
 /** One action for each custom fault and node that `state` has and `other` lacks. */
@@ -174,22 +174,22 @@ function customActions(state: ClusterState, other: ClusterState, step: 'start' |
   });
 }
 
-function downing(node: NodeId, by: Downing): ClusterAction {
+function downAction(node: NodeId, by: DownMode): ClusterAction {
   return by === 'kill' || by === 'stop' ? { kind: by, node } : { kind: 'kill', node, damage: by };
 }
 
 /** Appends clock actions for the nodes that have no other action in this batch. Returns the resulting offsets. */
-function moveClocks(
+function appendClockActions(
   current: ClusterState['clocks'],
-  wanted: ClusterState['clocks'],
+  desired: ClusterState['clocks'],
   nodes: readonly NodeId[],
   actions: ClusterAction[],
 ): ClusterState['clocks'] {
-  if (current.size === 0 && wanted.size === 0) return current;
+  if (current.size === 0 && desired.size === 0) return current;
   const busy = new Set(actions.map((action) => (action.kind === 'link' ? action.from : action.node)));
   const clocks = new Map(current);
   for (const node of nodes) {
-    const offsetMs = wanted.get(node) ?? 0;
+    const offsetMs = desired.get(node) ?? 0;
     if (busy.has(node) || offsetMs === (current.get(node) ?? 0)) continue;
     actions.push({ kind: 'clock', node, offsetMs });
     if (offsetMs === 0) clocks.delete(node);
@@ -200,15 +200,15 @@ function moveClocks(
 
 function linkActions(
   current: ClusterState['links'],
-  wanted: ClusterState['links'],
+  desired: ClusterState['links'],
   nodes: readonly NodeId[],
 ): ClusterAction[] {
-  if (current === wanted || (current.size === 0 && wanted.size === 0)) return [];
+  if (current === desired || (current.size === 0 && desired.size === 0)) return [];
   const actions: ClusterAction[] = [];
   for (const from of nodes) {
     for (const to of nodes) {
       const name = linkName(from, to);
-      const rule = wanted.get(name) ?? openLink;
+      const rule = desired.get(name) ?? openLink;
       if (!sameRule(current.get(name) ?? openLink, rule)) actions.push({ kind: 'link', from, to, rule });
     }
   }
@@ -225,11 +225,11 @@ export function hitsLeader(effect: FaultEffect, nodes: readonly NodeId[], leader
   const { down = [], paused = [], clocks = [], links = [], custom = [] } = effect;
   if ([...down, ...clocks, ...custom].some(({ node }) => node === leader) || paused.includes(leader))
     return true;
-  const ofLeader = links.filter(({ from, to }) => from === leader || to === leader);
-  if (!links.some(isCut)) return ofLeader.length > 0;
-  const unheard = new Set(ofLeader.filter(isCut).flatMap(({ from, to }) => [from, to]));
-  unheard.delete(leader);
-  return nodes.filter((node) => !unheard.has(node)).length <= nodes.length / 2;
+  const leaderLinks = links.filter(({ from, to }) => from === leader || to === leader);
+  if (!links.some(isCut)) return leaderLinks.length > 0;
+  const unreachable = new Set(leaderLinks.filter(isCut).flatMap(({ from, to }) => [from, to]));
+  unreachable.delete(leader);
+  return nodes.filter((node) => !unreachable.has(node)).length <= nodes.length / 2;
 }
 
 function isCut({ rule }: { readonly rule: Partial<LinkRule> }): boolean {
@@ -237,7 +237,7 @@ function isCut({ rule }: { readonly rule: Partial<LinkRule> }): boolean {
 }
 
 /** Actions that restore a cluster to health from an unknown state. */
-export function putRight(nodes: readonly NodeId[]): readonly ClusterAction[] {
+export function repairActions(nodes: readonly NodeId[]): readonly ClusterAction[] {
   return nodes.flatMap((node): ClusterAction[] => [
     { kind: 'start', node },
     { kind: 'resume', node },

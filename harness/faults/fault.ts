@@ -10,7 +10,7 @@ import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { FaultKind } from '../../nodes/kernel/model.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
-import type { Damage, LinkRule } from '../contract/world.ts';
+import type { Damage, LinkRule } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 
 /** The cluster state that a fault sees when an entry starts. */
@@ -31,7 +31,7 @@ export interface MembershipView {
   /** Whether a majority of the initial cluster size would remain after one more removal. */
   readonly mayShrink: boolean;
   /** Whether a majority with complete data would remain after losing one more disk. */
-  readonly mayLose: boolean;
+  readonly mayLoseDisk: boolean;
 }
 
 /** The nodes that leave and join the cluster. */
@@ -39,17 +39,17 @@ export interface MemberEffect {
   readonly leaves: NodeId | null;
   readonly joins: NodeId | null;
   /** True if the change is permanent; otherwise it is undone when the entry ends. */
-  readonly isLasting: boolean;
+  readonly isPermanent: boolean;
   /** The leaving node and its disk are destroyed immediately. It is replaced when the entry ends. */
   readonly isLost: boolean;
 }
 
 /** How a node goes down: SIGKILL, SIGTERM, or a power loss that damages unsynced writes. */
-export type Downing = 'kill' | 'stop' | Damage;
+export type DownMode = 'kill' | 'stop' | Damage;
 
 /** The state that an active entry imposes on the cluster. */
 export interface FaultEffect {
-  readonly down?: readonly { readonly node: NodeId; readonly by: Downing }[];
+  readonly down?: readonly { readonly node: NodeId; readonly by: DownMode }[];
   readonly paused?: readonly NodeId[];
   /** Wall clock skew: an initial offset, plus `driftMs` per drift step. */
   readonly clocks?: readonly { readonly node: NodeId; readonly offsetMs: number; readonly driftMs: number }[];
@@ -70,13 +70,13 @@ export interface Unavailable {
   /** The reason. It is recorded in the history, so rewording it changes the simulator's hashes. */
   readonly unavailable: string;
   /** The target may exist soon, so the nemesis waits briefly before it skips the entry. */
-  readonly isWorthAWait?: boolean;
+  readonly isTransient?: boolean;
 }
 
-export const noLeaderKnown: Unavailable = { unavailable: 'no leader is known', isWorthAWait: true };
+export const noLeaderKnown: Unavailable = { unavailable: 'no leader is known', isTransient: true };
 
 /** Inputs for generating an entry's parameters. */
-export interface DrawOptions {
+export interface GenerateOptions {
   readonly nodes: readonly NodeId[];
   /** Forces the target, so that the default schedule hits the leader at least once. */
   readonly aim?: 'leader';
@@ -102,7 +102,7 @@ export interface Fault {
   readonly plot: { readonly color: string; readonly label: string };
   /** The range of an entry's duration, as fractions of the mean interval between faults. */
   readonly lasts: { readonly min: number; readonly max: number };
-  draw(prng: Prng, options: DrawOptions): ScheduleEntry['params'];
+  draw(prng: Prng, options: GenerateOptions): ScheduleEntry['params'];
   /** The effect of an entry, resolved when it starts. Validates `params`, which may come from an edited schedule. */
   effect(params: ScheduleEntry['params'], view: ClusterView, prng: Prng): FaultEffect | Unavailable;
 }

@@ -86,7 +86,7 @@ function whyUnavailable(history: readonly Op[], fault: string): string {
 }
 
 /** Explains why none of the scheduled faults was injected; undefined if one was, or if none was scheduled. */
-export function whyFaultless(nemesisEvents: readonly Op[]): string | undefined {
+export function whyNoneInjected(nemesisEvents: readonly Op[]): string | undefined {
   const attempts = nemesisEvents.flatMap((op) => attemptOf(op) ?? []);
   if (attempts.length === 0 || attempts.some(({ failure }) => failure === undefined)) return undefined;
   const reasons = new Set(attempts.map(({ fault, failure }) => `${fault}: ${failure}`));
@@ -141,8 +141,8 @@ function emptyTally(): Tally {
   };
 }
 
-function onNemesis(tallies: ReadonlyMap<string, Tally>, op: Op, isWaiting: boolean): void {
-  if (op.f === 'members-changed' || op.f === 'disk-damaged') return onTold(tallies, op);
+function onNemesis(tallies: ReadonlyMap<string, Tally>, op: Op, hasPending: boolean): void {
+  if (op.f === 'members-changed' || op.f === 'disk-damaged') return onChangeReported(tallies, op);
   const [, verb, fault] = /^(start|stop|unavailable)-(.+)$/.exec(op.f) ?? [];
   const tally = fault === undefined ? undefined : tallies.get(fault);
   if (tally === undefined) return;
@@ -158,7 +158,7 @@ function onNemesis(tallies: ReadonlyMap<string, Tally>, op: Op, isWaiting: boole
   } else {
     // A fault that blocks all clients sees no invocations while active, so a pending operation counts too.
     if (tally.open.get(entry) === true) {
-      if (isWaiting) tally.effective = true;
+      if (hasPending) tally.effective = true;
       if (losesMemory(fault)) tally.hasLasted = true;
     }
     if (tally.open.delete(entry) && tally.open.size === 0) tally.activeNs += op.timeNs - tally.sinceNs;
@@ -166,7 +166,7 @@ function onNemesis(tallies: ReadonlyMap<string, Tally>, op: Op, isWaiting: boole
 }
 
 /** Marks an entry as having changed the cluster, for faults whose actions alone do not show that. */
-function onTold(tallies: ReadonlyMap<string, Tally>, op: Op): void {
+function onChangeReported(tallies: ReadonlyMap<string, Tally>, op: Op): void {
   const { fault, entry } = fieldsOf(op.value);
   const tally = tallies.get(textOf(fault));
   if (tally?.open.has(Number(entry)) === true) tally.open.set(Number(entry), true);

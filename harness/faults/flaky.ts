@@ -2,7 +2,7 @@
  * Unreliable links: connections are reset at random, and for reference models requests may also be delivered twice.
  */
 import type { Fault } from './fault.ts';
-import { drawTarget, linkEffect } from './linkFault.ts';
+import { randomTarget, linkEffect } from './linkFault.ts';
 import { numberOf } from './targets.ts';
 
 export const flaky: Fault = {
@@ -13,7 +13,7 @@ export const flaky: Fault = {
   plot: { color: '#7a5c99', label: 'flaky' },
   lasts: { min: 0.4, max: 0.9 },
   draw: (prng, { aim, duplicates }) => {
-    const target = drawTarget(prng, aim);
+    const target = randomTarget(prng, aim);
     const resetRatio = prng.int(1, 20) / 100;
     const duplicateRatio = prng.int(1, 20) / 100;
     return { target, resetRatio, duplicateRatio: duplicates === true ? duplicateRatio : 0 };

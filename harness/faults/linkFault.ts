@@ -1,6 +1,6 @@
 /** Code shared by `slow` and `flaky`, which apply one rule to every link to and from the target nodes. */
 import type { Json } from '../../nodes/kernel/wire.ts';
-import type { LinkRule } from '../contract/world.ts';
+import type { LinkRule } from '../contract/runtime.ts';
 import type { ClusterView, FaultEffect, Unavailable } from './fault.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import { choiceOf, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
@@ -9,9 +9,9 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 /** Favours small targets: when all links are degraded, the system does too little for bugs to show. */
 const weights: Readonly<Record<Target, number>> = { one: 2, minority: 2, majority: 1, all: 2, leader: 3 };
 
-export function drawTarget(prng: Prng, aim: 'leader' | undefined): Target {
-  const drawn = pickWeighted(prng, weights);
-  return aim ?? drawn;
+export function randomTarget(prng: Prng, aim: 'leader' | undefined): Target {
+  const picked = pickWeighted(prng, weights);
+  return aim ?? picked;
 }
 
 /** Applies the rule to every link that starts or ends at a target node. */

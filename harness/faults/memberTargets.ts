@@ -14,36 +14,36 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 const targets = ['one', 'leader'] as const;
 
 /** A member to remove, and the symbolic target that selected it. */
-export interface TakenOut {
+export interface Removal {
   readonly target: string;
   readonly node: NodeId;
   readonly membership: MembershipView;
 }
 
-export const membersAreFixed: Unavailable = {
+export const fixedMembership: Unavailable = {
   unavailable: 'this cluster does not support membership changes',
 };
 export const noNameLeft: Unavailable = {
   unavailable: 'no more nodes can be added, because names are never reused and none is left',
 };
 
-export function drawMember(prng: Prng, aim: 'leader' | undefined): (typeof targets)[number] {
-  const drawn = pickWeighted(prng, { one: 2, leader: 1 });
-  return aim ?? drawn;
+export function randomMemberTarget(prng: Prng, aim: 'leader' | undefined): (typeof targets)[number] {
+  const picked = pickWeighted(prng, { one: 2, leader: 1 });
+  return aim ?? picked;
 }
 
 /** Resolves the target. A member that another entry involves is unavailable, so that no node is removed twice. */
-export function memberOf(
+export function resolveMember(
   params: ScheduleEntry['params'],
   view: ClusterView,
   prng: Prng,
-): TakenOut | Unavailable {
+): Removal | Unavailable {
   const named = namedNodes(params, view);
   if (named !== null && named.length > 1)
     throw new MalformedEntry(`only one member can be removed at a time, not ${named.join(' and ')}`);
   const target = named === null ? choiceOf(params, 'target', targets) : 'named';
   const { membership, leader } = view;
-  if (membership === undefined) return membersAreFixed;
+  if (membership === undefined) return fixedMembership;
   if (target === 'leader' && leader === null) return noLeaderKnown;
   const { free } = membership;
   if (free.length === 0) return { unavailable: 'every member is involved in another membership fault' };

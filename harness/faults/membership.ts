@@ -3,7 +3,13 @@
  * the leader is the most demanding change.
  */
 import type { ClusterView, Fault, FaultEffect, Unavailable } from './fault.ts';
-import { drawMember, memberOf, membersAreFixed, noNameLeft, type TakenOut } from './memberTargets.ts';
+import {
+  randomMemberTarget,
+  resolveMember,
+  fixedMembership,
+  noNameLeft,
+  type Removal,
+} from './memberTargets.ts';
 import { choiceOf, pickWeighted } from './targets.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 
@@ -19,12 +25,12 @@ export const membership: Fault = {
   draw: (prng, { aim }) => {
     // Adding a node cannot hit the leader, so an entry aimed at the leader removes or replaces it.
     const mode = pickWeighted(prng, { add: aim === undefined ? 2 : 0, remove: 3, replace: 2 });
-    return { mode, target: mode === 'add' ? 'new' : drawMember(prng, aim) };
+    return { mode, target: mode === 'add' ? 'new' : randomMemberTarget(prng, aim) };
   },
   effect: (params, view, prng) => {
     const mode = choiceOf(params, 'mode', modes);
     if (mode === 'add') return added(params, view);
-    const found = memberOf(params, view, prng);
+    const found = resolveMember(params, view, prng);
     if ('unavailable' in found) return found;
     return mode === 'remove' ? removed(found) : replaced(found);
   },
@@ -32,27 +38,27 @@ export const membership: Fault = {
 
 function added(params: ScheduleEntry['params'], view: ClusterView): FaultEffect | Unavailable {
   const target = choiceOf(params, 'target', ['new']);
-  if (view.membership === undefined) return membersAreFixed;
+  if (view.membership === undefined) return fixedMembership;
   const { fresh } = view.membership;
   if (fresh === null) return noNameLeft;
   return {
-    members: { leaves: null, joins: fresh, isLasting: false, isLost: false },
+    members: { leaves: null, joins: fresh, isPermanent: false, isLost: false },
     resolved: { target, nodes: [fresh], mode: 'add' },
   };
 }
 
-function removed({ target, node, membership }: TakenOut): FaultEffect | Unavailable {
+function removed({ target, node, membership }: Removal): FaultEffect | Unavailable {
   if (!membership.mayShrink) return { unavailable: 'too few members would be left' };
   return {
-    members: { leaves: node, joins: null, isLasting: false, isLost: false },
+    members: { leaves: node, joins: null, isPermanent: false, isLost: false },
     resolved: { target, nodes: [node], mode: 'remove' },
   };
 }
 
-function replaced({ target, node, membership: { fresh } }: TakenOut): FaultEffect | Unavailable {
+function replaced({ target, node, membership: { fresh } }: Removal): FaultEffect | Unavailable {
   if (fresh === null) return noNameLeft;
   return {
-    members: { leaves: node, joins: fresh, isLasting: true, isLost: false },
+    members: { leaves: node, joins: fresh, isPermanent: true, isLost: false },
     resolved: { target, nodes: [node], joins: fresh, mode: 'replace' },
   };
 }

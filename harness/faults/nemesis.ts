@@ -12,10 +12,10 @@ import { createPrng } from '../../nodes/kernel/prng.ts';
 import {
   healthy,
   hitsLeader,
-  putRight,
+  repairActions,
   transition,
   unionOf,
-  without,
+  withoutDiscarded,
   type ClusterState,
 } from './clusterState.ts';
 import type { FaultEffect } from './fault.ts';
@@ -23,9 +23,9 @@ import { damagedBy } from './disk.ts';
 import { describeFault } from './faultReports.ts';
 import { drifted, nextDriftMs } from './clock.ts';
 import { faultOf } from './index.ts';
-import { Population, type DueChange, type Standing } from './population.ts';
+import { MembershipTracker, type DueChange, type MemberStatus } from './membershipTracker.ts';
 import type { ActiveFault } from '../contract/runView.ts';
-import type { ClusterAction } from '../contract/world.ts';
+import type { ClusterAction } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { NemesisEvent } from '../contract/event.ts';
 
@@ -44,7 +44,7 @@ export interface NemesisOptions {
 
 interface PendingEvent extends NemesisEvent {
   /** The actions alone change nothing; a later `members-changed` or `disk-damaged` event reports any change. */
-  readonly isToldLater?: boolean;
+  readonly isReportedLater?: boolean;
 }
 
 /** An active schedule entry. */
@@ -56,13 +56,13 @@ interface Active {
 }
 
 /** How long an entry waits for its target (a leader, or a stable membership) before it is skipped as unavailable. */
-const aimPatienceMs = 1500;
+const targetTimeoutMs = 1500;
 
 export class Nemesis {
   /** The nodes that will exist once the batch in flight has taken effect. */
   private nodes: readonly NodeId[];
-  private isThere: readonly NodeId[];
-  private readonly population: Population;
+  private existingNodes: readonly NodeId[];
+  private readonly tracker: MembershipTracker;
   private hasGivenUp = false;
   /** Entries that have not started, in reverse order of time. */
   private readonly waiting: ScheduleEntry[];
@@ -72,7 +72,7 @@ export class Nemesis {
   /** The cluster state once the batch in flight has taken effect. */
   private state: ClusterState = healthy;
   /** The cached desired state; null if it must be recomputed. */
-  private wanted: ClusterState | null = healthy;
+  private desired: ClusterState | null = healthy;
   private performing = false;
   private healing = false;
   private isHealed = false;
@@ -80,15 +80,15 @@ export class Nemesis {
   private pending: PendingEvent[] = [];
   private problems: string[] = [];
   private actionCount = 0;
-  private begunCount = 0;
+  private unscheduledCount = 0;
   private sawProblems = false;
   private repaired = false;
   private lastAdvanceMs = -1;
 
   constructor(options: NemesisOptions) {
     this.nodes = options.nodes;
-    this.isThere = options.nodes;
-    this.population = new Population(options.nodes, options.changesMembers !== true);
+    this.existingNodes = options.nodes;
+    this.tracker = new MembershipTracker(options.nodes, options.changesMembers !== true);
     this.waiting = options.schedule.toSorted((a, b) => a.atMs - b.atMs || a.id - b.id).reverse();
     for (const entry of this.waiting) faultOf(entry);
   }
@@ -97,7 +97,9 @@ export class Nemesis {
   get nextMs(): number | null {
     if (this.performing || this.healing) return null;
     // An overdue entry is waiting for its target.
-    const starts = this.waiting.map(({ atMs }) => (atMs > this.lastAdvanceMs ? atMs : atMs + aimPatienceMs));
+    const starts = this.waiting.map(({ atMs }) =>
+      atMs > this.lastAdvanceMs ? atMs : atMs + targetTimeoutMs,
+    );
     const changes = this.actives.map(({ effect, startMs, endMs }) =>
       Math.min(endMs, startMs + nextDriftMs(effect, this.lastAdvanceMs - startMs)),
     );
@@ -117,14 +119,14 @@ export class Nemesis {
 
   /** All existing nodes, up or down. Returns the same array until the set changes. */
   get known(): readonly NodeId[] {
-    return this.isThere;
+    return this.existingNodes;
   }
 
   /** The membership changes to request. A new node is added only once it has been created. */
   get dueChanges(): readonly DueChange[] {
     if (this.hasGivenUp) return [];
-    return this.population.dueChanges.filter(
-      ({ kind, node }) => kind === 'remove' || this.isThere.includes(node),
+    return this.tracker.dueChanges.filter(
+      ({ kind, node }) => kind === 'remove' || this.existingNodes.includes(node),
     );
   }
 
@@ -148,60 +150,60 @@ export class Nemesis {
     if (this.performing) return { actions: [], events: [] };
     if (!this.healing) {
       this.lastAdvanceMs = nowMs;
-      this.endThose(({ endMs }) => endMs <= nowMs);
+      this.endWhere(({ endMs }) => endMs <= nowMs);
       this.startDue(nowMs, leader !== null && this.isDown(leader) ? null : leader);
     }
-    return this.approach();
+    return this.reconcile();
   }
 
   /** Starts an unscheduled entry, which lasts until `stop`. No batch may be in flight. */
   begin(fault: string, params: ScheduleEntry['params'], nowMs: number, leader: NodeId | null): NemesisStep {
     assert(!this.performing, 'faults must start in order');
-    const id = this.begunCount++;
+    const id = this.unscheduledCount++;
     this.waiting.push({ id, fault, params, atMs: nowMs, durationMs: Infinity, seed: `${id}` });
     return this.advance(nowMs, leader);
   }
 
   /** Ends a fault's active entries early, or only the first of them. No batch may be in flight. */
   stop(fault: string, isFirst: boolean = false): NemesisStep {
-    const those = this.actives.filter(({ entry }) => entry.fault === fault);
-    this.endThose((active) => (isFirst ? active === those[0] : those.includes(active)));
-    return this.approach();
+    const matching = this.actives.filter(({ entry }) => entry.fault === fault);
+    this.endWhere((active) => (isFirst ? active === matching[0] : matching.includes(active)));
+    return this.reconcile();
   }
 
   /** Reports that the actions of the last step have completed or failed. */
   performed(problems: readonly string[]): NemesisStep {
     assert(this.performing, 'the report lists actions that were not requested');
     this.performing = false;
-    this.isThere = this.nodes;
+    this.existingNodes = this.nodes;
     this.problems.push(...problems);
     this.sawProblems ||= problems.length > 0;
-    return this.approach();
+    return this.reconcile();
   }
 
   /** Reports that a membership change for this node has been requested. */
   asked(node: NodeId): void {
-    this.population.asked(node);
+    this.tracker.asked(node);
   }
 
   /** Reports the outcome of a membership change: confirmed, indeterminate, or rejected (null). */
-  changed(node: NodeId, standing: Standing | null): NemesisStep {
-    const entry = this.population.heard(node, standing);
-    if (standing === 'member' || standing === 'outside') {
+  changed(node: NodeId, status: MemberStatus | null): NemesisStep {
+    const entry = this.tracker.heard(node, status);
+    if (status === 'member' || status === 'outside') {
       const fault = this.actives.find((active) => active.entry.id === entry)?.entry.fault ?? null;
-      const members = this.population.confirmed;
-      const value = { node, is: standing, members, fault, entry: entry ?? null };
+      const members = this.tracker.confirmed;
+      const value = { node, is: status, members, fault, entry: entry ?? null };
       this.pending.push({ f: 'members-changed', value });
     }
-    return this.performing ? { actions: [], events: [] } : this.approach();
+    return this.performing ? { actions: [], events: [] } : this.reconcile();
   }
 
   /** Finishes healing without waiting for the membership to be restored. */
   giveUp(): NemesisStep {
     this.hasGivenUp = true;
-    if (!this.population.isSettled)
-      this.pending.push({ f: 'members-given-up', value: { members: this.population.confirmed } });
-    return this.performing ? { actions: [], events: [] } : this.approach();
+    if (!this.tracker.isSettled)
+      this.pending.push({ f: 'members-given-up', value: { members: this.tracker.confirmed } });
+    return this.performing ? { actions: [], events: [] } : this.reconcile();
   }
 
   /** Reports that a power loss damaged unsynced data on this node. */
@@ -214,7 +216,7 @@ export class Nemesis {
   /** Reports that a node exited on its own. */
   exited(node: NodeId, why: string): NemesisEvent {
     this.exitedNodes.add(node);
-    this.wanted = null;
+    this.desired = null;
     const paused = new Set(this.state.paused);
     paused.delete(node);
     this.state = { ...this.state, down: new Map([...this.state.down, [node, 'kill']]), paused };
@@ -227,42 +229,42 @@ export class Nemesis {
     this.healing = true;
     this.isHealed = false;
     this.waiting.length = 0;
-    this.endThose(() => true);
+    this.endWhere(() => true);
     this.pending.push({ f: 'heal', value: { started: [...this.exitedNodes] } });
     this.exitedNodes.clear();
     if (this.performing) return { actions: [], events: [] };
-    return this.approach();
+    return this.reconcile();
   }
 
-  private endThose(isOver: (active: Active) => boolean): void {
-    this.wanted = null;
+  private endWhere(isOver: (active: Active) => boolean): void {
+    this.desired = null;
     for (const active of this.actives.splice(0))
       if (isOver(active)) this.end(active);
       else this.actives.push(active);
   }
 
   private end({ entry, effect }: Active): void {
-    this.population.end(entry.id);
+    this.tracker.end(entry.id);
     this.pending.push({ f: `stop-${entry.fault}`, value: { entry: entry.id, ...effect.resolved } });
   }
 
   private startDue(nowMs: number, leader: NodeId | null): void {
-    const patient: ScheduleEntry[] = [];
+    const deferred: ScheduleEntry[] = [];
     for (let entry = this.waiting.at(-1); entry !== undefined && entry.atMs <= nowMs;) {
       this.waiting.pop();
-      if (this.start(entry, nowMs, leader) === 'wait') patient.push(entry);
+      if (this.startEntry(entry, nowMs, leader) === 'wait') deferred.push(entry);
       entry = this.waiting.at(-1);
     }
-    this.waiting.push(...patient.reverse());
+    this.waiting.push(...deferred.reverse());
   }
 
-  private start(entry: ScheduleEntry, nowMs: number, leader: NodeId | null): 'done' | 'wait' {
-    const { view: membership } = this.population;
-    const nodes = this.population.members.filter((node) => this.nodes.includes(node));
+  private startEntry(entry: ScheduleEntry, nowMs: number, leader: NodeId | null): 'done' | 'wait' {
+    const { view: membership } = this.tracker;
+    const nodes = this.tracker.members.filter((node) => this.nodes.includes(node));
     const view = { nodes, leader, ...(membership && { membership }) };
     const effect = faultOf(entry).effect(entry.params, view, createPrng(entry.seed));
     if ('unavailable' in effect) {
-      if (effect.isWorthAWait === true && nowMs < entry.atMs + aimPatienceMs) return 'wait';
+      if (effect.isTransient === true && nowMs < entry.atMs + targetTimeoutMs) return 'wait';
       this.pending.push({
         f: `unavailable-${entry.fault}`,
         value: { entry: entry.id, ...entry.params, why: effect.unavailable },
@@ -275,22 +277,22 @@ export class Nemesis {
     this.actives.push({ entry, effect, startMs: Math.floor(nowMs), endMs });
     const leaderHit = hitsLeader(effect, nodes, leader);
     const { members } = effect;
-    if (members !== undefined) this.population.begin(entry.id, members);
+    if (members !== undefined) this.tracker.begin(entry.id, members);
     this.pending.push({
       f: `start-${entry.fault}`,
       value: { entry: entry.id, ...effect.resolved, leader, leaderHit },
-      ...((members?.isLost === false || damagedBy(effect).length > 0) && { isToldLater: true }),
+      ...((members?.isLost === false || damagedBy(effect).length > 0) && { isReportedLater: true }),
     });
     return 'done';
   }
 
   /** The next actions towards the desired state. If there are none, the batch is done and its events are emitted. */
-  private approach(): NemesisStep {
-    const moves = this.populate();
+  private reconcile(): NemesisStep {
+    const provisioning = this.provision();
     const { actions, next } =
-      moves.length > 0
-        ? { actions: moves, next: without(this.state, moves) }
-        : transition(this.state, (this.wanted ??= this.unionOfActives()), this.nodes);
+      provisioning.length > 0
+        ? { actions: provisioning, next: withoutDiscarded(this.state, provisioning) }
+        : transition(this.state, (this.desired ??= this.unionOfActives()), this.nodes);
     this.state = next;
     this.actionCount += actions.length;
     const batch = actions.length > 0 ? actions : this.repairs();
@@ -298,13 +300,13 @@ export class Nemesis {
       this.performing = true;
       return { actions: batch, events: [] };
     }
-    if (this.healing) this.isHealed = this.hasGivenUp || this.population.isSettled;
-    return { actions: [], events: this.release() };
+    if (this.healing) this.isHealed = this.hasGivenUp || this.tracker.isSettled;
+    return { actions: [], events: this.flushEvents() };
   }
 
   /** Creates new nodes and discards permanently removed ones, before any other action on them. */
-  private populate(): readonly ClusterAction[] {
-    const due = this.population.nodes;
+  private provision(): readonly ClusterAction[] {
+    const due = this.tracker.nodes;
     const fresh = due.filter((node) => !this.nodes.includes(node));
     const gone = this.nodes.filter((node) => !due.includes(node));
     if (fresh.length + gone.length === 0) return [];
@@ -329,19 +331,19 @@ export class Nemesis {
   private repairs(): readonly ClusterAction[] {
     if (!this.healing || !this.sawProblems || this.repaired) return [];
     this.repaired = true;
-    return putRight(this.nodes);
+    return repairActions(this.nodes);
   }
 
-  private release(): NemesisEvent[] {
+  private flushEvents(): NemesisEvent[] {
     const { pending, problems, actionCount } = this;
     this.pending = [];
     this.problems = [];
     this.actionCount = 0;
-    return pending.map(({ f, value, isToldLater = false }) => ({
+    return pending.map(({ f, value, isReportedLater = false }) => ({
       f,
       value: {
         ...value,
-        ...(f.startsWith('start-') && { changed: actionCount > problems.length && !isToldLater }),
+        ...(f.startsWith('start-') && { changed: actionCount > problems.length && !isReportedLater }),
         ...(problems.length > 0 && { problems }),
       },
     }));

@@ -30,10 +30,10 @@ export const partition: Fault = {
   lasts: { min: 0.5, max: 0.85 },
   draw: (prng, { nodes, aim }) => {
     const possible = shapesFor(nodes.length);
-    const drawn = pickWeighted(prng, weights);
+    const picked = pickWeighted(prng, weights);
     const mode = prng.pick(modes);
     if (aim === 'leader') return { shape: 'isolate-leader', mode };
-    return { shape: possible.includes(drawn) ? drawn : 'isolate-leader', mode };
+    return { shape: possible.includes(picked) ? picked : 'isolate-leader', mode };
   },
   effect: (params, view, prng) => {
     const mode = choiceOf(params, 'mode', modes);

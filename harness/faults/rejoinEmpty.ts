@@ -3,7 +3,7 @@
  * When the fault ends, a new member with an empty disk replaces it, as an operator would arrange.
  */
 import type { Fault } from './fault.ts';
-import { drawMember, memberOf, noNameLeft } from './memberTargets.ts';
+import { randomMemberTarget, resolveMember, noNameLeft } from './memberTargets.ts';
 
 export const rejoinEmpty: Fault = {
   name: 'rejoin-empty',
@@ -12,20 +12,20 @@ export const rejoinEmpty: Fault = {
   simulated: 'never',
   plot: { color: '#6a4c93', label: 'rejoin-empty' },
   lasts: { min: 0.1, max: 0.6 },
-  draw: (prng, { aim }) => ({ target: drawMember(prng, aim) }),
+  draw: (prng, { aim }) => ({ target: randomMemberTarget(prng, aim) }),
   effect: (params, view, prng) => {
-    const found = memberOf(params, view, prng);
+    const found = resolveMember(params, view, prng);
     if ('unavailable' in found) return found;
     const { target, node, membership } = found;
-    const { fresh, mayLose } = membership;
-    if (!mayLose)
+    const { fresh, mayLoseDisk } = membership;
+    if (!mayLoseDisk)
       return {
         unavailable: 'erasing another disk could lose the majority',
-        isWorthAWait: true,
+        isTransient: true,
       };
     if (fresh === null) return noNameLeft;
     return {
-      members: { leaves: node, joins: fresh, isLasting: true, isLost: true },
+      members: { leaves: node, joins: fresh, isPermanent: true, isLost: true },
       resolved: { target, nodes: [node], joins: fresh },
     };
   },

@@ -5,7 +5,7 @@
 import type { Fault } from './fault.ts';
 import { choiceOf, pickWeighted } from './targets.ts';
 
-const manners = ['kill', 'stop'] as const;
+const downModes = ['kill', 'stop'] as const;
 
 export const restartAll: Fault = {
   name: 'restart-all',
@@ -18,7 +18,7 @@ export const restartAll: Fault = {
   draw: (prng) => ({ target: 'all', by: pickWeighted(prng, { kill: 2, stop: 1 }) }),
   effect: (params, { nodes }) => {
     const target = choiceOf(params, 'target', ['all']);
-    const by = choiceOf(params, 'by', manners);
+    const by = choiceOf(params, 'by', downModes);
     return { down: nodes.map((node) => ({ node, by })), resolved: { target, nodes, by } };
   },
 };

@@ -36,13 +36,13 @@ export interface FaultyPhase {
 }
 
 /** Minimum duration of the first fault: enough for a new leader to be elected and for clients to notice. */
-const firstLastsMs = 2500;
+const firstDurationMinMs = 2500;
 /** Minimum duration of the other first-round faults: longer than an election. */
-const aimedLastsMs = 1000;
+const aimedDurationMinMs = 1000;
 /** Limits how far a short run compresses the gaps between first-round entries. */
 const firstRoundMinMs = 500;
 /** No fault starts with less time than this remaining. */
-const lastsMinMs = 100;
+const durationMinMs = 100;
 
 /** The first tenth of a run is warm-up (0.5 to 2 s), and the last twentieth (at most 1 s) is free of faults. */
 export function faultyPhase(timeLimitSeconds: number): FaultyPhase {
@@ -51,16 +51,16 @@ export function faultyPhase(timeLimitSeconds: number): FaultyPhase {
   return { startMs, endMs: limitMs - Math.min(0.05 * limitMs, 1000) };
 }
 
-export function drawSchedule(prng: Prng, options: ScheduleOptions): ScheduleEntry[] {
+export function generateSchedule(prng: Prng, options: ScheduleOptions): ScheduleEntry[] {
   const mix = options.faults.map((name) =>
-    options.customFaults?.includes(name) ? customFault(name) : known(name),
+    options.customFaults?.includes(name) ? customFault(name) : builtInFault(name),
   );
   const phase = faultyPhase(options.timeLimitSeconds);
   const intervalMs = options.faultIntervalSeconds * 1000;
-  const aimed = aimedFirst(mix, prng);
+  const aimed = firstRoundOf(mix, prng);
   const entries: ScheduleEntry[] = [];
   let atMs = phase.startMs + prng.next() * Math.min(300, 0.2 * intervalMs);
-  while (mix.length > 0 && atMs + lastsMinMs <= phase.endMs) {
+  while (mix.length > 0 && atMs + durationMinMs <= phase.endMs) {
     const entryPrng = prng.fork(`entry-${entries.length}`);
     const aim = aimed[entries.length];
     const fault = aim ?? entryPrng.pick(mix);
@@ -71,13 +71,13 @@ export function drawSchedule(prng: Prng, options: ScheduleOptions): ScheduleEntr
       ...(aim && { aim: 'leader' as const }),
     });
     const { min, max } = fault.lasts;
-    const drawnMs = intervalMs * (min + entryPrng.next() * (max - min));
-    const leastMs = Math.min(leastLastsMs(aim, entries.length), 0.4 * lengthMs(phase));
+    const sampledMs = intervalMs * (min + entryPrng.next() * (max - min));
+    const minMs = Math.min(minDurationOf(aim, entries.length), 0.4 * lengthMs(phase));
     entries.push({
       id: entries.length,
       fault: fault.name,
       atMs: Math.round(atMs),
-      durationMs: Math.round(Math.min(Math.max(drawnMs, leastMs), phase.endMs - atMs)),
+      durationMs: Math.round(Math.min(Math.max(sampledMs, minMs), phase.endMs - atMs)),
       params,
       seed: `${prng.next()}`,
     });
@@ -104,27 +104,27 @@ function lengthMs({ startMs, endMs }: FaultyPhase): number {
   return endMs - startMs;
 }
 
-function leastLastsMs(aim: Fault | undefined, index: number): number {
-  if (aim === undefined) return lastsMinMs;
-  return index === 0 ? firstLastsMs : aimedLastsMs;
+function minDurationOf(aim: Fault | undefined, index: number): number {
+  if (aim === undefined) return durationMinMs;
+  return index === 0 ? firstDurationMinMs : aimedDurationMinMs;
 }
 
 /**
- * A gap that is uniform around the mean interval, capped at about `mostMs`. The cap is at least `firstRoundMinMs`.
+ * A gap that is uniform around the mean interval, capped at about `capMs`. The cap is at least `firstRoundMinMs`.
  */
-function gapMs(prng: Prng, intervalMs: number, mostMs: number): number {
-  const drawnMs = intervalMs * (0.4 + 1.2 * prng.next());
-  const shortMs = Math.max(firstRoundMinMs, mostMs * (0.7 + 0.3 * prng.next()));
-  return Math.min(drawnMs, shortMs);
+function gapMs(prng: Prng, intervalMs: number, capMs: number): number {
+  const sampledMs = intervalMs * (0.4 + 1.2 * prng.next());
+  const shortMs = Math.max(firstRoundMinMs, capMs * (0.7 + 0.3 * prng.next()));
+  return Math.min(sampledMs, shortMs);
 }
 
 /** Every fault once: partition first, the others in random order. */
-function aimedFirst(mix: readonly Fault[], prng: Prng): Fault[] {
+function firstRoundOf(mix: readonly Fault[], prng: Prng): Fault[] {
   const distinct = prng.shuffle([...new Set(mix)]);
   return distinct.sort((a, b) => Number(b.name === 'partition') - Number(a.name === 'partition'));
 }
 
-function known(name: string): Fault {
+function builtInFault(name: string): Fault {
   const fault = faultNamed(name);
   if (fault === undefined) throw new RangeError(`unknown fault "${name}"`);
   return fault;

@@ -14,7 +14,7 @@ import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { noLeaderKnown, type ClusterView, type Unavailable } from './fault.ts';
-import { someOf } from './targets.ts';
+import { randomSubset } from './targets.ts';
 
 export const shapes = [
   'halves',
@@ -50,11 +50,11 @@ export function cutOf(shape: Shape, view: ClusterView, prng: Prng): Cut | Unavai
     return { unavailable: `a cluster of ${nodes.length} cannot be partitioned into the shape ${shape}` };
   switch (shape) {
     case 'halves':
-      return cutOff(nodes, someOf(nodes, Math.floor(nodes.length / 2), prng));
+      return cutOff(nodes, randomSubset(nodes, Math.floor(nodes.length / 2), prng));
     case 'one':
-      return cutOff(nodes, someOf(nodes, 1, prng));
+      return cutOff(nodes, randomSubset(nodes, 1, prng));
     case 'minority-third':
-      return cutOff(nodes, someOf(nodes, Math.max(1, Math.floor(nodes.length / 3)), prng));
+      return cutOff(nodes, randomSubset(nodes, Math.max(1, Math.floor(nodes.length / 3)), prng));
     case 'isolate-leader':
       return leader === null ? noLeaderKnown : cutOff(nodes, [leader]);
     case 'majorities-ring':
@@ -92,15 +92,15 @@ function ring(order: readonly NodeId[]): Cut {
 function bridge(nodes: readonly NodeId[], prng: Prng): Cut {
   const shared = prng.pick(nodes);
   const rest = nodes.filter((node) => node !== shared);
-  const { links, resolved } = cutOff(rest, someOf(rest, Math.floor(rest.length / 2), prng));
+  const { links, resolved } = cutOff(rest, randomSubset(rest, Math.floor(rest.length / 2), prng));
   return { links, resolved: { ...resolved, nodes: [shared], bridge: shared } };
 }
 
 function oneWay(nodes: readonly NodeId[], prng: Prng): Cut {
-  const unheard = someOf(nodes, prng.int(1, nodes.length), prng);
+  const senders = randomSubset(nodes, prng.int(1, nodes.length), prng);
   return cutOneWay(
-    unheard,
-    nodes.filter((node) => !unheard.includes(node)),
+    senders,
+    nodes.filter((node) => !senders.includes(node)),
   );
 }
 

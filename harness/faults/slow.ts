@@ -1,6 +1,6 @@
 /** Slow links: added latency and jitter, and sometimes limited bandwidth. Messages stay in order. */
 import type { Fault } from './fault.ts';
-import { drawTarget, linkEffect } from './linkFault.ts';
+import { randomTarget, linkEffect } from './linkFault.ts';
 import { numberOf } from './targets.ts';
 
 export const slow: Fault = {
@@ -11,7 +11,7 @@ export const slow: Fault = {
   plot: { color: '#8d96a3', label: 'slow' },
   lasts: { min: 0.4, max: 0.9 },
   draw: (prng, { aim }) => ({
-    target: drawTarget(prng, aim),
+    target: randomTarget(prng, aim),
     // A round trip over slow links usually stays below an election timeout.
     delayMs: prng.int(5, 80),
     jitterMs: prng.int(0, 80),

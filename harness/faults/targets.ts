@@ -24,12 +24,13 @@ export function resolveTarget(
     case 'one':
       return [prng.pick(nodes)];
     case 'minority': {
-      const most = nodes.length - majority;
-      if (most < 1) return { unavailable: `a ${nodes.length}-node cluster is too small to have a minority` };
-      return someOf(nodes, prng.int(1, most + 1), prng);
+      const sizeMax = nodes.length - majority;
+      if (sizeMax < 1)
+        return { unavailable: `a ${nodes.length}-node cluster is too small to have a minority` };
+      return randomSubset(nodes, prng.int(1, sizeMax + 1), prng);
     }
     case 'majority':
-      return someOf(nodes, majority, prng);
+      return randomSubset(nodes, majority, prng);
     case 'all':
       return nodes;
     case 'leader':
@@ -55,7 +56,7 @@ export function namedNodes(
 }
 
 /** A random subset of this size, in the order of `nodes`. */
-export function someOf(nodes: readonly NodeId[], size: number, prng: Prng): readonly NodeId[] {
+export function randomSubset(nodes: readonly NodeId[], size: number, prng: Prng): readonly NodeId[] {
   const chosen = new Set(prng.shuffle(nodes).slice(0, size));
   return nodes.filter((node) => chosen.has(node));
 }

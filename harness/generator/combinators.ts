@@ -1,6 +1,6 @@
 /** Combinators that control when other generators start and end. */
-import { assigned } from './context.ts';
-import { followedBy, pending, type Generator } from './generator.ts';
+import { withThread } from './context.ts';
+import { mapRest, pending, type Generator } from './generator.ts';
 import { exhausted } from './leaves.ts';
 
 /**
@@ -15,7 +15,7 @@ export function concat(generators: readonly Generator[]): Generator {
     next(context) {
       const step = current.next(context);
       if (step.kind === 'exhausted') return concat(others).next(context);
-      return followedBy(step, (rest) => concat([rest, ...others]));
+      return mapRest(step, (rest) => concat([rest, ...others]));
     },
     update(context, event) {
       const after = current.update(context, event);
@@ -30,7 +30,7 @@ export function limit(count: number, generator: Generator): Generator {
   return {
     next(context) {
       const step = generator.next(context);
-      return followedBy(step, (rest) => limit(step.kind === 'op' ? count - 1 : count, rest));
+      return mapRest(step, (rest) => limit(step.kind === 'op' ? count - 1 : count, rest));
     },
     update(context, event) {
       const after = generator.update(context, event);
@@ -41,27 +41,27 @@ export function limit(count: number, generator: Generator): Generator {
 
 /** Ends once one of its own operations has succeeded. */
 export function untilOk(generator: Generator): Generator {
-  return waiting(generator, []);
+  return awaitingOk(generator, []);
 }
 
 /** `own` are the processes that have an operation of this generator in flight. */
-function waiting(generator: Generator, own: readonly number[]): Generator {
+function awaitingOk(generator: Generator, own: readonly number[]): Generator {
   return {
     next(context) {
       const step = generator.next(context);
       if (step.kind === 'exhausted') return step;
-      if (step.kind === 'pending') return pending(waiting(step.rest, own), step.untilNs);
-      const op = assigned(step.op, context);
+      if (step.kind === 'pending') return pending(awaitingOk(step.rest, own), step.untilNs);
+      const op = withThread(step.op, context);
       const process = context.processOf(op.thread as number);
-      return { kind: 'op', op, rest: waiting(step.rest, [...own, process]) };
+      return { kind: 'op', op, rest: awaitingOk(step.rest, [...own, process]) };
     },
     update(context, event) {
       const after = generator.update(context, event);
       const isOwn = event.type !== 'invoke' && own.some((process) => process === event.process);
-      if (!isOwn) return after === generator ? this : waiting(after, own);
+      if (!isOwn) return after === generator ? this : awaitingOk(after, own);
       if (event.type === 'ok') return exhausted;
       const others = own.filter((process) => process !== event.process);
-      return waiting(after, others);
+      return awaitingOk(after, others);
     },
   };
 }

@@ -10,7 +10,7 @@ export interface ThreadSet {
 }
 
 /** Splits threads into contiguous sets whose sizes differ by at most one. */
-export function dealOut(threads: readonly number[], sets: number): readonly ThreadSet[] {
+export function splitThreads(threads: readonly number[], sets: number): readonly ThreadSet[] {
   const owner: number[] = [];
   for (const [position, thread] of threads.entries())
     owner[thread] = Math.floor((position * sets) / threads.length);
@@ -21,17 +21,17 @@ export function dealOut(threads: readonly number[], sets: number): readonly Thre
 }
 
 /** The context, restricted to these threads. */
-export function within(context: GeneratorContext, set: ThreadSet): GeneratorContext {
-  return new Narrowed(context, set);
+export function restrictTo(context: GeneratorContext, set: ThreadSet): GeneratorContext {
+  return new RestrictedContext(context, set);
 }
 
 /** Assigns the operation to a random free thread, unless it already names one. */
-export function assigned(op: Invocation, context: GeneratorContext): Invocation {
+export function withThread(op: Invocation, context: GeneratorContext): Invocation {
   return op.thread === undefined ? { thread: context.prng.pick(context.free), ...op } : op;
 }
 
 /** Created for every step and every event, so it computes `free` lazily. */
-class Narrowed implements GeneratorContext {
+class RestrictedContext implements GeneratorContext {
   readonly timeNs: number;
   readonly prng: Prng;
   private readonly outer: GeneratorContext;

@@ -61,7 +61,7 @@ export function pending(rest: Generator, untilNs?: number): Step {
 }
 
 /** The same step, with its successor generator wrapped. */
-export function followedBy(step: Step, wrap: (rest: Generator) => Generator): Step {
+export function mapRest(step: Step, wrap: (rest: Generator) => Generator): Step {
   switch (step.kind) {
     case 'op':
       return { kind: 'op', op: step.op, rest: wrap(step.rest) };

@@ -116,12 +116,12 @@ export class Interpreter {
   next(nowNs: number): Next {
     this.advance(nowNs);
     if (this.waiting !== null && nowNs < (this.waiting.untilNs ?? Infinity)) return this.waiting;
-    const next = this.ask();
+    const next = this.pollGenerator();
     this.waiting = next.kind === 'wait' ? next : null;
     return next;
   }
 
-  private ask(): Next {
+  private pollGenerator(): Next {
     if (this.free.length === 0) return { kind: 'wait' };
     const step = this.generator.next(this.context());
     switch (step.kind) {

@@ -47,11 +47,11 @@ export interface Leaf<S> {
 
 /** Creates a generator from a leaf and its initial state. */
 export function fromState<S>(state: S, leaf: Leaf<S>): Generator {
-  return new InState(state, leaf);
+  return new StatefulLeaf(state, leaf);
 }
 
 /** A class, since every event creates an instance: an object literal would also allocate a closure per method. */
-class InState<S> implements Generator {
+class StatefulLeaf<S> implements Generator {
   private readonly state: S;
   private readonly leaf: Leaf<S>;
 
@@ -61,14 +61,14 @@ class InState<S> implements Generator {
   }
 
   next(context: GeneratorContext): Step {
-    const answer = this.leaf.next(this.state, context);
-    if (answer === 'exhausted') return { kind: 'exhausted' };
-    if (answer === 'pending') return pending(this);
-    return { kind: 'op', op: answer.op, rest: new InState(answer.state, this.leaf) };
+    const result = this.leaf.next(this.state, context);
+    if (result === 'exhausted') return { kind: 'exhausted' };
+    if (result === 'pending') return pending(this);
+    return { kind: 'op', op: result.op, rest: new StatefulLeaf(result.state, this.leaf) };
   }
 
   update(context: GeneratorContext, event: Op): Generator {
     const after = this.leaf.update?.(this.state, event, context) ?? this.state;
-    return after === this.state ? this : new InState(after, this.leaf);
+    return after === this.state ? this : new StatefulLeaf(after, this.leaf);
   }
 }

@@ -6,7 +6,7 @@
  * most `catchUpMs`. This absorbs small delays without causing a burst after long ones.
  */
 import type { Op } from '../contract/event.ts';
-import { followedBy, pending, type Generator, type GeneratorContext, type Step } from './generator.ts';
+import { mapRest, pending, type Generator, type GeneratorContext, type Step } from './generator.ts';
 
 /** The maximum backlog that `stagger` catches up on. */
 export const catchUpMs = 100;
@@ -15,20 +15,20 @@ export const catchUpMs = 100;
 export function stagger(meanMs: number, generator: Generator): Generator {
   const pace: Pace = {
     intervalNs: (context) => context.prng.next() * 2e6 * meanMs,
-    behindNs: catchUpMs * 1e6,
+    lagMaxNs: catchUpMs * 1e6,
   };
   return new Paced(pace, generator, -Infinity);
 }
 
 /** Operations exactly `intervalMs` apart, catching up on any backlog. The first is immediate. */
 export function delay(intervalMs: number, generator: Generator): Generator {
-  return new Paced({ intervalNs: () => intervalMs * 1e6, behindNs: Infinity }, generator, -Infinity);
+  return new Paced({ intervalNs: () => intervalMs * 1e6, lagMaxNs: Infinity }, generator, -Infinity);
 }
 
 interface Pace {
   intervalNs(context: GeneratorContext): number;
   /** How far the planned time may lag behind the current time. */
-  readonly behindNs: number;
+  readonly lagMaxNs: number;
 }
 
 /**
@@ -51,9 +51,9 @@ class Paced implements Generator {
     const { timeNs } = context;
     if (timeNs < plannedNs) return pending(this, plannedNs);
     const step = this.generator.next(context);
-    if (step.kind !== 'op') return followedBy(step, (rest) => new Paced(pace, rest, plannedNs));
-    const reckonedNs = plannedNs === -Infinity ? timeNs : Math.max(plannedNs, timeNs - pace.behindNs);
-    const nextNs = reckonedNs + pace.intervalNs(context);
+    if (step.kind !== 'op') return mapRest(step, (rest) => new Paced(pace, rest, plannedNs));
+    const baseNs = plannedNs === -Infinity ? timeNs : Math.max(plannedNs, timeNs - pace.lagMaxNs);
+    const nextNs = baseNs + pace.intervalNs(context);
     return { kind: 'op', op: step.op, rest: new Paced(pace, step.rest, nextNs) };
   }
 

@@ -8,12 +8,12 @@
  * A key is also retired after a maximum number of operations or of crashed (`info`) operations: short histories are
  * cheap to check, and the cost is exponential in the number of operations that never complete.
  *
- * With `takesTurns`, a key whose generator is waiting for a time is suspended. Its group moves on, and once the time
+ * With `suspendsKeys`, a key whose generator is waiting for a time is suspended. Its group moves on, and once the time
  * has come, the next group that needs a key resumes it.
  */
 import { assert } from '../../nodes/kernel/assert.ts';
 import type { Op } from '../contract/event.ts';
-import { assigned, dealOut, within, type ThreadSet } from './context.ts';
+import { withThread, splitThreads, restrictTo, type ThreadSet } from './context.ts';
 import { pending, type Generator, type GeneratorContext, type Step } from './generator.ts';
 import { exhausted } from './leaves.ts';
 
@@ -29,7 +29,7 @@ export interface KeyGroups {
   /** Retires a key after this many `info` completions. Operations still in flight may exceed the limit. */
   readonly crashesMax?: number;
   /** Whether a group switches to other keys while its own is waiting for a time. */
-  readonly takesTurns?: boolean;
+  readonly suspendsKeys?: boolean;
 }
 
 export function perKeyGroups(options: KeyGroups): Generator {
@@ -54,7 +54,7 @@ interface Work {
 }
 
 /** Work on a key, suspended until `untilNs`. */
-interface LaidAside {
+interface Suspended {
   readonly work: Work;
   readonly untilNs: number;
 }
@@ -64,16 +64,16 @@ interface State {
   readonly groups: readonly ThreadSet[];
   /** Each group's current work: `idle` between keys, null once the keys have run out. */
   readonly work: readonly (Work | 'idle' | null)[];
-  readonly laidAside: readonly LaidAside[];
+  readonly suspended: readonly Suspended[];
   readonly keysTaken: number;
 }
 
 function startState(options: KeyGroups, { threads }: GeneratorContext): State {
   const groups = Math.min(options.groups, threads.length);
   return {
-    groups: dealOut(threads, groups),
+    groups: splitThreads(threads, groups),
     work: Array.from({ length: groups }, () => 'idle' as const),
-    laidAside: [],
+    suspended: [],
     keysTaken: 0,
   };
 }
@@ -97,7 +97,7 @@ class Keyed implements Generator {
   }
 
   update(context: GeneratorContext, event: Op): Generator {
-    const after = learned(this.state, context, event);
+    const after = afterEvent(this.state, context, event);
     return after === this.state ? this : new Keyed(this.options, after);
   }
 }
@@ -111,19 +111,19 @@ function nextStep(options: KeyGroups, start: State, context: GeneratorContext): 
   const first = groupOf(state, context.prng.pick(context.free));
   for (let turn = 0; turn < state.groups.length; turn++) {
     const group = (first + turn) % state.groups.length;
-    const narrowed = within(context, state.groups[group] as ThreadSet);
-    if (narrowed.free.length === 0) continue;
-    const asked = ask(options, state, group, narrowed);
-    state = asked.state;
-    if (asked.step.kind === 'op') return asked.step;
-    if (asked.step.kind === 'pending') untilNs = Math.min(untilNs, asked.step.untilNs ?? Infinity);
+    const restricted = restrictTo(context, state.groups[group] as ThreadSet);
+    if (restricted.free.length === 0) continue;
+    const polled = pollGroup(options, state, group, restricted);
+    state = polled.state;
+    if (polled.step.kind === 'op') return polled.step;
+    if (polled.step.kind === 'pending') untilNs = Math.min(untilNs, polled.step.untilNs ?? Infinity);
   }
   if (state.work.every((work) => work === null)) return { kind: 'exhausted' };
   return pending(new Keyed(options, state), untilNs === Infinity ? undefined : untilNs);
 }
 
 /** The next step of one group, which first takes a new key if necessary. */
-function ask(
+function pollGroup(
   options: KeyGroups,
   state: State,
   group: number,
@@ -137,8 +137,8 @@ function ask(
     if (work === 'idle') {
       const next = resumed(current, group, context) ?? takeKey(options, current, group, context);
       work = next.work[group];
-      if (work === null && next.laidAside.length > 0) {
-        const untilNs = Math.min(...next.laidAside.map((aside) => aside.untilNs));
+      if (work === null && next.suspended.length > 0) {
+        const untilNs = Math.min(...next.suspended.map((entry) => entry.untilNs));
         return { step: { kind: 'pending', rest: exhausted, untilNs }, state: current };
       }
       current = next;
@@ -151,17 +151,17 @@ function ask(
         current = withWork(current, group, 'idle');
         continue;
       case 'pending': {
-        const waiting = goingOn(work, step.rest);
-        if (options.takesTurns !== true || step.untilNs === undefined)
+        const waiting = advanced(work, step.rest);
+        if (options.suspendsKeys !== true || step.untilNs === undefined)
           return { step, state: withWork(current, group, waiting) };
-        const laidAside = [...current.laidAside, { work: waiting, untilNs: step.untilNs }];
-        current = { ...withWork(current, group, 'idle'), laidAside };
+        const suspended = [...current.suspended, { work: waiting, untilNs: step.untilNs }];
+        current = { ...withWork(current, group, 'idle'), suspended };
         continue;
       }
       case 'op': {
-        const after = goingOn(work, step.rest, { operations: 1 });
+        const after = advanced(work, step.rest, { operations: 1 });
         const rest = new Keyed(options, withWork(current, group, isSpent(after) ? 'idle' : after));
-        return { step: { kind: 'op', op: { key, ...assigned(step.op, context) }, rest }, state: current };
+        return { step: { kind: 'op', op: { key, ...withThread(step.op, context) }, rest }, state: current };
       }
     }
   }
@@ -169,9 +169,9 @@ function ask(
 
 /** Assigns the group a suspended key that is due; undefined if there is none. */
 function resumed(state: State, group: number, { timeNs }: GeneratorContext): State | undefined {
-  const at = state.laidAside.findIndex(({ untilNs }) => untilNs <= timeNs);
-  const due = state.laidAside[at];
-  return due && { ...withWork(state, group, due.work), laidAside: state.laidAside.toSpliced(at, 1) };
+  const at = state.suspended.findIndex(({ untilNs }) => untilNs <= timeNs);
+  const due = state.suspended[at];
+  return due && { ...withWork(state, group, due.work), suspended: state.suspended.toSpliced(at, 1) };
 }
 
 function takeKey(options: KeyGroups, state: State, group: number, { prng }: GeneratorContext): State {
@@ -190,14 +190,14 @@ function takeKey(options: KeyGroups, state: State, group: number, { prng }: Gene
 }
 
 /** Passes an event to its key's generator. Late events for retired keys are ignored. */
-function learned(state: State, context: GeneratorContext, event: Op): State {
+function afterEvent(state: State, context: GeneratorContext, event: Op): State {
   if (event.process === 'nemesis') return state;
   const threads = state.groups[groupOf(state, context.threadOf(event.process))];
   if (threads === undefined) return state;
   const after = (work: Work): Work => {
-    const generator = work.generator.update(within(context, threads), event);
+    const generator = work.generator.update(restrictTo(context, threads), event);
     const crashes = event.type === 'info' ? 1 : 0;
-    return generator === work.generator && crashes === 0 ? work : goingOn(work, generator, { crashes });
+    return generator === work.generator && crashes === 0 ? work : advanced(work, generator, { crashes });
   };
   const group = state.work.findIndex((work) => isOn(work, event.key));
   const work = state.work[group];
@@ -205,14 +205,14 @@ function learned(state: State, context: GeneratorContext, event: Op): State {
     const next = after(work);
     return next === work ? state : withWork(state, group, isSpent(next) ? 'idle' : next);
   }
-  const at = state.laidAside.findIndex((aside) => aside.work.key === event.key);
-  const aside = state.laidAside[at];
-  if (aside === undefined) return state;
-  const next = after(aside.work);
-  const laidAside = isSpent(next)
-    ? state.laidAside.toSpliced(at, 1)
-    : state.laidAside.with(at, { ...aside, work: next });
-  return { ...state, laidAside };
+  const at = state.suspended.findIndex((entry) => entry.work.key === event.key);
+  const entry = state.suspended[at];
+  if (entry === undefined) return state;
+  const next = after(entry.work);
+  const suspended = isSpent(next)
+    ? state.suspended.toSpliced(at, 1)
+    : state.suspended.with(at, { ...entry, work: next });
+  return { ...state, suspended };
 }
 
 function isOn(work: State['work'][number] | undefined, key: string | undefined): work is Work {
@@ -220,7 +220,7 @@ function isOn(work: State['work'][number] | undefined, key: string | undefined):
 }
 
 /** The work with its successor generator, and with operations and crashes deducted from its limits. */
-function goingOn(
+function advanced(
   { key, operationsLeft, crashesLeft }: Work,
   generator: Generator,
   { operations = 0, crashes = 0 } = {},
@@ -239,9 +239,9 @@ function isSpent(work: Work): boolean {
 
 /** Lists the fields explicitly: this runs on every event, and object spread is several times slower. */
 function withWork(
-  { groups, work: all, laidAside, keysTaken }: State,
+  { groups, work: all, suspended, keysTaken }: State,
   group: number,
   work: Work | 'idle' | null,
 ): State {
-  return { groups, work: all.map((other, at) => (at === group ? work : other)), laidAside, keysTaken };
+  return { groups, work: all.map((other, at) => (at === group ? work : other)), suspended, keysTaken };
 }

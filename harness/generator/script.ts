@@ -1,6 +1,6 @@
 /** Records the operations that a workload generated, and replays an edited list of them. Shrinking is built on this. */
 import type { Op } from '../contract/event.ts';
-import { followedBy, pending, type Generator, type Invocation } from './generator.ts';
+import { mapRest, pending, type Generator, type Invocation } from './generator.ts';
 import type { Workload } from './workload.ts';
 
 export interface ScriptedOperation extends Invocation {
@@ -15,7 +15,7 @@ export function recording(generator: Generator, record: (invocation: Invocation)
     next(context) {
       const step = generator.next(context);
       if (step.kind === 'op') record(step.op);
-      return followedBy(step, (rest) => recording(rest, record));
+      return mapRest(step, (rest) => recording(rest, record));
     },
     update: (context, event) => recording(generator.update(context, event), record),
   };

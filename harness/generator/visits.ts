@@ -10,9 +10,9 @@
  * This exposes replicas that lose a value's causal metadata, and so mistake the latest write for an old one or vice
  * versa.
  */
-import { assigned, within } from './context.ts';
+import { withThread, restrictTo } from './context.ts';
 import {
-  followedBy,
+  mapRest,
   pending,
   type Generator,
   type GeneratorContext,
@@ -28,14 +28,14 @@ export interface Visits {
 }
 
 const soloRatio = 0.6;
-const lookRatio = 0.2;
+const readAllRatio = 0.2;
 /** The range of operations per visit; the upper bound is exclusive. */
 const raceOperations = [4, 20] as const;
 const soloOperations = [2, 5] as const;
 /** Maximum rest, in sync intervals: some writes meet before a sync, and others only after it. */
-const restExchanges = 1.4;
+const restSyncsMax = 1.4;
 /** Some rests are long, so that the outcome of the preceding writes is still visible at the end of the run. */
-const longRestExchanges = 8;
+const longRestSyncsMax = 8;
 const longRestRatio = 0.25;
 
 type Visit =
@@ -53,18 +53,18 @@ export function inVisits(options: Visits, generator: Generator): Generator {
 function visiting(options: Visits, generator: Generator, visit: Visit): Generator {
   return {
     next(context) {
-      const current = visitNow(options, visit, context);
+      const current = currentVisit(options, visit, context);
       switch (current.kind) {
         case 'rest':
           return pending(visiting(options, generator, current), current.untilNs);
         case 'race':
-          return worked(options, generator, current, context);
+          return workStep(options, generator, current, context);
         case 'solo':
           return context.free.includes(current.thread)
-            ? worked(options, generator, current, alone(context, current.thread))
+            ? workStep(options, generator, current, onlyThread(context, current.thread))
             : pending(visiting(options, generator, current));
         case 'look':
-          return looked(options, generator, current, context);
+          return readAllStep(options, generator, current, context);
       }
     },
     update(context, event) {
@@ -75,7 +75,7 @@ function visiting(options: Visits, generator: Generator, visit: Visit): Generato
 }
 
 /** The current visit, or its successor if it is over. */
-function visitNow({ exchangeMs }: Visits, visit: Visit, context: GeneratorContext): Visit {
+function currentVisit({ exchangeMs }: Visits, visit: Visit, context: GeneratorContext): Visit {
   const { timeNs, prng, threads, free } = context;
   if (visit.kind === 'rest') {
     if (timeNs < visit.untilNs) return visit;
@@ -84,9 +84,9 @@ function visitNow({ exchangeMs }: Visits, visit: Visit, context: GeneratorContex
       : { kind: 'race', left: prng.int(...raceOperations) };
   }
   if (!isOver(visit, threads)) return visit;
-  if (visit.kind === 'solo' && prng.chance(lookRatio)) return { kind: 'look', threads };
-  const exchanges = prng.next() * (prng.chance(longRestRatio) ? longRestExchanges : restExchanges);
-  return { kind: 'rest', untilNs: timeNs + exchanges * exchangeMs * 1e6 };
+  if (visit.kind === 'solo' && prng.chance(readAllRatio)) return { kind: 'look', threads };
+  const syncs = prng.next() * (prng.chance(longRestRatio) ? longRestSyncsMax : restSyncsMax);
+  return { kind: 'rest', untilNs: timeNs + syncs * exchangeMs * 1e6 };
 }
 
 /** A visit also ends when another group of threads takes over the key. */
@@ -96,19 +96,19 @@ function isOver(visit: Exclude<Visit, { readonly kind: 'rest' }>, threads: reado
 }
 
 /** A step of the generator, as part of a visit. */
-function worked(
+function workStep(
   options: Visits,
   generator: Generator,
   visit: Extract<Visit, { readonly left: number }>,
   context: GeneratorContext,
 ): Step {
   const step = generator.next(context);
-  if (step.kind !== 'op') return followedBy(step, (rest) => visiting(options, rest, visit));
+  if (step.kind !== 'op') return mapRest(step, (rest) => visiting(options, rest, visit));
   const rest = visiting(options, step.rest, { ...visit, left: visit.left - 1 });
-  return { kind: 'op', op: assigned(step.op, context), rest };
+  return { kind: 'op', op: withThread(step.op, context), rest };
 }
 
-function looked(
+function readAllStep(
   options: Visits,
   generator: Generator,
   { threads }: Extract<Visit, { readonly kind: 'look' }>,
@@ -120,6 +120,6 @@ function looked(
   return thread === undefined ? pending(rest) : { kind: 'op', op: { ...options.look, thread }, rest };
 }
 
-function alone(context: GeneratorContext, thread: number): GeneratorContext {
-  return within(context, { threads: [thread], includes: (other) => other === thread });
+function onlyThread(context: GeneratorContext, thread: number): GeneratorContext {
+  return restrictTo(context, { threads: [thread], includes: (other) => other === thread });
 }

@@ -3,7 +3,7 @@
  * which checkers analyse the history. Each workload is one file in workloads/.
  */
 import { nodeId, type NodeId } from '../../nodes/kernel/ids.ts';
-import type { Guarantee, OptionValues, Sessions, Settling } from '../../nodes/kernel/model.ts';
+import type { Guarantee, OptionValues, Sessions, ConvergenceTiming } from '../../nodes/kernel/model.ts';
 import type { Prng } from '../../nodes/kernel/prng.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -21,7 +21,7 @@ export interface WorkloadOptions {
   /** How processes choose nodes (default: roaming). */
   readonly sessions?: Sessions;
   /** The system's convergence claim. If set, the final reads poll every node until all agree. */
-  readonly converges?: Settling;
+  readonly converges?: ConvergenceTiming;
   /** The service's capabilities (default: all). */
   readonly service?: Service;
   /** The system's options, some of which may affect the workload. */
@@ -54,7 +54,7 @@ export interface Workload {
    * Explains why this workload would report false violations for a correct service with these capabilities and
    * claims. Returns null, or is absent, if it would not.
    */
-  misjudges?(service: Service, claims: readonly Guarantee[]): string | null;
+  whyUnsound?(service: Service, claims: readonly Guarantee[]): string | null;
   /**
    * The final reads, which run after all faults are healed. `keys` are the keys that the main generator used, in
    * order of first invocation.
@@ -66,7 +66,7 @@ export interface Workload {
    * For an operation that takes several actions because the service cannot perform it atomically: the next action,
    * given the results so far (at least one), or null when done. It is sent to the node that returned the last result.
    */
-  following?(invocation: Invocation, results: readonly Json[], service?: Service): Action | null;
+  nextAction?(invocation: Invocation, results: readonly Json[], service?: Service): Action | null;
   /**
    * The value of the `ok` completion (such as the value read, or the completed txn), from the last action's result.
    */

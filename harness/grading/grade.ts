@@ -8,7 +8,7 @@ import { requirePosix } from '../runtime/platform.ts';
 import { loadRoster, makeGradeFolder, readGradebook, writeGrades } from './exports/gradeFolder.ts';
 import { gradeSubmission } from './gradeSubmission.ts';
 import { defaultJobs, runJobs, type JobOptions } from './jobs.ts';
-import { runsWithin, secondsOfAll, withRuns } from './rubrics/budget.ts';
+import { runsWithin, estimatedWallSeconds, withRuns } from './rubrics/budget.ts';
 import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric } from './rubrics/select.ts';
 import { stageTeacherFiles } from './rubrics/teacherFiles.ts';
@@ -142,7 +142,7 @@ async function gradeAll(
 ): Promise<readonly SubmissionGrade[]> {
   const total = submissions.length;
   const parallel = Math.max(1, Math.min(jobs, total));
-  onProgress?.({ kind: 'grading', total, seconds: secondsOfAll(runnableRubrics(submissions), jobs) });
+  onProgress?.({ kind: 'grading', total, seconds: estimatedWallSeconds(runnableRubrics(submissions), jobs) });
   const journal = new Journal(join(out, 'journal.jsonl'), { rerunFailed });
   const grades: SubmissionGrade[] = [];
   try {

@@ -12,7 +12,7 @@ const acknowledgement =
   /^(?:|ok|success(?:ful)?|succeeded|done|stored|written|ack(?:ed|nowledged)?|20[014])$/i;
 
 /** Whether a result could be the written value, rather than an acknowledgement or a value with its version. */
-function isAlike(argument: Json, result: Json): boolean {
+function couldBeValue(argument: Json, result: Json): boolean {
   if (Array.isArray(argument) && Array.isArray(result)) return argument.length === result.length;
   const isScalar = typeof result === 'number' || typeof result === 'string';
   return isScalar && typeof argument === typeof result && !acknowledgement.test(String(result));
@@ -35,7 +35,7 @@ export function changedWrite(
   for (let row = 0; row < length; row++) {
     if (input[row] === output[row] || !isWrite(row)) continue;
     const [argument, result] = [values.get(input[row] ?? 0), values.get(output[row] ?? 0)];
-    if (!isAlike(argument, result)) continue;
+    if (!couldBeValue(argument, result)) continue;
     // If there are several writes and all return the same result, it is a status code.
     const others = [...f.keys()].filter((other) => f[other] === f[row] && isWrite(other));
     if (others.length > 1 && others.every((other) => output[other] === output[row])) return undefined;

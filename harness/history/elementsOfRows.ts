@@ -22,12 +22,12 @@ export function withElementsOfRows(history: History, spec: SequentialSpec): Hist
   const { events } = history;
   const { values } = events;
   const read = events.fNames.find('read');
-  const meant = new Map<number, number>([[nullId, nullId]]);
+  const converted = new Map<number, number>([[nullId, nullId]]);
   const value = events.value.map((id, index) => {
     if (events.f[index] !== read || events.type[index] !== okType) return id;
-    let known = meant.get(id);
+    let known = converted.get(id);
     if (known === undefined)
-      meant.set(id, (known = values.idOf(rowsIn(values.get(id)).map((row) => row[field] ?? null))));
+      converted.set(id, (known = values.idOf(rowsIn(values.get(id)).map((row) => row[field] ?? null))));
     return known;
   });
   return new History({ ...events, value }, history.reading);
@@ -36,8 +36,8 @@ export function withElementsOfRows(history: History, spec: SequentialSpec): Hist
 type Row = Readonly<Record<string, Json>>;
 
 /** The rows in a response, or none if it is not a list of rows. */
-function rowsIn(answer: Json): readonly Row[] {
-  const rows = Array.isArray(answer) ? (answer as readonly Json[]) : [];
+function rowsIn(response: Json): readonly Row[] {
+  const rows = Array.isArray(response) ? (response as readonly Json[]) : [];
   return rows.every(isObject) ? rows : [];
 }
 
@@ -47,11 +47,11 @@ function fieldOfElements({ operations, events }: History): string | undefined {
   const { values } = events;
   const [add, read] = [events.fNames.find('add'), events.fNames.find('read')];
   const added = new Set<string>();
-  const answers = new Set<number>();
+  const responseIds = new Set<number>();
   let fields: readonly string[] | undefined;
   for (let row = 0; row < operations.length; row++) {
     const isOk = outcome[row] === okOutcome;
-    if (f[row] === read && isOk && output[row] !== nullId) answers.add(output[row] ?? nullId);
+    if (f[row] === read && isOk && output[row] !== nullId) responseIds.add(output[row] ?? nullId);
     if (f[row] !== add) continue;
     const element = values.get(input[row] ?? nullId);
     if (isObject(element)) return undefined;
@@ -62,10 +62,10 @@ function fieldOfElements({ operations, events }: History): string | undefined {
     if (isObject(stored))
       fields = (fields ?? Object.keys(stored)).filter((one) => nameOfValue(stored[one] ?? null) === name);
   }
-  for (const id of answers) {
-    const answer = values.get(id);
-    const rows = rowsIn(answer);
-    if (rows.length === 0 && (!Array.isArray(answer) || answer.length > 0)) return undefined;
+  for (const id of responseIds) {
+    const response = values.get(id);
+    const rows = rowsIn(response);
+    if (rows.length === 0 && (!Array.isArray(response) || response.length > 0)) return undefined;
     for (const row of rows) {
       const known = Object.keys(row).filter((one) => added.has(nameOfValue(row[one] ?? null)));
       // A row with no added value is an anomaly for the checkers to report.

@@ -5,8 +5,8 @@ import { DuplicateName } from '../contract/exactJson.ts';
 import { parseEvent } from './eventText.ts';
 import { type GivenValue, jsonOf } from './givenValue.ts';
 import { historyOfOperations, isOperation, type OperationInput } from './operationInput.ts';
-import { UnfitValue } from './columns/canonical.ts';
-import { usualReading, type Reading } from './columns/events.ts';
+import { InvalidValue } from './columns/canonical.ts';
+import { defaultReading, type Reading } from './columns/events.ts';
 import { type History, HistoryBuilder } from './columns/history.ts';
 import { namesOf } from './tables/roles.ts';
 import { isObserver } from './tables/cells.ts';
@@ -60,11 +60,12 @@ function historyOfEvents(events: Iterable<unknown>, reading: Partial<Reading>, i
     try {
       builder.append(opOf(given, isText ? (given.value as Json) : jsonOf(given.value ?? null), index));
     } catch (error) {
-      if (error instanceof UnfitValue) throw new MalformedHistory(index, `event ${index}: ${error.message}`);
+      if (error instanceof InvalidValue)
+        throw new MalformedHistory(index, `event ${index}: ${error.message}`);
       throw error;
     }
   }
-  return builder.build({ ...usualReading, ...reading });
+  return builder.build({ ...defaultReading, ...reading });
 }
 
 /** Avoids `instanceof`, because a program that both imports and requires the library has two `History` classes. */
@@ -138,7 +139,7 @@ function problemOf(event: unknown, at: number): string | undefined {
   for (const [name, text] of Object.entries({ key, node, error }))
     if (text !== undefined && typeof text !== 'string')
       return `${name} must be a string, not ${excerpt(text)}`;
-  const other = memberMeant(event, type === 'ok' && !isObserver(f));
+  const other = misnamedField(event, type === 'ok' && !isObserver(f));
   if (other !== undefined) return `unknown field '${other[0]}'; did you mean '${other[1]}'?`;
   if (timeNs !== undefined && !Number.isFinite(timeNs))
     return `timeNs must be a number, not ${excerpt(timeNs)}`;
@@ -146,26 +147,26 @@ function problemOf(event: unknown, at: number): string | undefined {
 }
 
 /**
- * Finds an unknown field that was probably meant as the value or key. `isReceipt` means that the event needs no
+ * Finds an unknown field that was probably meant as the value or key. `isAck` means that the event needs no
  * value.
  */
-function memberMeant(event: object, isReceipt: boolean): readonly [name: string, meant: string] | undefined {
-  const names = Object.entries(event).flatMap(([name, member]) => (member === undefined ? [] : [name]));
-  for (const meant of ['value', 'key'] as const) {
-    if (names.includes(meant) || (isReceipt && meant === 'value')) continue;
-    const usual = meant === 'key' ? namesOf('key') : [...namesOf('value'), ...namesOf('output')];
-    const name = names.find((one) => usual.includes(one.toLowerCase()));
-    if (name !== undefined) return [name, meant];
+function misnamedField(event: object, isAck: boolean): readonly [name: string, meant: string] | undefined {
+  const names = Object.entries(event).flatMap(([name, field]) => (field === undefined ? [] : [name]));
+  for (const intended of ['value', 'key'] as const) {
+    if (names.includes(intended) || (isAck && intended === 'value')) continue;
+    const aliases = intended === 'key' ? namesOf('key') : [...namesOf('value'), ...namesOf('output')];
+    const name = names.find((one) => aliases.includes(one.toLowerCase()));
+    if (name !== undefined) return [name, intended];
   }
   return undefined;
 }
 
-function spelledOut(_name: string, value: unknown): unknown {
+function bigintReplacer(_name: string, value: unknown): unknown {
   return typeof value === 'bigint' ? `${value}n` : value;
 }
 
 function excerpt(found: unknown): string {
   const text =
-    typeof found === 'string' ? `'${found}'` : (JSON.stringify(found, spelledOut) ?? String(found));
+    typeof found === 'string' ? `'${found}'` : (JSON.stringify(found, bigintReplacer) ?? String(found));
   return text.length > 80 ? `${text.slice(0, 80)}…` : text;
 }

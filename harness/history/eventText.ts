@@ -6,13 +6,13 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 import type { Op } from '../contract/event.ts';
 import { exactText, parseExactly } from '../contract/exactJson.ts';
 
-const exactMembers: ReadonlySet<string> = new Set(['process', 'key', 'value']);
+const exactFields: ReadonlySet<string> = new Set(['process', 'key', 'value']);
 
 export function textOfEvent(op: Op): string {
-  return exactText(op as unknown as Json, exactMembers);
+  return exactText(op as unknown as Json, exactFields);
 }
 
 /** Parses a line without validating its shape. Throws SyntaxError or DuplicateName. */
 export function parseEvent(line: string): Json {
-  return parseExactly(line, exactMembers);
+  return parseExactly(line, exactFields);
 }

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { exactNumber, exactString } from '../contract/exactJson.ts';
-import { nestingMax, UnfitValue } from './columns/canonical.ts';
+import { nestingMax, InvalidValue } from './columns/canonical.ts';
 
 /** JSON, plus integers of any size. */
 export type GivenValue =
@@ -16,7 +16,7 @@ export type GivenValue =
   | readonly GivenValue[]
   | { readonly [name: string]: GivenValue | undefined };
 
-/** Throws UnfitValue with a suggested alternative. Undefined fields are omitted, as in JSON.stringify. */
+/** Throws InvalidValue with a suggested alternative. Undefined fields are omitted, as in JSON.stringify. */
 export function jsonOf(given: unknown, nesting = 0): Json {
   switch (typeof given) {
     case 'string':
@@ -26,25 +26,25 @@ export function jsonOf(given: unknown, nesting = 0): Json {
     case 'boolean':
       return given;
     case 'number':
-      if (!Number.isFinite(given)) return refuse(String(given), 'null or a string');
+      if (!Number.isFinite(given)) return reject(String(given), 'null or a string');
       return given;
     case 'object':
       if (given === null) return null;
       if (nesting === nestingMax)
-        throw new UnfitValue(`the value is nested deeper than ${nestingMax} levels, or is circular`);
+        throw new InvalidValue(`the value is nested deeper than ${nestingMax} levels, or is circular`);
       if (!Array.isArray(given)) return objectOf(given, nesting);
       if (Object.keys(given).length > given.length)
-        return refuse('an array with extra properties', '[...list]');
+        return reject('an array with extra properties', '[...list]');
       return Array.from(given, (item) => jsonOf(item, nesting + 1));
     default:
-      return refuse(
+      return reject(
         typeof given === 'undefined' ? 'undefined in an array' : `a ${typeof given}`,
         'null or a string',
       );
   }
 }
 
-const instead: Readonly<Record<string, string>> = {
+const alternatives: Readonly<Record<string, string>> = {
   Date: 'date.toISOString()',
   Map: '[...map] or Object.fromEntries(map)',
   Set: '[...set]',
@@ -66,10 +66,10 @@ function objectOf(given: object, nesting: number): Json {
   const { toJSON } = given as { readonly toJSON?: unknown };
   if (kind === 'Object' && !isBare && typeof toJSON === 'function')
     return jsonOf(toJSON.call(given), nesting + 1);
-  if (!isPlain || keepsSecrets(prototype))
-    return refuse(
+  if (!isPlain || hasPrivateFields(prototype))
+    return reject(
       `${/^[AEIO]/.test(name) ? 'an' : 'a'} ${name}`,
-      instead[kind] ?? (ArrayBuffer.isView(given) ? 'Array.from(value)' : 'a plain object or a string'),
+      alternatives[kind] ?? (ArrayBuffer.isView(given) ? 'Array.from(value)' : 'a plain object or a string'),
     );
   return Object.fromEntries(
     fields.flatMap(([field, value]) => (value === undefined ? [] : [[field, jsonOf(value, nesting + 1)]])),
@@ -77,13 +77,13 @@ function objectOf(given: object, nesting: number): Json {
 }
 
 /** Whether the source of a class declares private fields. Two instances might differ only in those. */
-function keepsSecrets(prototype: object | null): boolean {
+function hasPrivateFields(prototype: object | null): boolean {
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return false;
   const { constructor: made } = prototype;
   const isPrivate = typeof made === 'function' && /^class\b[^]*?[{};\s]#[\p{L}$_]/u.test(String(made));
-  return isPrivate || keepsSecrets(Object.getPrototypeOf(prototype) as object | null);
+  return isPrivate || hasPrivateFields(Object.getPrototypeOf(prototype) as object | null);
 }
 
-function refuse(found: string, better: string): never {
-  throw new UnfitValue(`the value contains ${found}, which is not JSON; use ${better} instead`);
+function reject(found: string, alternative: string): never {
+  throw new InvalidValue(`the value contains ${found}, which is not JSON; use ${alternative} instead`);
 }

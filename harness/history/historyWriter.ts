@@ -45,7 +45,7 @@ export class HistoryWriter {
     if (this.failure !== undefined) throw this.failure;
     this.lines += `${textOfEvent(op)}\n`;
     if (this.lines.length >= flushAtLength) this.flush();
-    else this.timer ??= setTimeout(() => this.flushLate(), flushAfterMs).unref();
+    else this.timer ??= setTimeout(() => this.flushOnTimer(), flushAfterMs).unref();
   }
 
   /** Writes all buffered lines. */
@@ -61,7 +61,7 @@ export class HistoryWriter {
     }
   }
 
-  private flushLate(): void {
+  private flushOnTimer(): void {
     try {
       this.flush();
     } catch (error) {

@@ -7,7 +7,7 @@
  * Translations of each English word: Spanish, Portuguese, French, German and Italian without accents, then other
  * scripts.
  */
-const others: Readonly<Record<string, string>> = {
+const translations: Readonly<Record<string, string>> = {
   // Columns.
   client: 'cliente klient',
   process: 'proceso processo processus prozess',
@@ -41,7 +41,7 @@ const others: Readonly<Record<string, string>> = {
 };
 
 const english = new Map(
-  Object.entries(others).flatMap(([word, list]) =>
+  Object.entries(translations).flatMap(([word, list]) =>
     list.split(' ').map((other) => [plain(other), word] as const),
   ),
 );

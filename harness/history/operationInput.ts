@@ -70,7 +70,7 @@ export function historyOfOperations(
       },
     ];
   });
-  const unordered = blamingOperations(() => build(events));
+  const unordered = withOperationIndices(() => build(events));
   const strict = byTime(unordered);
   // If ties make the order ambiguous, split sessions rather than assume an order.
   const ordered = (strict.isOrderChosen ? byTime(unordered, true) : strict).events;
@@ -129,7 +129,7 @@ function problemOf(operation: OperationInput): string | undefined {
 }
 
 /** Reports errors by operation index, because the caller never saw the two events that each operation became. */
-function blamingOperations(build: () => History): History {
+function withOperationIndices(build: () => History): History {
   try {
     return build();
   } catch (error) {

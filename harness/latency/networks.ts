@@ -14,9 +14,9 @@ const linkedInSsd = paretoExponential(0.9122, 0.235, 10, 1.66);
  * Networks with the same latency between all nodes. The fits from that paper include the receiver's processing time,
  * so with slow disks writes have their own distribution. YMMR is a Yammer cluster.
  */
-const everywhere: ReadonlyMap<string, Legs> = new Map([
-  ['lan', alike(lan)],
-  ['lnkd-ssd', alike(linkedInSsd)],
+const uniformNetworks: ReadonlyMap<string, Legs> = new Map([
+  ['lan', sameLegs(lan)],
+  ['lnkd-ssd', sameLegs(linkedInSsd)],
   ['lnkd-disk', { write: paretoExponential(0.38, 1.05, 1.51, 0.183), other: linkedInSsd }],
   [
     'ymmr',
@@ -28,19 +28,19 @@ const everywhere: ReadonlyMap<string, Legs> = new Map([
 ]);
 
 /** Default regions for `wan`. */
-const usualRegions = regions.slice(0, 5);
+const defaultRegions = regions.slice(0, 5);
 
-const longestMs = 10_000;
+const delayMaxMs = 10_000;
 
 /** The accepted network names, for help text. */
-export const networkForms = `a constant delay (5ms, 0.5ms), a distribution with its mean (uniform:5ms, exponential:5ms), ${[...everywhere.keys()].join(', ')}, wan, or wan: with a list of regions (wan:virginia,ireland,tokyo)`;
+export const networkForms = `a constant delay (5ms, 0.5ms), a distribution with its mean (uniform:5ms, exponential:5ms), ${[...uniformNetworks.keys()].join(', ')}, wan, or wan: with a list of regions (wan:virginia,ireland,tokyo)`;
 
 /** Looks up a network by name, ignoring case. Throws a `UsageError` that lists the valid names. */
 export function networkNamed(text: string): NetworkLatency {
   const name = text.toLowerCase().replace(/\s+/g, '');
-  const legs = everywhere.get(name) ?? ofMean(name);
+  const legs = uniformNetworks.get(name) ?? parseDelay(name);
   if (legs !== null) return { name, places: ['anywhere'], between: { anywhere: { anywhere: legs } } };
-  if (name === 'wan') return wideArea(name, usualRegions);
+  if (name === 'wan') return wideArea(name, defaultRegions);
   if (name.startsWith('wan:')) return wideArea(name, name.slice('wan:'.length).split(',').map(regionNamed));
   throw new UsageError(`unknown network "${text}". Use ${networkForms}`);
 }
@@ -56,15 +56,15 @@ function placeOf({ places }: NetworkLatency, node: NodeId): string {
   return places[(nodeNumber(node) - 1 + places.length) % places.length] ?? '';
 }
 
-function ofMean(name: string): Legs | null {
+function parseDelay(name: string): Legs | null {
   const [, kind, amount, unit] =
     /^(?:(constant|uniform|exponential):)?(\d+\.?\d*|\.\d+)(us|ms|s)$/.exec(name) ?? [];
   if (amount === undefined) return null;
   const ms = Number(amount) * (unit === 's' ? 1000 : 1) * (unit === 'us' ? 0.001 : 1);
-  if (!(ms >= 0.001 && ms <= longestMs))
-    throw new UsageError(`the delay ${name} is out of range: use 1us to ${longestMs / 1000}s`);
-  if (kind === 'uniform') return alike({ kind, minMs: 0, maxMs: 2 * ms });
-  return alike(kind === 'exponential' ? { kind, minMs: 0, meanMs: ms } : { kind: 'constant', ms });
+  if (!(ms >= 0.001 && ms <= delayMaxMs))
+    throw new UsageError(`the delay ${name} is out of range: use 1us to ${delayMaxMs / 1000}s`);
+  if (kind === 'uniform') return sameLegs({ kind, minMs: 0, maxMs: 2 * ms });
+  return sameLegs(kind === 'exponential' ? { kind, minMs: 0, meanMs: ms } : { kind: 'constant', ms });
 }
 
 function regionNamed(name: string): Region {
@@ -76,7 +76,7 @@ function regionNamed(name: string): Region {
 /** Nodes in the same region have LAN latency between them. */
 function wideArea(name: string, places: readonly Region[]): NetworkLatency {
   const legsFrom = (from: Region): readonly (readonly [Region, Legs])[] =>
-    places.map((to) => [to, alike(from === to ? lan : longWay(oneWayMs(from, to)))]);
+    places.map((to) => [to, sameLegs(from === to ? lan : longHaul(oneWayMs(from, to)))]);
   return {
     name,
     places,
@@ -85,7 +85,7 @@ function wideArea(name: string, places: readonly Region[]): NetworkLatency {
 }
 
 /** A delay with mean `ms`, of which only 2% is random: on long links, propagation delay dominates. */
-function longWay(ms: number): Distribution {
+function longHaul(ms: number): Distribution {
   return { kind: 'exponential', minMs: ms * 0.98, meanMs: ms * 0.02 };
 }
 
@@ -93,6 +93,6 @@ function paretoExponential(share: number, scaleMs: number, shape: number, perMs:
   return { kind: 'pareto-exponential', share, scaleMs, shape, perMs };
 }
 
-function alike(distribution: Distribution): Legs {
+function sameLegs(distribution: Distribution): Legs {
   return { write: distribution, other: distribution };
 }

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { WireRequest } from '../../nodes/kernel/wire.ts';
-import type { WireOutcome } from '../contract/world.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 
 /** Sends a request and returns the id under which its outcome is reported. */
 export type Send = (node: NodeId, request: WireRequest, timeoutMs: number) => number;
@@ -21,7 +21,7 @@ export interface BackgroundRequest {
 
 export class BackgroundRequests {
   private readonly send: Send;
-  private readonly open = new Map<number, BackgroundRequest>();
+  private readonly inFlight = new Map<number, BackgroundRequest>();
   /** The in-flight request for each purpose. */
   private readonly purposes = new Map<string, { readonly id: number; readonly overdueNs: number }>();
 
@@ -38,11 +38,11 @@ export class BackgroundRequests {
   }
 
   /** Sends the request, unless one with the same purpose is in flight. */
-  ask(asked: BackgroundRequest, nowNs: number): void {
-    if (this.isOpen(asked.purpose, nowNs)) return;
-    const id = this.send(asked.node, asked.request, asked.timeoutMs);
-    this.open.set(id, asked);
-    this.purposes.set(asked.purpose, { id, overdueNs: nowNs + 2 * asked.timeoutMs * 1e6 });
+  ask(pending: BackgroundRequest, nowNs: number): void {
+    if (this.isOpen(pending.purpose, nowNs)) return;
+    const id = this.send(pending.node, pending.request, pending.timeoutMs);
+    this.inFlight.set(id, pending);
+    this.purposes.set(pending.purpose, { id, overdueNs: nowNs + 2 * pending.timeoutMs * 1e6 });
   }
 
   /** Delivers an outcome. Outcomes of abandoned or unknown requests are ignored. */
@@ -51,10 +51,10 @@ export class BackgroundRequests {
   }
 
   private close(id: number): BackgroundRequest | undefined {
-    const asked = this.open.get(id);
-    if (asked === undefined) return undefined;
-    this.open.delete(id);
-    this.purposes.delete(asked.purpose);
-    return asked;
+    const pending = this.inFlight.get(id);
+    if (pending === undefined) return undefined;
+    this.inFlight.delete(id);
+    this.purposes.delete(pending.purpose);
+    return pending;
   }
 }

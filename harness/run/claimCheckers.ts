@@ -16,66 +16,66 @@ export interface ClaimCheckers {
   readonly instead: Readonly<Partial<Record<Guarantee, readonly string[]>>>;
 }
 
-type JudgingWorkload = Pick<Workload, 'checker' | 'always' | 'entails' | 'standIns'>;
+type CheckedWorkload = Pick<Workload, 'checker' | 'always' | 'entails' | 'standIns'>;
 type Claimed = Pick<Claim, 'guarantees' | 'converges' | 'showsOwn' | 'siblings'>;
 
 /** The checkers for a claim, or only for the requested level if there is one. */
 export function claimCheckers(
-  workload: JudgingWorkload,
+  workload: CheckedWorkload,
   claim: Claimed,
-  asked: Guarantee | null,
+  requested: Guarantee | null,
 ): ClaimCheckers {
-  const wanted = asked === null ? claim.guarantees : [asked];
+  const wanted = requested === null ? claim.guarantees : [requested];
   const entailed = entailedBy(workload, wanted, claim);
-  if (asked !== null) return { levels: [asked], entailed, instead: {} };
+  if (requested !== null) return { levels: [requested], entailed, instead: {} };
   // A single-copy system that serves everything from its leader converges trivially, so no history can test that.
-  const canSee = (level: Guarantee): boolean =>
+  const canCheck = (level: Guarantee): boolean =>
     workload.checker(level) !== null && (level !== 'convergence' || claim.converges !== undefined);
-  const judges = new Map<Guarantee, readonly Guarantee[]>(
+  const checkedAs = new Map<Guarantee, readonly Guarantee[]>(
     wanted.map((level) => {
       if (workload.checker(level) !== null) return [level, [level]] as const;
       return [
         level,
         strongest(
-          (workload.standIns ?? guarantees).filter((weaker) => implies(level, weaker) && canSee(weaker)),
+          (workload.standIns ?? guarantees).filter((weaker) => implies(level, weaker) && canCheck(weaker)),
         ),
       ] as const;
     }),
   );
-  const levels = [...new Set([...judges.values()].flat())];
+  const levels = [...new Set([...checkedAs.values()].flat())];
   // If nothing else covers the claim, fall back to the checks that hold for every model.
   const always = levels.length + entailed.length === 0 ? workload.always : [];
-  const instead = [...judges].flatMap(([level, weaker]) => {
+  const instead = [...checkedAs].flatMap(([level, weaker]) => {
     if (workload.checker(level) !== null) return [];
     const others = [...entailedBy(workload, [level], claim), ...always].map(({ name }) => name);
     return [[level, [...new Set([...weaker, ...others])]] as const];
   });
-  const isNothing = levels.length + entailed.length + always.length === 0;
+  const isUncheckable = levels.length + entailed.length + always.length === 0;
   return {
     // If no part of the claim can be checked, its verdict is unknown.
-    levels: isNothing ? claim.guarantees : levels,
+    levels: isUncheckable ? claim.guarantees : levels,
     entailed,
     instead: Object.fromEntries(instead),
   };
 }
 
 /** Whether there is a claim and this workload can check no part of it. */
-export function seesNothing(workload: JudgingWorkload, claim: Claimed): boolean {
+export function cannotCheckClaim(workload: CheckedWorkload, claim: Claimed): boolean {
   const { levels, entailed } = claimCheckers(workload, claim, null);
-  const isBlind = levels.length > 0 && levels.every((level) => workload.checker(level) === null);
-  return isBlind && entailed.length + workload.always.length === 0;
+  const hasNoChecker = levels.length > 0 && levels.every((level) => workload.checker(level) === null);
+  return hasNoChecker && entailed.length + workload.always.length === 0;
 }
 
 function entailedBy(
-  { entails = {} }: JudgingWorkload,
+  { entails = {} }: CheckedWorkload,
   levels: readonly Guarantee[],
   { showsOwn, siblings }: Claimed,
 ): readonly Checker[] {
-  const follows = (weaker: Guarantee): boolean => levels.some((level) => implies(level, weaker));
+  const isImplied = (weaker: Guarantee): boolean => levels.some((level) => implies(level, weaker));
   // `showsOwn` and `siblings` apply only to claims that imply convergence.
-  const own = showsOwn === true && follows('convergence') ? (entails.own ?? []) : [];
-  const ofSiblings = siblings === true && follows('convergence') ? (entails.siblings ?? []) : [];
-  const ofLevels = guarantees.filter(follows).flatMap((level) => entails[level] ?? []);
+  const own = showsOwn === true && isImplied('convergence') ? (entails.own ?? []) : [];
+  const ofSiblings = siblings === true && isImplied('convergence') ? (entails.siblings ?? []) : [];
+  const ofLevels = guarantees.filter(isImplied).flatMap((level) => entails[level] ?? []);
   // A level may entail a stricter form of a weaker level's checker. `guarantees` lists stronger levels first.
   const strictest = ofLevels.filter(({ name }, at) => ofLevels.findIndex((one) => one.name === name) === at);
   return [...own, ...ofSiblings, ...strictest];

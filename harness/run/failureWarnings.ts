@@ -55,10 +55,10 @@ export function failureWarnings(
     const groups = hasSucceeded ? [] : commonErrors(failed);
     const isTranslated = profile.isTranslated === true;
     const describe = (error: string): string =>
-      beginning(isTranslated ? error.replace(/^\d{3} /, '') : shown(error));
+      truncate(isTranslated ? error.replace(/^\d{3} /, '') : describeError(error));
     for (const [error, [{ node = '', timeNs } = invocation]] of groups) {
-      const why = isBreakdown.test(error) ? errorIn(printedBy(node, timeNs)) : undefined;
-      if (why !== undefined) printed.add(`${node} printed: ${beginning(why)}`);
+      const why = crashSymptom.test(error) ? errorIn(printedBy(node, timeNs)) : undefined;
+      if (why !== undefined) printed.add(`${node} printed: ${truncate(why)}`);
     }
     const [first] = groups;
     if (first === undefined) return [];
@@ -87,39 +87,41 @@ export function failureWarnings(
  */
 function commonErrors(failed: readonly Op[]): readonly (readonly [error: string, ops: readonly Op[]])[] {
   const nodes = [...new Set(failed.map(({ node = '' }) => node))].sort();
-  const common = nodes.flatMap((name) => mostAlike(failed.filter(({ node = '' }) => node === name)));
+  const common = nodes.flatMap((name) =>
+    withMostCommonError(failed.filter(({ node = '' }) => node === name)),
+  );
   const errors = [...new Set(common.map(({ error = '' }) => error))].slice(0, errorsMax);
   return errors.map((error) => [error, common.filter((op) => op.error === error)]);
 }
 
 /** The operations with the most common error. */
-function mostAlike(failed: readonly Op[]): readonly Op[] {
+function withMostCommonError(failed: readonly Op[]): readonly Op[] {
   const byError = new Map<string, Op[]>();
   for (const op of failed) {
-    const alike = byError.get(op.error ?? '');
-    if (alike === undefined) byError.set(op.error ?? '', [op]);
-    else alike.push(op);
+    const group = byError.get(op.error ?? '');
+    if (group === undefined) byError.set(op.error ?? '', [op]);
+    else group.push(op);
   }
-  return [...byError.values()].reduce((most, alike) => (alike.length > most.length ? alike : most), []);
+  return [...byError.values()].reduce((most, group) => (group.length > most.length ? group : most), []);
 }
 
 /** Client-side symptoms of an uncaught error in the program. */
-const isBreakdown = /^(?:connection broken|client error|500)\b/;
+const crashSymptom = /^(?:connection broken|client error|500)\b/;
 const errorLine = /^\s*(?:[\w.$]*(?:Error|Exception)\b|Exception in thread |panic: |thread '.*' panicked)/;
 /** Connection errors, which faults are expected to cause. */
-const ofConnections = /connect|pipe|socket|reset|refused|timed? ?out|urlopen/i;
+const connectionError = /connect|pipe|socket|reset|refused|timed? ?out|urlopen/i;
 
 function errorIn(printed: ReturnType<PrintedBy>): string | undefined {
   const lines = [...(printed?.stdout ?? []), ...(printed?.stderr ?? [])];
-  return lines.findLast((line) => errorLine.test(line) && !ofConnections.test(line))?.trim();
+  return lines.findLast((line) => errorLine.test(line) && !connectionError.test(line))?.trim();
 }
 
-function shown(error: string): string {
+function describeError(error: string): string {
   if (/^2\d\d$/.test(error))
     return `HTTP ${error}; only 200 counts as success, unless "statuses" in submission.json says otherwise`;
   return /^\d{3}$/.test(error) ? `HTTP ${error}` : error;
 }
 
-function beginning(text: string): string {
+function truncate(text: string): string {
   return text.length > errorLengthMax ? `${text.slice(0, errorLengthMax)} …` : text;
 }

@@ -11,14 +11,14 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 import { exitWarning, problemWarning } from '../faults/faultReports.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
-import type { LedFaults } from './lead.ts';
+import type { DirectedFaults } from './director.ts';
 import { LeaderWatch } from './leaderWatch.ts';
 import { MemberChanges } from './memberChanges.ts';
 import type { RunTimings } from './runnerOptions.ts';
-import type { FaultTimer, WorldPort } from './worldPort.ts';
+import type { FaultTimer, RuntimePort } from './runtimePort.ts';
 
 export interface FaultInjectionOptions {
-  readonly port: WorldPort;
+  readonly port: RuntimePort;
   readonly requests: BackgroundRequests;
   readonly profile: ApiProfile;
   readonly timings: RunTimings;
@@ -35,7 +35,7 @@ export interface FaultInjectionOptions {
   readonly onHealed: () => void;
 }
 
-export class FaultInjection implements LedFaults {
+export class FaultInjection implements DirectedFaults {
   readonly leaderWatch: LeaderWatch;
   readonly warnings: string[] = [];
   private readonly options: FaultInjectionOptions;
@@ -83,13 +83,13 @@ export class FaultInjection implements LedFaults {
     return this.leaderWatch.leader;
   }
 
-  get isLeaderUntold(): boolean {
-    return this.leaderWatch.isUntold;
+  get isLeaderUnreported(): boolean {
+    return this.leaderWatch.isUnreported;
   }
 
   /** The target of leader faults. Falls back to the first node if the program does not report a leader. */
-  private get aim(): NodeId | null {
-    return this.leader ?? (this.isLeaderUntold ? this.nodes[0] : null) ?? null;
+  private get leaderTarget(): NodeId | null {
+    return this.leader ?? (this.isLeaderUnreported ? this.nodes[0] : null) ?? null;
   }
 
   get active(): Nemesis['active'] {
@@ -104,9 +104,9 @@ export class FaultInjection implements LedFaults {
     const { port, timings } = this.options;
     switch (name) {
       case 'nemesis':
-        return this.follow(this.nemesis.advance(port.elapsedMs(), this.aim));
+        return this.follow(this.nemesis.advance(port.elapsedMs(), this.leaderTarget));
       case 'perform':
-        return this.end([`not performed within ${timings.performTimeoutMs} ms`]);
+        return this.completeBatch([`not performed within ${timings.performTimeoutMs} ms`]);
       case 'leader':
         return port.timers.set('leader', this.leaderWatch.poll(port.nowNs));
       case 'members':
@@ -117,7 +117,7 @@ export class FaultInjection implements LedFaults {
 
   /** Handles a completed batch. Batches that already timed out are ignored. */
   onPerformed(id: number, problems: readonly string[], down?: readonly NodeId[]): void {
-    if (id === this.performId) this.end(problems, down);
+    if (id === this.performId) this.completeBatch(problems, down);
   }
 
   onDamaged(node: NodeId, what: string): void {
@@ -137,7 +137,7 @@ export class FaultInjection implements LedFaults {
 
   begin(fault: string, params: ScheduleEntry['params']): void {
     const { port } = this.options;
-    this.follow(this.nemesis.begin(fault, params, port.elapsedMs(), this.aim));
+    this.follow(this.nemesis.begin(fault, params, port.elapsedMs(), this.leaderTarget));
   }
 
   stop(fault: string, isFirst?: boolean): void {
@@ -155,7 +155,7 @@ export class FaultInjection implements LedFaults {
     this.members?.finishBy(this.options.port.inMs(timeoutMs));
   }
 
-  private end(problems: readonly string[], down: readonly NodeId[] = []): void {
+  private completeBatch(problems: readonly string[], down: readonly NodeId[] = []): void {
     this.downNodes = down;
     this.performId = null;
     this.options.port.timers.set('perform', null);
@@ -171,7 +171,7 @@ export class FaultInjection implements LedFaults {
       this.performId = port.perform(actions);
       port.timers.set('perform', port.inMs(timings.performTimeoutMs));
     }
-    this.tellNodes();
+    this.updateClientNodes();
     this.planNemesis();
     this.members?.look(port.nowNs);
     port.timers.set('members', this.members?.nextNs ?? null);
@@ -179,7 +179,7 @@ export class FaultInjection implements LedFaults {
   }
 
   /** Updates the clients when nodes are added or removed. */
-  private tellNodes(): void {
+  private updateClientNodes(): void {
     const { known } = this.nemesis;
     if (known === this.knownNodes) return;
     this.knownNodes = known;

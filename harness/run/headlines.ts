@@ -6,14 +6,14 @@ import { type Unread, unreadKeys, unreadReason } from '../checkers/objects/unrea
 import { nemesisProcess } from '../history/columns/events.ts';
 import type { History } from '../history/columns/history.ts';
 import { okOutcome } from '../history/columns/operations.ts';
-import type { FigureName, Figures } from '../contract/results.ts';
+import type { MetricName, RunMetrics } from '../contract/results.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import type { Verdict } from '../contract/verdict.ts';
 
 /** The checkers that count acknowledged writes that were lost. `set-full` also counts elements that were only read. */
 const lossCheckers = ['no-lost-writes', 'total-queue'];
 
-interface FigureInputs {
+interface MetricInputs {
   readonly history: History;
   readonly spec: SequentialSpec | undefined;
   readonly held: readonly Guarantee[];
@@ -24,20 +24,20 @@ interface FigureInputs {
  * Convergence time is measured only if convergence was checked: other runs read each key once at the end, so few keys
  * are read at two nodes. Each missing metric comes with a reason. O(n log n) in operations.
  */
-export function figuresOf(inputs: FigureInputs): Figures {
+export function metricsOf(inputs: MetricInputs): RunMetrics {
   const { history, spec, checkers } = inputs;
   const isConverged = checkers.get('convergence')?.valid === true;
   const settled = spec === undefined || !isConverged ? null : settledNs(history, spec);
-  const figures = {
+  const metrics = {
     convergedMs: settled === null ? null : Math.round(settled / 1e6),
     lost: isUnchanged(history, spec?.observers) ? null : lostIn(inputs),
     staleReads: staleIn(checkers.get('staleness')),
   };
-  const names = Object.keys(reasons) as FigureName[];
+  const names = Object.keys(reasons) as MetricName[];
   const whyNot = names.flatMap((name) =>
-    figures[name] === null ? [[name, reasons[name](inputs)] as const] : [],
+    metrics[name] === null ? [[name, reasons[name](inputs)] as const] : [],
   );
-  return { ...figures, whyNot: Object.fromEntries(whyNot) };
+  return { ...metrics, whyNot: Object.fromEntries(whyNot) };
 }
 
 /** Whether only reads succeeded. Every guarantee then holds vacuously. */
@@ -48,7 +48,7 @@ export function isUnchanged(history: History, observers: readonly string[] = [])
 }
 
 /** Why each metric is missing. */
-const reasons: Readonly<Record<FigureName, (inputs: FigureInputs) => string>> = {
+const reasons: Readonly<Record<MetricName, (inputs: MetricInputs) => string>> = {
   convergedMs: ({ history, checkers }) => {
     const verdict = checkers.get('convergence');
     if (verdict === undefined) return 'this run does not check convergence';
@@ -60,10 +60,10 @@ const reasons: Readonly<Record<FigureName, (inputs: FigureInputs) => string>> = 
   },
   lost: ({ history, spec, checkers }) => {
     if (isUnchanged(history, spec?.observers)) return 'no write succeeded';
-    const open = lossCheckers
+    const unknown = lossCheckers
       .flatMap((name) => checkers.get(name) ?? [])
       .find(({ valid }) => valid === 'unknown');
-    if (open) return reasonOf(open);
+    if (unknown) return reasonOf(unknown);
     const unread = unreadIn(history, spec);
     if (unread.keys.length > 0) return unreadReason(unread);
     return hasFinalRead(history, spec?.observers)
@@ -81,7 +81,7 @@ function reasonOf({ reason = 'the check gave no verdict' }: Verdict): string {
   return reason;
 }
 
-function lostIn({ history, spec, held, checkers }: FigureInputs): number | null {
+function lostIn({ history, spec, held, checkers }: MetricInputs): number | null {
   const counts = lossCheckers.flatMap((name) => {
     const verdict = checkers.get(name);
     const lost = verdict?.stats['lost'];
@@ -111,7 +111,7 @@ function hasFinalRead(history: History, observers: readonly string[] = []): bool
   );
 }
 
-function staleIn(verdict: Verdict | undefined): Figures['staleReads'] {
+function staleIn(verdict: Verdict | undefined): RunMetrics['staleReads'] {
   const { staleReads: stale, reads } = verdict?.stats ?? {};
   return verdict?.valid !== true || stale === undefined || reads === undefined ? null : { stale, reads };
 }

@@ -6,7 +6,7 @@ import type { NodeId } from '../../nodes/kernel/ids.ts';
 import { fieldsOf } from '../../nodes/kernel/wire.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
-import type { WireOutcome } from '../contract/world.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 
 export interface LeaderWatchOptions {
@@ -28,7 +28,7 @@ const pollTimeoutMs = 1000;
 /** Poll this long before the leader is needed: responses take time to arrive, but also go stale. */
 const aheadMs = 40;
 /** Statuses that mean the route does not exist. */
-const withoutRoute: readonly number[] = [404, 405, 501];
+const noRouteStatuses: readonly number[] = [404, 405, 501];
 /** The polling interval while a fault is waiting for a leader. */
 const urgentPollMs = 60;
 /** How many writes are examined to infer the leader. */
@@ -41,7 +41,7 @@ export class LeaderWatch {
   changes = 0;
   elections = 0;
   /** A node responded without reporting a leader. Third-party programs need not have a route for that. */
-  isUntold = false;
+  isUnreported = false;
   private readonly options: LeaderWatchOptions;
   private polledNs = -Infinity;
   private readonly writers: NodeId[] = [];
@@ -60,7 +60,7 @@ export class LeaderWatch {
     const { leader: request } = profile;
     if (request === undefined) return null;
     this.polledNs = nowNs;
-    const onOutcome = this.learn.bind(this);
+    const onOutcome = this.onPollOutcome.bind(this);
     for (const node of nodes())
       requests.ask({ purpose: `leader ${node}`, node, request, timeoutMs: pollTimeoutMs, onOutcome }, nowNs);
     return this.nextNs;
@@ -90,14 +90,15 @@ export class LeaderWatch {
     onChange?.();
   }
 
-  private learn(outcome: WireOutcome): void {
+  private onPollOutcome(outcome: WireOutcome): void {
     if (outcome.kind !== 'answer') return;
     const { leader, term } = outcome.status === 200 ? fieldsOf(outcome.body) : {};
     // Accept both `n2` and `2`.
     const name = typeof leader === 'string' || typeof leader === 'number' ? `${leader}` : '';
     const node = this.options.nodes().find((known) => known === name || known === `n${name}`);
     if (node === undefined) {
-      if (withoutRoute.includes(outcome.status) || (outcome.status === 200 && leader !== null)) this.giveUp();
+      if (noRouteStatuses.includes(outcome.status) || (outcome.status === 200 && leader !== null))
+        this.markUnreported();
       return;
     }
     // A response without a term overrides earlier ones.
@@ -110,9 +111,9 @@ export class LeaderWatch {
     if (isNew) this.options.onChange?.();
   }
 
-  private giveUp(): void {
-    if (this.isUntold || this.leader !== null) return;
-    this.isUntold = true;
+  private markUnreported(): void {
+    if (this.isUnreported || this.leader !== null) return;
+    this.isUnreported = true;
     this.options.onChange?.();
   }
 }

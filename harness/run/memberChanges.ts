@@ -6,9 +6,9 @@
 import type { NodeId } from '../../nodes/kernel/ids.ts';
 import type { MembershipRequests } from '../../nodes/kernel/model.ts';
 import { fieldsOf } from '../../nodes/kernel/wire.ts';
-import type { WireOutcome } from '../contract/world.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 import type { Nemesis, NemesisStep } from '../faults/nemesis.ts';
-import type { DueChange } from '../faults/population.ts';
+import type { DueChange } from '../faults/membershipTracker.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 
 export interface MemberChangesOptions {
@@ -67,18 +67,18 @@ export class MemberChanges {
     }
   }
 
-  private onOutcome({ kind, node }: DueChange, asked: NodeId, outcome: WireOutcome): void {
+  private onOutcome({ kind, node }: DueChange, recipient: NodeId, outcome: WireOutcome): void {
     const { nemesis, follow } = this.options;
     if (outcome.kind === 'answer' && outcome.status === 200)
       return follow(nemesis.changed(node, kind === 'add' ? 'member' : 'outside'));
     const leader = outcome.kind === 'answer' ? fieldsOf(outcome.body)['leader'] : null;
-    this.hint = typeof leader === 'string' && leader !== asked ? (leader as NodeId) : null;
-    follow(nemesis.changed(node, isRefusal(outcome) ? null : 'unclear'));
+    this.hint = typeof leader === 'string' && leader !== recipient ? (leader as NodeId) : null;
+    follow(nemesis.changed(node, isRejection(outcome) ? null : 'unclear'));
   }
 }
 
 /** Whether the change was definitely not started: it was redirected or rejected (nodes/kernel/errors.ts). */
-function isRefusal(outcome: WireOutcome): boolean {
+function isRejection(outcome: WireOutcome): boolean {
   if (outcome.kind === 'refused') return true;
   if (outcome.kind !== 'answer') return false;
   return outcome.status === 421 || outcome.status === 400 || fieldsOf(outcome.body)['code'] === 11;

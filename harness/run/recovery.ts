@@ -10,7 +10,7 @@ import type { WireRequest } from '../../nodes/kernel/wire.ts';
 import { attemptOutcome, type AttemptOutcome } from '../client/outcome.ts';
 import { toWire } from '../client/profile.ts';
 import type { Workload } from '../generator/workload.ts';
-import type { WireOutcome } from '../contract/world.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action, Service } from '../contract/action.ts';
 import type { NemesisEvent } from '../contract/event.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
@@ -36,14 +36,14 @@ const pauseMs = 50;
 /**
  * How long a node must keep returning errors before it counts as recovered. Most elections finish within this time.
  */
-const refusalMs = 3_000;
+const errorGraceMs = 3_000;
 
 /** Picks a read-only probe. Prefers a kind that the workload uses, because the service may reject others. */
 export function probeOf({ needs }: Pick<Workload, 'needs'>, service: Service): Action | null {
-  const asked = needs.find((kinds) => kinds.every((kind) => service.knows(kind))) ?? [];
+  const needed = needs.find((kinds) => kinds.every((kind) => service.knows(kind))) ?? [];
   const kinds = ['read', 'count', 'stock', 'elements'] as const;
   const kind =
-    kinds.find((kind) => asked.includes(kind) && service.knows(kind)) ??
+    kinds.find((kind) => needed.includes(kind) && service.knows(kind)) ??
     kinds.find((kind) => service.knows(kind));
   return kind === undefined ? null : { kind, key: probeKey };
 }
@@ -52,7 +52,7 @@ export class Recovery {
   private readonly options: RecoveryOptions;
   private readonly ready = new Set<NodeId>();
   /** When each node started returning errors. */
-  private readonly refusingSinceNs = new Map<NodeId, number>();
+  private readonly failingSinceNs = new Map<NodeId, number>();
 
   constructor(options: RecoveryOptions) {
     this.options = options;
@@ -88,24 +88,24 @@ export class Recovery {
     const { probe, profile, requests } = this.options;
     const nextNs = nowNs + pauseMs * 1e6;
     if (profile.ready !== undefined) {
-      for (const node of this.awaited) this.askWhetherReady(node, profile.ready, nowNs);
+      for (const node of this.awaited) this.pollReadiness(node, profile.ready, nowNs);
       return nextNs;
     }
     if (probe === null) return nextNs;
-    for (const [node, sinceNs] of this.refusingSinceNs)
-      if (nowNs >= sinceNs + refusalMs * 1e6) this.ready.add(node);
+    for (const [node, sinceNs] of this.failingSinceNs)
+      if (nowNs >= sinceNs + errorGraceMs * 1e6) this.ready.add(node);
     const request = toWire(profile, probe);
     const { attemptTimeoutMs = 0 } = this.options;
     const timeoutMs = attemptTimeoutMs > timingsDefault.attemptTimeoutMs ? attemptTimeoutMs : probeTimeoutMs;
     for (const node of this.awaited) {
       const onOutcome = (outcome: WireOutcome): void =>
-        this.learn(node, attemptOutcome(profile, probe, outcome), outcome, nowNs);
+        this.onProbeOutcome(node, attemptOutcome(profile, probe, outcome), outcome, nowNs);
       requests.ask({ purpose: `probe ${node}`, node, request, timeoutMs, onOutcome }, nowNs);
     }
     return nextNs;
   }
 
-  private askWhetherReady(node: NodeId, request: WireRequest, nowNs: number): void {
+  private pollReadiness(node: NodeId, request: WireRequest, nowNs: number): void {
     const onOutcome = (outcome: WireOutcome): void => {
       if (outcome.kind === 'answer' && outcome.status === 200) this.ready.add(node);
     };
@@ -113,12 +113,13 @@ export class Recovery {
     this.options.requests.ask({ purpose, node, request, timeoutMs: probeTimeoutMs, onOutcome }, nowNs);
   }
 
-  private learn(node: NodeId, ended: AttemptOutcome, outcome: WireOutcome, askedNs: number): void {
-    const namesLeader = ended.kind === 'noEffect' && ended.leader !== undefined && ended.leader !== node;
-    const knowsNothing = outcome.kind === 'answer' && outcome.status === 404;
-    if (ended.kind === 'ok' || namesLeader || knowsNothing) this.ready.add(node);
+  private onProbeOutcome(node: NodeId, attempt: AttemptOutcome, outcome: WireOutcome, sentNs: number): void {
+    const namesLeader =
+      attempt.kind === 'noEffect' && attempt.leader !== undefined && attempt.leader !== node;
+    const isNotFound = outcome.kind === 'answer' && outcome.status === 404;
+    if (attempt.kind === 'ok' || namesLeader || isNotFound) this.ready.add(node);
     // A broken connection counts as an error response: the program may fail on this key or use another protocol.
-    else if (outcome.kind !== 'answer' && outcome.kind !== 'broken') this.refusingSinceNs.delete(node);
-    else if (!this.refusingSinceNs.has(node)) this.refusingSinceNs.set(node, askedNs);
+    else if (outcome.kind !== 'answer' && outcome.kind !== 'broken') this.failingSinceNs.delete(node);
+    else if (!this.failingSinceNs.has(node)) this.failingSinceNs.set(node, sentNs);
   }
 }

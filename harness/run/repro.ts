@@ -36,8 +36,8 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
     config.test === undefined ? flags : [];
   const target = describeTarget(config);
   const namesWorkload = target.flags.some(([name]) => name === 'workload');
-  const flagOrDefault: typeof flag = (name, value, usual) =>
-    flag(name, value, target.hasOwnDefaults ? null : usual);
+  const flagOrDefault: typeof flag = (name, value, defaultValue) =>
+    flag(name, value, target.hasOwnDefaults ? null : defaultValue);
   const flags = [
     ...target.flags.map(([name, value]) => flag(name, value)),
     flag('test', config.test ?? null),
@@ -69,21 +69,25 @@ function faultFlags(
 ): string[] {
   if (scheduleFile !== undefined) return [flag('schedule', scheduleFile)];
   const survived = model === undefined ? faultsDefault : survivedBy(model, options);
-  const usual = model?.faultsDefault ?? faultsDefault.filter((fault) => survived.includes(fault));
+  const defaultFaults = model?.faultsDefault ?? faultsDefault.filter((fault) => survived.includes(fault));
   return [
-    flagOrDefault('faults', faults.join(',') || 'none', usual.join(',')),
+    flagOrDefault('faults', faults.join(',') || 'none', defaultFaults.join(',')),
     flag('fault-interval', faultIntervalSeconds, runDefaults.faultIntervalSeconds),
   ];
 }
 
-function flag(name: string, value: string | number | null, usual: string | number | null = null): string {
-  return value === usual ? '' : `--${name} ${shellQuote(String(value))}`;
+function flag(
+  name: string,
+  value: string | number | null,
+  defaultValue: string | number | null = null,
+): string {
+  return value === defaultValue ? '' : `--${name} ${shellQuote(String(value))}`;
 }
 
 function optionFlags({ options, nodes, workload }: RunConfig, model: ModelDefaults | undefined): string[] {
   const defaults = model === undefined ? {} : { ...defaultOptions(model), ...model.defaultsFor?.(workload) };
-  const usual = model?.sized?.(defaults, nodes) ?? defaults;
+  const sizedDefaults = model?.sized?.(defaults, nodes) ?? defaults;
   return Object.entries(options)
-    .filter(([name, value]) => usual[name] !== value)
+    .filter(([name, value]) => sizedDefaults[name] !== value)
     .map(([name, value]) => `--set ${shellQuote(`${name}=${value}`)}`);
 }

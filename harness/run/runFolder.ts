@@ -66,15 +66,15 @@ export class RunFolder {
   }
 
   writeConfig(config: RunConfig): void {
-    writeWhole(this.paths.config, `${JSON.stringify(config, null, 2)}\n`);
+    writeAtomically(this.paths.config, `${JSON.stringify(config, null, 2)}\n`);
   }
 
   writeResults(results: Results): void {
-    writeWhole(this.paths.results, `${JSON.stringify(results, null, 2)}\n`);
+    writeAtomically(this.paths.results, `${JSON.stringify(results, null, 2)}\n`);
   }
 
   writeReport(html: string): void {
-    writeWhole(this.paths.report, html);
+    writeAtomically(this.paths.report, html);
   }
 }
 
@@ -185,7 +185,7 @@ function pointTo(folder: string, latest: string): void {
 }
 
 /** Writes a file atomically. */
-export function writeWhole(file: string, text: string): void {
+export function writeAtomically(file: string, text: string): void {
   const temporary = `${file}.partial`;
   writing(file, () => {
     writeFileSync(temporary, text);
@@ -196,9 +196,9 @@ export function writeWhole(file: string, text: string): void {
 /** The lines of an append-only file. Truncates a partial last line, left by a crash, so that appending can continue. */
 export function recoverLines(file: string): readonly string[] {
   const text = readFileSync(file, 'utf8');
-  const whole = text.slice(0, text.lastIndexOf('\n') + 1);
-  if (whole.length < text.length) truncateSync(file, Buffer.byteLength(whole));
-  return whole.split('\n').slice(0, -1);
+  const complete = text.slice(0, text.lastIndexOf('\n') + 1);
+  if (complete.length < text.length) truncateSync(file, Buffer.byteLength(complete));
+  return complete.split('\n').slice(0, -1);
 }
 
 function writing<T>(path: string, write: () => T): T {

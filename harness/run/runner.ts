@@ -1,6 +1,6 @@
 /**
  * A run as a state machine without I/O: it consumes reports from a runtime and emits commands
- * (harness/contract/world.ts). It drives the clients and the nemesis through these phases:
+ * (harness/contract/runtime.ts). It drives the clients and the nemesis through these phases:
  *
  *   warm-up → faults → heal → recovery → final reads → done
  *   └── the main generator ──┘    └ no new operations; the open ones end ┘
@@ -8,7 +8,7 @@
  * A missing report cannot hang it, because attempts, action batches and phases all have deadlines. It is
  * deterministic: the same reports produce the same commands.
  */
-import type { Settling } from '../../nodes/kernel/model.ts';
+import type { ConvergenceTiming } from '../../nodes/kernel/model.ts';
 import { createPrng } from '../../nodes/kernel/prng.ts';
 import { rosterOf } from '../../nodes/kernel/roster.ts';
 import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
@@ -18,29 +18,29 @@ import { keyValueProfile } from '../client/profiles/keyValue.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { NemesisEvent } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
-import type { Command, Report, Run } from '../contract/world.ts';
+import type { Command, Report, Run } from '../contract/runtime.ts';
 import { faultyPhase } from '../faults/schedule.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
-import type { Lead, Next } from './lead.ts';
+import type { Director, Next } from './director.ts';
 import { probeOf, Recovery } from './recovery.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { sessionsFor, settlingFor } from './sessions.ts';
-import { type TimerName, WorldPort } from './worldPort.ts';
+import { type TimerName, RuntimePort } from './runtimePort.ts';
 
 export class Runner implements Run {
   private readonly config: RunConfig;
   private readonly timings: RunTimings;
   /** How long replicas get to converge, if convergence is checked. */
-  private readonly settling: Settling | undefined;
+  private readonly settling: ConvergenceTiming | undefined;
   /** Recorded only if the checkers depend on it. */
   private readonly proxies: NemesisEvent | undefined;
-  private readonly port = new WorldPort();
+  private readonly port = new RuntimePort();
   private readonly clients: ClientPool;
   private readonly faults: FaultInjection;
   private readonly recovery: Recovery;
   /** If set, drives the main phase instead of the generator and the schedule. */
-  private readonly lead: Lead | undefined;
+  private readonly director: Director | undefined;
   /** Requests outside the history. */
   private readonly requests: BackgroundRequests;
   private readonly warnings: string[] = [];
@@ -82,8 +82,8 @@ export class Runner implements Run {
       record: (op) => {
         port.record(op);
         // A directed test picks the node for each request, so its acknowledgements do not reveal the leader.
-        if (this.lead === undefined) this.faults.leaderWatch.observe(op);
-        else this.lead.hear(op);
+        if (this.director === undefined) this.faults.leaderWatch.observe(op);
+        else this.director.hear(op);
       },
       send,
       setTimer: (thread, atNs) => timers.set(thread, atNs),
@@ -112,15 +112,15 @@ export class Runner implements Run {
     });
     const { clients, faults, settling } = this;
     const members = all.filter((node) => !fronts.includes(node));
-    this.lead = options.lead?.({ port, clients, faults, requests, members, entrances, settling });
+    this.director = options.lead?.({ port, clients, faults, requests, members, entrances, settling });
   }
 
   on(report: Report, nowNs: number): readonly Command[] {
     if (this.phase === 'done') return [];
     this.port.advance(nowNs);
-    this.take(report);
-    this.takeTimers();
-    this.goOn();
+    this.handle(report);
+    this.fireTimers();
+    this.advance();
     return this.port.take();
   }
 
@@ -138,16 +138,16 @@ export class Runner implements Run {
       leader,
       term,
       probes: { ...this.clients.probes, 'leader-changes': changes, elections },
-      warnings: [...this.faults.warnings, ...(this.lead?.warnings ?? []), ...this.warnings],
+      warnings: [...this.faults.warnings, ...(this.director?.warnings ?? []), ...this.warnings],
     };
   }
 
-  private take(report: Report): void {
+  private handle(report: Report): void {
     switch (report.kind) {
       case 'start':
         return this.start();
       case 'wake':
-        return this.port.woken();
+        return this.port.onWake();
       case 'outcome':
         if (!this.clients.onOutcome(report.id, report.outcome, this.port.nowNs))
           this.requests.onOutcome(report.id, report.outcome);
@@ -160,7 +160,7 @@ export class Runner implements Run {
         return this.faults.onExited(report.node, report.why);
       case 'breakpoint-set':
       case 'message':
-        return this.lead?.onBreakpoint(report);
+        return this.director?.onBreakpoint(report);
       case 'interrupt':
         this.interrupted = true;
         if (this.isMainPhase) return this.heal();
@@ -176,7 +176,7 @@ export class Runner implements Run {
   }
 
   /** Handles every timer that is due. */
-  private takeTimers(): void {
+  private fireTimers(): void {
     const { nowNs, timers } = this.port;
     for (let name = timers.takeDue(nowNs); name !== null; name = timers.takeDue(nowNs)) this.onTimer(name);
   }
@@ -214,13 +214,15 @@ export class Runner implements Run {
   }
 
   /** Invokes all operations that are ready, and enters the next phase once the current one has no work left. */
-  private goOn(): void {
+  private advance(): void {
     switch (this.phase) {
       case 'warm-up':
       case 'faults':
-        return this.follow((this.lead ?? this.clients).dispatch(this.port.nowNs), () => this.heal());
+        return this.scheduleNext((this.director ?? this.clients).dispatch(this.port.nowNs), () =>
+          this.heal(),
+        );
       case 'final-reads':
-        return this.follow(this.clients.dispatch(this.port.nowNs), () => this.finish());
+        return this.scheduleNext(this.clients.dispatch(this.port.nowNs), () => this.finish());
       case 'recovery':
         if (this.clients.busy > 0 || !(this.recovery.recovered || this.recoveryOverdue)) return;
         return this.startFinalReads();
@@ -230,7 +232,7 @@ export class Runner implements Run {
     }
   }
 
-  private follow(next: Next, done: () => void): void {
+  private scheduleNext(next: Next, done: () => void): void {
     if (next === 'done') done();
     else this.port.timers.set('generator', next.untilNs);
   }
@@ -258,15 +260,15 @@ export class Runner implements Run {
     const { port, clients } = this;
     for (const event of this.recovery.events) clients.recordNemesis(event, port.nowNs);
     if (this.recoveryOverdue && clients.succeeded === 0) return this.finish();
-    if (this.lead?.readsAll === true && this.settling === undefined) return this.finish();
+    if (this.director?.readsAll === true && this.settling === undefined) return this.finish();
     if (this.proxies !== undefined) clients.recordNemesis(this.proxies, port.nowNs);
     this.phase = 'final-reads';
-    const answerMs = this.timings.finalReadsTimeoutMs;
-    const endNs = port.inMs(answerMs + (this.settling?.deadlineMs ?? 0));
+    const responseMs = this.timings.finalReadsTimeoutMs;
+    const endNs = port.inMs(responseMs + (this.settling?.deadlineMs ?? 0));
     this.finalReads = { endNs, before: clients.succeeded };
-    port.timers.set('phase', port.inMs(answerMs));
+    port.timers.set('phase', port.inMs(responseMs));
     clients.startFinalReads();
-    this.goOn();
+    this.advance();
   }
 
   private finish(): void {

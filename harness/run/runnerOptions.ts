@@ -4,7 +4,7 @@ import type { Claim, Front, MembershipRequests, System, OptionValues } from '../
 import type { RunConfig } from '../contract/config.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
-import type { Lead, LedRun } from './lead.ts';
+import type { Director, DirectedRun } from './director.ts';
 
 export interface RunnerOptions {
   readonly config: RunConfig;
@@ -29,7 +29,7 @@ export interface RunnerOptions {
   readonly profile?: ApiProfile;
   readonly timings?: Partial<RunTimings>;
   /** Drives the run until healing, in place of the workload's generator and the schedule. */
-  readonly lead?: (run: LedRun) => Lead;
+  readonly lead?: (run: DirectedRun) => Director;
 }
 
 export interface RunTimings {

@@ -1,5 +1,5 @@
 /** Client behavior for the guarantee being checked: session affinity, and how long final reads continue. */
-import type { Claim, Guarantee, Sessions, Settling } from '../../nodes/kernel/model.ts';
+import type { Claim, Guarantee, Sessions, ConvergenceTiming } from '../../nodes/kernel/model.ts';
 import { implies } from '../verdict/levels.ts';
 
 /**
@@ -8,14 +8,14 @@ import { implies } from '../verdict/levels.ts';
  */
 export function sessionsFor(
   claim: Pick<Claim, 'guarantees' | 'sessions'> | undefined,
-  asked: Guarantee | null,
+  requested: Guarantee | null,
 ): Sessions {
-  const isClaimed = asked === null || claim?.guarantees.some((level) => implies(level, asked));
+  const isClaimed = requested === null || claim?.guarantees.some((level) => implies(level, requested));
   return (isClaimed ? claim?.sessions : undefined) ?? 'roaming';
 }
 
 /** In milliseconds. Stores that replicate in the background do so several times a second. */
-const settlingDefault: Settling = { intervalMs: 500, deadlineMs: 10_000 };
+const settlingDefault: ConvergenceTiming = { intervalMs: 500, deadlineMs: 10_000 };
 
 /**
  * How often and for how long final reads repeat until all nodes agree. The claim normally sets this. Convergence can
@@ -23,18 +23,18 @@ const settlingDefault: Settling = { intervalMs: 500, deadlineMs: 10_000 };
  */
 export function settlingFor(
   claim: Pick<Claim, 'converges'> | undefined,
-  asked: Guarantee | null,
-): Settling | undefined {
-  return claim?.converges ?? (asked === 'convergence' ? settlingDefault : undefined);
+  requested: Guarantee | null,
+): ConvergenceTiming | undefined {
+  return claim?.converges ?? (requested === 'convergence' ? settlingDefault : undefined);
 }
 
 /** Warns if the claim requires clients to stay on one node but they moved, so the run says nothing about it. */
 export function roamingWarnings(
   claim: Pick<Claim, 'guarantees' | 'sessions'>,
-  asked: Guarantee | null,
+  requested: Guarantee | null,
 ): readonly string[] {
-  const staysIfClaimed = claim.sessions !== undefined && claim.sessions !== 'roaming';
-  if (asked === null || !staysIfClaimed || sessionsFor(claim, asked) !== 'roaming') return [];
+  const needsStickySessions = claim.sessions !== undefined && claim.sessions !== 'roaming';
+  if (requested === null || !needsStickySessions || sessionsFor(claim, requested) !== 'roaming') return [];
   return [
     `the claim (${claim.guarantees.join(', ')}) was not checked: it applies only to clients that stay on one node, and these clients moved`,
   ];

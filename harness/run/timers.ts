@@ -63,17 +63,17 @@ export class Timers<K> {
   private push(atNs: number, timer: Timer<K>): void {
     const { timesNs, entries } = this;
     timer.queuedNs = atNs;
-    let place = entries.length;
-    while (place > 0) {
-      const above = (place - 1) >> 1;
-      const aboveNs = timesNs[above] as number;
-      if (aboveNs <= atNs) break;
-      timesNs[place] = aboveNs;
-      entries[place] = entries[above] as Timer<K>;
-      place = above;
+    let index = entries.length;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
+      const parentNs = timesNs[parent] as number;
+      if (parentNs <= atNs) break;
+      timesNs[index] = parentNs;
+      entries[index] = entries[parent] as Timer<K>;
+      index = parent;
     }
-    timesNs[place] = atNs;
-    entries[place] = timer;
+    timesNs[index] = atNs;
+    entries[index] = timer;
   }
 
   private pop(): Timer<K> {
@@ -83,17 +83,17 @@ export class Timers<K> {
     const last = entries.pop() as Timer<K>;
     const { length } = entries;
     if (length === 0) return first;
-    let place = 0;
+    let index = 0;
     for (;;) {
-      let below = 2 * place + 1;
-      if (below + 1 < length && (timesNs[below + 1] as number) < (timesNs[below] as number)) below++;
-      if (below >= length || (timesNs[below] as number) >= lastNs) break;
-      timesNs[place] = timesNs[below] as number;
-      entries[place] = entries[below] as Timer<K>;
-      place = below;
+      let child = 2 * index + 1;
+      if (child + 1 < length && (timesNs[child + 1] as number) < (timesNs[child] as number)) child++;
+      if (child >= length || (timesNs[child] as number) >= lastNs) break;
+      timesNs[index] = timesNs[child] as number;
+      entries[index] = entries[child] as Timer<K>;
+      index = child;
     }
-    timesNs[place] = lastNs;
-    entries[place] = last;
+    timesNs[index] = lastNs;
+    entries[index] = last;
     return first;
   }
 }

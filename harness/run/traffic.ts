@@ -19,7 +19,7 @@ export function trafficOf({ valid, probes, operations, checkers }: Results): Tra
   };
 }
 
-interface Figure {
+interface Metric {
   readonly meaning: string;
   readonly of: (traffic: Traffic) => number | null;
   readonly told: (value: number) => string;
@@ -27,7 +27,7 @@ interface Figure {
 
 const milliseconds = (value: number): string => `${Math.round(value)} ms`;
 
-const figures: Readonly<Record<string, Figure>> = {
+const metrics: Readonly<Record<string, Metric>> = {
   'msgs-per-op': {
     meaning: 'messages per operation',
     of: ({ messagesPerOperation }) => messagesPerOperation,
@@ -50,7 +50,7 @@ const figures: Readonly<Record<string, Figure>> = {
   },
 };
 
-export const figureNames = Object.keys(figures);
+export const metricNames = Object.keys(metrics);
 
 export interface Threshold {
   readonly name: string;
@@ -71,14 +71,14 @@ const signs = {
 } as const;
 
 /** Parses a condition such as `msgs-per-op>30`. Throws UsageError if it is invalid. */
-export function thresholdIn(text: string): Threshold {
+export function parseThreshold(text: string): Threshold {
   const [, name = '', sign = '', amount = '', unit = ''] =
     /^\s*([\w-]+)\s*(>=?|<=?)\s*(\d+\.?\d*)\s*(ms|s|%|)\s*$/.exec(text) ?? [];
-  if (!Object.hasOwn(figures, name)) {
-    const nearest = closest(name, figureNames);
+  if (!Object.hasOwn(metrics, name)) {
+    const nearest = closest(name, metricNames);
     throw new UsageError(
       `--fail-if: '${text}' is not a valid condition${nearest === null ? '' : `; did you mean ${nearest}?`}. ` +
-        `Use one of ${figureNames.join(', ')}, then >, >=, < or <=, and a number, as in 'msgs-per-op>30'`,
+        `Use one of ${metricNames.join(', ')}, then >, >=, < or <=, and a number, as in 'msgs-per-op>30'`,
     );
   }
   const bound = Number(`${amount}e${exponents[unit] ?? 0}`);
@@ -87,9 +87,9 @@ export function thresholdIn(text: string): Threshold {
 }
 
 /** Describes each missed threshold. A threshold on a metric that was not measured counts as missed. */
-export function missedOf(traffic: Traffic, thresholds: readonly Threshold[]): readonly string[] {
+export function missedThresholds(traffic: Traffic, thresholds: readonly Threshold[]): readonly string[] {
   return thresholds.flatMap(({ name, wanted, isMissed }) => {
-    const { of, told } = figures[name] as Figure;
+    const { of, told } = metrics[name] as Metric;
     const value = of(traffic);
     if (value === null) return [`${name} was not measured; required: ${wanted}`];
     return isMissed(value) ? [`${name} is ${told(value)}; required: ${wanted}`] : [];

@@ -6,7 +6,7 @@
 import { fieldsOf, isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
-import { type Output, type SequentialSpec, isRefusal } from './spec.ts';
+import { type Output, type SequentialSpec, isRejection } from './spec.ts';
 
 /** The balance of each account. */
 export type BankState = ReadonlyMap<string, number>;
@@ -54,7 +54,7 @@ const onCredit: CanPay = () => true;
 function transfer(state: BankState, value: Json, output: Output, canPay: CanPay): BankState | 'inconsistent' {
   const { from, to, amount } = transferOf(value);
   const balance = state.get(from) ?? 0;
-  if (isRefusal(output)) return mayBeLess(balance, amount) ? state : 'inconsistent';
+  if (isRejection(output)) return mayBeLess(balance, amount) ? state : 'inconsistent';
   if (!canPay(balance, amount)) return 'inconsistent';
   const after = new Map(state).set(from, plus(balance, -amount));
   return after.set(to, plus(after.get(to) ?? 0, amount));

@@ -5,7 +5,7 @@
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation } from './describe.ts';
-import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
+import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
 
 function amount(value: Json): number {
   if (typeof value !== 'number')
@@ -42,7 +42,7 @@ export const counter: SequentialSpec<number> = {
 function stepBounded(state: number, input: Input, output: Output): number | 'inconsistent' {
   if (input.f !== 'add') return step(state, input, output);
   const after = plus(state, amount(input.value));
-  if (isRefusal(output)) return mayBeLess(state, -amount(input.value)) ? state : 'inconsistent';
+  if (isRejection(output)) return mayBeLess(state, -amount(input.value)) ? state : 'inconsistent';
   return after < 0 && amount(input.value) < 0 ? 'inconsistent' : after;
 }
 

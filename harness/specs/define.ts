@@ -77,7 +77,7 @@ export function defineSpec<S extends Json>(definition: SpecDefinition<S>): Seque
     step(state, input, output) {
       frozen.of(input.value, 'the input');
       if (output !== 'unknown') frozen.of(output.value, 'the output');
-      const after = untouched(() => definition.step(state, input, output));
+      const after = runReadOnly(() => definition.step(state, input, output));
       if (after === 'inconsistent') return after;
       const next = frozen.of(after, 'the state returned by step');
       const isObserver = observers.includes(input.f);
@@ -137,7 +137,7 @@ function problemsOf(definition: SpecDefinition<Json>): string[] {
 }
 
 /** Runs a step, and throws a clearer error if it tries to mutate a frozen value. */
-function untouched<T>(step: () => T): T {
+function runReadOnly<T>(step: () => T): T {
   try {
     return step();
   } catch (error) {

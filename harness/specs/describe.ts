@@ -5,16 +5,16 @@ import type { Input, Output } from './spec.ts';
 
 /** Formats a value for display. Omits quotes where that is unambiguous, and elides the middle of long values. */
 export function describeValue(value: Json): string {
-  return withoutMiddle(wholeValue(value));
+  return elideMiddle(formatValue(value));
 }
 
 /** Like `describeValue`, but never shortened. */
-export function wholeValue(value: Json): string {
+export function formatValue(value: Json): string {
   if (typeof value === 'string') return isName(value) ? value : exactText(value);
   if (!isObject(value)) return exactText(value);
   const fields = Object.entries(value);
   if (!fields.every(([name, field]) => isName(name) && isPlain(field))) return exactText(value);
-  return `{${fields.map(([name, field]) => `${name}: ${wholeValue(field)}`).join(', ')}}`;
+  return `{${fields.map(([name, field]) => `${name}: ${formatValue(field)}`).join(', ')}}`;
 }
 
 const lengthMax = 240;
@@ -22,7 +22,7 @@ const lengthMax = 240;
 const endLength = 80;
 
 /** Elides the middle of a long text; the history has it in full. Never splits a surrogate pair. */
-export function withoutMiddle(text: string): string {
+export function elideMiddle(text: string): string {
   if (text.length <= lengthMax) return text;
   const head = text.slice(0, lengthMax - endLength).replace(/[\ud800-\udbff]$/, '');
   const tail = text.slice(-endLength).replace(/^[\udc00-\udfff]/, '');
@@ -34,9 +34,9 @@ function isName(text: string): boolean {
 }
 
 /** Formats an operation's input in full: `5`, `3 of p0 in EU-WEST`, `5 from a0 to a1`, `append x 1, r y`. */
-export function describeAsked({ f, value }: Input): string {
-  if (f === 'txn') return describeMicros(value, false) ?? wholeValue(value);
-  return describeSale(value) ?? describeTransfer(value) ?? wholeValue(value);
+export function describeInput({ f, value }: Input): string {
+  if (f === 'txn') return describeMicros(value, false) ?? formatValue(value);
+  return describeSale(value) ?? describeTransfer(value) ?? formatValue(value);
 }
 
 /** Formats a product with its optional quantity and region. Returns undefined for any other value. */
@@ -45,9 +45,9 @@ function describeSale(value: Json): string | undefined {
   const { producto_id: product, cantidad: units, region, ...others } = value;
   if (product === undefined || Object.keys(others).length > 0) return undefined;
   return [
-    ...(units === undefined ? [] : [`${wholeValue(units)} of`]),
-    wholeValue(product),
-    ...(region === undefined ? [] : [`in ${wholeValue(region)}`]),
+    ...(units === undefined ? [] : [`${formatValue(units)} of`]),
+    formatValue(product),
+    ...(region === undefined ? [] : [`in ${formatValue(region)}`]),
   ].join(' ');
 }
 
@@ -58,17 +58,17 @@ export function isSaleOf(value: Json, product: string): boolean {
 }
 
 /** Formats a response. For a sale, shows only the quantity, because the request already names the product. */
-export function describeAnswer(value: Json): string {
-  if (describeSale(value) === undefined) return wholeValue(value);
+export function describeOutput(value: Json): string {
+  if (describeSale(value) === undefined) return formatValue(value);
   const { cantidad: units } = fieldsOf(value);
-  return wholeValue(units ?? value);
+  return formatValue(units ?? value);
 }
 
 /** Formats a bank transfer. Returns undefined for any other value. */
 function describeTransfer(value: Json): string | undefined {
   const [amount, from, to] = valuesOf(value, ['amount', 'from', 'to']) ?? [];
   if (amount === undefined || from === undefined || to === undefined) return undefined;
-  return `${wholeValue(amount)} from ${wholeValue(from)} to ${wholeValue(to)}`;
+  return `${formatValue(amount)} from ${formatValue(from)} to ${formatValue(to)}`;
 }
 
 /** The values of these fields, or undefined unless the object has exactly these fields. */
@@ -80,26 +80,24 @@ function valuesOf(value: Json, names: readonly string[]): Json[] | undefined {
     : undefined;
 }
 
-/** `append x 1, r y → [2]`, with read results only if `isAnswered`. Undefined if the value is not a transaction. */
-export function describeMicros(value: Json, isAnswered: boolean): string | undefined {
+/** `append x 1, r y → [2]`, with read results only if `hasOutput`. Undefined if the value is not a transaction. */
+export function describeMicros(value: Json, hasOutput: boolean): string | undefined {
   if (!Array.isArray(value) || value.length === 0) return undefined;
   const texts = (value as readonly Json[]).map((micro) => {
     if (!Array.isArray(micro) || micro.length < 2 || micro.length > 3) return undefined;
     const [f = null, key = null, argument = null] = micro as readonly Json[];
-    if (f === 'r') return `r ${wholeValue(key)}${isAnswered ? ` → ${wholeValue(argument)}` : ''}`;
-    return f === 'append' || f === 'w' ? `${f} ${wholeValue(key)} ${wholeValue(argument)}` : undefined;
+    if (f === 'r') return `r ${formatValue(key)}${hasOutput ? ` → ${formatValue(argument)}` : ''}`;
+    return f === 'append' || f === 'w' ? `${f} ${formatValue(key)} ${formatValue(argument)}` : undefined;
   });
   return texts.includes(undefined) ? undefined : texts.join(', ');
 }
 
 /** `write(5)`, `read() → 3`, `dequeue() → ?` when the outcome is unknown. */
 export function describeOperation(input: Input, output: Output): string {
-  const asked = `${input.f}(${input.value === null ? '' : withoutMiddle(describeAsked(input))})`;
-  if (output === 'unknown') return `${asked} → ?`;
+  const call = `${input.f}(${input.value === null ? '' : elideMiddle(describeInput(input))})`;
+  if (output === 'unknown') return `${call} → ?`;
   const repeats = JSON.stringify(output.value) === JSON.stringify(input.value);
-  return repeats && input.value !== null
-    ? asked
-    : `${asked} → ${withoutMiddle(describeAnswer(output.value))}`;
+  return repeats && input.value !== null ? call : `${call} → ${elideMiddle(describeOutput(output.value))}`;
 }
 
 const isPlain = (value: Json): value is null | boolean | number | string =>

@@ -11,10 +11,10 @@ import type { Input, Output, SequentialSpec } from './spec.ts';
 export type FencedLockState = number;
 
 /** The token in an acquire response: a number, or a `token` or `fence` field. Undefined if there is none. */
-export function tokenOf(answer: Json): number | undefined {
-  if (typeof answer === 'number') return answer;
-  if (!isObject(answer)) return undefined;
-  const { fence, token = fence } = answer;
+export function tokenOf(response: Json): number | undefined {
+  if (typeof response === 'number') return response;
+  if (!isObject(response)) return undefined;
+  const { fence, token = fence } = response;
   return typeof token === 'number' ? token : undefined;
 }
 

@@ -23,7 +23,7 @@ import { writeOrder } from './writeOrder.ts';
 
 export { defineSpec, type SpecDefinition } from './define.ts';
 export { whyNotInitial } from './initial.ts';
-export { olderBankOf } from './olderBank.ts';
+export { preexistingBankOf } from './preexistingBank.ts';
 export { determinised, type NondeterministicSpec } from './nondeterministic.ts';
 
 /** All built-in specs. If a history's operations fit several, the first is used. */

@@ -5,7 +5,7 @@
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
-import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
+import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
 
 /** The units in stock per shelf, with one shelf per product. */
 export type InventoryState = ReadonlyMap<string, number>;
@@ -31,12 +31,12 @@ export function lotOf(value: Json): Lot | undefined {
 }
 
 /** The units that a read returned, as a number or in the field `cantidad`. Undefined for anything else. */
-export function unitsRead(answer: Json): number | undefined {
-  if (answer === null) return 0;
-  return typeof answer === 'boolean' || typeof answer === 'string' ? undefined : lotOf(answer)?.units;
+export function unitsRead(response: Json): number | undefined {
+  if (response === null) return 0;
+  return typeof response === 'boolean' || typeof response === 'string' ? undefined : lotOf(response)?.units;
 }
 
-function known<T>(found: T | undefined, value: Json): T {
+function required<T>(found: T | undefined, value: Json): T {
   if (found === undefined)
     throw new TypeError(
       `an inventory quantity must be a number or {"cantidad": N}, not ${JSON.stringify(value)}`,
@@ -48,16 +48,16 @@ const withUnits = (state: InventoryState, shelf: string, units: number): Invento
   new Map(state).set(shelf, units);
 
 function step(state: InventoryState, { f, value }: Input, output: Output): InventoryState | 'inconsistent' {
-  const { shelf, units } = known(lotOf(value), value);
+  const { shelf, units } = required(lotOf(value), value);
   const left = state.get(shelf) ?? 0;
   switch (f) {
     case 'restock':
       return withUnits(state, shelf, plus(left, units));
     case 'sell':
-      if (isRefusal(output)) return mayBeLess(left, units) ? state : 'inconsistent';
+      if (isRejection(output)) return mayBeLess(left, units) ? state : 'inconsistent';
       return left < units ? 'inconsistent' : withUnits(state, shelf, plus(left, -units));
     case 'read':
-      return output === 'unknown' || sameAmount(known(unitsRead(output.value), output.value), left)
+      return output === 'unknown' || sameAmount(required(unitsRead(output.value), output.value), left)
         ? state
         : 'inconsistent';
     default:
@@ -69,7 +69,7 @@ function step(state: InventoryState, { f, value }: Input, output: Output): Inven
 function init(initial: Json = null): InventoryState {
   if (initial === null) return new Map();
   const lots = (Array.isArray(initial) ? (initial as readonly Json[]) : [initial]).map((value) =>
-    known(lotOf(value), value),
+    required(lotOf(value), value),
   );
   return lots.reduce<InventoryState>(
     (state, { shelf, units }) => withUnits(state, shelf, plus(state.get(shelf) ?? 0, units)),

@@ -12,7 +12,7 @@ import {
   type Output,
   type SequentialSpec,
   type Values,
-  isRefusal,
+  isRejection,
 } from './spec.ts';
 
 const absent: Cell = { value: null };
@@ -25,7 +25,7 @@ function cell(value: Json): Cell {
   return isEmpty(value) ? absent : { value };
 }
 
-const present = (value: Json): Json => cell(value).value;
+const normalize = (value: Json): Json => cell(value).value;
 
 function textOf(value: Json): string {
   if (value !== null && typeof value !== 'string')
@@ -34,13 +34,13 @@ function textOf(value: Json): string {
 }
 
 function get(state: Cell, output: Output): Cell | 'inconsistent' {
-  return output === 'unknown' || sameValue(state.value, present(output.value)) ? state : 'inconsistent';
+  return output === 'unknown' || sameValue(state.value, normalize(output.value)) ? state : 'inconsistent';
 }
 
 /** A cas in which an empty string or list means an absent key, as in the other operations. */
 function cas(state: Cell, input: Input, output: Output): Cell | 'inconsistent' {
   const [from, to] = casOf(input.value);
-  return stepCas(state, { f: 'cas', value: [present(from), present(to)] }, output);
+  return stepCas(state, { f: 'cas', value: [normalize(from), normalize(to)] }, output);
 }
 
 function stepKv(state: Cell, input: Input, output: Output): Cell | 'inconsistent' {
@@ -63,9 +63,9 @@ function stepKv(state: Cell, input: Input, output: Output): Cell | 'inconsistent
 function valuesOfKv(input: Input, output: Output): Values | undefined {
   switch (input.f) {
     case 'get':
-      return output === 'unknown' ? {} : { seen: present(output.value) };
+      return output === 'unknown' ? {} : { seen: normalize(output.value) };
     case 'put':
-      return { left: present(input.value) };
+      return { left: normalize(input.value) };
     case 'delete':
       return { left: null };
     default:
@@ -147,7 +147,7 @@ export const kv: SequentialSpec<Cell> = {
   accesses: { get: 'read', put: 'write', delete: 'clear', cas: 'cas' },
   emptyIsAbsent: true,
   describe: (input, output) =>
-    input.f === 'cas' && isRefusal(output)
+    input.f === 'cas' && isRejection(output)
       ? `cas(${describeValue(input.value)}) did not match`
       : describeOperation(input, output),
   values: valuesOfKv,

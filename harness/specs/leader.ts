@@ -7,15 +7,15 @@ import { describeOperation, nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
 /** A leader and term reported to a client. */
-export interface Sighting {
+export interface LeaderObservation {
   readonly leader: Json;
   readonly term: Json;
 }
 
 /** Parses a response. Returns undefined if it lacks a leader or a term, in which case it constrains nothing. */
-export function sightingOf(answer: Json): Sighting | undefined {
-  if (!isObject(answer)) return undefined;
-  const { leader = null, term = null } = answer;
+export function observationOf(response: Json): LeaderObservation | undefined {
+  if (!isObject(response)) return undefined;
+  const { leader = null, term = null } = response;
   return leader === null || term === null ? undefined : { leader, term };
 }
 
@@ -24,10 +24,10 @@ export type LeaderState = ReadonlyMap<string, string>;
 
 function step(state: LeaderState, { f }: Input, output: Output): LeaderState | 'inconsistent' {
   if (f !== 'leader') throw new TypeError(`leader has no operation '${f}'`);
-  const sighting = output === 'unknown' ? undefined : sightingOf(output.value);
-  if (!sighting) return state;
-  const term = nameOfValue(sighting.term);
-  const name = nameOfValue(sighting.leader);
+  const observation = output === 'unknown' ? undefined : observationOf(output.value);
+  if (!observation) return state;
+  const term = nameOfValue(observation.term);
+  const name = nameOfValue(observation.leader);
   const known = state.get(term);
   if (known === undefined) return new Map([...state, [term, name]]);
   return known === name ? state : 'inconsistent';

@@ -3,7 +3,7 @@
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
-import { type Footprint, type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
+import { type Footprint, type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
 
 /** `by` is the owner's name; absent when the lock is free. */
 export interface LockState {
@@ -16,10 +16,10 @@ function step(state: LockState, { f, value }: Input, output: Output): LockState 
   const holds = state.by !== undefined && sameValue(state.by, value);
   switch (f) {
     case 'acquire':
-      if (isRefusal(output)) return state.by === undefined ? 'inconsistent' : state;
+      if (isRejection(output)) return state.by === undefined ? 'inconsistent' : state;
       return state.by === undefined ? { by: value } : 'inconsistent';
     case 'release':
-      if (isRefusal(output)) return holds ? 'inconsistent' : state;
+      if (isRejection(output)) return holds ? 'inconsistent' : state;
       return holds ? free : 'inconsistent';
     default:
       throw new TypeError(`a lock has no operation '${f}'`);
@@ -30,9 +30,9 @@ function footprint({ f, value }: Input, output: Output): Footprint<LockState> {
   const held: LockState = { by: value };
   switch (f) {
     case 'acquire':
-      return isRefusal(output) ? { avoids: free } : { needs: free, leaves: held };
+      return isRejection(output) ? { avoids: free } : { needs: free, leaves: held };
     case 'release':
-      return isRefusal(output) ? { avoids: held } : { needs: held, leaves: free };
+      return isRejection(output) ? { avoids: held } : { needs: held, leaves: free };
     default:
       throw new TypeError(`a lock has no operation '${f}'`);
   }

@@ -86,18 +86,19 @@ function fits([low, high, message]: Entry, shown: Numbered | undefined): boolean
 }
 
 function step([messages, committed]: LogState, { f, value }: Input, output: Output): readonly LogState[] {
-  const holding = (ways: readonly Messages[]): LogState[] => ways.map((way) => [way, committed]);
+  const statesOf = (candidates: readonly Messages[]): LogState[] =>
+    candidates.map((candidate) => [candidate, committed]);
   switch (f) {
     case 'send': {
       const offset = output === 'unknown' ? null : parseOffset(output.value, 'the result of send');
       const place = offset === null ? null : jsonOf(offset);
-      return holding(inOrder([...messages, [place, place, value]]));
+      return statesOf(inOrder([...messages, [place, place, value]]));
     }
     case 'poll': {
       const from = parseOffset(value, 'the argument of poll');
       const page = output === 'unknown' ? undefined : pageOf(output.value);
       if (output === 'unknown') return [[messages, committed]];
-      if (page !== undefined) return holding(polled(messages, from, page));
+      if (page !== undefined) return statesOf(polled(messages, from, page));
       throw new TypeError(`poll must return [[offset, message]…], not ${JSON.stringify(output.value)}`);
     }
     case 'commit':
@@ -114,7 +115,7 @@ function step([messages, committed]: LogState, { f, value }: Input, output: Outp
   }
 }
 
-const nothing: LogState = [[], null];
+const emptyLog: LogState = [[], null];
 
 export const log: SequentialSpec<readonly LogState[]> = {
   ...determinised<LogState>({
@@ -130,7 +131,7 @@ export const log: SequentialSpec<readonly LogState[]> = {
       { f: 'commit', invoked: 'the offset up to which messages were processed', answered: 'anything' },
       { f: 'committed', invoked: 'null', answered: 'the offset that was committed; null when there is none' },
     ],
-    init: () => [nothing],
+    init: () => [emptyLog],
     step,
     observers: ['poll', 'committed'],
   }),

@@ -32,11 +32,11 @@ export const least = (one: Offset, other: Offset): Offset => (other < one ? othe
 export const greatest = (one: Offset, other: Offset): Offset => (other > one ? other : one);
 
 /** Parses a poll response, treating null as empty. Returns undefined unless it is a list of [offset, message]. */
-export function pageOf(answer: Json): readonly Numbered[] | undefined {
-  if (answer === null) return [];
-  if (!Array.isArray(answer)) return undefined;
+export function pageOf(response: Json): readonly Numbered[] | undefined {
+  if (response === null) return [];
+  if (!Array.isArray(response)) return undefined;
   const page: Numbered[] = [];
-  for (const pair of answer as readonly Json[]) {
+  for (const pair of response as readonly Json[]) {
     if (!Array.isArray(pair) || pair.length !== 2) return undefined;
     const [given = null, message = null] = pair as readonly Json[];
     const offset = offsetOf(given);

@@ -6,7 +6,7 @@
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { tokenOf } from './fencedLock.ts';
-import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
+import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
 
 export interface OwnerLockState {
   /** The number of acquisitions not yet released. 0 if the lock is free. */
@@ -18,9 +18,9 @@ export interface OwnerLockState {
 }
 
 /** The owner in a response, `{client}` or `{owner}`. Undefined if there is none. */
-export function ownerIn(answer: Json): Json | undefined {
-  if (!isObject(answer)) return undefined;
-  const { client, owner = client } = answer;
+export function ownerIn(response: Json): Json | undefined {
+  if (!isObject(response)) return undefined;
+  const { client, owner = client } = response;
   return owner === null ? undefined : owner;
 }
 
@@ -36,7 +36,7 @@ function acquire(
   isReentrant: boolean,
 ): OwnerLockState | 'inconsistent' {
   const { held, by, fence } = state;
-  if (isRefusal(output)) return held === 0 ? 'inconsistent' : state;
+  if (isRejection(output)) return held === 0 ? 'inconsistent' : state;
   if (held > 0 && !isReentrant) return 'inconsistent';
   if (output === 'unknown') return { ...state, held: held + 1 };
   const owner = ownerOf(output);
@@ -53,7 +53,7 @@ function acquire(
 }
 
 function release(state: OwnerLockState, output: Output): OwnerLockState | 'inconsistent' {
-  if (isRefusal(output)) return state;
+  if (isRejection(output)) return state;
   const owner = ownerOf(output) ?? state.by;
   if (state.held === 0 || (state.by !== null && state.by !== owner)) return 'inconsistent';
   return { ...state, held: state.held - 1, by: state.held === 1 ? null : owner };

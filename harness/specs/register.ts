@@ -11,7 +11,7 @@ import {
   type Output,
   type SequentialSpec,
   type Values,
-  isRefusal,
+  isRejection,
 } from './spec.ts';
 
 /** The value of a register or of a key; null when there is none. */
@@ -33,7 +33,7 @@ function stepRead(state: Cell, output: Output): Cell | 'inconsistent' {
 export function stepCas(state: Cell, input: Input, output: Output): Cell | 'inconsistent' {
   const [from, to] = casOf(input.value);
   const matches = sameValue(state.value, from);
-  if (isRefusal(output)) return matches ? 'inconsistent' : state;
+  if (isRejection(output)) return matches ? 'inconsistent' : state;
   return matches ? { value: to } : 'inconsistent';
 }
 
@@ -54,7 +54,7 @@ function values({ f, value }: Input, output: Output): Values {
   if (f === 'read') return output === 'unknown' ? {} : { seen: output.value };
   if (f === 'write') return { left: value };
   const [from, to] = casOf(value);
-  if (isRefusal(output)) return {};
+  if (isRejection(output)) return {};
   return output === 'unknown' ? { left: to } : { seen: from, left: to };
 }
 
@@ -76,17 +76,17 @@ export function footprintOfAccess(
       return { leaves: cell(null) };
     case 'cas': {
       const [from, to] = casOf(value);
-      return isRefusal(output) ? { avoids: cell(from) } : { needs: cell(from), leaves: cell(to) };
+      return isRejection(output) ? { avoids: cell(from) } : { needs: cell(from), leaves: cell(to) };
     }
   }
 }
 
-const holding = (value: Json): Cell => ({ value });
+const cellOf = (value: Json): Cell => ({ value });
 
 function footprint(input: Input, output: Output): Footprint<Cell> {
   if (input.f !== 'read' && input.f !== 'write' && input.f !== 'cas')
     throw new TypeError(`a register has no operation '${input.f}'`);
-  return footprintOfAccess(input.f, input, output, holding);
+  return footprintOfAccess(input.f, input, output, cellOf);
 }
 
 const read = { f: 'read', invoked: 'null', answered: 'the value; null when there is none' };
@@ -122,7 +122,7 @@ export const casRegister: SequentialSpec<Cell> = {
     },
   ],
   describe: (input, output) =>
-    input.f === 'cas' && isRefusal(output)
+    input.f === 'cas' && isRejection(output)
       ? `cas(${describeValue(input.value)}) did not match`
       : describeOperation(input, output),
 };

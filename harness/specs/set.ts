@@ -9,11 +9,11 @@ export type SetState = readonly string[];
 const added = (state: SetState, name: string): SetState =>
   state.includes(name) ? state : [...state, name].sort();
 
-function namesOf(answered: Json): SetState {
-  if (answered === null) return [];
-  if (!Array.isArray(answered))
-    throw new TypeError(`the value of a set must be a list, not ${JSON.stringify(answered)}`);
-  return (answered as readonly Json[]).map(nameOfValue).sort();
+function namesOf(list: Json): SetState {
+  if (list === null) return [];
+  if (!Array.isArray(list))
+    throw new TypeError(`the value of a set must be a list, not ${JSON.stringify(list)}`);
+  return (list as readonly Json[]).map(nameOfValue).sort();
 }
 
 /** No state contains duplicates, so a read that lists an element twice is always inconsistent. */

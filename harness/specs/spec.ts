@@ -44,7 +44,7 @@ export interface Footprint<S> {
  * Whether the operation completed with `false`, meaning that its condition did not hold. That is an observation, not
  * a failure.
  */
-export function isRefusal(output: Output): boolean {
+export function isRejection(output: Output): boolean {
   return output !== 'unknown' && output.value === false;
 }
 

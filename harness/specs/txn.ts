@@ -3,7 +3,7 @@
  * holds one list per key, and `rw-register` one value. An unwritten key reads as null (or, for a list, as []).
  */
 import type { Json } from '../../nodes/kernel/wire.ts';
-import { describeMicros, nameOfValue, sameValue, wholeValue, withoutMiddle } from './describe.ts';
+import { describeMicros, nameOfValue, sameValue, formatValue, elideMiddle } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
 /** Maps key names to values. Empty keys are omitted. */
@@ -22,16 +22,16 @@ export function microOperationsOf(value: Json): readonly MicroOperation[] {
 }
 
 /** Returns a key's value after a micro-operation, or undefined if the micro-operation cannot produce its result. */
-type MicroStep = (held: Json, f: string, value: Json, isAnswered: boolean) => Json | undefined;
+type MicroStep = (held: Json, f: string, value: Json, hasOutput: boolean) => Json | undefined;
 
 function stepBy(microStep: MicroStep): SequentialSpec<Store>['step'] {
   return (state: Store, { f, value }: Input, output: Output): Store | 'inconsistent' => {
     if (f !== 'txn') throw new TypeError(`a transactional store has no operation '${f}'`);
-    const isAnswered = output !== 'unknown';
+    const hasOutput = output !== 'unknown';
     const next = new Map(state);
-    for (const [micro, key, argument = null] of microOperationsOf(isAnswered ? output.value : value)) {
+    for (const [micro, key, argument = null] of microOperationsOf(hasOutput ? output.value : value)) {
       const name = nameOfValue(key);
-      const left = microStep(next.get(name) ?? null, micro, argument, isAnswered);
+      const left = microStep(next.get(name) ?? null, micro, argument, hasOutput);
       if (left === undefined) return 'inconsistent';
       if (left === null) next.delete(name);
       else next.set(name, left);
@@ -41,27 +41,27 @@ function stepBy(microStep: MicroStep): SequentialSpec<Store>['step'] {
 }
 
 /** An empty list is equivalent to null. */
-const present = (list: Json): Json => (Array.isArray(list) && list.length === 0 ? null : list);
+const normalize = (list: Json): Json => (Array.isArray(list) && list.length === 0 ? null : list);
 
-function appendStep(held: Json, f: string, value: Json, isAnswered: boolean): Json | undefined {
+function appendStep(held: Json, f: string, value: Json, hasOutput: boolean): Json | undefined {
   switch (f) {
     case 'append':
       return [...((held ?? []) as readonly Json[]), value];
     case 'r':
       if (value !== null && !Array.isArray(value))
         throw new TypeError(`a read must return a list, not ${JSON.stringify(value)}`);
-      return !isAnswered || sameValue(held, present(value)) ? held : undefined;
+      return !hasOutput || sameValue(held, normalize(value)) ? held : undefined;
     default:
       throw new TypeError(`a list has no micro-operation '${f}'`);
   }
 }
 
-function registerStep(held: Json, f: string, value: Json, isAnswered: boolean): Json | undefined {
+function registerStep(held: Json, f: string, value: Json, hasOutput: boolean): Json | undefined {
   switch (f) {
     case 'w':
       return value;
     case 'r':
-      return !isAnswered || sameValue(held, value) ? held : undefined;
+      return !hasOutput || sameValue(held, value) ? held : undefined;
     default:
       throw new TypeError(`a register has no micro-operation '${f}'`);
   }
@@ -74,9 +74,9 @@ function nameOfStore(state: Store): string {
 
 /** `txn(append x 1, r y → [2])`. Read results are omitted if the outcome is unknown. */
 export function describeTransaction({ value }: Input, output: Output): string {
-  const isAnswered = output !== 'unknown';
-  const known = isAnswered ? output.value : value;
-  return `txn(${withoutMiddle(describeMicros(known, isAnswered) ?? wholeValue(known))})${isAnswered ? '' : ' → ?'}`;
+  const hasOutput = output !== 'unknown';
+  const known = hasOutput ? output.value : value;
+  return `txn(${elideMiddle(describeMicros(known, hasOutput) ?? formatValue(known))})${hasOutput ? '' : ' → ?'}`;
 }
 
 const read = '["r", key, null]';

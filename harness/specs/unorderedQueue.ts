@@ -22,7 +22,7 @@ export interface UnorderedQueueState {
   readonly repeatable: Bag;
 }
 
-const nothing: UnorderedQueueState = { waiting: [], taken: 0, repeatable: [] };
+const emptyQueue: UnorderedQueueState = { waiting: [], taken: 0, repeatable: [] };
 
 const without = (bag: Bag, name: string): Bag => bag.toSpliced(bag.indexOf(name), 1);
 
@@ -42,7 +42,7 @@ function dequeueRepeating(state: UnorderedQueueState, output: Output): Unordered
   if (output === 'unknown') return dequeue(state, output);
   const again = (names: Bag): Bag => [...new Set([...repeatable, ...names])].sort();
   if (output.value === null)
-    return waiting.length <= taken ? { ...nothing, repeatable: again(waiting) } : 'inconsistent';
+    return waiting.length <= taken ? { ...emptyQueue, repeatable: again(waiting) } : 'inconsistent';
   const name = nameOfValue(output.value);
   if (!waiting.includes(name)) return repeatable.includes(name) ? state : 'inconsistent';
   const left = without(waiting, name);
@@ -74,7 +74,7 @@ export const unorderedQueue: SequentialSpec<UnorderedQueueState> = {
   name: 'unordered-queue',
   meaning: 'a queue that delivers each element once, in any order',
   operations: queue.operations,
-  init: (initial = null) => ({ ...nothing, waiting: namesIn(initial) }),
+  init: (initial = null) => ({ ...emptyQueue, waiting: namesIn(initial) }),
   step: stepOf(dequeue),
   nameOf,
   byKey: queue.byKey,

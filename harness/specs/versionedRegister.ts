@@ -7,7 +7,7 @@
 import { isObject, type Json } from '../../nodes/kernel/wire.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
 import { casOf } from './register.ts';
-import { type Input, type Output, type SequentialSpec, isRefusal } from './spec.ts';
+import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
 
 interface Versioned {
   readonly value: Json;
@@ -37,9 +37,9 @@ function versionedOf(given: Json): Versioned | undefined {
 }
 
 /** The version in a response, with or without a value. Null if there is none. */
-export function versionIn(answer: Json): number | null {
-  if (answer === null || typeof answer !== 'object') return null;
-  const named = Array.isArray(answer) ? answer : { value: null, ...answer };
+export function versionIn(response: Json): number | null {
+  if (response === null || typeof response !== 'object') return null;
+  const named = Array.isArray(response) ? response : { value: null, ...response };
   return versionedOf(named)?.version ?? null;
 }
 
@@ -51,19 +51,23 @@ function valueToWrite(value: Json): Json {
 
 /** The two values of a cas, `[null, [from, to]]` or `[from, to]`. */
 function casArguments(value: Json): readonly [from: Json, to: Json] {
-  const asked = valueToWrite(value);
-  return casOf(Array.isArray(asked) && asked.length === 2 ? asked : value);
+  const requested = valueToWrite(value);
+  return casOf(Array.isArray(requested) && requested.length === 2 ? requested : value);
 }
 
 /** The version assigned to a write, or null if its response does not report one. */
-function versionGiven({ value: asked }: Input, written: readonly Json[], output: Output): number | null {
+function assignedVersion(
+  { value: requested }: Input,
+  written: readonly Json[],
+  output: Output,
+): number | null {
   if (output === 'unknown' || output.value === null || typeof output.value !== 'object') return null;
-  if (sameValue(output.value, asked)) return null;
+  if (sameValue(output.value, requested)) return null;
   const isVersionAlone = isObject(output.value) && output.value['value'] === undefined;
-  const answered = versionedOf(
+  const returned = versionedOf(
     isVersionAlone ? { ...output.value, value: written[0] ?? null } : output.value,
   );
-  if (answered && written.some((value) => sameValue(value, answered.value))) return answered.version;
+  if (returned && written.some((value) => sameValue(value, returned.value))) return returned.version;
   throw new TypeError(
     `a write of ${nameOfValue(written[0] ?? null)} must return that value with its version, not ${JSON.stringify(output.value)}`,
   );
@@ -99,13 +103,13 @@ function step(state: VersionedState, input: Input, output: Output): VersionedSta
       return read(state, output);
     case 'write': {
       const value = valueToWrite(input.value);
-      return written(state, value, versionGiven(input, [value], output));
+      return written(state, value, assignedVersion(input, [value], output));
     }
     case 'cas': {
       const [from, to] = casArguments(input.value);
       const matches = sameValue(state.value, from);
-      if (isRefusal(output)) return matches ? 'inconsistent' : state;
-      const version = versionGiven(input, [to, [from, to]], output);
+      if (isRejection(output)) return matches ? 'inconsistent' : state;
+      const version = assignedVersion(input, [to, [from, to]], output);
       return matches ? written(state, to, version) : 'inconsistent';
     }
     default:
@@ -115,14 +119,15 @@ function step(state: VersionedState, input: Input, output: Output): VersionedSta
 
 /** Whether a write returned a version or a read requested one. Plain registers do neither. */
 function recognises(input: Input, output: Output): boolean {
-  const asked = versionedOf(input.value);
-  if (input.f === 'read') return asked !== undefined && asked.version === null && asked.value === null;
+  const requested = versionedOf(input.value);
+  if (input.f === 'read')
+    return requested !== undefined && requested.version === null && requested.value === null;
   if (output === 'unknown' || output.value === null || typeof output.value !== 'object') return false;
   return !sameValue(output.value, input.value) && typeof versionedOf(output.value)?.version === 'number';
 }
 
 /** The lower bound before the first write. Stores start with no version, 0 or −1. */
-const versionAtFirst = -1;
+const initialVersion = -1;
 
 export const versionedRegister: SequentialSpec<VersionedState> = {
   name: 'versioned-register',
@@ -146,7 +151,7 @@ export const versionedRegister: SequentialSpec<VersionedState> = {
   ],
   init: (initial = null) => {
     const { value, version } = versionedOf(initial) ?? { value: initial, version: null };
-    return { value, version: version ?? versionAtFirst, isTold: version !== null };
+    return { value, version: version ?? initialVersion, isTold: version !== null };
   },
   step,
   nameOf: ({ value, version, isTold }) =>

@@ -4,7 +4,7 @@ import { models } from '../../nodes/index.ts';
 import { choose, namesOf } from '../contract/choice.ts';
 import type { NetworkKind } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
-import { flagWords } from '../contract/flags.ts';
+import { flagArgs } from '../contract/flags.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';
@@ -46,7 +46,7 @@ export async function openTarget(settings: RunSettings): Promise<SystemUnderTest
   const target = await kind.open(value, settings);
   // A Maelstrom target removes these flags and the program arguments from its settings, so any that remain are
   // errors.
-  const [ignored] = flagWords(target.settings, ['challenge', 'topology', 'failIf', 'latencyDist']);
+  const [ignored] = flagArgs(target.settings, ['challenge', 'topology', 'failIf', 'latencyDist']);
   if (ignored !== undefined)
     throw new UsageError(
       `${ignored} applies only to Maelstrom programs: omit it, or add --maelstrom PROGRAM`,
@@ -74,7 +74,7 @@ export function networkFor(settings: RunSettings): NetworkKind {
  */
 export async function needsHostNetwork({ system, network }: RunSettings): Promise<boolean> {
   if (system === undefined || network !== undefined || !existsSync(system)) return false;
-  return (await import('./custom/load.ts')).namesRunningCluster(system);
+  return (await import('./custom/load.ts')).targetsRunningCluster(system);
 }
 
 /** If no flag selects a target, use the submission in or above the current folder. */
@@ -112,8 +112,8 @@ async function openSubmission(folder: string, settings: RunSettings): Promise<Sy
   const forMaelstrom = settings.manifest === undefined ? maelstromSubmissionIn(folder) : undefined;
   if (forMaelstrom !== undefined)
     return (await import('./maelstrom/target.ts')).maelstromSubmissionTarget(forMaelstrom, settings);
-  const { readSubmission, underRules } = await import('./submission/manifest.ts');
+  const { readSubmission, withRules } = await import('./submission/manifest.ts');
   const declared = readSubmission(folder, models, settings.manifest);
-  const submission = settings.rules === undefined ? declared : underRules(declared, settings.rules, models);
+  const submission = settings.rules === undefined ? declared : withRules(declared, settings.rules, models);
   return (await import('./submission/target.ts')).openSubmissionTarget(submission, settings);
 }

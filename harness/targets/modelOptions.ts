@@ -2,7 +2,7 @@
 import { models } from '../../nodes/index.ts';
 import type { NodeModel, OptionValues, System } from '../../nodes/kernel/model.ts';
 import { OptionsError, parseOptions } from '../../nodes/kernel/options.ts';
-import { plantable } from '../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../nodes/kernel/roster.ts';
 import { choose, namesOf } from '../contract/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { ModelSettings } from '../contract/runOptions.ts';
@@ -13,29 +13,29 @@ export interface ChosenModel {
   readonly bug: string | null;
 }
 
-export function chosenModel(settings: ModelSettings, among: readonly NodeModel[] = models): ChosenModel {
-  const model = modelIn(settings, among);
+export function chosenModel(settings: ModelSettings, candidates: readonly NodeModel[] = models): ChosenModel {
+  const model = modelIn(settings, candidates);
   const options = optionsOf(model, settings.set ?? []);
   return { model, options, bug: chosenBug(model, options, settings.bug) };
 }
 
-export function modelIn({ model }: ModelSettings, among: readonly NodeModel[] = models): NodeModel {
-  if (model === undefined) throw new UsageError(`--model is missing. Choose one of ${namesOf(among)}`);
-  return choose('model', among, model);
+export function modelIn({ model }: ModelSettings, candidates: readonly NodeModel[] = models): NodeModel {
+  if (model === undefined) throw new UsageError(`--model is missing. Choose one of ${namesOf(candidates)}`);
+  return choose('model', candidates, model);
 }
 
 export function chosenBug(model: NodeModel, options: OptionValues, name: string | undefined): string | null {
   if (name === undefined) return null;
-  const { name: bug } = choose(`${model.name} bug`, plantable(model), name);
-  const isInNodes = model.bugs.some((one) => one.name === bug);
-  if (!isInNodes && !model.front?.of(options))
+  const { name: bug } = choose(`${model.name} bug`, plantableBugs(model), name);
+  const isNodeBug = model.bugs.some((one) => one.name === bug);
+  if (!isNodeBug && !model.front?.of(options))
     throw new UsageError(`${bug} is a proxy bug, but this cluster has no proxies: add --set proxy=on`);
   return bug;
 }
 
 /** Resolves the options that depend on the cluster size, such as quorums. */
 export function sizedFor(model: System, options: OptionValues, nodes: number): OptionValues {
-  return asUsage(() => model.sized?.(options, nodes) ?? options);
+  return withUsageErrors(() => model.sized?.(options, nodes) ?? options);
 }
 
 /** Parses the user's options. Unset options default to the values that the workload needs. */
@@ -51,10 +51,10 @@ export function optionName(pair: string): string {
 }
 
 function optionsOf(model: System, pairs: readonly string[]): OptionValues {
-  return asUsage(() => parseOptions(model, pairs));
+  return withUsageErrors(() => parseOptions(model, pairs));
 }
 
-function asUsage(options: () => OptionValues): OptionValues {
+function withUsageErrors(options: () => OptionValues): OptionValues {
   try {
     return options();
   } catch (error) {

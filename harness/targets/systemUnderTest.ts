@@ -10,7 +10,7 @@ import type { Op } from '../contract/event.ts';
 import type { Problem, Results } from '../contract/results.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import type { Run } from '../contract/world.ts';
+import type { Run } from '../contract/runtime.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { RunPaths } from '../run/runFolder.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';

@@ -9,7 +9,7 @@ import type { Validity } from '../contract/verdict.ts';
 import { implies } from './levels.ts';
 
 const freshShare = 0.999;
-const aboutAsCheap = 0.05;
+const costTolerance = 0.05;
 
 export interface Priced {
   readonly results: SubjectResults;
@@ -26,7 +26,7 @@ export function cheapestOf<T extends Priced>(ascending: readonly T[]): T | undef
 }
 
 export function isAboutAsCheap(meanMs: number, than: Priced): boolean {
-  return meanMs <= than.meanMs * (1 + aboutAsCheap);
+  return meanMs <= than.meanMs * (1 + costTolerance);
 }
 
 function claims({ claim }: SubjectResults, level: Guarantee): boolean {
@@ -51,8 +51,8 @@ export function isFresh(results: SubjectResults, afterMs: number): Validity {
   const verdicts = measurementsOf(results).flatMap(({ staleness }): Validity[] => {
     const point = staleness?.fresh.find((one) => one.afterMs === afterMs);
     if (!point || point.reads === 0) return [];
-    const isDoubted = point.fresh < freshShare && (point.predicted ?? 1) < freshShare;
-    if (point.high < freshShare || isDoubted) return [false];
+    const isPredictedStale = point.fresh < freshShare && (point.predicted ?? 1) < freshShare;
+    if (point.high < freshShare || isPredictedStale) return [false];
     const isExpected = isRegular || (point.predicted ?? 0) >= freshShare;
     return [point.low >= freshShare || (point.fresh >= freshShare && isExpected) || 'unknown'];
   });

@@ -11,21 +11,21 @@ import { closest } from '../../nodes/kernel/options.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { nodeBudget } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
-import { judgeHistory, type Effort, type Judgement } from './judgeHistory.ts';
+import { runChecks, type Effort, type CheckOutcome } from './runChecks.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
 import { recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
 import type { LevelsFound } from './strongest.ts';
-import { refuseOtherCompletions } from '../history/columns/completions.ts';
-import { UnfitValue } from '../history/columns/canonical.ts';
+import { validateCompletions } from '../history/columns/completions.ts';
+import { InvalidValue } from '../history/columns/canonical.ts';
 import type { Reading } from '../history/columns/events.ts';
 import type { History } from '../history/columns/history.ts';
 import { withElementsOfRows } from '../history/elementsOfRows.ts';
 import { historyOf, type HistoryInput } from '../history/eventInput.ts';
 import { jsonOf } from '../history/givenValue.ts';
 import { partitioned } from '../history/partitioned.ts';
-import { inUsualAnswers } from '../history/usualAnswers.ts';
-import { inUsualWords } from '../history/usualWords.ts';
+import { normalizeOutputs } from '../history/normalizeOutputs.ts';
+import { normalizeNames } from '../history/operationNames.ts';
 import { MalformedHistory } from '../contract/event.ts';
 import { unknownOption } from '../contract/optionNames.ts';
 import { specNamed, specs, whyNotInitial } from '../specs/index.ts';
@@ -78,7 +78,7 @@ const searchNodesDefault = 100_000_000;
  */
 export function check(input: HistoryInput, options: CheckOptions): CheckResult {
   const { subject, history, plan, effort } = requestOf(input, options);
-  return resultOf(judgeHistory(history, plan, effort), subject.spec);
+  return resultOf(runChecks(history, plan, effort), subject.spec);
 }
 
 interface Request {
@@ -96,10 +96,10 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
   const subject = subjectOf(options);
   const levels = levelsOf(options, subject.spec);
   validateCheckers(options.checkers);
-  const recorded = inUsualWords(partitioned(historyOf(input, readingOf(options)), subject.spec), [
+  const recorded = normalizeNames(partitioned(historyOf(input, readingOf(options)), subject.spec), [
     subject.spec,
   ]);
-  const history = withElementsOfRows(inUsualAnswers(recorded, subject.spec), subject.spec);
+  const history = withElementsOfRows(normalizeOutputs(recorded, subject.spec), subject.spec);
   validateHistory(history, subject.spec);
   const plan = recordedCheckPlan(subject, levels, options.checkers);
   rejectDuplicateNames(plan, options.checkers);
@@ -113,9 +113,9 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
   };
 }
 
-export function resultOf(judgement: Judgement, spec: SequentialSpec): CheckResult {
-  const { valid, checkers, history } = judgement;
-  const { held, violated, undecided, strongestHeld } = judgement.levels;
+export function resultOf(outcome: CheckOutcome, spec: SequentialSpec): CheckResult {
+  const { valid, checkers, history } = outcome;
+  const { held, violated, undecided, strongestHeld } = outcome.levels;
   const result = {
     valid,
     operations: outcomesOf(history),
@@ -125,14 +125,14 @@ export function resultOf(judgement: Judgement, spec: SequentialSpec): CheckResul
       anomalies.map((anomaly) => ({ checker, ...anomaly })),
     ),
   };
-  evidence.set(result, { judgement, spec });
+  evidence.set(result, { outcome, spec });
   return result;
 }
 
 /** The data that `renderReport` needs. It is stored separately so that results stay plain data. */
 export const evidence = new WeakMap<
   CheckResult,
-  { readonly judgement: Judgement; readonly spec: SequentialSpec }
+  { readonly outcome: CheckOutcome; readonly spec: SequentialSpec }
 >();
 
 const readings = {
@@ -149,8 +149,8 @@ const ownOptions: Readonly<Record<Exclude<keyof CheckOptions, keyof Reading>, tr
 };
 const optionNames = [...Object.keys(ownOptions), ...Object.keys(readings)];
 
-function subjectOf({ spec: named, initial: given }: Partial<CheckOptions> = {}): Subject {
-  const spec = specOf(named);
+function subjectOf({ spec: specOrName, initial: given }: Partial<CheckOptions> = {}): Subject {
+  const spec = specOf(specOrName);
   if (given === undefined) return { spec };
   const initial = initialOf(given);
   const whyNot = whyNotInitial(spec, initial);
@@ -162,7 +162,7 @@ function initialOf(given: unknown): Json {
   try {
     return jsonOf(given);
   } catch (error) {
-    if (error instanceof UnfitValue) throw new CheckError(`initial: ${error.message}`);
+    if (error instanceof InvalidValue) throw new CheckError(`initial: ${error.message}`);
     throw error;
   }
 }
@@ -210,24 +210,24 @@ function readingOf(given: CheckOptions): Partial<Reading> {
   return Object.fromEntries(chosen) as Partial<Reading>;
 }
 
-function validateCheckers(further: unknown = []): void {
+function validateCheckers(extra: unknown = []): void {
   const isChecker = (one: unknown): boolean => {
     const { name, check: decide } = (one ?? {}) as Partial<Checker>;
     return typeof name === 'string' && typeof decide === 'function';
   };
-  if (!Array.isArray(further) || !further.every(isChecker))
+  if (!Array.isArray(extra) || !extra.every(isChecker))
     throw new CheckError('checkers must be an array of objects, each with a name and a check function');
 }
 
 /** Verdicts are keyed by checker name, so a checker with a duplicate name would never run. */
 function rejectDuplicateNames(
   { levels, always, measures }: CheckPlan,
-  further: CheckOptions['checkers'] = [],
+  extra: CheckOptions['checkers'] = [],
 ): void {
   const names = [...levels, ...[...always, ...measures].map(({ name }) => name)];
-  const namesake = further.find(({ name }) => names.indexOf(name) !== names.lastIndexOf(name));
-  if (namesake !== undefined)
-    throw new CheckError(`two checkers are named '${namesake.name}'; checker names must be unique`);
+  const duplicate = extra.find(({ name }) => names.indexOf(name) !== names.lastIndexOf(name));
+  if (duplicate !== undefined)
+    throw new CheckError(`two checkers are named '${duplicate.name}'; checker names must be unique`);
 }
 
 function budgetOf({ budget = searchNodesDefault }: CheckOptions): Budget {
@@ -244,7 +244,7 @@ function budgetOf({ budget = searchNodesDefault }: CheckOptions): Budget {
 
 /** Throws unless the events pair up and the spec defines all their operations. */
 function validateHistory(history: History, spec: SequentialSpec): void {
-  refuseOtherCompletions(history);
+  validateCompletions(history);
   const { f, start, length } = history.operations;
   // A spec without a list of operations rejects unknown ones in its step function.
   if (spec.operations.length === 0) return;
@@ -252,12 +252,12 @@ function validateHistory(history: History, spec: SequentialSpec): void {
   const known = new Set(spec.operations.map((operation) => names.find(operation.f)));
   for (let row = 0; row < length; row++) {
     if (known.has(f[row] ?? 0)) continue;
-    const has = spec.operations.map((operation) => operation.f).join(', ');
+    const supported = spec.operations.map((operation) => operation.f).join(', ');
     const found = names.get(f[row] ?? 0);
     const at = start[row] ?? 0;
     throw new MalformedHistory(
       at,
-      `event ${at}: ${spec.name} has no operation '${found}'; its operations are ${has}`,
+      `event ${at}: ${spec.name} has no operation '${found}'; its operations are ${supported}`,
     );
   }
 }

@@ -1,6 +1,6 @@
 /** Which checkers to run on a history. The commands, the library and the benchmarks all build such a plan. */
 import type { Guarantee } from '../../nodes/kernel/model.ts';
-import { undecided } from '../contract/verdict.ts';
+import { unknownVerdict } from '../contract/verdict.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { anyReplica } from '../checkers/objects/index.ts';
 import { isQueue } from '../checkers/objects/totalQueue.ts';
@@ -34,11 +34,11 @@ export interface CheckPlan {
   readonly nothing?: string;
 }
 
-/** The plan for checking these levels. `further` checkers also count towards the verdict. */
+/** The plan for checking these levels. `extra` checkers also count towards the verdict. */
 export function checkPlanOf(
   subject: Subject,
   levels: readonly Guarantee[],
-  further: readonly Checker[] = [],
+  extra: readonly Checker[] = [],
 ): CheckPlan {
   const { spec } = subject;
   return {
@@ -48,7 +48,7 @@ export function checkPlanOf(
       return level === 'no-lost-writes' && checker ? anyReplica(checker) : checker;
     },
     whyNot: (level) => `${spec.name} has no checker for ${level}`,
-    always: [...objectCheckers(subject, levels), ...further],
+    always: [...objectCheckers(subject, levels), ...extra],
     measures: measuresOf(subject),
     observers: spec.observers,
   };
@@ -58,12 +58,12 @@ export function checkPlanOf(
 export function recordedCheckPlan(
   subject: Subject,
   levels: readonly Guarantee[],
-  further: readonly Checker[] = [],
+  extra: readonly Checker[] = [],
 ): CheckPlan {
   const { spec } = subject;
   const isSummed = [counter, boundedCounter, summingCounter].some(({ name }) => name === spec.name);
   return {
-    ...checkPlanOf(subject, levels, further),
+    ...checkPlanOf(subject, levels, extra),
     isSettledByLevels:
       (isSummed || isQueue(spec) || spec.name === set.name) && levels.includes('linearizable'),
   };
@@ -73,18 +73,18 @@ export function recordedCheckPlan(
 export function inconclusive(
   plan: CheckPlan,
   reason: string,
-  isMeant: (level: Guarantee) => boolean = () => true,
+  isAffected: (level: Guarantee) => boolean = () => true,
 ): CheckPlan {
   return {
     ...plan,
     checkerOf: (level) => {
       const checker = plan.checkerOf(level);
-      if (checker === null || !isMeant(level)) return checker;
+      if (checker === null || !isAffected(level)) return checker;
       return {
         ...checker,
         check: (history, budget) => {
           const verdict = checker.check(history, budget);
-          return verdict.valid === true ? undecided(reason) : verdict;
+          return verdict.valid === true ? unknownVerdict(reason) : verdict;
         },
       };
     },

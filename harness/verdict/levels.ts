@@ -35,7 +35,7 @@ import type { Checker } from '../checkers/checker.ts';
 import { linearizable } from '../checkers/linearizable/linearizable.ts';
 import { isListLevel, listLevel } from '../checkers/lists/listLevel.ts';
 import * as objects from '../checkers/objects/index.ts';
-import { heldBefore } from '../checkers/sequential/bySpec.ts';
+import { earlierValidVerdict } from '../checkers/sequential/bySpec.ts';
 import { sequential } from '../checkers/sequential/sequential.ts';
 import { sessionGuarantee, type SessionLevel } from '../checkers/sessions/sessionGuarantee.ts';
 import { regular } from '../checkers/staleness/regular.ts';
@@ -52,9 +52,9 @@ import { orReplayed } from './repeatedValues.ts';
 import { append } from '../specs/kv.ts';
 import { log } from '../specs/log.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
-import { fromItsStart, fromNothing, type Subject } from './startingState.ts';
+import { withInitialState, requiringEmptyStart, type Subject } from './initialState.ts';
 
-export type { Subject } from './startingState.ts';
+export type { Subject } from './initialState.ts';
 
 interface Level {
   /** The levels that this level directly implies. */
@@ -71,7 +71,7 @@ interface Level {
 const levels: Readonly<Record<Guarantee, Level>> = {
   linearizable: {
     implies: ['regular', 'sequential', 'convergence', 'mutual-exclusion', 'never-oversold'],
-    checker: ofOneObject(linearizableOf),
+    checker: singleObjectLevel(linearizableOf),
   },
   'strict-serializable': {
     implies: ['strong-session-serializable', 'strong-snapshot-isolation', 'linearizable'],
@@ -80,56 +80,66 @@ const levels: Readonly<Record<Guarantee, Level>> = {
   'mutual-exclusion': {
     implies: [],
     checker: (subject) =>
-      locks.has(subject.spec.name) ? objects.mutualExclusion(subject.spec, startOf(subject)) : null,
+      lockSpecs.has(subject.spec.name) ? objects.mutualExclusion(subject.spec, initialOption(subject)) : null,
   },
   'never-oversold': {
     implies: [],
     checker: (subject) =>
-      counted.has(subject.spec.name) ? objects.neverOversold(subject.spec, startOf(subject)) : null,
+      stockSpecs.has(subject.spec.name) ? objects.neverOversold(subject.spec, initialOption(subject)) : null,
   },
   convergence: {
     implies: [],
     // Polls can start and end at any offset, so a difference between two of them proves nothing.
     checker: (subject) =>
-      subject.spec.name === log.name ? null : ofOneObject(({ spec }) => objects.convergence(spec))(subject),
+      subject.spec.name === log.name
+        ? null
+        : singleObjectLevel(({ spec }) => objects.convergence(spec))(subject),
   },
   'no-lost-writes': {
     implies: [],
-    checker: ofOneObject((subject) => objects.noLostWrites(subject.spec, startOf(subject))),
+    checker: singleObjectLevel((subject) => objects.noLostWrites(subject.spec, initialOption(subject))),
   },
-  'read-your-writes': { implies: [], checker: ofSessions('read-your-writes') },
-  'monotonic-reads': { implies: [], checker: ofSessions('monotonic-reads') },
-  'monotonic-writes': { implies: [], checker: ofSessions('monotonic-writes') },
-  'writes-follow-reads': { implies: [], checker: ofSessions('writes-follow-reads') },
-  pram: { implies: ['read-your-writes', 'monotonic-reads', 'monotonic-writes'], checker: ofCauses('pram') },
-  cc: { implies: ['read-your-writes', 'monotonic-writes', 'writes-follow-reads'], checker: ofCauses('cc') },
-  ccv: { implies: ['cc', 'monotonic-reads'], checker: ofCauses('ccv') },
+  'read-your-writes': { implies: [], checker: sessionLevel('read-your-writes') },
+  'monotonic-reads': { implies: [], checker: sessionLevel('monotonic-reads') },
+  'monotonic-writes': { implies: [], checker: sessionLevel('monotonic-writes') },
+  'writes-follow-reads': { implies: [], checker: sessionLevel('writes-follow-reads') },
+  pram: {
+    implies: ['read-your-writes', 'monotonic-reads', 'monotonic-writes'],
+    checker: causalLevel('pram'),
+  },
+  cc: {
+    implies: ['read-your-writes', 'monotonic-writes', 'writes-follow-reads'],
+    checker: causalLevel('cc'),
+  },
+  ccv: { implies: ['cc', 'monotonic-reads'], checker: causalLevel('ccv') },
   regular: {
     implies: ['no-lost-writes'],
-    checker: (subject) => (subject.spec.accesses ? regular(subject.spec, startOf(subject)) : null),
+    checker: (subject) => (subject.spec.accesses ? regular(subject.spec, initialOption(subject)) : null),
   },
-  'read-uncommitted': { implies: [], checker: ofTransactions('read-uncommitted') },
-  'read-committed': { implies: ['read-uncommitted'], checker: ofTransactions('read-committed') },
-  'read-atomic': { implies: ['read-committed'], checker: ofVisibility('read-atomic') },
-  'transactional-causal': { implies: ['read-atomic'], checker: ofVisibility('transactional-causal') },
-  'snapshot-isolation': { implies: ['read-atomic'], checker: ofTransactions('snapshot-isolation') },
+  'read-uncommitted': { implies: [], checker: isolationLevel('read-uncommitted') },
+  'read-committed': { implies: ['read-uncommitted'], checker: isolationLevel('read-committed') },
+  'read-atomic': { implies: ['read-committed'], checker: visibilityLevel('read-atomic') },
+  'transactional-causal': { implies: ['read-atomic'], checker: visibilityLevel('transactional-causal') },
+  'snapshot-isolation': { implies: ['read-atomic'], checker: isolationLevel('snapshot-isolation') },
   'strong-snapshot-isolation': {
     implies: ['strong-session-snapshot-isolation'],
-    checker: ofTransactions('strong-snapshot-isolation'),
+    checker: isolationLevel('strong-snapshot-isolation'),
   },
   'strong-session-snapshot-isolation': {
     implies: ['snapshot-isolation', 'transactional-causal'],
-    checker: ofTransactions('strong-session-snapshot-isolation'),
+    checker: isolationLevel('strong-session-snapshot-isolation'),
   },
   'strong-session-serializable': {
     implies: ['serializable', 'strong-session-snapshot-isolation'],
-    checker: ofTransactions('strong-session-serializable'),
+    checker: isolationLevel('strong-session-serializable'),
   },
-  serializable: { implies: ['snapshot-isolation'], checker: ofTransactions('serializable') },
-  cm: { implies: ['cc', 'pram'], checker: ofCauses('cm') },
+  serializable: { implies: ['snapshot-isolation'], checker: isolationLevel('serializable') },
+  cm: { implies: ['cc', 'pram'], checker: causalLevel('cm') },
   sequential: {
     implies: ['ccv', 'cm'],
-    checker: ofOneObject((subject) => fromItsStart((spec) => sequential(spec, startOf(subject)), subject)),
+    checker: singleObjectLevel((subject) =>
+      withInitialState((spec) => sequential(spec, initialOption(subject)), subject),
+    ),
   },
 };
 
@@ -163,8 +173,10 @@ export function checkerOf(level: Guarantee, subject: Subject): Checker | null {
       spec,
     );
   }
-  const ofLists = fromNothing(listLevel(level), initial);
-  return level === 'sequential' ? elseSearched(ofLists, sequential(spec, startOf(subject))) : ofLists;
+  const listChecker = requiringEmptyStart(listLevel(level), initial);
+  return level === 'sequential'
+    ? orSearch(listChecker, sequential(spec, initialOption(subject)))
+    : listChecker;
 }
 
 /** A spec with a `partition` hook describes one partition, so no checker may see the history unsplit. */
@@ -177,77 +189,77 @@ function byPartition(checker: Checker | null, spec: SequentialSpec): Checker | n
 const costly: ReadonlySet<Guarantee> = new Set(['sequential', 'cm', 'pram', 'ccv', 'cc']);
 
 /** The names of the specs that count sellable units, and of the lock specs. */
-const counted: ReadonlySet<string> = new Set(['inventory', 'bounded-counter']);
-const locks: ReadonlySet<string> = new Set(['lock', 'owner-lock', 'reentrant-lock', 'fenced-lock']);
+const stockSpecs: ReadonlySet<string> = new Set(['inventory', 'bounded-counter']);
+const lockSpecs: ReadonlySet<string> = new Set(['lock', 'owner-lock', 'reentrant-lock', 'fenced-lock']);
 
 /** The initial state as a checker option. */
-function startOf({ initial }: Subject): Pick<Subject, 'initial'> {
+function initialOption({ initial }: Subject): Pick<Subject, 'initial'> {
   return initial === undefined ? {} : { initial };
 }
 
 /** Whether operations are transactions of several micro-operations. */
-function holdsTransactions({ operations }: SequentialSpec): boolean {
+function hasTransactions({ operations }: SequentialSpec): boolean {
   return operations.length > 0 && operations.every(({ f }) => f === 'txn');
 }
 
 function linearizableOf(subject: Subject): Checker {
   return remembered(
-    fromItsStart((spec) => linearizable(spec, startOf(subject)), subject),
+    withInitialState((spec) => linearizable(spec, initialOption(subject)), subject),
     subject,
   );
 }
 
 /** For a level that does not apply to multi-key transactions. */
-function ofOneObject(make: (subject: Subject) => Checker): Level['checker'] {
-  return (subject) => (holdsTransactions(subject.spec) ? null : make(subject));
+function singleObjectLevel(make: (subject: Subject) => Checker): Level['checker'] {
+  return (subject) => (hasTransactions(subject.spec) ? null : make(subject));
 }
 
-function ofTransactions(level: IsolationLevel & Guarantee): Level['checker'] {
+function isolationLevel(level: IsolationLevel & Guarantee): Level['checker'] {
   return ({ spec, initial }) =>
-    isTransactional(spec) ? fromNothing(orReplayed(isolation(level, spec), spec), initial) : null;
+    isTransactional(spec) ? requiringEmptyStart(orReplayed(isolation(level, spec), spec), initial) : null;
 }
 
-function ofVisibility(level: VisibilityLevel): Level['checker'] {
+function visibilityLevel(level: VisibilityLevel): Level['checker'] {
   return ({ spec, initial }) =>
-    hasVisibility(spec) ? fromNothing(orReplayed(visibility(level, spec), spec), initial) : null;
+    hasVisibility(spec) ? requiringEmptyStart(orReplayed(visibility(level, spec), spec), initial) : null;
 }
 
-function ofCauses(level: CausalLevel): Level['checker'] {
+function causalLevel(level: CausalLevel): Level['checker'] {
   return (subject) =>
-    subject.spec.accesses ? orSequential(causal(level, subject.spec, startOf(subject)), subject) : null;
+    subject.spec.accesses ? orSequential(causal(level, subject.spec, initialOption(subject)), subject) : null;
 }
 
-function ofSessions(level: SessionLevel): Level['checker'] {
+function sessionLevel(level: SessionLevel): Level['checker'] {
   return (subject) =>
     subject.spec.accesses
-      ? orSequential(sessionGuarantee(level, subject.spec, startOf(subject)), subject)
+      ? orSequential(sessionGuarantee(level, subject.spec, initialOption(subject)), subject)
       : null;
 }
 
 /** The share of the budget for trying sequential consistency when a level that it implies is unknown. */
-const sequentialPart = 0.2;
+const sequentialShare = 0.2;
 
 /**
  * Levels that match reads to writes are unknown if values repeat. Sequential consistency implies all of them, so the
  * returned checker falls back on it.
  */
 function orSequential(checker: Checker, subject: Subject): Checker {
-  const stronger = sequential(subject.spec, startOf(subject));
+  const stronger = sequential(subject.spec, initialOption(subject));
   return {
     ...checker,
     check: (history, budget) => {
-      const known = heldBefore(history, subject.spec, subject.initial);
+      const known = earlierValidVerdict(history, subject.spec, subject.initial);
       if (known) return known;
       const verdict = checker.check(history, budget);
       if (verdict.valid !== 'unknown') return verdict;
-      const { valid, stats } = stronger.check(history, shareOf(budget, sequentialPart));
+      const { valid, stats } = stronger.check(history, shareOf(budget, sequentialShare));
       return valid === true ? { valid, anomalies: [], stats } : verdict;
     },
   };
 }
 
 /** Falls back on a search for lists that do not start empty or that have duplicate elements. */
-function elseSearched(quick: Checker, search: Checker): Checker {
+function orSearch(quick: Checker, search: Checker): Checker {
   return {
     ...quick,
     check: (history, budget) => {
@@ -263,15 +275,15 @@ function elseSearched(quick: Checker, search: Checker): Checker {
  */
 function strictSerializable(subject: Subject): Checker | null {
   const { spec, initial } = subject;
-  if (holdsTransactions(spec))
-    return fromNothing(orReplayed(isolation('strict-serializable', spec), spec), initial);
+  if (hasTransactions(spec))
+    return requiringEmptyStart(orReplayed(isolation('strict-serializable', spec), spec), initial);
   const checker = levels.linearizable.checker(subject);
   return checker && { ...checker, name: 'strict-serializable', sameAs: 'linearizable' };
 }
 
 /** The measurements that are useful when a guarantee is violated: currently the staleness of reads. */
 export function measuresOf(subject: Subject): readonly Checker[] {
-  return subject.spec.accesses ? [staleness(subject.spec, startOf(subject))] : [];
+  return subject.spec.accesses ? [staleness(subject.spec, initialOption(subject))] : [];
 }
 
 /**
@@ -280,7 +292,7 @@ export function measuresOf(subject: Subject): readonly Checker[] {
  */
 export function defaultLevels(spec: SequentialSpec): readonly Guarantee[] {
   if (spec.name === log.name) return ['no-lost-writes'];
-  return [holdsTransactions(spec) ? 'strict-serializable' : 'linearizable'];
+  return [hasTransactions(spec) ? 'strict-serializable' : 'linearizable'];
 }
 
 /**
@@ -289,15 +301,19 @@ export function defaultLevels(spec: SequentialSpec): readonly Guarantee[] {
  */
 export function objectCheckers(
   subject: Subject,
-  asked: readonly Guarantee[] = defaultLevels(subject.spec),
+  requested: readonly Guarantee[] = defaultLevels(subject.spec),
 ): readonly Checker[] {
-  const isOneCopy = asked.some((level) => implies(level, 'linearizable'));
+  const isOneCopy = requested.some((level) => implies(level, 'linearizable'));
   const mayRollBack =
-    asked.length > 0 && asked.every((level) => ['no-lost-writes', 'convergence'].includes(level));
-  const checkers = objects.objectCheckers(subject.spec, { ...startOf(subject), isOneCopy, mayRollBack });
-  if (!holdsTransactions(subject.spec)) return checkers;
-  const isForkForbidden = asked.some((level) => implies(level, 'snapshot-isolation'));
+    requested.length > 0 && requested.every((level) => ['no-lost-writes', 'convergence'].includes(level));
+  const checkers = objects.objectCheckers(subject.spec, {
+    ...initialOption(subject),
+    isOneCopy,
+    mayRollBack,
+  });
+  if (!hasTransactions(subject.spec)) return checkers;
+  const isForkForbidden = requested.some((level) => implies(level, 'snapshot-isolation'));
   return checkers
     .filter(({ name }) => isForkForbidden || name !== 'long-fork')
-    .map((checker) => fromNothing(checker, subject.initial));
+    .map((checker) => requiringEmptyStart(checker, subject.initial));
 }

@@ -6,13 +6,13 @@ import { atMost, shareOf } from '../checkers/budget.ts';
 import type { Checker } from '../checkers/checker.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
-import type { Subject } from './startingState.ts';
+import type { Subject } from './initialState.ts';
 
 /** Shorter histories are quick to check at every level. */
 const operationsMin = 500;
 
 /** The limits of the attempt: a share of the budget, and search nodes per operation. */
-const attemptPart = 0.2;
+const attemptShare = 0.2;
 const nodesPerOperation = 200;
 
 /** The latest linearizability verdict of each history, so that all levels share one attempt. */
@@ -41,7 +41,7 @@ export function linearizableFirst(checker: Checker, linearizable: Checker, subje
       const { valid, stats } =
         known?.spec === subject.spec && known.initial === subject.initial
           ? known
-          : linearizable.check(history, atMost(nodesPerOperation * length, shareOf(budget, attemptPart)));
+          : linearizable.check(history, atMost(nodesPerOperation * length, shareOf(budget, attemptShare)));
       return valid === true ? { valid, anomalies: [], stats } : checker.check(history, budget);
     },
   };

@@ -32,9 +32,9 @@ const rowsCheckedMax = 2_000_000;
 /** A larger sub-history, such as a sum with that many terms, is too long to be useful and is not reported. */
 const keptMax = 10_000;
 /** If the culprit depends on all operations of a part, and there are more than this many, the part is not reduced. */
-const seenMax = 40;
+const sourcesMax = 40;
 /** The share of the remaining budget for minimisation. */
-const budgetPart = 0.2;
+const budgetShare = 0.2;
 
 export interface MinimalOptions {
   /** The operations that never change the state. */
@@ -71,9 +71,9 @@ function explained(
   budget: Budget,
   { observers, minimisedMax }: Required<MinimalOptions>,
 ): Verdict {
-  const own = shareOf(budget, budgetPart);
+  const own = shareOf(budget, budgetShare);
   const sources = sourcesIn(history, observers);
-  const chosen = chosenOf(verdict.anomalies, minimisedMax);
+  const chosen = chooseAnomalies(verdict.anomalies, minimisedMax);
   let left = chosen.size;
   const anomalies = verdict.anomalies.map((anomaly) => {
     if (!chosen.has(anomaly)) return anomaly;
@@ -86,12 +86,12 @@ function explained(
   return { ...verdict, anomalies, ...(heldUntil === undefined ? {} : { heldUntil }) };
 }
 
-/** Chooses up to `numberMax` anomalies that are not minimised yet, starting with the first of each kind. */
-function chosenOf(anomalies: readonly Anomaly[], numberMax: number): ReadonlySet<Anomaly> {
+/** Chooses up to `countMax` anomalies that are not minimised yet, starting with the first of each kind. */
+function chooseAnomalies(anomalies: readonly Anomaly[], countMax: number): ReadonlySet<Anomaly> {
   const open = anomalies.filter(({ minimal }) => minimal === undefined);
   const kinds = new Set<string>();
   const firsts = open.filter(({ kind }) => !kinds.has(kind) && kinds.add(kind));
-  return new Set([...new Set([...firsts, ...open])].slice(0, numberMax));
+  return new Set([...new Set([...firsts, ...open])].slice(0, countMax));
 }
 
 interface MinimiserInput {
@@ -125,25 +125,25 @@ class Minimiser {
 
   /** The sorted events of the minimal sub-history, or undefined if no part reproduces the anomaly. */
   result(): number[] | undefined {
-    const blamed = this.blamed();
+    const suspect = this.suspect();
     const { history, anomaly } = this.input;
     const namedRows = new Set(rowsOf(history, new Set(anomaly.ops)));
-    let other: Part | undefined;
-    for (const rows of this.beginnings()) {
+    let fallback: Part | undefined;
+    for (const rows of this.startingSets()) {
       const excerpt = excerptOf(history, rows);
       const named = new Set(rows.flatMap((row, own) => (namedRows.has(row) ? [own] : [])));
-      const part = { excerpt, rows: rows.map((_, own) => own), culprit: rows.indexOf(blamed), named };
+      const part = { excerpt, rows: rows.map((_, own) => own), culprit: rows.indexOf(suspect), named };
       if (this.fails(excerpt, part.rows) !== true) continue;
       if (part.culprit !== noRow && this.fails(excerpt, without(part.rows, part.culprit)) === false)
         return eventsOf(part, this.reduced(part));
-      other ??= { ...part, culprit: noRow };
+      fallback ??= { ...part, culprit: noRow };
     }
     // If many operations show the same anomaly, there is no single culprit.
-    return other && eventsOf(other, this.reduced(other));
+    return fallback && eventsOf(fallback, this.reduced(fallback));
   }
 
   /** The last operation that the anomaly mentions and that is not a source for the others. */
-  private blamed(): number {
+  private suspect(): number {
     const { history, anomaly, sources } = this.input;
     const named = rowsOf(history, new Set(anomaly.ops));
     return named.findLast((row) => !sources.closure(without(named, row)).includes(row)) ?? noRow;
@@ -154,7 +154,7 @@ class Minimiser {
    * to the anomaly. The whole history comes last, for anomalies that depend on later events (e.g. an element that a
    * read missed but that was not lost).
    */
-  private *beginnings(): Generator<readonly number[]> {
+  private *startingSets(): Generator<readonly number[]> {
     const { history, anomaly, sources } = this.input;
     const last = anomaly.ops.at(-1) ?? history.length - 1;
     yield sources.closure(rowsOf(history, new Set(anomaly.ops)));
@@ -172,27 +172,27 @@ class Minimiser {
     const sources = sourcesIn(excerpt.history, this.input.sources.observers);
     const fails = (rows: readonly number[], before: number): boolean | undefined => {
       if (culprit !== noRow && !rows.includes(culprit)) return false;
-      const isWrong = this.fails(excerpt, rows, before);
-      if (isWrong !== true || culprit === noRow) return isWrong;
-      const isWrongAnyway = this.fails(excerpt, without(rows, culprit));
-      return isWrongAnyway === undefined ? undefined : !isWrongAnyway;
+      const isInvalid = this.fails(excerpt, rows, before);
+      if (isInvalid !== true || culprit === noRow) return isInvalid;
+      const isInvalidAnyway = this.fails(excerpt, without(rows, culprit));
+      return isInvalidAnyway === undefined ? undefined : !isInvalidAnyway;
     };
     // The culprit nearly always needs all its sources, such as the thousands of additions to a sum.
-    const isSeen = culprit !== noRow && sources.closure([culprit]).length === all.length;
-    if (isSeen && all.length > seenMax) return all;
-    const isWorthIt = all.length > 8;
+    const needsAll = culprit !== noRow && sources.closure([culprit]).length === all.length;
+    if (needsAll && all.length > sourcesMax) return all;
+    const isLarge = all.length > 8;
     let rows = all;
-    const fewer = (unitOf: (row: number) => number): readonly number[] => {
+    const reduceBy = (unitOf: (row: number) => number): readonly number[] => {
       const last = new Set(rows.filter((row) => named.has(row)).map(unitOf));
       const unnamed = rows.map(unitOf).filter((unit) => !last.has(unit));
-      const fewest = leaveOut(rows, { unitOf, among: unnamed }, sources, fails);
-      return leaveOut(fewest, { unitOf, among: fewest.map(unitOf) }, sources, fails);
+      const fewest = removeUnits(rows, { unitOf, among: unnamed }, sources, fails);
+      return removeUnits(fewest, { unitOf, among: fewest.map(unitOf) }, sources, fails);
     };
-    if (isWorthIt) rows = fewer((row) => key[row] ?? noName);
-    if (isWorthIt) rows = fewer((row) => process[row] ?? 0);
+    if (isLarge) rows = reduceBy((row) => key[row] ?? noName);
+    if (isLarge) rows = reduceBy((row) => process[row] ?? 0);
     for (let before = Infinity; rows.length < before;) {
       before = rows.length;
-      rows = fewer((row) => row);
+      rows = reduceBy((row) => row);
     }
     return rows;
   }
@@ -235,7 +235,7 @@ function rowsOf(history: History, events: ReadonlySet<number>): number[] {
  * Removes units of rows while the rest still fails, in chunks that shrink from half of the units to single ones.
  * Stops early if `fails` returns undefined.
  */
-function leaveOut(
+function removeUnits(
   all: readonly number[],
   { unitOf, among }: { readonly unitOf: (row: number) => number; readonly among: readonly number[] },
   sources: Sources,
@@ -247,9 +247,9 @@ function leaveOut(
     for (let from = 0; from < units.length;) {
       const dropped = new Set(units.slice(from, from + size));
       const candidate = sources.closure(rows.filter((row) => !dropped.has(unitOf(row))));
-      const isStillWrong = fails(candidate, rows.length);
-      if (isStillWrong === undefined) return rows;
-      if (isStillWrong) {
+      const stillFails = fails(candidate, rows.length);
+      if (stillFails === undefined) return rows;
+      if (stillFails) {
         rows = candidate;
         const left = new Set(rows.map(unitOf));
         units = units.filter((unit) => left.has(unit));

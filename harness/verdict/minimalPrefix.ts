@@ -39,9 +39,9 @@ export function lastHeld(
   while (held + 1 < failed) {
     const guess = guesses.shift() ?? held + Math.floor((failed - held) / 2);
     if (guess <= held || guess >= failed) continue;
-    const answer = holds(guess);
-    if (answer === undefined) return undefined;
-    if (answer) held = guess;
+    const passes = holds(guess);
+    if (passes === undefined) return undefined;
+    if (passes) held = guess;
     else failed = guess;
   }
   return held - 1;

@@ -10,7 +10,7 @@ import { falseId, trueId } from '../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';
 
 /** Operations that change a sum that reads return. etcd's revision counts as such a sum. */
-const amounts: readonly string[] = ['add', 'restock', 'sell', 'transact', 'grant', 'revoke'];
+const sumOperations: readonly string[] = ['add', 'restock', 'sell', 'transact', 'grant', 'revoke'];
 
 export interface Sources {
   readonly observers: readonly string[];
@@ -60,19 +60,19 @@ class Index {
   }
 
   private addTerms({ operations, events }: History): void {
-    const names = amounts.map((name) => events.fNames.find(name));
+    const names = sumOperations.map((name) => events.fNames.find(name));
     for (let row = 0; row < operations.length; row++) {
-      const isRefused = operations.outcome[row] === failOutcome || operations.output[row] === falseId;
-      if (isRefused || !names.includes(operations.f[row] ?? 0)) continue;
+      const isRejected = operations.outcome[row] === failOutcome || operations.output[row] === falseId;
+      if (isRejected || !names.includes(operations.f[row] ?? 0)) continue;
       pushTo(this.terms, operations.key[row] ?? 0, row);
     }
   }
 
   private addTraces(history: History, observers: readonly string[]): void {
     const { length, f } = history.operations;
-    const looks = idsOf(history, observers);
+    const observerIds = idsOf(history, observers);
     for (let row = 0; row < length; row++) {
-      if (looks.has(f[row] ?? 0)) continue;
+      if (observerIds.has(f[row] ?? 0)) continue;
       const traces = leftBy(history, row).map((trace) => this.numberOf(trace));
       this.left.set(row, traces);
       for (const trace of traces) this.writers[trace]?.push(row);
@@ -186,29 +186,30 @@ function leftBy(history: History, row: number): string[] {
   const { f, input, key } = history.operations;
   const { fNames, values } = history.events;
   const at = key[row] ?? 0;
-  const asked = values.get(input[row] ?? 0);
+  const argument = values.get(input[row] ?? 0);
   const name = fNames.get(f[row] ?? 0);
   if (name === 'remove') return [];
   if (name === 'txn')
-    return [...microOperations(asked)].flatMap(({ isRead, traces }) => (isRead ? [] : traces));
-  if (name === 'cas' && Array.isArray(asked)) return tracesOf(at, (asked as readonly Json[])[1] ?? null);
-  return tracesOf(at, asked);
+    return [...microOperations(argument)].flatMap(({ isRead, traces }) => (isRead ? [] : traces));
+  if (name === 'cas' && Array.isArray(argument))
+    return tracesOf(at, (argument as readonly Json[])[1] ?? null);
+  return tracesOf(at, argument);
 }
 
 function seenBy(history: History, row: number): string[] {
   const { f, input, output, outcome, key } = history.operations;
   const { fNames, values } = history.events;
   const at = key[row] ?? 0;
-  const asked = values.get(input[row] ?? 0);
+  const argument = values.get(input[row] ?? 0);
   const name = fNames.get(f[row] ?? 0);
-  if (name === 'cas' && Array.isArray(asked))
-    return output[row] === falseId ? [] : tracesOf(at, (asked as readonly Json[])[0] ?? null);
+  if (name === 'cas' && Array.isArray(argument))
+    return output[row] === falseId ? [] : tracesOf(at, (argument as readonly Json[])[0] ?? null);
   if (outcome[row] !== okOutcome || output[row] === input[row]) return [];
-  if (name === 'contains') return output[row] === trueId ? tracesOf(at, asked) : [];
-  const answered = values.get(output[row] ?? 0);
+  if (name === 'contains') return output[row] === trueId ? tracesOf(at, argument) : [];
+  const result = values.get(output[row] ?? 0);
   if (name === 'txn')
-    return [...microOperations(answered)].flatMap(({ isRead, traces }) => (isRead ? traces : []));
-  return tracesOf(at, answered);
+    return [...microOperations(result)].flatMap(({ isRead, traces }) => (isRead ? traces : []));
+  return tracesOf(at, result);
 }
 
 /** The micro-operations of a transaction, `[f, key, value]` each. */

@@ -15,7 +15,7 @@ const realTime: ReadonlySet<string> = new Set(['strict-serializable', 'strong-sn
 const exact: ReadonlySet<string> = new Set(['strict-serializable', 'strong-session-serializable']);
 
 /** The share of the budget for the search. The rest is left for the levels that are checked afterwards. */
-const replayPart = 0.5;
+const replayShare = 0.5;
 
 /** Wraps the checker of an isolation level so that it falls back on the search if values repeat. */
 export function orReplayed(checker: Checker, spec: SequentialSpec): Checker {
@@ -27,7 +27,7 @@ export function orReplayed(checker: Checker, spec: SequentialSpec): Checker {
       const inferred = checker.check(history, budget);
       const isReplayable = history.reading.ownWrites !== 'unseen';
       if (inferred.stats['repeatedValues'] === undefined || !isReplayable) return inferred;
-      const share = shareOf(budget, replayPart);
+      const share = shareOf(budget, replayShare);
       const replayed = realTime.has(checker.name)
         ? linearizable(spec).check(history, share)
         : bySpec(history, spec, undefined, share);

@@ -5,12 +5,12 @@ import { okType } from '../history/columns/events.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
 import { messageOf } from '../contract/exit.ts';
-import { undecided, type Verdict } from '../contract/verdict.ts';
+import { unknownVerdict, type Verdict } from '../contract/verdict.ts';
 
 export type RunChecker = (checker: Checker, budget: Budget) => Verdict;
 
 /** The levels that depend on session order. */
-const ofSessions: ReadonlySet<string> = new Set<Guarantee>([
+const sessionLevels: ReadonlySet<string> = new Set<Guarantee>([
   'strong-session-serializable',
   'strong-session-snapshot-isolation',
   'transactional-causal',
@@ -34,15 +34,16 @@ const ofSessions: ReadonlySet<string> = new Set<Guarantee>([
  */
 export function runOnce(history: History, holdsIfAllFailed = false): RunChecker {
   const isEmpty = holdsIfAllFailed && history.operations.outcome.every((outcome) => outcome === failOutcome);
-  const isProof =
+  const hasEvidence =
     (isEmpty && history.operations.length > 0) || history.operations.outcome.includes(okOutcome);
   const knowsSessions = history.events.processes.areKnown;
   const verdicts = new Map<string, Verdict>();
   return (checker, budget) => {
     const name = checker.sameAs ?? checker.name;
-    const verdict = verdicts.get(name) ?? provenIf(isProof, history, runSafely(checker, history, budget));
+    const verdict =
+      verdicts.get(name) ?? unlessVacuous(hasEvidence, history, runSafely(checker, history, budget));
     verdicts.set(name, verdict);
-    return knowsSessions || !ofSessions.has(checker.name) || verdict.valid !== true
+    return knowsSessions || !sessionLevels.has(checker.name) || verdict.valid !== true
       ? verdict
       : { ...verdict, valid: 'unknown', reason: noSessions };
   };
@@ -50,13 +51,13 @@ export function runOnce(history: History, holdsIfAllFailed = false): RunChecker 
 
 const noSessions = 'the history has no process ids, so session order is unknown; add a "process" column';
 
-function provenIf(isProof: boolean, { operations, events }: History, verdict: Verdict): Verdict {
-  if (verdict.valid !== true || isProof) return verdict;
-  const reason = `${whyNothing(operations, events)}, so nothing is proved`;
+function unlessVacuous(hasEvidence: boolean, { operations, events }: History, verdict: Verdict): Verdict {
+  if (verdict.valid !== true || hasEvidence) return verdict;
+  const reason = `${whyVacuous(operations, events)}, so nothing is proved`;
   return { ...verdict, valid: 'unknown', reason };
 }
 
-function whyNothing({ length }: History['operations'], { type }: History['events']): string {
+function whyVacuous({ length }: History['operations'], { type }: History['events']): string {
   if (length === 0) return 'there are no operations';
   // A nil read whose value is treated as unknown does not count as a success.
   return type.includes(okType) ? 'no read returned a value' : 'no operation succeeded';
@@ -66,8 +67,8 @@ function whyNothing({ length }: History['operations'], { type }: History['events
 export function runSafely(checker: Checker, history: History, budget: Budget): Verdict {
   try {
     const verdict = checker.check(history, budget) as Verdict | undefined;
-    return verdict ?? undecided('the checker returned no verdict');
+    return verdict ?? unknownVerdict('the checker returned no verdict');
   } catch (error) {
-    return undecided(`the checker failed: ${messageOf(error)}`);
+    return unknownVerdict(`the checker failed: ${messageOf(error)}`);
   }
 }

@@ -40,21 +40,21 @@ const rounds = 2;
 
 /** Decides as many levels as the budget allows. Deterministic for budgets that count nodes. */
 export function findStrongest({ history, checkerOf, budget, known }: LevelsAsked): LevelsFound {
-  const asked = levelsByCost.flatMap((level) => {
+  const applicable = levelsByCost.flatMap((level) => {
     const checker = checkerOf(level);
     return checker === null ? [] : [{ level, checker }];
   });
   const verdicts = new Map(known);
   for (let round = 0; round < rounds; round++) {
     const run = runOnce(history);
-    let open = asked.filter(({ level }) => decided(level, verdicts) === undefined);
+    let open = applicable.filter(({ level }) => decisionOf(level, verdicts) === undefined);
     for (; open.length > 0 && budget.spend(0); open = stillOpen(open, verdicts)) {
       const [first] = open;
       if (first === undefined) break;
       verdicts.set(first.level, run(first.checker, shareOf(budget, 1 / open.length)));
     }
   }
-  return foundIn(verdicts, new Set(asked.map(({ level }) => level)));
+  return foundIn(verdicts, new Set(applicable.map(({ level }) => level)));
 }
 
 type Verdicts = ReadonlyMap<Guarantee, Verdict>;
@@ -64,11 +64,11 @@ function stillOpen<T extends { readonly level: Guarantee }>(
   [, ...rest]: readonly T[],
   verdicts: Verdicts,
 ): T[] {
-  return rest.filter(({ level }) => decided(level, verdicts) === undefined);
+  return rest.filter(({ level }) => decisionOf(level, verdicts) === undefined);
 }
 
 /** Whether a level holds, and which level's verdict shows that. A refutation is a proof, so it takes precedence. */
-function decided(level: Guarantee, verdicts: Verdicts): { valid: boolean; by: Guarantee } | undefined {
+function decisionOf(level: Guarantee, verdicts: Verdicts): { valid: boolean; by: Guarantee } | undefined {
   const own = verdicts.get(level)?.valid;
   if (typeof own === 'boolean') return { valid: own, by: level };
   for (const [by, { valid }] of verdicts) if (valid === false && implies(level, by)) return { valid, by };
@@ -81,9 +81,9 @@ export function levelsIn(verdicts: Verdicts): LevelsFound {
   return foundIn(verdicts, new Set(verdicts.keys()));
 }
 
-function foundIn(verdicts: Verdicts, judgeable: ReadonlySet<Guarantee>): LevelsFound {
-  const levels = guarantees.filter((level) => judgeable.has(level) || verdicts.has(level));
-  const outcomes = new Map(levels.map((level) => [level, decided(level, verdicts)]));
+function foundIn(verdicts: Verdicts, applicable: ReadonlySet<Guarantee>): LevelsFound {
+  const levels = guarantees.filter((level) => applicable.has(level) || verdicts.has(level));
+  const outcomes = new Map(levels.map((level) => [level, decisionOf(level, verdicts)]));
   const levelsThat = (valid: boolean | undefined): Guarantee[] =>
     levels.filter((level) => outcomes.get(level)?.valid === valid);
   const held = levelsThat(true);

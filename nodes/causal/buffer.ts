@@ -41,9 +41,9 @@ export class Buffer {
   /** Drops the writes that `applied` covers, as after a state transfer. */
   dropApplied(applied: Vector): void {
     for (const [origin, writes] of this.waiting) {
-      const left = writes.filter(({ sequence }) => sequence > counterOf(applied, origin));
-      this.size -= writes.length - left.length;
-      this.waiting.set(origin, left);
+      const remaining = writes.filter(({ sequence }) => sequence > counterOf(applied, origin));
+      this.size -= writes.length - remaining.length;
+      this.waiting.set(origin, remaining);
     }
   }
 }

@@ -30,7 +30,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a node responds before it has applied what the session has seen',
     revealedBy: 'the ccv check fails when a session moves to a lagging node (sessions=roaming)',
     options: { sessions: 'roaming' },
-    rules: { mayAnswer: () => true },
+    rules: { mayServe: () => true },
   },
   {
     name: 'lamport-not-advanced-on-receive',

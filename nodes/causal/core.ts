@@ -165,19 +165,19 @@ export class CausalCore extends GossipCore<CausalProtocol> {
   }
 
   protected onRequest(id: RequestId, request: Request): void {
-    if (this.rules.mayAnswer(request.session, this.replica.applied)) this.answer(id, request);
+    if (this.rules.mayServe(request.session, this.replica.applied)) this.serve(id, request);
     else this.waiting.add(id, request, this.state.now.monotonicMs);
   }
 
   private serveWaiting(): void {
-    const isReady = ({ session }: Request): boolean => this.rules.mayAnswer(session, this.replica.applied);
-    for (const { id, request } of this.waiting.take(isReady)) this.answer(id, request);
+    const isReady = ({ session }: Request): boolean => this.rules.mayServe(session, this.replica.applied);
+    for (const { id, request } of this.waiting.take(isReady)) this.serve(id, request);
   }
 
-  private answer(id: RequestId, request: Request): void {
+  private serve(id: RequestId, request: Request): void {
     const { key } = request;
     if (request.type === 'put') {
-      this.take(key, request.value);
+      this.acceptWrite(key, request.value);
       this.out.reply(id, { type: 'written', key, value: request.value, session: this.session() });
       return;
     }
@@ -190,7 +190,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
     return this.options.sessions === 'roaming' ? this.replica.applied : null;
   }
 
-  private take(key: string, value: Version['value']): void {
+  private acceptWrite(key: string, value: Version['value']): void {
     const { self, replica, rules } = this;
     const write: Write = {
       key,
@@ -216,7 +216,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
   private join(state: State): void {
     const { applied } = this.replica;
     for (const key of this.replica.join(state)) this.changed.add(key);
-    this.log.jumped(applied, this.replica.applied);
+    this.log.clearSkipped(applied, this.replica.applied);
   }
 
   private changedEntries(): Entries {

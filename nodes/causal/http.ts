@@ -1,9 +1,9 @@
 /** The HTTP mapping of the client API. */
 import { assertNever } from '../kernel/assert.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
-import { anyJson, key, members } from '../kernel/schemas.ts';
+import { anyJson, key, objectOf } from '../kernel/schemas.ts';
 import type { Vector } from '../kernel/vector.ts';
-import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
+import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
 import type { CausalProtocol, Request, Response } from './messages.ts';
 import { textOfVector, vectorOf, vectorPattern } from './vector.ts';
 
@@ -25,7 +25,7 @@ export const routes: readonly Route<CausalProtocol>[] = [
   {
     method: 'GET',
     path: '/get/:key',
-    schema: members({}, { session }),
+    schema: objectOf({}, { session }),
     meaning: 'reads a key once this node has caught up with ?session=; 404 if absent',
     example: { path: '/get/k1' },
     toRequest: ({ params }) => ({
@@ -37,7 +37,7 @@ export const routes: readonly Route<CausalProtocol>[] = [
   {
     method: 'POST',
     path: '/put',
-    schema: members({ key, value: anyJson }, { session }),
+    schema: objectOf({ key, value: anyJson }, { session }),
     meaning: 'writes a key once this node has caught up with the session; null deletes it',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => put(body),
@@ -45,19 +45,19 @@ export const routes: readonly Route<CausalProtocol>[] = [
   {
     method: 'POST',
     path: '/delete',
-    schema: members({ key }, { session }),
+    schema: objectOf({ key }, { session }),
     meaning: 'deletes a key on this node',
     example: { path: '/delete', body: { key: 'k1' } },
     toRequest: ({ body }) => put({ ...(body as { readonly key: string }), value: null }),
   },
 ];
 
-export function toAnswer(response: Response): WireAnswer {
+export function toAnswer(response: Response): WireResponse {
   switch (response.type) {
     case 'read': {
       const { key, value } = response;
       const seen = sessionField(response.session);
-      if (value === null) return errorAnswer('key-does-not-exist', 'no such key', { key, ...seen });
+      if (value === null) return errorResponse('key-does-not-exist', 'no such key', { key, ...seen });
       return { status: 200, body: { key, value, ...seen } };
     }
     case 'written': {
@@ -65,7 +65,7 @@ export function toAnswer(response: Response): WireAnswer {
       return { status: 200, body: { status: 'success', key, value, ...sessionField(response.session) } };
     }
     case 'refused':
-      return errorAnswer(response.error, response.why);
+      return errorResponse(response.error, response.why);
     default:
       return assertNever(response);
   }

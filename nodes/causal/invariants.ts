@@ -21,7 +21,7 @@ function stampOf({ lamport, origin }: Version): string {
   return `${lamport}@${origin}`;
 }
 
-function described({ key, origin, sequence, dependencies }: Write): string {
+function describeWrite({ key, origin, sequence, dependencies }: Write): string {
   return `write ${sequence} of node ${origin} (${key}), which depends on ${textOfVector(dependencies)}`;
 }
 
@@ -31,10 +31,10 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
     source: 'Ahamad et al. 1995, §3',
     meaning: 'an applied write stays applied, even after a restart',
     observer: () => {
-      const shown = new Map<NodeId, Vector>();
+      const previous = new Map<NodeId, Vector>();
       return ({ node, status: { applied } }) => {
-        const before = shown.get(node) ?? {};
-        shown.set(node, applied);
+        const before = previous.get(node) ?? {};
+        previous.set(node, applied);
         if (covers(applied, before)) return null;
         return `the applied vector of ${node} went back from ${textOfVector(before)} to ${textOfVector(applied)}`;
       };
@@ -47,17 +47,17 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
       "a node applies a write only after the write's dependencies and all earlier writes from the same origin",
     observer: () => {
       const dependencies = new Map<string, Vector>();
-      const shown = new Map<NodeId, Vector>();
+      const previous = new Map<NodeId, Vector>();
       return ({ node, status: { applied, writes, isFirst } }) => {
-        let now = (isFirst ? null : shown.get(node)) ?? {};
-        shown.set(node, applied);
+        let now = (isFirst ? null : previous.get(node)) ?? {};
+        previous.set(node, applied);
         const jumped = hasJumped(now, applied, writes);
         for (const write of writes) {
           dependencies.set(dotOf(write), write.dependencies);
           const isNext = write.sequence === counterOf(now, write.origin) + 1;
           // Check against the vector after the step, which includes any state transfer in the same step.
           if ((!isNext && !jumped) || !covers(applied, write.dependencies))
-            return `${node} applied ${described(write)}, while its applied vector was only ${textOfVector(now)}`;
+            return `${node} applied ${describeWrite(write)}, while its applied vector was only ${textOfVector(now)}`;
           now = withEntry(now, write.origin, write.sequence);
         }
         for (const [origin, sequence] of Object.entries(applied)) {
@@ -74,18 +74,21 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
     source: 'Lamport 1978 (clock condition); Lloyd et al. 2011, §3.1',
     meaning: 'a write depends on everything its node had applied, and has a higher Lamport timestamp',
     observer: () => {
-      const shown = new Map<NodeId, { applied: Vector; lamport: number }>();
+      const previous = new Map<NodeId, { applied: Vector; lamport: number }>();
       return ({ node, status }) => {
-        let { applied, lamport } = shown.get(node) ?? { applied: {}, lamport: 0 };
+        let { applied, lamport } = previous.get(node) ?? { applied: {}, lamport: 0 };
         const self = String(nodeNumber(node));
         for (const write of status.writes) {
           if (write.origin === self && !(covers(write.dependencies, applied) && write.lamport > lamport))
-            return `${node} accepted ${described(write)}, with timestamp ${write.lamport}, but had already applied ${textOfVector(applied)} with timestamps up to ${lamport}`;
+            return `${node} accepted ${describeWrite(write)}, with timestamp ${write.lamport}, but had already applied ${textOfVector(applied)} with timestamps up to ${lamport}`;
           applied = withEntry(applied, write.origin, write.sequence);
           lamport = Math.max(lamport, write.lamport);
         }
         const seen = status.changed.map(([, version]) => version.lamport);
-        shown.set(node, { applied: status.applied, lamport: seen.reduce((a, b) => Math.max(a, b), lamport) });
+        previous.set(node, {
+          applied: status.applied,
+          lamport: seen.reduce((a, b) => Math.max(a, b), lamport),
+        });
         return null;
       };
     },
@@ -101,7 +104,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
           const text = JSON.stringify([write.key, write.value, write.lamport]);
           const other = known.get(dotOf(write)) ?? text;
           if (other !== text)
-            return `${node} applied ${described(write)} as ${text}, but another node applied it as ${other}`;
+            return `${node} applied ${describeWrite(write)} as ${text}, but another node applied it as ${other}`;
           known.set(dotOf(write), text);
         }
         return null;

@@ -9,7 +9,7 @@ import type { Write } from './messages.ts';
 const batchMax = 200;
 
 export class Log {
-  private readonly kept = new Map<string, Write[]>();
+  private readonly writesByOrigin = new Map<string, Write[]>();
   private readonly keptMax: number;
 
   constructor(keptMax: number) {
@@ -18,15 +18,18 @@ export class Log {
 
   /** Appends an applied write. Amortised O(1): the log is trimmed once every `keptMax` writes. */
   add(write: Write): void {
-    const writes = this.kept.get(write.origin) ?? [];
+    const writes = this.writesByOrigin.get(write.origin) ?? [];
     writes.push(write);
-    this.kept.set(write.origin, writes.length >= 2 * this.keptMax ? writes.slice(-this.keptMax) : writes);
+    this.writesByOrigin.set(
+      write.origin,
+      writes.length >= 2 * this.keptMax ? writes.slice(-this.keptMax) : writes,
+    );
   }
 
   /** Clears the log of each origin that a state transfer advanced, because the skipped writes are not available. */
-  jumped(before: Vector, after: Vector): void {
+  clearSkipped(before: Vector, after: Vector): void {
     for (const origin of Object.keys(after)) {
-      if (counterOf(after, origin) > counterOf(before, origin)) this.kept.delete(origin);
+      if (counterOf(after, origin) > counterOf(before, origin)) this.writesByOrigin.delete(origin);
     }
   }
 
@@ -39,7 +42,7 @@ export class Log {
     for (const [origin, count] of Object.entries(ours)) {
       const known = counterOf(theirs, origin);
       if (known >= count) continue;
-      const writes = this.kept.get(origin) ?? [];
+      const writes = this.writesByOrigin.get(origin) ?? [];
       const position = known - (count - writes.length);
       if (position < 0) return null;
       found.push(...writes.slice(position, position + batchMax));

@@ -1,5 +1,5 @@
 /** The causal model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
-import { gossipSettling } from '../kernel/gossip.ts';
+import { gossipConvergence } from '../kernel/gossip.ts';
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
@@ -20,7 +20,7 @@ function claim(values: OptionValues): Claim {
     guarantees: ['ccv', 'convergence', 'no-lost-writes'],
     because: `a write is applied after all its dependencies, ${rule}, and conflicts are resolved by a total order that extends causality`,
     sessions: sessions === 'sticky' ? 'one-node' : 'roaming',
-    converges: gossipSettling(syncInterval),
+    converges: gossipConvergence(syncInterval),
   };
 }
 

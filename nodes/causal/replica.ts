@@ -30,14 +30,16 @@ export class Replica {
   apply({ key, value, lamport, origin, sequence }: Write): boolean {
     this.applied = withEntry(this.applied, origin, sequence);
     this.lamport = this.rules.lamportAfter(this.lamport, lamport);
-    return this.keep(key, { value, lamport, origin }, 'wins');
+    return this.storeIfNewer(key, { value, lamport, origin }, 'wins');
   }
 
   /** Merges another node's state, and returns the keys that changed. O(keys in that state). */
   join({ applied, lamport, entries }: State): string[] {
     this.applied = joined(this.applied, applied);
     this.lamport = this.rules.lamportAfter(this.lamport, lamport);
-    return entries.filter(([key, version]) => this.keep(key, version, 'winsOfState')).map(([key]) => key);
+    return entries
+      .filter(([key, version]) => this.storeIfNewer(key, version, 'winsOfState'))
+      .map(([key]) => key);
   }
 
   entries(): Entries {
@@ -48,9 +50,9 @@ export class Replica {
     return { applied: this.applied, lamport: this.lamport, entries: this.entries() };
   }
 
-  private keep(key: string, version: Version, rule: 'wins' | 'winsOfState'): boolean {
-    const present = this.versions.get(key);
-    if (present !== undefined && !this.rules[rule](version, present)) return false;
+  private storeIfNewer(key: string, version: Version, rule: 'wins' | 'winsOfState'): boolean {
+    const current = this.versions.get(key);
+    if (current !== undefined && !this.rules[rule](version, current)) return false;
     this.versions.set(key, version);
     return true;
   }

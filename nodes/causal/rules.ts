@@ -11,13 +11,13 @@ export interface Rules {
   /** The dependencies of a new write at node `self`: everything applied there, since the client may have read it. */
   dependenciesOf(applied: Vector, self: string): Vector;
   /** Whether this node may serve a client that has seen `session`. */
-  mayAnswer(session: Vector, applied: Vector): boolean;
+  mayServe(session: Vector, applied: Vector): boolean;
   /** The Lamport clock after applying a write with timestamp `seen`. */
   lamportAfter(lamport: number, seen: number): number;
   /** Whether a newly applied version replaces the current one. */
-  wins(version: Version, present: Version): boolean;
+  wins(version: Version, current: Version): boolean;
   /** The same, for a version from a state transfer. */
-  winsOfState(version: Version, present: Version): boolean;
+  winsOfState(version: Version, current: Version): boolean;
   /** The applied vector to journal along with a state. */
   vectorToJournal(applied: Vector): Vector;
 }
@@ -34,7 +34,7 @@ export const correctRules: Rules = {
   isApplicable: ({ origin, sequence, dependencies }, applied) =>
     sequence === counterOf(applied, origin) + 1 && covers(applied, dependencies),
   dependenciesOf: (applied) => applied,
-  mayAnswer: (session, applied) => covers(applied, session),
+  mayServe: (session, applied) => covers(applied, session),
   lamportAfter: Math.max,
   wins: isLater,
   winsOfState: isLater,

@@ -33,7 +33,7 @@ export class Waiting {
 
   add(id: RequestId, request: Request, nowMs: number): void {
     if (this.size >= waitingMax || this.timeoutMs === 0) {
-      this.refuse(id);
+      this.reject(id);
       return;
     }
     if (this.size === 0) this.out.setTimer('wait', this.timeoutMs);
@@ -50,13 +50,13 @@ export class Waiting {
 
   /** Rejects expired requests. There may be none, if the timer was set for a request that has since been served. */
   giveUp(nowMs: number): void {
-    for (const { id, deadlineMs } of this.waiters) if (deadlineMs <= nowMs) this.refuse(id);
+    for (const { id, deadlineMs } of this.waiters) if (deadlineMs <= nowMs) this.reject(id);
     this.waiters = this.waiters.filter(({ deadlineMs }) => deadlineMs > nowMs);
     const [oldest] = this.waiters;
     if (oldest !== undefined) this.out.setTimer('wait', Math.max(delayMsMin, oldest.deadlineMs - nowMs));
   }
 
-  private refuse(id: RequestId): void {
+  private reject(id: RequestId): void {
     this.out.probe('session-refused');
     const why = 'this node has not caught up with the session';
     this.out.reply(id, { type: 'refused', error: 'temporarily-unavailable', why });

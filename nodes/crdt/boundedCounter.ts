@@ -14,10 +14,10 @@ import {
   type DataType,
   type Mutation,
   type Operation,
-  type Refusal,
+  type Rejection,
 } from './dataType.ts';
 import { netComponents, netOf } from './pnCounter.ts';
-import { countOf, greatestOf, joined, only, padded, type Vector } from './vector.ts';
+import { countOf, maxOf, joined, singleEntry, padded, type Vector } from './vector.ts';
 
 /** The total rights that one replica has transferred to another. */
 export type Transfer = readonly [from: number, to: number, amount: number];
@@ -39,20 +39,20 @@ export function rightsOf({ values, decrements, transfers }: BoundedCounterState,
 }
 
 /** The delta that transfers up to `wanted` rights, or null if none can be transferred. */
-export function granting(
+export function grantRights(
   state: BoundedCounterState,
   from: number,
   to: number,
   wanted: number,
 ): BoundedCounterState | null {
   const amount = Math.min(rightsOf(state, from), wanted);
-  const given = givenBy(state.transfers, from, to) + amount;
-  if (amount <= 0 || given > countMax) return null;
-  return { ...boundedCounter.bottom, transfers: [[from, to, given]] };
+  const total = totalTransferred(state.transfers, from, to) + amount;
+  if (amount <= 0 || total > countMax) return null;
+  return { ...boundedCounter.bottom, transfers: [[from, to, total]] };
 }
 
 /** Other replicas may hold the rights, so the core waits while it requests them (escrow.ts). */
-export const lacksRights: Refusal = {
+export const insufficientRights: Rejection = {
   error: 'temporarily-unavailable',
   why: "this replica's share of the counter is too small, and no other replica transferred enough in time",
 };
@@ -65,22 +65,24 @@ function mutate(
   if (operation.kind !== 'increment' && operation.kind !== 'take')
     return unsupported('bounded-counter', operation);
   const change = operation.kind === 'take' ? -operation.amount : operation.amount;
-  if (change < 0 && rightsOf(state, self) < -change) return lacksRights;
+  if (change < 0 && rightsOf(state, self) < -change) return insufficientRights;
   const side = change < 0 ? 'decrements' : 'values';
   const count = countOf(state[side], self) + Math.abs(change);
-  return count > countMax ? exhausted : { delta: { ...boundedCounter.bottom, [side]: only(self, count) } };
+  return count > countMax
+    ? exhausted
+    : { delta: { ...boundedCounter.bottom, [side]: singleEntry(self, count) } };
 }
 
-function givenBy(transfers: readonly Transfer[], from: number, to: number): number {
+function totalTransferred(transfers: readonly Transfer[], from: number, to: number): number {
   return transfers.find((one) => one[0] === from && one[1] === to)?.[2] ?? 0;
 }
 
 /** The maximum for each pair of replicas; `a` itself if `b` adds nothing. */
 function joinedTransfers(a: readonly Transfer[], b: readonly Transfer[]): readonly Transfer[] {
-  const coming = b.filter(([from, to, amount]) => amount > givenBy(a, from, to));
-  if (coming.length === 0) return a;
+  const incoming = b.filter(([from, to, amount]) => amount > totalTransferred(a, from, to));
+  if (incoming.length === 0) return a;
   const greatest = new Map<string, Transfer>();
-  for (const transfer of [...a, ...coming]) {
+  for (const transfer of [...a, ...incoming]) {
     const pair = `${transfer[0]} ${transfer[1]}`;
     if (transfer[2] > (greatest.get(pair)?.[2] ?? 0)) greatest.set(pair, transfer);
   }
@@ -112,7 +114,7 @@ export const boundedCounter: DataType<BoundedCounterState> = {
   merge,
   mutate,
   width: ({ values, decrements, transfers }) =>
-    greatestOf([values.length, decrements.length, ...transfers.map(([from, to]) => Math.max(from, to) + 1)]),
+    maxOf([values.length, decrements.length, ...transfers.map(([from, to]) => Math.max(from, to) + 1)]),
   view: (state, size) => ({
     value: netOf(state),
     components: netComponents(state, size),

@@ -15,7 +15,7 @@ import type { PnCounterState } from './pnCounter.ts';
 import { correctRules, type Applied, type Rules } from './rules.ts';
 import { countOf, type Vector } from './vector.ts';
 
-function added(a: Vector, b: Vector): Vector {
+function addVectors(a: Vector, b: Vector): Vector {
   return Array.from({ length: Math.max(a.length, b.length) }, (_, at) => countOf(a, at) + countOf(b, at));
 }
 
@@ -23,14 +23,14 @@ function added(a: Vector, b: Vector): Vector {
 function mergedByAdding(type: AnyType, local: State, remote: State): State {
   if (type.family !== 'counter') return correctRules.merge(type, local, remote);
   const [mine, theirs] = [local as PnCounterState, remote as PnCounterState];
-  const values = added(mine.values, theirs.values);
+  const values = addVectors(mine.values, theirs.values);
   return type.name === 'g-counter'
     ? { values }
-    : { ...mine, values, decrements: added(mine.decrements, theirs.decrements) };
+    : { ...mine, values, decrements: addVectors(mine.decrements, theirs.decrements) };
 }
 
 /** The amount that an operation subtracts from a PN-counter. */
-function takenBy(type: AnyType, operation: Operation): number {
+function decrementOf(type: AnyType, operation: Operation): number {
   if (type.name !== 'pn-counter') return 0;
   if (operation.kind === 'take') return operation.amount;
   return operation.kind === 'increment' ? -operation.amount : 0;
@@ -38,7 +38,7 @@ function takenBy(type: AnyType, operation: Operation): number {
 
 /** Lowers the replica's entry in `values`, and leaves `decrements` empty. */
 function appliedInOneMap(type: AnyType, state: State, self: number, operation: Operation): Applied | null {
-  const taken = takenBy(type, operation);
+  const taken = decrementOf(type, operation);
   if (taken <= 0) return null;
   const { values, decrements } = state as PnCounterState;
   const lowered = Array.from({ length: Math.max(values.length, self + 1) }, (_, at) =>
@@ -49,7 +49,7 @@ function appliedInOneMap(type: AnyType, state: State, self: number, operation: O
 }
 
 /** Removes these dots from the context. O(all dots ever seen), which is acceptable for a planted bug. */
-function forgetting({ vector, cloud }: Context, forgotten: readonly Dot[]): Context {
+function withoutDots({ vector, cloud }: Context, forgotten: readonly Dot[]): Context {
   const all = vector.flatMap((count, replica) =>
     Array.from({ length: count }, (_, at): Dot => [replica, at + 1]),
   );
@@ -62,11 +62,11 @@ function forgetting({ vector, cloud }: Context, forgotten: readonly Dot[]): Cont
 function removedWithoutDots(type: AnyType, state: State, operation: Operation): Applied | null {
   if (type.name !== 'or-set' || operation.kind !== 'remove') return null;
   const { dots, context } = state as Dotted;
-  const gone = dots.filter(([, , element]) => element === operation.element);
-  if (gone.length === 0) return null;
+  const removed = dots.filter(([, , element]) => element === operation.element);
+  if (removed.length === 0) return null;
   const after: Dotted = {
-    dots: dots.filter((dot) => !gone.includes(dot)),
-    context: forgetting(context, gone.map(dotOf)),
+    dots: dots.filter((dot) => !removed.includes(dot)),
+    context: withoutDots(context, removed.map(dotOf)),
   };
   return { state: after, delta: after };
 }
@@ -85,8 +85,11 @@ function mergedKeepingAll(type: AnyType, local: State, remote: State): State {
   if (type.name !== 'mv-register') return correctRules.merge(type, local, remote);
   const [mine, theirs] = [local as Dotted, remote as Dotted];
   const context = joinedContexts(mine.context, theirs.context);
-  const nothing = { vector: [], cloud: [] };
-  const { dots } = mergedDots({ dots: mine.dots, context: nothing }, { dots: theirs.dots, context: nothing });
+  const emptyContext = { vector: [], cloud: [] };
+  const { dots } = mergedDots(
+    { dots: mine.dots, context: emptyContext },
+    { dots: theirs.dots, context: emptyContext },
+  );
   return { dots: [...new Map(dots.map((dot) => [`${dot[0]}.${dot[1]}`, dot])).values()], context };
 }
 
@@ -113,7 +116,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'counter-not-durable',
     mistake: 'a replica journals what it receives, but not its own updates',
     revealedBy: 'the states-inflate and no-lost-writes checks fail when nodes are killed',
-    rules: { journalOfOwn: () => [] },
+    rules: { deltasToJournal: () => [] },
   },
   {
     name: 'remove-unseen',
@@ -157,14 +160,14 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the never-below-zero, merges-invent-nothing and never-oversold checks fail (type=bounded-counter)',
     options: { type: 'bounded-counter' },
-    rules: { recordsGifts: false },
+    rules: { recordsTransfers: false },
   },
   {
     name: 'delta-dropped-on-loss',
     mistake: 'a delta is discarded once it is sent, without waiting for an acknowledgement',
     revealedBy: 'the kept-is-there and convergence checks fail when messages are lost (sync=delta)',
     options: { sync: 'delta' },
-    rules: { keptAfter: (kept, { through }) => Math.max(kept ?? 0, through) },
+    rules: { ackedAfter: (kept, { through }) => Math.max(kept ?? 0, through) },
   },
 ];
 

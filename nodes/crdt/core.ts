@@ -6,9 +6,9 @@ import { assertNever } from '../kernel/assert.ts';
 import { GossipCore } from '../kernel/gossip.ts';
 import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
-import { boundedCounter, lacksRights } from './boundedCounter.ts';
+import { boundedCounter, insufficientRights } from './boundedCounter.ts';
 import { rulesOf } from './bugs.ts';
-import type { Family, Operation, Refusal } from './dataType.ts';
+import type { Family, Operation, Rejection } from './dataType.ts';
 import { type AnyType, dataTypeNamed, type State } from './dataTypes.ts';
 import { DeltaSync } from './deltaSync.ts';
 import { Escrow } from './escrow.ts';
@@ -75,7 +75,7 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
   }
 
   protected override onTimeout(timer: CrdtProtocol['timer']): void {
-    if (timer === 'patience') this.escrow.onPatience(this.state.now.monotonicMs);
+    if (timer === 'patience') this.escrow.onDeadline(this.state.now.monotonicMs);
     else super.onTimeout(timer);
   }
 
@@ -92,12 +92,12 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
         this.sync.onSynced(from, message);
         return;
       case 'rights-wanted':
-        if (!this.mayConcern(from, message.state)) return;
+        if (!this.isValidRightsMessage(from, message.state)) return;
         this.isOwn = true;
-        this.escrow.onWanted(from, message);
+        this.escrow.onRightsRequest(from, message);
         return;
       case 'rights':
-        if (this.mayConcern(from, message.state)) this.escrow.onRights(from, message);
+        if (this.isValidRightsMessage(from, message.state)) this.escrow.onRights(from, message);
         return;
       default:
         assertNever(message);
@@ -105,7 +105,7 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
   }
 
   /** Rights messages are valid only for bounded counters, and only among the nodes of this cluster. */
-  private mayConcern(from: NodeId, state: State): boolean {
+  private isValidRightsMessage(from: NodeId, state: State): boolean {
     const { type, size } = this;
     return type.name === boundedCounter.name && nodeNumber(from) <= size && type.width(state) <= size;
   }
@@ -122,7 +122,7 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
         this.onSync(id, request);
         return;
       case 'malformed':
-        this.refuse(id, { error: 'malformed-request', why: request.why });
+        this.reject(id, { error: 'malformed-request', why: request.why });
         return;
       default:
         assertNever(request);
@@ -130,24 +130,24 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
   }
 
   private onRead(id: RequestId, { family, key }: RequestOf<'read'>): void {
-    if (family !== this.type.family) this.refuse(id, this.foreign(family));
+    if (family !== this.type.family) this.reject(id, this.wrongFamily(family));
     else this.out.reply(id, { type: 'view', body: this.type.view(this.objects.stateOf(key), this.size) });
   }
 
   private onOperate(id: RequestId, { family, key, operation }: RequestOf<'operate'>): void {
     if (family !== this.type.family) {
-      this.refuse(id, this.foreign(family));
+      this.reject(id, this.wrongFamily(family));
       return;
     }
-    const refusal = this.operate(id, key, operation);
-    if (refusal === null) return;
-    const amount = refusal === lacksRights ? amountTaken(operation) : 0;
+    const rejection = this.operate(id, key, operation);
+    if (rejection === null) return;
+    const amount = rejection === insufficientRights ? decrementOf(operation) : 0;
     if (amount > 0) this.escrow.park(id, key, amount, this.state.now.monotonicMs);
-    else this.refuse(id, refusal);
+    else this.reject(id, rejection);
   }
 
   /** Applies the operation and responds, or returns the reason for rejecting it. */
-  private operate(id: RequestId, key: string, operation: Operation): Refusal | null {
+  private operate(id: RequestId, key: string, operation: Operation): Rejection | null {
     const applied = this.rules.apply(this.type, this.objects.stateOf(key), this.self, operation);
     if ('error' in applied) return applied;
     this.isOwn = true;
@@ -168,24 +168,24 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
         entries === undefined
           ? `this node stores objects of type ${type.name}`
           : `the cluster has ${size} nodes, but this state is for ${width}`;
-      this.refuse(id, { error: 'malformed-request', why });
+      this.reject(id, { error: 'malformed-request', why });
       return;
     }
     this.objects.absorb(entries);
     this.out.reply(id, { type: 'sync-received', kept: this.options.durable });
   }
 
-  private foreign(family: Family): Refusal {
+  private wrongFamily(family: Family): Rejection {
     return { error: 'not-supported', why: `this node has no ${family}s: its objects are ${this.type.name}s` };
   }
 
-  private refuse(id: RequestId, refusal: Refusal): void {
-    this.out.reply(id, { type: 'refused', ...refusal });
+  private reject(id: RequestId, rejection: Rejection): void {
+    this.out.reply(id, { type: 'refused', ...rejection });
   }
 }
 
 /** The amount that an operation subtracts. */
-function amountTaken(operation: Operation): number {
+function decrementOf(operation: Operation): number {
   if (operation.kind === 'take') return operation.amount;
   return operation.kind === 'increment' ? -operation.amount : 0;
 }

@@ -24,11 +24,11 @@ export type Operation =
   /** `context` comes from an earlier response, and covers the writes that the client has seen. */
   | { readonly kind: 'write'; readonly value: Json; readonly context: Vector };
 
-export interface Refusal {
+export interface Rejection {
   readonly error: ErrorName;
   readonly why: string;
 }
-export type Mutation<S> = { readonly delta: S } | Refusal;
+export type Mutation<S> = { readonly delta: S } | Rejection;
 
 export type Body = { readonly [name: string]: Json };
 
@@ -63,8 +63,8 @@ export function objectSchema(properties: Readonly<Record<string, JsonSchema>>): 
   return { type: 'object', properties, required: Object.keys(properties) };
 }
 
-export function unsupported(name: string, { kind }: Operation): Refusal {
+export function unsupported(name: string, { kind }: Operation): Rejection {
   return { error: 'not-supported', why: `a ${name} has no operation ${kind}` };
 }
 
-export const exhausted: Refusal = { error: 'abort', why: "this replica's counter has reached its limit" };
+export const exhausted: Rejection = { error: 'abort', why: "this replica's counter has reached its limit" };

@@ -15,14 +15,14 @@
 import type { NodeId } from '../kernel/ids.ts';
 import type { Entries } from './messages.ts';
 import type { Rules, Synced } from './rules.ts';
-import { openSyncsMax, type SyncParts } from './stateSync.ts';
+import { syncsInFlightMax, type SyncParts } from './stateSync.ts';
 
 /** The maximum number of entries buffered for lagging peers. A peer that lacks more gets the whole state. */
-const heldMax = 1000;
+const bufferedMax = 1000;
 
 interface Peer {
   /** The number of `sync` messages in flight. The host reports the outcome of each. */
-  openSyncs: number;
+  syncsInFlight: number;
   /** The peer has all changes up to this one, and the state before them. Null if it has acknowledged nothing. */
   kept: number | null;
 }
@@ -37,17 +37,17 @@ export class DeltaSync {
   private readonly parts: SyncParts;
   private readonly rules: Rules;
   private readonly peers: ReadonlyMap<NodeId, Peer>;
-  /** The changes after `forgotten`, in order and without gaps. */
-  private held: Change[] = [];
-  private heldEntries = 0;
-  private forgotten = 0;
+  /** The changes after `discardedThrough`, in order and without gaps. */
+  private buffered: Change[] = [];
+  private bufferedEntries = 0;
+  private discardedThrough = 0;
   /** The number of changes in this incarnation. Responses never reach a later incarnation, so it is not persisted. */
   private changes = 0;
 
   constructor(parts: SyncParts, rules: Rules) {
     this.parts = parts;
     this.rules = rules;
-    this.peers = new Map(parts.peers.map((peer) => [peer, { openSyncs: 0, kept: null }]));
+    this.peers = new Map(parts.peers.map((peer) => [peer, { syncsInFlight: 0, kept: null }]));
   }
 
   status(): { readonly changes: number; readonly kept: readonly (readonly [NodeId, number])[] } {
@@ -60,9 +60,9 @@ export class DeltaSync {
   /** Buffers the deltas of a completed step. */
   onAdded(entries: Entries): void {
     if (entries.length === 0) return;
-    this.held.push({ at: ++this.changes, entries });
-    this.heldEntries += entries.length;
-    this.forget();
+    this.buffered.push({ at: ++this.changes, entries });
+    this.bufferedEntries += entries.length;
+    this.trimBuffer();
   }
 
   /** Starts a sync round. */
@@ -72,11 +72,11 @@ export class DeltaSync {
     const through = this.changes;
     const intervals = new Map<number | null, Entries>();
     for (const [node, peer] of this.peers) {
-      if (peer.openSyncs >= openSyncsMax || peer.kept === through) continue;
-      const from = peer.kept === null || peer.kept < this.forgotten ? null : peer.kept;
+      if (peer.syncsInFlight >= syncsInFlightMax || peer.kept === through) continue;
+      const from = peer.kept === null || peer.kept < this.discardedThrough ? null : peer.kept;
       const entries = intervals.get(from) ?? this.since(from);
       intervals.set(from, entries);
-      peer.openSyncs += 1;
+      peer.syncsInFlight += 1;
       out.send(node, { type: 'sync', dataType, entries, size, through });
       out.probe(from === null ? 'state-sent' : 'delta-sent');
     }
@@ -85,30 +85,30 @@ export class DeltaSync {
   onSynced(from: NodeId, synced: Synced): void {
     const peer = this.peers.get(from);
     if (peer === undefined) return;
-    peer.openSyncs = Math.max(0, peer.openSyncs - 1);
-    peer.kept = this.rules.keptAfter(peer.kept, synced);
+    peer.syncsInFlight = Math.max(0, peer.syncsInFlight - 1);
+    peer.kept = this.rules.ackedAfter(peer.kept, synced);
     if (synced.receipt === 'none') this.parts.out.probe('sync-failed');
-    this.forget();
+    this.trimBuffer();
   }
 
   /** The join of the deltas after `kept`, or the whole state if `kept` is null. */
   private since(kept: number | null): Entries {
     const { objects } = this.parts;
     if (kept === null) return objects.entries();
-    return objects.join(this.held.filter(({ at }) => at > kept).map(({ entries }) => entries));
+    return objects.join(this.buffered.filter(({ at }) => at > kept).map(({ entries }) => entries));
   }
 
-  /** Discards the changes that all peers have acknowledged, and the oldest ones beyond `heldMax`. */
-  private forget(): void {
+  /** Discards the changes that all peers have acknowledged, and the oldest ones beyond `bufferedMax`. */
+  private trimBuffer(): void {
     const kept = [...this.peers.values()].map((peer) => peer.kept ?? 0);
-    const needless = Math.min(this.changes, ...kept);
+    const ackedByAll = Math.min(this.changes, ...kept);
     let count = 0;
-    for (const { at, entries } of this.held) {
-      if (at > needless && this.heldEntries <= heldMax) break;
-      this.heldEntries -= entries.length;
-      this.forgotten = at;
+    for (const { at, entries } of this.buffered) {
+      if (at > ackedByAll && this.bufferedEntries <= bufferedMax) break;
+      this.bufferedEntries -= entries.length;
+      this.discardedThrough = at;
       count += 1;
     }
-    if (count > 0) this.held.splice(0, count);
+    if (count > 0) this.buffered.splice(0, count);
   }
 }

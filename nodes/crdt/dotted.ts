@@ -6,7 +6,7 @@
 import type { JsonSchema } from '../kernel/model.ts';
 import type { Json } from '../kernel/wire.ts';
 import { countMax, objectSchema, replicasMax, vectorSchema } from './dataType.ts';
-import { countOf, greatestOf, joined, only, type Vector } from './vector.ts';
+import { countOf, maxOf, joined, singleEntry, type Vector } from './vector.ts';
 
 export type Dot = readonly [replica: number, counter: number];
 export type DottedValue = readonly [replica: number, counter: number, value: Json];
@@ -23,8 +23,8 @@ export interface Dotted {
   readonly context: Context;
 }
 
-export const nothingSeen: Context = { vector: [], cloud: [] };
-export const nothingDotted: Dotted = { dots: [], context: nothingSeen };
+export const emptyContext: Context = { vector: [], cloud: [] };
+export const emptyDotted: Dotted = { dots: [], context: emptyContext };
 
 const dotItems: readonly JsonSchema[] = [
   { type: 'integer', minimum: 0, maximum: replicasMax - 1 },
@@ -66,7 +66,7 @@ export function joinedContexts(a: Context, b: Context): Context {
   const dots = new Map([...a.cloud, ...b.cloud].map((dot) => [nameOf(dot), dot]));
   for (const [replica, counter] of [...dots.values()].sort(compareDots)) {
     const known = countOf(vector, replica);
-    if (counter === known + 1) vector = joined(vector, only(replica, counter));
+    if (counter === known + 1) vector = joined(vector, singleEntry(replica, counter));
     else if (counter > known) cloud.push([replica, counter]);
   }
   return { vector, cloud };
@@ -74,7 +74,7 @@ export function joinedContexts(a: Context, b: Context): Context {
 
 /** The context that contains exactly these dots. */
 export function contextOf(dots: readonly Dot[]): Context {
-  return joinedContexts(nothingSeen, { vector: [], cloud: dots });
+  return joinedContexts(emptyContext, { vector: [], cloud: dots });
 }
 
 /** The next unused dot of this replica. */
@@ -94,20 +94,20 @@ export function mergedDots(a: Dotted, b: Dotted): Dotted {
   const kept: DottedValue[] = [];
   for (const dot of a.dots) {
     const name = nameOf(dotOf(dot));
-    const twin = inB.get(name);
-    if (twin !== undefined) kept.push(greater(dot, twin));
+    const counterpart = inB.get(name);
+    if (counterpart !== undefined) kept.push(greater(dot, counterpart));
     else if (!seenByB(dotOf(dot))) kept.push(dot);
   }
-  const coming = [...inB.values()].filter((dot) => !seenByA(dotOf(dot)));
+  const incoming = [...inB.values()].filter((dot) => !seenByA(dotOf(dot)));
   const context = joinedContexts(a.context, theirs);
   const isSame =
     context === a.context &&
-    coming.length === 0 &&
+    incoming.length === 0 &&
     kept.length === a.dots.length &&
     kept.every((dot, at) => dot === a.dots[at]);
   if (isSame) return a;
   return {
-    dots: [...kept, ...coming].sort((one, other) => compareDots(dotOf(one), dotOf(other))),
+    dots: [...kept, ...incoming].sort((one, other) => compareDots(dotOf(one), dotOf(other))),
     context,
   };
 }
@@ -119,11 +119,11 @@ function greater(a: DottedValue, b: DottedValue): DottedValue {
 
 /** The number of replicas that a state refers to. */
 export function widthOfDotted({ dots, context: { vector, cloud } }: Dotted): number {
-  return greatestOf([vector.length, ...[...dots, ...cloud].map(([replica]) => replica + 1)]);
+  return maxOf([vector.length, ...[...dots, ...cloud].map(([replica]) => replica + 1)]);
 }
 
 /** The delta that stores `value` under a new dot, and removes the `replaced` dots. */
-export function replacing(
+export function replacementDelta(
   state: Dotted,
   self: number,
   value: Json,

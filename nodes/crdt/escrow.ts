@@ -9,19 +9,19 @@ import { nodeNumber } from '../kernel/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import {
   boundedCounter,
-  granting,
-  lacksRights,
+  grantRights,
+  insufficientRights,
   rightsOf,
   type BoundedCounterState,
 } from './boundedCounter.ts';
 import type { CrdtProtocol, Message } from './messages.ts';
 import type { Objects } from './objects.ts';
 import { netOf } from './pnCounter.ts';
-import type { Refusal } from './dataType.ts';
+import type { Rejection } from './dataType.ts';
 import type { Rules } from './rules.ts';
 
 /** How long a decrement waits for rights. Shorter than the clients' request timeout. */
-const patienceMs = 250;
+const rightsTimeoutMs = 250;
 /** The maximum number of waiting decrements. Further requests are rejected. */
 const waitingMax = 1000;
 
@@ -60,29 +60,29 @@ export class Escrow {
   park(id: RequestId, key: string, amount: number, nowMs: number): void {
     const { peers, out } = this.parts;
     if (this.waiting.size >= waitingMax || peers.length === 0) {
-      out.reply(id, { type: 'refused', ...this.reasonFor(key, amount) });
+      out.reply(id, { type: 'refused', ...this.rejectionOf(key, amount) });
       return;
     }
-    if (this.waiting.size === 0) out.setTimer('patience', patienceMs);
-    this.waiting.set(id, { key, amount, deadlineMs: nowMs + patienceMs, asked: new Set(peers) });
+    if (this.waiting.size === 0) out.setTimer('patience', rightsTimeoutMs);
+    this.waiting.set(id, { key, amount, deadlineMs: nowMs + rightsTimeoutMs, asked: new Set(peers) });
     for (const peer of peers)
       out.send(peer, { type: 'rights-wanted', key, amount, state: this.stateOf(key) });
     out.probe('rights-asked');
   }
 
   /** Transfers up to the requester's shortfall, and always responds with the counter's state. */
-  onWanted(from: NodeId, { key, amount, state }: Extract<Message, { type: 'rights-wanted' }>): void {
+  onRightsRequest(from: NodeId, { key, amount, state }: Extract<Message, { type: 'rights-wanted' }>): void {
     const { self, objects, rules, out } = this.parts;
     objects.absorb([[key, state]]);
     const known = this.stateOf(key);
-    const taker = nodeNumber(from) - 1;
-    const gift = granting(known, self, taker, amount - rightsOf(known, taker));
-    if (gift === null) {
+    const recipient = nodeNumber(from) - 1;
+    const transfer = grantRights(known, self, recipient, amount - rightsOf(known, recipient));
+    if (transfer === null) {
       out.send(from, { type: 'rights', key, state: known });
       return;
     }
-    const after = boundedCounter.merge(known, gift);
-    if (rules.recordsGifts) objects.take(key, after, gift);
+    const after = boundedCounter.merge(known, transfer);
+    if (rules.recordsTransfers) objects.take(key, after, transfer);
     out.send(from, { type: 'rights', key, state: after });
     out.probe('rights-given');
   }
@@ -93,30 +93,30 @@ export class Escrow {
       if (waiting.key !== key) continue;
       waiting.asked.delete(from);
       if (this.parts.retry(id, key, waiting.amount)) this.waiting.delete(id);
-      else if (waiting.asked.size === 0) this.giveUp(id, waiting);
+      else if (waiting.asked.size === 0) this.reject(id, waiting);
     }
   }
 
   /** Retries each decrement that has reached its deadline, and rejects it if rights are still lacking. */
-  onPatience(nowMs: number): void {
+  onDeadline(nowMs: number): void {
     for (const [id, waiting] of this.waiting) {
       if (waiting.deadlineMs > nowMs) {
         this.parts.out.setTimer('patience', Math.ceil(waiting.deadlineMs - nowMs));
         return;
       }
       if (this.parts.retry(id, waiting.key, waiting.amount)) this.waiting.delete(id);
-      else this.giveUp(id, waiting);
+      else this.reject(id, waiting);
     }
   }
 
-  private giveUp(id: RequestId, { key, amount }: Waiting): void {
+  private reject(id: RequestId, { key, amount }: Waiting): void {
     this.waiting.delete(id);
-    this.parts.out.reply(id, { type: 'refused', ...this.reasonFor(key, amount) });
+    this.parts.out.reply(id, { type: 'refused', ...this.rejectionOf(key, amount) });
   }
 
-  private reasonFor(key: string, amount: number): Refusal {
+  private rejectionOf(key: string, amount: number): Rejection {
     const left = netOf(this.stateOf(key));
-    if (left >= amount) return lacksRights;
+    if (left >= amount) return insufficientRights;
     return {
       error: 'precondition-failed',
       why: `the amount exceeds the counter's value on this replica, ${left}`,

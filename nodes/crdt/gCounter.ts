@@ -9,7 +9,7 @@ import {
   type Mutation,
   type Operation,
 } from './dataType.ts';
-import { countOf, joined, only, padded, sumOf, type Vector } from './vector.ts';
+import { countOf, joined, singleEntry, padded, sumOf, type Vector } from './vector.ts';
 
 export interface GCounterState {
   readonly values: Vector;
@@ -20,7 +20,7 @@ function mutate({ values }: GCounterState, self: number, operation: Operation): 
   if (operation.kind === 'take' || operation.amount < 0)
     return { error: 'malformed-request', why: 'a g-counter cannot be decremented' };
   const count = countOf(values, self) + operation.amount;
-  return count > countMax ? exhausted : { delta: { values: only(self, count) } };
+  return count > countMax ? exhausted : { delta: { values: singleEntry(self, count) } };
 }
 
 export const gCounter: DataType<GCounterState> = {

@@ -5,8 +5,8 @@
 import { assertNever } from '../kernel/assert.ts';
 import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
-import { anyJson, members } from '../kernel/schemas.ts';
-import { errorAnswer, type Json, type WireAnswer, type WireRequest } from '../kernel/wire.ts';
+import { anyJson, objectOf } from '../kernel/schemas.ts';
+import { errorResponse, type Json, type WireResponse, type WireRequest } from '../kernel/wire.ts';
 import {
   elementSchema,
   replicasMax,
@@ -25,12 +25,12 @@ import {
   type Request,
   type Response,
 } from './messages.ts';
-import { greatestOf, padded, type Vector } from './vector.ts';
+import { maxOf, padded, type Vector } from './vector.ts';
 
 /** The maximum amount of one operation. */
 const amountMax = 1_000_000_000;
 const anyAmount: JsonSchema = { type: 'integer', minimum: -amountMax, maximum: amountMax };
-const someAmount: JsonSchema = { type: 'integer', minimum: 1, maximum: amountMax };
+const positiveAmount: JsonSchema = { type: 'integer', minimum: 1, maximum: amountMax };
 
 /** Bodies have already been validated against their schema, so the cast is safe. */
 interface Fields {
@@ -67,7 +67,7 @@ function syncRequest(given: Json): Request {
     if (objects === undefined || objects === null) continue;
     states.set(name, Object.entries(objects));
   }
-  let width = greatestOf(
+  let width = maxOf(
     dataTypes.flatMap((type) => (states.get(type.name) ?? []).map(([, state]) => type.width(state))),
   );
   if (body['values'] !== undefined) {
@@ -96,12 +96,14 @@ function syncBody({ dataType, entries, size }: Extract<Message, { type: 'sync' }
 }
 
 /** A sync without an explicit acknowledgement may or may not have arrived, and will be sent again. */
-export function answered(message: Message, answer: WireAnswer | null): Message | null {
+export function answered(message: Message, response: WireResponse | null): Message | null {
   if (message.type !== 'sync') return null;
-  const said =
-    answer?.status === 200 ? (answer.body as { readonly status?: Json; readonly kept?: Json } | null) : null;
-  const isKept = said?.kept === true;
-  const receipt = said?.status !== 'sync_received' ? 'none' : isKept ? 'kept' : 'taken';
+  const body =
+    response?.status === 200
+      ? (response.body as { readonly status?: Json; readonly kept?: Json } | null)
+      : null;
+  const isKept = body?.kept === true;
+  const receipt = body?.status !== 'sync_received' ? 'none' : isKept ? 'kept' : 'taken';
   return { type: 'synced', through: message.through, receipt };
 }
 
@@ -125,7 +127,7 @@ function counterRoute(path: string, kind: 'increment' | 'take', meaning: string)
   return {
     method: 'POST',
     path,
-    schema: members({}, { amount: kind === 'take' ? someAmount : anyAmount }),
+    schema: objectOf({}, { amount: kind === 'take' ? positiveAmount : anyAmount }),
     meaning,
     example: { path: path.replace(':key', 'k1'), body: { amount: 1 } },
     toRequest: ({ params, body: given }) =>
@@ -137,7 +139,7 @@ function setRoute(kind: 'add' | 'remove', meaning: string): Route<CrdtProtocol> 
   return {
     method: 'POST',
     path: `/set/:key/${kind}`,
-    schema: members({ element: elementSchema }),
+    schema: objectOf({ element: elementSchema }),
     meaning,
     example: { path: `/set/k1/${kind}`, body: { element: 'a' } },
     toRequest: ({ params, body: given }) =>
@@ -165,7 +167,7 @@ export const routes: readonly Route<CrdtProtocol>[] = [
   {
     method: 'POST',
     path: '/register/:key',
-    schema: members({ value: anyJson }, { context: vectorSchema }),
+    schema: objectOf({ value: anyJson }, { context: vectorSchema }),
     meaning: 'writes a register; to overwrite the values in an earlier response, pass its `context`',
     example: { path: '/register/k1', body: { value: 1 } },
     toRequest: ({ params, body: given }) => writeRequest(keyOf(params), fields(given)),
@@ -185,18 +187,18 @@ export const routes: readonly Route<CrdtProtocol>[] = [
 /** The routes that apply to this data type. Grow-only types have no decrement or remove. */
 export function routesOf(type: string): readonly Route<CrdtProtocol>[] {
   const { family } = dataTypeNamed(type);
-  const paths = pathsOf[family];
+  const paths = pathsByFamily[family];
   const growsOnly = type === 'g-counter' || type === 'g-set';
   return routes.filter(({ path }) => paths.test(path) && !(growsOnly && /\/(decrement|remove)$/.test(path)));
 }
 
-const pathsOf: Readonly<Record<Family, RegExp>> = {
+const pathsByFamily: Readonly<Record<Family, RegExp>> = {
   counter: /^\/(increment$|value$|counter\/|sync$)/,
   set: /^\/(set\/|sync$)/,
   register: /^\/(register\/|sync$)/,
 };
 
-export function toAnswer(response: Response): WireAnswer {
+export function toAnswer(response: Response): WireResponse {
   switch (response.type) {
     case 'view':
       return { status: 200, body: response.body };
@@ -205,7 +207,7 @@ export function toAnswer(response: Response): WireAnswer {
     case 'sync-received':
       return { status: 200, body: { status: 'sync_received', kept: response.kept } };
     case 'refused':
-      return errorAnswer(response.error, response.why);
+      return errorResponse(response.error, response.why);
     default:
       return assertNever(response);
   }

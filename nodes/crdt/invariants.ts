@@ -8,8 +8,8 @@ import type { LwwState } from './lwwRegister.ts';
 import type { CrdtProtocol, Entries } from './messages.ts';
 import { netOf } from './pnCounter.ts';
 
-function shrunk(node: NodeId, key: string, old: State, now: State): string {
-  return `${node} went from ${described(key, old)} to ${described(key, now)}, which does not include the earlier state`;
+function describeRegression(node: NodeId, key: string, old: State, now: State): string {
+  return `${node} went from ${describeState(key, old)} to ${describeState(key, now)}, which does not include the earlier state`;
 }
 
 function stampsOf({ name }: AnyType, state: State): readonly (readonly [stamp: string, value: string])[] {
@@ -51,7 +51,7 @@ function missingAt(
   return null;
 }
 
-function described(key: string, state: State): string {
+function describeState(key: string, state: State): string {
   return `${key === '' ? 'the counter' : key} = ${JSON.stringify(state)}`;
 }
 
@@ -68,10 +68,10 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
         held.set(node, before);
         const now = new Map(changed);
         for (const [key, old] of isFirst ? before : [])
-          if (!now.has(key)) return shrunk(node, key, old, type.bottom);
+          if (!now.has(key)) return describeRegression(node, key, old, type.bottom);
         for (const [key, state] of now) {
           const old = before.get(key) ?? type.bottom;
-          if (type.merge(state, old) !== state) return shrunk(node, key, old, state);
+          if (type.merge(state, old) !== state) return describeRegression(node, key, old, state);
           before.set(key, state);
         }
         return null;
@@ -91,7 +91,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           const joined = type.merge(all, state);
           // After a crash, an update that was journaled but not yet released may be present.
           if (joined !== all && !isFirst && !isOwn)
-            return `${node} has ${described(key, state)} after a merge, but merging all earlier states gives only ${described(key, all)}`;
+            return `${node} has ${describeState(key, state)} after a merge, but merging all earlier states gives only ${describeState(key, all)}`;
           known.set(key, joined);
         }
         return null;
@@ -132,7 +132,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           const all = type.merge(known.get(key) ?? type.bottom, state);
           known.set(key, all);
           const left = netOf(all as BoundedCounterState);
-          if (left < 0) return `a decrement on ${node} took the total to ${left}: ${described(key, all)}`;
+          if (left < 0) return `a decrement on ${node} took the total to ${left}: ${describeState(key, all)}`;
         }
         return null;
       };
@@ -158,7 +158,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
         for (const [peer, through] of kept) {
           const missing = missingAt(type, held.get(peer), all, peer, through);
           if (missing !== null)
-            return `${node} assumes that ${peer} has ${described(...missing)}, but ${peer} does not`;
+            return `${node} assumes that ${peer} has ${describeState(...missing)}, but ${peer} does not`;
         }
         return null;
       };

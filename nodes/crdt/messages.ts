@@ -1,7 +1,7 @@
 /** The protocol types of the CRDT model, all plain JSON. */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import type { Body, Family, Operation, Refusal } from './dataType.ts';
+import type { Body, Family, Operation, Rejection } from './dataType.ts';
 import type { State } from './dataTypes.ts';
 
 /** The key of the course's unnamed counter. It cannot clash, because keys in routes are never empty. */
@@ -53,7 +53,7 @@ export type Response =
   | { readonly type: 'done'; readonly body: Body }
   /** `kept`: the received state is durable. */
   | { readonly type: 'sync-received'; readonly kept: boolean }
-  | ({ readonly type: 'refused' } & Refusal);
+  | ({ readonly type: 'refused' } & Rejection);
 
 export type Timer = 'sync' | 'patience';
 

@@ -1,5 +1,5 @@
 /** The CRDT model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
-import { gossipSettling } from '../kernel/gossip.ts';
+import { gossipConvergence } from '../kernel/gossip.ts';
 import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
@@ -11,7 +11,7 @@ import { messageSchemas } from './messageSchemas.ts';
 import { optionSpecs, parseOptions } from './options.ts';
 
 /** The default data type for each workload. */
-const typeFor: Readonly<Record<string, string>> = {
+const typeByWorkload: Readonly<Record<string, string>> = {
   counter: 'g-counter',
   set: 'or-set',
   register: 'lww-register',
@@ -26,7 +26,7 @@ function claim(values: OptionValues): Claim {
     because: isBounded
       ? 'merges are commutative, associative and idempotent, and a replica decrements only its own share of the counter'
       : 'merges are commutative, associative and idempotent, and every operation only grows the state',
-    converges: gossipSettling(syncInterval),
+    converges: gossipConvergence(syncInterval),
     showsOwn: true,
     ...(type === 'mv-register' && { siblings: true }),
   };
@@ -59,7 +59,7 @@ export const crdt: NodeModel<CrdtProtocol> = {
   messageSchemas,
   servedRoutes: (options) => routesOf(parseOptions(options).type),
   defaultsFor: (workload) => {
-    const type = typeFor[workload];
+    const type = typeByWorkload[workload];
     return type === undefined ? {} : { type };
   },
   claim,

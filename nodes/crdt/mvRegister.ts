@@ -9,8 +9,8 @@ import {
   dottedSchema,
   mergedDots,
   nextDot,
-  nothingDotted,
-  replacing,
+  emptyDotted,
+  replacementDelta,
   widthOfDotted,
   type Dotted,
 } from './dotted.ts';
@@ -29,14 +29,14 @@ export const mvRegister: DataType<Dotted> = {
   name: 'mv-register',
   family: 'register',
   schema: dottedSchema({}),
-  bottom: nothingDotted,
+  bottom: emptyDotted,
   merge: mergedDots,
   mutate: (state, self, operation) => {
     if (operation.kind !== 'write') return unsupported('mv-register', operation);
     const { value, context } = operation;
     if (nextDot(state, self)[1] > countMax) return exhausted;
     const known = state.dots.filter(([replica, counter]) => counter <= countOf(context, replica));
-    return { delta: replacing(state, self, value, known) };
+    return { delta: replacementDelta(state, self, value, known) };
   },
   width: widthOfDotted,
   view,

@@ -70,7 +70,7 @@ export class Objects {
   take(key: string, state: State, delta: State): void {
     if (state === this.stateOf(key)) return;
     this.set(key, state, delta);
-    this.records.push(...this.rules.journalOfOwn([[key, delta]]));
+    this.records.push(...this.rules.deltasToJournal([[key, delta]]));
   }
 
   /** Merges states from another replica. */

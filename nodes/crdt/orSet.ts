@@ -9,8 +9,8 @@ import {
   dottedSchema,
   mergedDots,
   nextDot,
-  nothingDotted,
-  replacing,
+  emptyDotted,
+  replacementDelta,
   widthOfDotted,
   type Dotted,
 } from './dotted.ts';
@@ -20,7 +20,7 @@ export const orSet: DataType<Dotted> = {
   name: 'or-set',
   family: 'set',
   schema: dottedSchema(elementSchema),
-  bottom: nothingDotted,
+  bottom: emptyDotted,
   merge: mergedDots,
   mutate: (state, self, operation) => {
     if (operation.kind !== 'add' && operation.kind !== 'remove') return unsupported('or-set', operation);
@@ -28,7 +28,7 @@ export const orSet: DataType<Dotted> = {
     if (operation.kind === 'add')
       return nextDot(state, self)[1] > countMax
         ? exhausted
-        : { delta: replacing(state, self, operation.element, observed) };
+        : { delta: replacementDelta(state, self, operation.element, observed) };
     return {
       delta: { dots: [], context: contextOf(observed.map(dotOf)) },
     };

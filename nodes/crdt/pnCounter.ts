@@ -12,7 +12,7 @@ import {
   type Mutation,
   type Operation,
 } from './dataType.ts';
-import { countOf, joined, only, padded, sumOf, type Vector } from './vector.ts';
+import { countOf, joined, singleEntry, padded, sumOf, type Vector } from './vector.ts';
 
 export interface PnCounterState {
   readonly values: Vector;
@@ -40,7 +40,7 @@ function mutate(state: PnCounterState, self: number, operation: Operation): Muta
   const change = operation.kind === 'take' ? -operation.amount : operation.amount;
   const side = change < 0 ? 'decrements' : 'values';
   const count = countOf(state[side], self) + Math.abs(change);
-  return count > countMax ? exhausted : { delta: { ...pnCounter.bottom, [side]: only(self, count) } };
+  return count > countMax ? exhausted : { delta: { ...pnCounter.bottom, [side]: singleEntry(self, count) } };
 }
 
 export const pnCounter: DataType<PnCounterState> = {

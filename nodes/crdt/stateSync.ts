@@ -9,7 +9,7 @@ import type { Objects } from './objects.ts';
 import type { Synced } from './rules.ts';
 
 /** Limits the syncs in flight to an unresponsive peer, because each may contain the whole state. */
-export const openSyncsMax = 3;
+export const syncsInFlightMax = 3;
 
 export interface SyncParts {
   readonly peers: readonly NodeId[];
@@ -35,16 +35,16 @@ export class StateSync {
     const { objects, dataType, size, out } = this.parts;
     if (objects.size === 0) return;
     const entries = objects.entries();
-    for (const [peer, open] of this.openSyncs) {
-      if (open >= openSyncsMax) continue;
-      this.openSyncs.set(peer, open + 1);
+    for (const [peer, inFlight] of this.openSyncs) {
+      if (inFlight >= syncsInFlightMax) continue;
+      this.openSyncs.set(peer, inFlight + 1);
       out.send(peer, { type: 'sync', dataType, entries, size, through: 0 });
     }
   }
 
   onSynced(from: NodeId, { receipt }: Synced): void {
-    const open = this.openSyncs.get(from);
-    if (open !== undefined) this.openSyncs.set(from, Math.max(0, open - 1));
+    const inFlight = this.openSyncs.get(from);
+    if (inFlight !== undefined) this.openSyncs.set(from, Math.max(0, inFlight - 1));
     if (receipt === 'none') this.parts.out.probe('sync-failed');
   }
 }

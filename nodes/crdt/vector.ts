@@ -15,7 +15,7 @@ export function joined(a: Vector, b: Vector): Vector {
 }
 
 /** A vector with a single non-zero entry. */
-export function only(replica: number, count: number): Vector {
+export function singleEntry(replica: number, count: number): Vector {
   return trimmed(Array.from({ length: replica + 1 }, (_, at) => (at === replica ? count : 0)));
 }
 
@@ -24,7 +24,7 @@ export function sumOf(vector: Vector): number {
 }
 
 /** The maximum, or 0 for an empty array. Unlike `Math.max(...numbers)`, it handles arrays of any length. */
-export function greatestOf(numbers: readonly number[]): number {
+export function maxOf(numbers: readonly number[]): number {
   return numbers.reduce((greatest, number) => Math.max(greatest, number), 0);
 }
 

@@ -22,16 +22,16 @@ type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
 
 interface Peer {
   /** The number of `sync` messages in flight. The host reports the outcome of each. */
-  openSyncs: number;
+  syncsInFlight: number;
   hasFailed: boolean;
   /** For each recent digest sent, by root hash: the store's change count at that time. Oldest first. */
   readonly offers: Map<string, number>;
 }
 
 /** Limits the syncs in flight to an unresponsive peer, because each may contain the whole state. */
-const openSyncsMax = 3;
+const syncsInFlightMax = 3;
 /** How many digests to remember, since a response may take several intervals. Identical digests share an entry. */
-const offersMax = 8;
+const digestsMax = 8;
 
 export interface AntiEntropyParts {
   readonly peers: readonly NodeId[];
@@ -50,7 +50,7 @@ export class AntiEntropy {
     this.peers = new Map(
       parts.peers.map((node) => [
         node,
-        { openSyncs: 0, hasFailed: false, offers: new Map<string, number>() },
+        { syncsInFlight: 0, hasFailed: false, offers: new Map<string, number>() },
       ]),
     );
   }
@@ -59,12 +59,12 @@ export class AntiEntropy {
   begin(): void {
     const { store, options, rules } = this.parts;
     if (store.size === 0) return;
-    const everything = options.sync === 'full' ? store.entries() : [];
+    const allEntries = options.sync === 'full' ? store.entries() : [];
     const buckets = options.sync === 'digest' ? store.bucketHashes() : [];
     for (const [node, peer] of this.peers) {
-      if (peer.openSyncs >= openSyncsMax || (peer.hasFailed && !rules.retriesPeers)) continue;
-      if (options.sync === 'full') this.push(node, peer, everything);
-      else this.offer(node, peer, buckets);
+      if (peer.syncsInFlight >= syncsInFlightMax || (peer.hasFailed && !rules.retriesPeers)) continue;
+      if (options.sync === 'full') this.push(node, peer, allEntries);
+      else this.sendDigest(node, peer, buckets);
     }
   }
 
@@ -81,38 +81,38 @@ export class AntiEntropy {
     const { store, out } = this.parts;
     const peer = this.peers.get(from);
     const changes = peer?.offers.get(root);
-    if (peer === undefined || changes === undefined || peer.openSyncs >= openSyncsMax) return;
+    if (peer === undefined || changes === undefined || peer.syncsInFlight >= syncsInFlightMax) return;
     const theirs = new Map(hashes);
     const isCompared = new Set(buckets);
-    const lacking = store.entries(
+    const missing = store.entries(
       (key) =>
         store.hasChangedSince(key, changes) ||
         (isCompared.has(store.bucketOf(key)) && theirs.get(key) !== store.hashOfKey(key)),
     );
-    if (lacking.length === 0) return;
+    if (missing.length === 0) return;
     out.probe('differences-sent');
-    this.push(from, peer, lacking);
+    this.push(from, peer, missing);
   }
 
   onSynced(from: NodeId, { taken }: MessageOf<'synced'>): void {
     const peer = this.peers.get(from);
     if (peer === undefined) return;
-    peer.openSyncs--;
+    peer.syncsInFlight--;
     peer.hasFailed = !taken;
     if (!taken) this.parts.out.probe('sync-failed');
   }
 
   private push(to: NodeId, peer: Peer, entries: Entries): void {
-    peer.openSyncs++;
+    peer.syncsInFlight++;
     this.parts.out.send(to, { type: 'sync', entries });
   }
 
-  private offer(to: NodeId, peer: Peer, buckets: readonly string[]): void {
+  private sendDigest(to: NodeId, peer: Peer, buckets: readonly string[]): void {
     const root = hexOf(hashOf(buckets.join()));
     peer.offers.delete(root);
     peer.offers.set(root, this.parts.store.changes);
     const [oldest] = peer.offers.keys();
-    if (oldest !== undefined && peer.offers.size > offersMax) peer.offers.delete(oldest);
+    if (oldest !== undefined && peer.offers.size > digestsMax) peer.offers.delete(oldest);
     this.parts.out.send(to, { type: 'digest', root, buckets });
   }
 }

@@ -101,13 +101,13 @@ export class EventualCore extends GossipCore<EventualProtocol> {
   private onGet(id: RequestId, key: string): void {
     const versions = this.store.versionsOf(key);
     const clock = versions.length === 0 ? null : clockOf(versions);
-    this.out.reply(id, { type: 'read', key, values: this.shown(versions), clock });
+    this.out.reply(id, { type: 'read', key, values: this.visibleValues(versions), clock });
   }
 
   /** The values that a read returns: with `lww`, the winner unless it is a tombstone; otherwise all siblings. */
-  private shown(versions: Versions): Version['value'][] {
-    const isDecided = this.options.resolve === 'lww';
-    return [...valuesOf(isDecided ? versions.slice(0, 1) : versions)];
+  private visibleValues(versions: Versions): Version['value'][] {
+    const isLww = this.options.resolve === 'lww';
+    return [...valuesOf(isLww ? versions.slice(0, 1) : versions)];
   }
 
   private onPut(id: RequestId, { key, value, context: client }: Put): void {
@@ -135,7 +135,7 @@ export class EventualCore extends GossipCore<EventualProtocol> {
       key,
       value,
       clock: clockOf(versions),
-      siblings: siblings.length === 0 ? [] : this.shown(versions),
+      siblings: siblings.length === 0 ? [] : this.visibleValues(versions),
     });
   }
 

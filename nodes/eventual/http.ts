@@ -2,9 +2,9 @@
 import { assertNever } from '../kernel/assert.ts';
 import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
-import { anyJson, key, members } from '../kernel/schemas.ts';
+import { anyJson, key, objectOf } from '../kernel/schemas.ts';
 import { counterOf } from '../kernel/vector.ts';
-import { errorAnswer, type Json, type WireAnswer, type WireRequest } from '../kernel/wire.ts';
+import { errorResponse, type Json, type WireResponse, type WireRequest } from '../kernel/wire.ts';
 import { counterMax, entriesMax, nodeNumberPattern, sizeOf, type Clock } from './clock.ts';
 import type { Entries, EventualProtocol, Message, Request, Response } from './messages.ts';
 import { clockOf, type Version, type Versions } from './versions.ts';
@@ -98,9 +98,9 @@ export function syncBody(entries: Entries): Json {
 }
 
 /** A sync without an explicit acknowledgement may or may not have arrived, and will be sent again. */
-export function answered(message: Message, answer: WireAnswer | null): Message | null {
+export function answered(message: Message, response: WireResponse | null): Message | null {
   if (message.type !== 'sync') return null;
-  const body = answer?.status === 200 ? (answer.body as { readonly status?: Json } | null) : null;
+  const body = response?.status === 200 ? (response.body as { readonly status?: Json } | null) : null;
   return { type: 'synced', taken: body?.status === 'sync_received' };
 }
 
@@ -115,7 +115,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
   {
     method: 'POST',
     path: '/put',
-    schema: members({ key, value: anyJson }, { vector_clock: clock }),
+    schema: objectOf({ key, value: anyJson }, { vector_clock: clock }),
     meaning: 'writes a key on this node; null deletes it; `vector_clock` comes from an earlier response',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => putRequest(fields(body)),
@@ -123,7 +123,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
   {
     method: 'POST',
     path: '/delete',
-    schema: members({ key }, { vector_clock: clock }),
+    schema: objectOf({ key }, { vector_clock: clock }),
     meaning: 'deletes a key on this node',
     example: { path: '/delete', body: { key: 'k1' } },
     toRequest: ({ body }) => putRequest({ ...fields(body), value: null }),
@@ -139,28 +139,28 @@ export const routes: readonly Route<EventualProtocol>[] = [
   },
 ];
 
-export function toAnswer(response: Response): WireAnswer {
+export function toAnswer(response: Response): WireResponse {
   switch (response.type) {
     case 'read':
-      return answerOfRead(response);
+      return readResponse(response);
     case 'written': {
       const { key, value, clock, siblings } = response;
-      const beside = siblings.length > 0 ? { values: siblings } : {};
-      return { status: 200, body: { status: 'success', key, value, vector_clock: clock, ...beside } };
+      const siblingFields = siblings.length > 0 ? { values: siblings } : {};
+      return { status: 200, body: { status: 'success', key, value, vector_clock: clock, ...siblingFields } };
     }
     case 'sync-received':
       return { status: 200, body: { status: 'sync_received' } };
     case 'refused':
-      return errorAnswer(response.error, response.why);
+      return errorResponse(response.error, response.why);
     default:
       return assertNever(response);
   }
 }
 
 /** A deleted key also returns its clock, so that the next write can supersede the delete. */
-function answerOfRead({ key, values, clock }: Extract<Response, { type: 'read' }>): WireAnswer {
+function readResponse({ key, values, clock }: Extract<Response, { type: 'read' }>): WireResponse {
   const seen = clock === null ? {} : { vector_clock: clock };
   const [value] = values;
-  if (value === undefined) return errorAnswer('key-does-not-exist', 'no such key', { key, ...seen });
+  if (value === undefined) return errorResponse('key-does-not-exist', 'no such key', { key, ...seen });
   return { status: 200, body: values.length > 1 ? { key, values, ...seen } : { key, value, ...seen } };
 }

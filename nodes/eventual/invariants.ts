@@ -8,7 +8,7 @@ import type { EventualProtocol } from './messages.ts';
 import { obsoletes, textOfJson, type Version, type Versions } from './versions.ts';
 
 /** Builds an observer that compares a key's versions on a node with the previous ones, including across restarts. */
-function ofEachChange(
+function observeChanges(
   check: (node: NodeId, key: string, now: Versions, before: Versions) => string | null,
 ): Invariant<EventualProtocol>['observer'] {
   return () => {
@@ -39,7 +39,7 @@ function isCopy(one: Version, other: Version): boolean {
   );
 }
 
-function described(key: string, versions: Versions): string {
+function describeVersions(key: string, versions: Versions): string {
   const texts = versions.map(({ value, clock }) => `${textOfJson(value)} {${textOfClock(clock)}}`);
   return `${key} = ${texts.join(' and ') || 'nothing'}`;
 }
@@ -49,12 +49,12 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
     name: 'nothing-forgotten',
     source: 'Shapiro et al. 2011, §2.2 (monotonic semilattice)',
     meaning: 'a node keeps each version until a causally later one replaces it, even across restarts',
-    observer: ofEachChange((node, key, now, before) => {
+    observer: observeChanges((node, key, now, before) => {
       const forgotten = before.find(
         (old) => !now.some((version) => isCopy(version, old) || obsoletes(version, old)),
       );
       if (forgotten === undefined) return null;
-      return `${node} lost ${described(key, [forgotten])}; it now has ${described(key, now)}`;
+      return `${node} lost ${describeVersions(key, [forgotten])}; it now has ${describeVersions(key, now)}`;
     }),
   },
   {
@@ -75,7 +75,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
           const held = own === undefined ? 0 : counterOf(own.clock, self);
           // After a crash, a write that was journaled but not yet released may or may not be present.
           if (held > (wrote ?? last) && !isFirst)
-            return `${node} holds ${described(key, versions)} with a counter for ${node} that ${node} never issued`;
+            return `${node} holds ${describeVersions(key, versions)} with a counter for ${node} that ${node} never issued`;
           given.set(name, Math.max(last, held, wrote ?? 0));
         }
         return null;
@@ -107,7 +107,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
             const value = textOfJson(version.value);
             const known = values.get(name) ?? value;
             if (known !== value)
-              return `${node} holds ${described(key, [version])}, but another node has ${known} with the same clock`;
+              return `${node} holds ${describeVersions(key, [version])}, but another node has ${known} with the same clock`;
             values.set(name, value);
           }
         }

@@ -4,7 +4,7 @@
  * A client that stays on one node reads its own writes. This is not claimed, because runs would then pin clients to
  * nodes.
  */
-import { gossipSettling } from '../kernel/gossip.ts';
+import { gossipConvergence } from '../kernel/gossip.ts';
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
@@ -21,7 +21,7 @@ function claim(values: OptionValues): Claim {
     guarantees: ['convergence', 'no-lost-writes'],
     because:
       'replicas exchange all versions, and merging gives the same result in any order; only a causally later write, or a concurrent one that wins on every node, replaces a write',
-    converges: gossipSettling(syncInterval),
+    converges: gossipConvergence(syncInterval),
     ...(resolve === 'siblings' && { siblings: true }),
   };
 }

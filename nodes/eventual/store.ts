@@ -4,7 +4,7 @@
  *
  * One level suits thousands of keys, and saves the round trips of a deeper tree.
  */
-import { hashOf, hexOf, noHash, toggled, type Hash } from '../kernel/hash.ts';
+import { hashOf, hexOf, emptyHash, xorHashes, type Hash } from '../kernel/hash.ts';
 import type { Entries } from './messages.ts';
 import { textOfVersion, valuesOf, type Versions } from './versions.ts';
 
@@ -24,7 +24,7 @@ export class Store {
   deleted = 0;
   conflicts = 0;
   private readonly items = new Map<string, Item>();
-  private readonly buckets: Hash[] = Array.from({ length: bucketCount }, () => noHash);
+  private readonly buckets: Hash[] = Array.from({ length: bucketCount }, () => emptyHash);
 
   get size(): number {
     return this.items.size;
@@ -87,7 +87,7 @@ export class Store {
     const values = valuesOf(versions).length;
     if (values === 0) this.deleted += sign;
     if (values > 1) this.conflicts += sign;
-    this.buckets[bucket] = toggled(this.buckets[bucket] ?? noHash, hash);
+    this.buckets[bucket] = xorHashes(this.buckets[bucket] ?? emptyHash, hash);
   }
 }
 

@@ -29,22 +29,22 @@ export interface Version {
 export type Versions = readonly Version[];
 
 /** The highest counter of `node` that the writer had seen before its own write. Without a dot, the clock's entry. */
-function knownOf({ clock, by, since }: Version, node: string): number {
+function seenCounterOf({ clock, by, since }: Version, node: string): number {
   return node === by && since !== undefined ? since : counterOf(clock, node);
 }
 
 /** Whether the writer of `newer` had seen `older`. */
-function knows(newer: Version, older: Version): boolean {
-  if (older.by !== undefined) return counterOf(older.clock, older.by) <= knownOf(newer, older.by);
-  return Object.entries(older.clock).every(([node, counter]) => counter <= knownOf(newer, node));
+function hasSeen(newer: Version, older: Version): boolean {
+  if (older.by !== undefined) return counterOf(older.clock, older.by) <= seenCounterOf(newer, older.by);
+  return Object.entries(older.clock).every(([node, counter]) => counter <= seenCounterOf(newer, node));
 }
 
 /**
- * A partial order. `knows` implies the total order, with one exception: programs without dots may resolve the same
+ * A partial order. `hasSeen` implies the total order, with one exception: programs without dots may resolve the same
  * siblings differently, which gives two values with the same clock, each covering the other.
  */
 export function obsoletes(newer: Version, older: Version): boolean {
-  return knows(newer, older) && compareVersions(newer, older) > 0;
+  return hasSeen(newer, older) && compareVersions(newer, older) > 0;
 }
 
 /**
@@ -78,17 +78,17 @@ export function textOfVersion({ value, clock, by, since }: Version): string {
  * m new versions.
  */
 export function merged(local: Versions, remote: Versions): Versions {
-  const news = new Map(remote.map((version) => [textOfVersion(version), version]));
-  for (const version of local) news.delete(textOfVersion(version));
-  if (news.size === 0) return local;
-  const distinct = [...news.values()];
+  const unseen = new Map(remote.map((version) => [textOfVersion(version), version]));
+  for (const version of local) unseen.delete(textOfVersion(version));
+  if (unseen.size === 0) return local;
+  const distinct = [...unseen.values()];
   const isObsolete = (version: Version, others: Versions): boolean =>
     others.some((other) => obsoletes(other, version));
   const all = [...local, ...distinct];
   const kept = local.filter((version) => !isObsolete(version, distinct));
-  const coming = distinct.filter((version) => !isObsolete(version, all));
-  if (coming.length === 0 && kept.length === local.length) return local;
-  return [...kept, ...coming].sort((one, other) => compareVersions(other, one));
+  const incoming = distinct.filter((version) => !isObsolete(version, all));
+  if (incoming.length === 0 && kept.length === local.length) return local;
+  return [...kept, ...incoming].sort((one, other) => compareVersions(other, one));
 }
 
 /** The join of the versions' clocks, which covers every write known to a reader of these versions. */
@@ -102,7 +102,7 @@ export function clockOf(versions: Versions): Clock {
  */
 export function closedContext(context: Clock, versions: Versions): Clock {
   for (const version of versions) {
-    const isKnown = knows({ value: null, clock: context }, version);
+    const isKnown = hasSeen({ value: null, clock: context }, version);
     if (isKnown && !covers(context, version.clock))
       return closedContext(joined(context, version.clock), versions);
   }
@@ -120,6 +120,6 @@ export function valuesOf(versions: Versions): readonly Json[] {
 export function textOfJson(value: Json): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${(value as readonly Json[]).map(textOfJson).join()}]`;
-  const members = Object.entries(value).sort(([one], [other]) => compareTexts(one, other));
-  return `{${members.map(([name, member]) => `${JSON.stringify(name)}:${textOfJson(member)}`).join()}}`;
+  const fields = Object.entries(value).sort(([one], [other]) => compareTexts(one, other));
+  return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${textOfJson(field)}`).join()}}`;
 }

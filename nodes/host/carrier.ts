@@ -5,9 +5,9 @@
  * connection error or a timeout.
  */
 import { Agent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
-import type { WireAnswer, WireRequest } from '../kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../kernel/wire.ts';
 import { parse } from './clientApi.ts';
-import { unkeepable } from './jsonBounds.ts';
+import { boundsProblem } from './jsonBounds.ts';
 
 export interface CarrierCounters {
   requests: number;
@@ -26,12 +26,12 @@ const limits = {
   timeoutMs: 1000,
   /** The minimum throughput assumed. It extends the timeout for large bodies. */
   charactersPerMsMin: 16,
-  answerBytesMax: 1024 * 1024,
+  responseBytesMax: 1024 * 1024,
   /** Closes connections that are no longer used, for example after a peer has moved. */
   idleMs: 30_000,
 } as const;
 
-type OnAnswer = (answer: WireAnswer | null) => void;
+type OnResponse = (response: WireResponse | null) => void;
 
 export class Carrier {
   readonly counters: CarrierCounters = { requests: 0, answered: 0, broken: 0, dropped: 0 };
@@ -41,79 +41,79 @@ export class Carrier {
     timeout: limits.idleMs,
   });
   /** Requests in flight, by origin. */
-  private readonly openCounts = new Map<string, number>();
-  private readonly open = new Set<ClientRequest>();
+  private readonly inFlightCounts = new Map<string, number>();
+  private readonly inFlight = new Set<ClientRequest>();
   private isStopped = false;
 
-  /** Calls `onAnswer` exactly once, asynchronously, unless the carrier is stopped first. */
-  ask(origin: string | undefined, request: WireRequest, onAnswer: OnAnswer): void {
+  /** Calls `onResponse` exactly once, asynchronously, unless the carrier is stopped first. */
+  ask(origin: string | undefined, request: WireRequest, onResponse: OnResponse): void {
     if (this.isStopped) return;
-    const openCount = origin === undefined ? 0 : (this.openCounts.get(origin) ?? 0);
-    if (origin === undefined || openCount >= limits.openMax) {
+    const inFlightCount = origin === undefined ? 0 : (this.inFlightCounts.get(origin) ?? 0);
+    if (origin === undefined || inFlightCount >= limits.openMax) {
       this.counters.dropped += 1;
-      setImmediate(() => this.complete(onAnswer, null));
+      setImmediate(() => this.complete(onResponse, null));
       return;
     }
     this.counters.requests += 1;
-    this.openCounts.set(origin, openCount + 1);
-    let isOver = false;
-    this.post(origin, request, (answer) => {
-      if (isOver) return;
-      isOver = true;
-      this.openCounts.set(origin, (this.openCounts.get(origin) ?? 1) - 1);
-      this.counters[answer === null ? 'broken' : 'answered'] += 1;
-      this.complete(onAnswer, answer);
+    this.inFlightCounts.set(origin, inFlightCount + 1);
+    let isDone = false;
+    this.post(origin, request, (response) => {
+      if (isDone) return;
+      isDone = true;
+      this.inFlightCounts.set(origin, (this.inFlightCounts.get(origin) ?? 1) - 1);
+      this.counters[response === null ? 'broken' : 'answered'] += 1;
+      this.complete(onResponse, response);
     });
   }
 
   /** Closes all connections. No callbacks run afterwards. */
   stop(): void {
     this.isStopped = true;
-    for (const asked of this.open) asked.destroy();
+    for (const outgoing of this.inFlight) outgoing.destroy();
     this.agent.destroy();
   }
 
-  private complete(onAnswer: OnAnswer, answer: WireAnswer | null): void {
-    if (!this.isStopped) onAnswer(answer);
+  private complete(onResponse: OnResponse, response: WireResponse | null): void {
+    if (!this.isStopped) onResponse(response);
   }
 
   /** May call `end` several times. Only the first call counts. */
-  private post(origin: string, { method, path, requestId, body }: WireRequest, end: OnAnswer): void {
+  private post(origin: string, { method, path, requestId, body }: WireRequest, end: OnResponse): void {
     const text = body === undefined ? '' : JSON.stringify(body);
     const headers = {
       ...(requestId !== undefined && { 'Request-Id': requestId }),
       ...(text !== '' && { 'Content-Type': 'application/json', 'Content-Length': Buffer.byteLength(text) }),
     };
     // Pass the path separately, because URL parsing would normalise it and make the key `..` unreachable.
-    const asked = httpRequest(origin, { path, method, agent: this.agent, headers });
-    this.open.add(asked);
+    const outgoing = httpRequest(origin, { path, method, agent: this.agent, headers });
+    this.inFlight.add(outgoing);
     const timer = setTimeout(
-      () => asked.destroy(),
+      () => outgoing.destroy(),
       limits.timeoutMs + text.length / limits.charactersPerMsMin,
     );
-    asked.on('response', (response) => read(response, end));
-    asked.on('error', () => end(null));
-    asked.on('close', () => {
+    outgoing.on('response', (response) => read(response, end));
+    outgoing.on('error', () => end(null));
+    outgoing.on('close', () => {
       clearTimeout(timer);
-      this.open.delete(asked);
+      this.inFlight.delete(outgoing);
       end(null);
     });
-    asked.end(text);
+    outgoing.end(text);
   }
 }
 
-function read(response: IncomingMessage, end: OnAnswer): void {
+function read(response: IncomingMessage, end: OnResponse): void {
   const chunks: Buffer[] = [];
   let bytes = 0;
   response.on('data', (chunk: Buffer) => {
     bytes += chunk.length;
-    if (bytes > limits.answerBytesMax) response.destroy();
+    if (bytes > limits.responseBytesMax) response.destroy();
     else chunks.push(chunk);
   });
   response.on('error', () => end(null));
   response.on('end', () => {
     const body = parse(Buffer.concat(chunks).toString());
-    const isAnswer = body !== undefined && unkeepable(body) === null;
-    end(isAnswer ? { status: response.statusCode ?? 0, body } : null);
+    const isValid = body !== undefined && boundsProblem(body) === null;
+    end(isValid ? { status: response.statusCode ?? 0, body } : null);
   });
 }

@@ -4,8 +4,8 @@
  */
 import { routeOf, type NodeModel, type Route } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
-import { unkeepable } from './jsonBounds.ts';
+import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
+import { boundsProblem } from './jsonBounds.ts';
 import { validatorsOf, type Validate } from './validation.ts';
 
 /** A raw HTTP request. */
@@ -18,13 +18,13 @@ export interface Incoming {
   readonly body: string;
 }
 
-export interface Refusal {
-  readonly answer: WireAnswer;
+export interface HttpReply {
+  readonly answer: WireResponse;
   /** The methods that this path accepts, for the `Allow` header of a 405. */
   readonly allow?: readonly string[];
 }
 
-export type Understood<P extends Protocol> = { readonly request: P['request'] } | Refusal;
+export type ParsedRequest<P extends Protocol> = { readonly request: P['request'] } | HttpReply;
 
 export class ClientApi<P extends Protocol> {
   private readonly routes: readonly Route<P>[];
@@ -36,7 +36,7 @@ export class ClientApi<P extends Protocol> {
   }
 
   /** Null when the model has no route with this path. */
-  understand(incoming: Incoming): Understood<P> | null {
+  parseRequest(incoming: Incoming): ParsedRequest<P> | null {
     const { method, path } = incoming;
     const routing = routeOf(this.routes, { method: method as Route<P>['method'], path });
     if (routing === 'not-found') return null;
@@ -45,7 +45,7 @@ export class ClientApi<P extends Protocol> {
     const { route, params } = routing;
     const body = route.method === 'GET' ? null : parse(incoming.body);
     if (body === undefined) return malformed([bodyProblem(incoming.body)]);
-    const reason = unkeepable(body);
+    const reason = boundsProblem(body);
     if (reason !== null) return malformed([reason]);
     const problems = this.problems(route, queryOf(path), body);
     if (problems.length > 0) return malformed(problems);
@@ -72,19 +72,22 @@ export class ClientApi<P extends Protocol> {
 }
 
 /** The rejection of a malformed request. */
-export function malformed(problems: readonly string[], status = 400): Refusal {
-  const { body } = errorAnswer('malformed-request', problems.join('; '), { problems });
+export function malformed(problems: readonly string[], status = 400): HttpReply {
+  const { body } = errorResponse('malformed-request', problems.join('; '), { problems });
   return { answer: { status, body } };
 }
 
-export function wrongMethod(method: string, path: string, allow: readonly string[]): Refusal {
-  return { answer: errorAnswer('not-supported', `${path} takes ${allow.join(', ')}, not ${method}`), allow };
+export function wrongMethod(method: string, path: string, allow: readonly string[]): HttpReply {
+  return {
+    answer: errorResponse('not-supported', `${path} takes ${allow.join(', ')}, not ${method}`),
+    allow,
+  };
 }
 
 /** A 404 whose error code is `not-supported`, so that clients cannot mistake it for "no such key". */
-export function unknownPath(path: string, routes: readonly { method: string; path: string }[]): WireAnswer {
-  const there = routes.map((route) => `${route.method} ${route.path}`).join(', ');
-  const { body } = errorAnswer('not-supported', `unknown route ${path}; available routes: ${there}`);
+export function unknownPath(path: string, routes: readonly { method: string; path: string }[]): WireResponse {
+  const available = routes.map((route) => `${route.method} ${route.path}`).join(', ');
+  const { body } = errorResponse('not-supported', `unknown route ${path}; available routes: ${available}`);
   return { status: 404, body };
 }
 

@@ -2,22 +2,22 @@
 import type { Now } from '../kernel/protocol.ts';
 
 export class Clock {
-  private wrongByMs: number;
+  private skewMs: number;
 
   constructor(offsetMs: number) {
-    this.wrongByMs = offsetMs;
+    this.skewMs = offsetMs;
   }
 
   /** The current skew of the wall clock. */
   get offsetMs(): number {
-    return this.wrongByMs;
+    return this.skewMs;
   }
 
   set(offsetMs: number): void {
-    this.wrongByMs = offsetMs;
+    this.skewMs = offsetMs;
   }
 
   read(): Now {
-    return { monotonicMs: performance.now(), wallMs: Date.now() + this.wrongByMs };
+    return { monotonicMs: performance.now(), wallMs: Date.now() + this.skewMs };
   }
 }

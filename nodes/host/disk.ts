@@ -67,7 +67,7 @@ function openFile(path: string, fresh: boolean): DiskFile {
       }
     },
     truncate: (lengthBytes) => ftruncateSync(file, lengthBytes),
-    sync: () => settled((done) => fdatasync(file, done)),
+    sync: () => promisified((done) => fdatasync(file, done)),
     close: () => closeSync(file),
   };
 }
@@ -75,12 +75,12 @@ function openFile(path: string, fresh: boolean): DiskFile {
 async function syncPath(path: string): Promise<void> {
   const folder = openSync(path, 'r');
   try {
-    await settled((done) => fsync(folder, done));
+    await promisified((done) => fsync(folder, done));
   } finally {
     closeSync(folder);
   }
 }
 
-function settled(call: (done: (error: Error | null) => void) => void): Promise<void> {
+function promisified(call: (done: (error: Error | null) => void) => void): Promise<void> {
   return new Promise((resolve, reject) => call((error) => (error ? reject(error) : resolve())));
 }

@@ -27,7 +27,7 @@ export class Exchange {
   /** Pending responses, in two generations. The next sweep sends those still in `older`. */
   private older = new Set<Respond>();
   private newer = new Set<Respond>();
-  private sweeping: NodeJS.Timeout | undefined;
+  private sweepTimer: NodeJS.Timeout | undefined;
 
   constructor(parts: ExchangeParts) {
     this.parts = parts;
@@ -37,32 +37,32 @@ export class Exchange {
     for (const message of messages) this.parts.deliver(from, message);
     this.newer.add(respond);
     this.parts.whenReleased(() => {
-      if (this.forget(respond)) respond(answerOf(this.parts.takeFor(from)));
+      if (this.removePending(respond)) respond(responseBodyOf(this.parts.takeFor(from)));
     });
     // Do not dequeue messages for a peer that has disconnected.
-    onGone(() => this.forget(respond));
-    if (this.newer.has(respond)) this.sweeping ??= setTimeout(() => this.sweep(), holdMs);
+    onGone(() => this.removePending(respond));
+    if (this.newer.has(respond)) this.sweepTimer ??= setTimeout(() => this.sweep(), holdMs);
   }
 
   stop(): void {
-    clearTimeout(this.sweeping);
+    clearTimeout(this.sweepTimer);
     this.older.clear();
     this.newer.clear();
   }
 
   /** Removes a pending response. Returns whether it was still pending. */
-  private forget(respond: Respond): boolean {
+  private removePending(respond: Respond): boolean {
     return this.newer.delete(respond) || this.older.delete(respond);
   }
 
   private sweep(): void {
-    for (const respond of this.older) respond(answerOf([]));
+    for (const respond of this.older) respond(responseBodyOf([]));
     this.older = this.newer;
     this.newer = new Set();
-    this.sweeping = this.older.size === 0 ? undefined : setTimeout(() => this.sweep(), holdMs);
+    this.sweepTimer = this.older.size === 0 ? undefined : setTimeout(() => this.sweep(), holdMs);
   }
 }
 
-function answerOf(messages: readonly string[]): string {
+function responseBodyOf(messages: readonly string[]): string {
   return `{"messages":[${messages.join(',')}]}`;
 }

@@ -88,8 +88,8 @@ function readFlags(args: readonly string[]): FlagTexts {
   } catch (error) {
     const { message } = error as Error;
     const typed = /'--([^' ]+)/.exec(message)?.[1] ?? '';
-    const meant = closest(typed, Object.keys(flagTypes));
-    const hint = meant === null || meant === typed ? '' : `; did you mean --${meant}?`;
+    const suggestion = closest(typed, Object.keys(flagTypes));
+    const hint = suggestion === null || suggestion === typed ? '' : `; did you mean --${suggestion}?`;
     // Keep only the first sentence. The rest is advice about parseArgs itself.
     throw new FlagsError(`${message.replace(/\. .*/s, '')}${hint}`);
   }

@@ -65,7 +65,7 @@ export class Host<P extends Protocol> {
   private readonly parts: HostParts<P>;
   private readonly timers: Timers<P['timer']>;
   private readonly commit = new OutputCommit<Batch<P>>();
-  private readonly open = new Map<RequestId, (response: P['response']) => void>();
+  private readonly pending = new Map<RequestId, (response: P['response']) => void>();
   private readonly events: NodeEvent<P>[] = [];
   private lastRequest = 0;
   private isStepping = false;
@@ -78,31 +78,31 @@ export class Host<P extends Protocol> {
     this.parts = parts;
     this.timers = new Timers<P['timer']>(
       () => parts.clock().monotonicMs,
-      (timer) => this.take({ kind: 'timeout', timer }),
+      (timer) => this.enqueue({ kind: 'timeout', timer }),
     );
   }
 
   /** Starts the incarnation. */
   start(): void {
-    this.take({ kind: 'start' });
+    this.enqueue({ kind: 'start' });
   }
 
   /** Delivers a message from a peer. */
   deliver(from: NodeId, message: P['message']): void {
-    this.take({ kind: 'message', from, message });
+    this.enqueue({ kind: 'message', from, message });
   }
 
   /** Submits a client request. `onResponse` is called at most once, when the response is released. */
   request(request: P['request'], onResponse: (response: P['response']) => void): RequestId {
     const id = requestId(++this.lastRequest);
-    this.open.set(id, onResponse);
-    this.take({ kind: 'request', id, request });
+    this.pending.set(id, onResponse);
+    this.enqueue({ kind: 'request', id, request });
     return id;
   }
 
   /** Called when the client disconnects. The core still processes the request, but the response is discarded. */
   abandon(id: RequestId): void {
-    this.open.delete(id);
+    this.pending.delete(id);
   }
 
   /** Calls back once all steps so far are released, possibly immediately. Never, if the host is dropped first. */
@@ -127,12 +127,12 @@ export class Host<P extends Protocol> {
   drop(): void {
     this.isDropped = true;
     this.timers.stop();
-    this.open.clear();
+    this.pending.clear();
     this.events.length = 0;
   }
 
   /** Law 1: an event that arrives during a step is queued until the step completes. */
-  private take(event: NodeEvent<P>): void {
+  private enqueue(event: NodeEvent<P>): void {
     if (this.isDropped || this.isStopping) return;
     this.events.push(event);
     if (this.isStepping) return;
@@ -201,8 +201,8 @@ export class Host<P extends Protocol> {
     this.counters.replies += batch.replies.length;
     for (const { to, message } of batch.sends) this.parts.send(to, message);
     for (const { id, response } of batch.replies) {
-      const onResponse = this.open.get(id);
-      this.open.delete(id);
+      const onResponse = this.pending.get(id);
+      this.pending.delete(id);
       onResponse?.(response);
     }
   }

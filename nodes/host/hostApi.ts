@@ -6,7 +6,7 @@ import type { NodeId } from '../kernel/ids.ts';
 import { nodeId } from '../kernel/ids.ts';
 import type { NodeModel } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import { errorAnswer, type Json } from '../kernel/wire.ts';
+import { errorResponse, type Json } from '../kernel/wire.ts';
 import {
   bodyProblem,
   malformed,
@@ -14,7 +14,7 @@ import {
   unknownPath,
   wrongMethod,
   type Incoming,
-  type Refusal,
+  type HttpReply,
 } from './clientApi.ts';
 import type { MessageCheck } from './messageCheck.ts';
 
@@ -39,11 +39,11 @@ export interface PeerBatch {
 }
 
 /** A response, or a batch of peer messages whose response is sent later (exchange.ts). */
-type Understood = Refusal | { readonly batch: PeerBatch };
+type HostResult = HttpReply | { readonly batch: PeerBatch };
 
-type Answer<P extends Protocol> = (view: HostView<P>, incoming: Incoming) => Understood;
+type RouteHandler<P extends Protocol> = (view: HostView<P>, incoming: Incoming) => HostResult;
 
-const routes: Readonly<Record<string, { method: string; answer: Answer<Protocol> }>> = {
+const routes: Readonly<Record<string, { method: string; answer: RouteHandler<Protocol> }>> = {
   '/peer': { method: 'POST', answer: onPeer },
   '/status': { method: 'GET', answer: onStatus },
   '/leader': { method: 'GET', answer: onLeader },
@@ -52,7 +52,7 @@ const routes: Readonly<Record<string, { method: string; answer: Answer<Protocol>
   '/': { method: 'GET', answer: onAbout },
 };
 
-export function answerOfHost<P extends Protocol>(view: HostView<P>, incoming: Incoming): Understood {
+export function handleHostRoute<P extends Protocol>(view: HostView<P>, incoming: Incoming): HostResult {
   const path = incoming.path.split('?', 1)[0] ?? '';
   const route = Object.hasOwn(routes, path) ? routes[path] : undefined;
   if (route === undefined) return { answer: unknownPath(path, view.model.routes) };
@@ -61,7 +61,7 @@ export function answerOfHost<P extends Protocol>(view: HostView<P>, incoming: In
 }
 
 /** `{from, messages}`: the batch is accepted or rejected as a whole. */
-function onPeer({ self, messageCheck }: HostView<Protocol>, { body }: Incoming): Understood {
+function onPeer({ self, messageCheck }: HostView<Protocol>, { body }: Incoming): HostResult {
   const batch = parse(body);
   if (batch === undefined) return malformed([bodyProblem(body)]);
   const { from, messages, ...others } = (batch ?? {}) as { [name: string]: Json };
@@ -77,7 +77,7 @@ function isNodeName(value: unknown): value is NodeId {
   return typeof value === 'string' && /^n[1-9]\d*$/.test(value);
 }
 
-function onStatus(view: HostView<Protocol>): Refusal {
+function onStatus(view: HostView<Protocol>): HttpReply {
   const body = {
     node: view.self,
     model: view.model.name,
@@ -88,19 +88,21 @@ function onStatus(view: HostView<Protocol>): Refusal {
   return { answer: { status: 200, body } };
 }
 
-function onLeader(view: HostView<Protocol>): Refusal {
+function onLeader(view: HostView<Protocol>): HttpReply {
   const released = view.released();
   if (released === undefined) {
-    return { answer: errorAnswer('temporarily-unavailable', 'this node has no durable state to report yet') };
+    return {
+      answer: errorResponse('temporarily-unavailable', 'this node has no durable state to report yet'),
+    };
   }
   const leader = view.model.leader(released);
   if (leader !== null) return { answer: { status: 200, body: { leader: leader.leader, term: leader.term } } };
-  const { body } = errorAnswer('not-supported', `model ${view.model.name} has no leader`);
+  const { body } = errorResponse('not-supported', `model ${view.model.name} has no leader`);
   return { answer: { status: 404, body } };
 }
 
 /** `{"4": "http://…"}`: adds peers or updates their addresses, for membership changes. */
-function onPeers(view: HostView<Protocol>, { body }: Incoming): Refusal {
+function onPeers(view: HostView<Protocol>, { body }: Incoming): HttpReply {
   const given = parse(body);
   if (given === undefined) return malformed([bodyProblem(body)]);
   const entries = Object.entries(given ?? {});
@@ -116,7 +118,7 @@ function onPeers(view: HostView<Protocol>, { body }: Incoming): Refusal {
 }
 
 /** `{"offsetMs": 2500}`: skews the wall clock; 0 resets it. Monotonic time is not affected. */
-function onClock(view: HostView<Protocol>, { body }: Incoming): Refusal {
+function onClock(view: HostView<Protocol>, { body }: Incoming): HttpReply {
   const given = parse(body);
   if (given === undefined) return malformed([bodyProblem(body)]);
   const offsetMs: unknown = (given as { offsetMs?: unknown } | null)?.offsetMs;
@@ -135,7 +137,7 @@ export function isClockOffset(offsetMs: unknown): offsetMs is number {
   return Number.isSafeInteger(offsetMs) && Math.abs(Number(offsetMs)) <= clockOffsetMsMax;
 }
 
-function onAbout(view: HostView<Protocol>): Refusal {
+function onAbout(view: HostView<Protocol>): HttpReply {
   const { model } = view;
   const body = {
     node: view.self,

@@ -4,10 +4,10 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { malformed, type Incoming, type Refusal } from './clientApi.ts';
+import { malformed, type Incoming, type HttpReply } from './clientApi.ts';
 
 /** A response, or the already serialized JSON body of a 200 response. */
-export type Outgoing = Refusal | string;
+export type Outgoing = HttpReply | string;
 
 /** Handles one request. `respond` is called at most once. `onGone` registers a callback for an early disconnect. */
 export type Handle = (

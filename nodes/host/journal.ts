@@ -70,7 +70,7 @@ export class Journal<Record> {
       throw new JournalCorrupt(`it is missing, although ${syncedFile} shows that it existed`);
     const published = bytes === null ? undefined : publishedBytes(disk, bytes);
     const found = bytes === null ? null : decodeJournal(bytes, published);
-    if (found !== null) mustBelongTo(owner, found);
+    if (found !== null) checkOwner(owner, found);
     const journal = new Journal<Record>(disk, owner, found);
     if (found === null) await journal.rewrite([]);
     else await journal.resume(found.lengthBytes, published ?? 0);
@@ -138,7 +138,7 @@ export class Journal<Record> {
     this.file.write(bytes, this.fileBytes);
     this.fileBytes += bytes.length;
     await this.file.sync();
-    this.noteSync(bytes.length);
+    this.recordSync(bytes.length);
   }
 
   /** Replaces the file with a new one that has these records as its base. */
@@ -164,17 +164,17 @@ export class Journal<Record> {
     this.file = file;
     this.fileBytes = bytes.length;
     this.counters.compactions += 1;
-    this.noteSync(bytes.length);
+    this.recordSync(bytes.length);
   }
 
-  private noteSync(bytes: number): void {
+  private recordSync(bytes: number): void {
     this.counters.syncs += 1;
     this.counters.bytes += bytes;
     this.synced.write(Buffer.from(publishedText(this.generation, this.fileBytes)), 0);
   }
 }
 
-function mustBelongTo(owner: JournalOwner, { header }: DecodedJournal): void {
+function checkOwner(owner: JournalOwner, { header }: DecodedJournal): void {
   const [found, wanted] = [nameOf(header), nameOf(owner)];
   if (found !== wanted) throw new JournalCorrupt(`it belongs to ${found}, not to ${wanted}`);
 }
@@ -200,7 +200,7 @@ function publishedBytes(disk: Disk, journal: Buffer): number | undefined {
  * The durable length of the journal in this folder, or null if there is no journal yet. A disk fault may damage only
  * the bytes beyond it.
  */
-export function promisedBytes(disk: Disk): number | null {
+export function durableLength(disk: Disk): number | null {
   const journal = disk.read(journalFile);
   // Without a published length, the file has just been renamed into place and is fully synced.
   return journal === null ? null : (publishedBytes(disk, journal) ?? journal.length);

@@ -91,7 +91,7 @@ export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined)
   if (publishedBytes !== undefined && publishedBytes > at) {
     throw new JournalCorrupt(`${damageAt(bytes, at)}, but ${publishedBytes} bytes were durable`);
   }
-  if (at < bytes.length) mustBeTail(bytes, at, publishedBytes !== undefined);
+  if (at < bytes.length) checkTornTail(bytes, at, publishedBytes !== undefined);
   return { header, records, incarnation, lengthBytes: at, tornBytes: bytes.length - at };
 }
 
@@ -114,7 +114,7 @@ function headerOf(frame: Frame): JournalHeader {
  * Throws unless the damage at `at` can be a torn last write, which requires that no durable data follows it.
  * `isKnown` means that it lies beyond a published length.
  */
-function mustBeTail(bytes: Buffer, at: number, isKnown: boolean): void {
+function checkTornTail(bytes: Buffer, at: number, isKnown: boolean): void {
   let intactAt: number | null = null;
   for (let next = at + 1; next < bytes.length;) {
     const found = frameAt(bytes, next);

@@ -10,20 +10,20 @@ export const jsonDepthMax = 100;
 export const messageDepthMax = 2 * jsonDepthMax;
 
 /** The reason why this value cannot be stored, or null. O(size). */
-export function unkeepable(value: Json, depthMax = jsonDepthMax): string | null {
-  const found = firstUnkeepable(value, depthMax);
+export function boundsProblem(value: Json, depthMax = jsonDepthMax): string | null {
+  const found = firstViolation(value, depthMax);
   if (found === null) return null;
   return found === 'deep'
     ? `arrays and objects are nested more than ${depthMax} deep`
     : 'a number is too large for a 64-bit float';
 }
 
-function firstUnkeepable(value: Json, depthLeft: number): 'large' | 'deep' | null {
+function firstViolation(value: Json, depthLeft: number): 'large' | 'deep' | null {
   if (typeof value === 'number') return Number.isFinite(value) ? null : 'large';
   if (typeof value !== 'object' || value === null) return null;
   if (depthLeft === 0) return 'deep';
   for (const item of Array.isArray(value) ? (value as readonly Json[]) : Object.values(value)) {
-    const found = firstUnkeepable(item, depthLeft - 1);
+    const found = firstViolation(item, depthLeft - 1);
     if (found !== null) return found;
   }
   return null;

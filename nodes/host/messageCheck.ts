@@ -5,7 +5,7 @@
 import type { NodeModel } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Json } from '../kernel/wire.ts';
-import { messageDepthMax, unkeepable } from './jsonBounds.ts';
+import { messageDepthMax, boundsProblem } from './jsonBounds.ts';
 import { messageValidatorsOf } from './validation.ts';
 
 /** Returns all problems with a batch. If there are any, the whole batch must be rejected. */
@@ -23,7 +23,7 @@ export function messageCheckOf<P extends Protocol>(model: NodeModel<P>): Message
     );
   };
   return (messages) => {
-    const reason = unkeepable(messages as readonly Json[], messageDepthMax);
+    const reason = boundsProblem(messages as readonly Json[], messageDepthMax);
     if (reason !== null) return [reason];
     // Avoid allocating an array in the common case of no problems.
     let problems = noProblems;

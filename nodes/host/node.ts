@@ -11,12 +11,12 @@ import { Clock } from './clock.ts';
 import type { Disk } from './disk.ts';
 import { Host } from './host.ts';
 import { Exchange } from './exchange.ts';
-import { httpDoor, type Door } from './door.ts';
-import { answerOfHost, type HostView } from './hostApi.ts';
+import { httpEndpoint, type Endpoint } from './endpoint.ts';
+import { handleHostRoute, type HostView } from './hostApi.ts';
 import { createHttpServer, type Handle } from './http.ts';
 import { Journal } from './journal.ts';
 import { messageCheckOf, type MessageCheck } from './messageCheck.ts';
-import { Peers, type Hear } from './peers.ts';
+import { Peers, type ReceiveBatch } from './peers.ts';
 
 export interface NodeSettings<P extends Protocol> {
   readonly model: NodeModel<P>;
@@ -64,66 +64,66 @@ export async function startNode<P extends Protocol>(settings: NodeSettings<P>): 
   // arrive before the core exists are queued.
   const early: Parameters<Handle>[] = [];
   let handle: Handle = (...request) => early.push(request);
-  const forPeers = [
+  const peerPaths = [
     '/peer',
     ...settings.model.routes.flatMap((route) => (route.fromPeers ? route.path : [])),
   ];
-  const door = await doorOf(
+  const endpoint = await createEndpoint(
     settings,
     (...request) => handle(...request),
-    (path) => forPeers.includes(path),
+    (path) => peerPaths.includes(path),
   );
-  const port = await listen(door.listener, settings.port);
+  const port = await listen(endpoint.listener, settings.port);
   try {
     const journal = await Journal.open<P['record']>(settings.disk, {
       model: settings.model.name,
       node: settings.self,
-      options: keptOptions(settings),
+      options: persistedOptions(settings),
     });
-    const node = assemble(settings, journal, door, port);
+    const node = assemble(settings, journal, endpoint, port);
     handle = node.handle;
     for (const request of early) handle(...request);
     return node.running;
   } catch (error) {
-    door.destroy();
+    endpoint.destroy();
     throw error;
   }
 }
 
 /** The options that decide how a journal is to be read. */
-function keptOptions<P extends Protocol>({ model, options }: NodeSettings<P>): OptionValues {
-  const kept = model.options.filter(({ isKept }) => isKept);
-  return Object.fromEntries(kept.map((option) => [option.name, options[option.name] ?? option.default]));
+function persistedOptions<P extends Protocol>({ model, options }: NodeSettings<P>): OptionValues {
+  const persisted = model.options.filter(({ isKept }) => isKept);
+  return Object.fromEntries(persisted.map((option) => [option.name, options[option.name] ?? option.default]));
 }
 
 /** Loads gRPC only on demand, because it adds about 50 ms to a node's start-up. */
-async function doorOf<P extends Protocol>(
+async function createEndpoint<P extends Protocol>(
   { model, options }: NodeSettings<P>,
   handle: Handle,
   isForPeers: (path: string) => boolean,
-): Promise<Door> {
+): Promise<Endpoint> {
   const http = createHttpServer(handle, isForPeers);
-  if (transportOf(options) === 'http') return httpDoor(http);
-  const { grpcDoor } = await import('./grpc/door.ts');
-  return grpcDoor(http, model, handle);
+  if (transportOf(options) === 'http') return httpEndpoint(http);
+  const { grpcEndpoint } = await import('./grpc/endpoint.ts');
+  return grpcEndpoint(http, model, handle);
 }
 
 function assemble<P extends Protocol>(
   settings: NodeSettings<P>,
   journal: Journal<P['record']>,
-  door: Door,
+  endpoint: Endpoint,
   port: number,
 ): { handle: Handle; running: RunningNode<P> } {
   const { model, self } = settings;
   const { incarnation, recovered, tornBytes } = journal;
   const deliver = (from: NodeId, message: P['message']): void => host.deliver(from, message);
   const messageCheck = messageCheckOf(model);
-  const peers = new Peers<P['message']>(self, settings.peers, hearerOf(messageCheck, deliver));
+  const peers = new Peers<P['message']>(self, settings.peers, batchReceiverOf(messageCheck, deliver));
   const carrier = new Carrier();
   const exchange = new Exchange({
     deliver,
     whenReleased: (callback) => host.whenReleased(callback),
-    takeFor: (node) => peers.takeForAnswer(node),
+    takeFor: (node) => peers.takeForResponse(node),
   });
   const core = model.create({
     self,
@@ -142,7 +142,7 @@ function assemble<P extends Protocol>(
     clock: () => clock.read(),
     onFatal: (error) => {
       disconnect();
-      door.destroy();
+      endpoint.destroy();
       settings.onFatal(error);
     },
   });
@@ -165,22 +165,22 @@ function assemble<P extends Protocol>(
     stop: async () => {
       await host.stop();
       disconnect();
-      await door.end();
+      await endpoint.end();
     },
     drop: () => {
       host.drop();
       disconnect();
-      door.destroy();
+      endpoint.destroy();
     },
   };
   return { handle: handlerOf(model, host, exchange, viewOf(settings, running, messageCheck)), running };
 }
 
 /** Delivers the messages piggybacked on a peer's response. An invalid batch is dropped without an error response. */
-function hearerOf<P extends Protocol>(
+function batchReceiverOf<P extends Protocol>(
   messageCheck: MessageCheck,
   deliver: (from: NodeId, message: P['message']) => void,
-): Hear {
+): ReceiveBatch {
   return (from, messages) => {
     if (messageCheck(messages).length > 0) return false;
     for (const message of messages) deliver(from, message);
@@ -225,8 +225,8 @@ function senderOf<P extends Protocol>(
       peers.send(to, message);
       return;
     }
-    carrier.ask(peers.originOf(to), request, (answer) => {
-      const reply = model.answered?.(message, answer) ?? null;
+    carrier.ask(peers.originOf(to), request, (response) => {
+      const reply = model.answered?.(message, response) ?? null;
       if (reply !== null) deliver(to, reply);
     });
   };
@@ -240,16 +240,16 @@ function handlerOf<P extends Protocol>(
 ): Handle {
   const api = new ClientApi(model);
   return (incoming: Incoming, respond, onGone) => {
-    const understood = api.understand(incoming) ?? answerOfHost(view, incoming);
-    if ('answer' in understood) {
-      respond(understood);
+    const parsed = api.parseRequest(incoming) ?? handleHostRoute(view, incoming);
+    if ('answer' in parsed) {
+      respond(parsed);
       return;
     }
-    if ('batch' in understood) {
-      exchange.take(understood.batch, respond, onGone);
+    if ('batch' in parsed) {
+      exchange.take(parsed.batch, respond, onGone);
       return;
     }
-    const id = host.request(understood.request, (response) => respond({ answer: model.toAnswer(response) }));
+    const id = host.request(parsed.request, (response) => respond({ answer: model.toAnswer(response) }));
     onGone(() => host.abandon(id));
   };
 }

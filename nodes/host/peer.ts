@@ -33,7 +33,7 @@ const limits = {
   /**
    * The requester's timeout depends on the size of its request, so a large response could never cross a slow link.
    */
-  answerCharactersMax: 8 * 1024,
+  responseCharactersMax: 8 * 1024,
   requestsMax: 16,
   stallMs: 50,
   timeoutMs: 800,
@@ -42,7 +42,7 @@ const limits = {
   /** The number of idle connections to keep. */
   idleMax: 2,
   /** The backoff after a failed request, so that a dead peer does not cost a connection attempt per message. */
-  restMs: 20,
+  backoffMs: 20,
 } as const;
 
 export class Peer {
@@ -55,10 +55,10 @@ export class Peer {
   private url: URL;
   private queue: string[] = [];
   private queuedCharacters = 0;
-  private underWay = 0;
+  private inFlight = 0;
   /** The number of requests in flight that still block the next one. */
   private pacing = 0;
-  private isResting = false;
+  private isBackingOff = false;
   private isScheduled = false;
   private isStopped = false;
 
@@ -98,10 +98,10 @@ export class Peer {
   }
 
   /** Dequeues messages to piggyback on a response to this peer. */
-  takeForAnswer(): readonly string[] {
+  takeForResponse(): readonly string[] {
     const [first] = this.queue;
-    if (first === undefined || first.length > limits.answerCharactersMax) return [];
-    const messages = this.nextBatch(limits.answerCharactersMax);
+    if (first === undefined || first.length > limits.responseCharactersMax) return [];
+    const messages = this.nextBatch(limits.responseCharactersMax);
     this.counters.answered += messages.length;
     return messages;
   }
@@ -126,8 +126,8 @@ export class Peer {
     return (
       this.queue.length > 0 &&
       this.pacing === 0 &&
-      this.underWay < limits.requestsMax &&
-      !this.isResting &&
+      this.inFlight < limits.requestsMax &&
+      !this.isBackingOff &&
       !this.isStopped
     );
   }
@@ -149,7 +149,7 @@ export class Peer {
     const body = `{"from":"${this.self}","messages":[${messages.join(',')}]}`;
     this.counters.requests += 1;
     this.counters.messages += messages.length;
-    this.underWay += 1;
+    this.inFlight += 1;
     this.pacing += 1;
     const connection = this.idle.pop() ?? this.connect();
     let isPacing = true;
@@ -165,24 +165,24 @@ export class Peer {
       );
       this.schedule();
     }, limits.stallMs);
-    connection.ask('/peer', body, (answer) => {
+    connection.ask('/peer', body, (response) => {
       clearTimeout(timer);
-      this.underWay -= 1;
+      this.inFlight -= 1;
       stopPacing();
-      this.onAnswer(connection, answer);
+      this.onResponse(connection, response);
       this.schedule();
     });
   }
 
-  private onAnswer(connection: PeerConnection, answer: string | null): void {
-    if (answer === null) return this.rest();
-    const messages = messagesIn(answer);
+  private onResponse(connection: PeerConnection, response: string | null): void {
+    if (response === null) return this.backOff();
+    const messages = messagesIn(response);
     // An invalid response counts as a failed request.
-    const isHeard = messages !== null && !this.isStopped && this.onMessages(messages);
-    const isIdle = isHeard && connection.url === this.url && this.idle.length < limits.idleMax;
+    const isDelivered = messages !== null && !this.isStopped && this.onMessages(messages);
+    const isIdle = isDelivered && connection.url === this.url && this.idle.length < limits.idleMax;
     if (isIdle) this.idle.push(connection);
     else connection.close();
-    if (!isHeard) this.rest();
+    if (!isDelivered) this.backOff();
   }
 
   private connect(): PeerConnection {
@@ -194,20 +194,20 @@ export class Peer {
     return connection;
   }
 
-  private rest(): void {
+  private backOff(): void {
     if (this.isStopped) return;
     this.counters.broken += 1;
-    if (this.isResting) return;
-    this.isResting = true;
+    if (this.isBackingOff) return;
+    this.isBackingOff = true;
     setTimeout(() => {
-      this.isResting = false;
+      this.isBackingOff = false;
       this.schedule();
-    }, limits.restMs);
+    }, limits.backoffMs);
   }
 }
 
 /** The messages in a peer's response, or null if it is malformed. */
-function messagesIn(answer: string): readonly unknown[] | null {
-  const batch = parse(answer) as { messages?: unknown } | null | undefined;
+function messagesIn(response: string): readonly unknown[] | null {
+  const batch = parse(response) as { messages?: unknown } | null | undefined;
   return Array.isArray(batch?.messages) ? (batch.messages as unknown[]) : null;
 }

@@ -6,7 +6,7 @@
 import { connect, type Socket } from 'node:net';
 
 /** The maximum response size. Senders stay far below it (peer.ts). */
-const answerBytesMax = 1024 * 1024;
+const responseBytesMax = 1024 * 1024;
 const headEnd = '\r\n\r\n';
 
 export class PeerConnection {
@@ -14,7 +14,7 @@ export class PeerConnection {
   private readonly socket: Socket;
   private readonly onClosed: () => void;
   private chunks: Buffer[] = [];
-  private onAnswer: ((body: string | null) => void) | null = null;
+  private onResponse: ((body: string | null) => void) | null = null;
   private isClosed = false;
 
   constructor(url: URL, onClosed: () => void) {
@@ -26,9 +26,9 @@ export class PeerConnection {
     this.socket.on('close', () => this.close());
   }
 
-  /** Sends a request; none may be in flight. Calls `onAnswer` once, with the body of a 200 or null on failure. */
-  ask(path: string, body: string, onAnswer: (body: string | null) => void): void {
-    this.onAnswer = onAnswer;
+  /** Sends a request; none may be in flight. Calls `onResponse` once, with the body of a 200 or null on failure. */
+  ask(path: string, body: string, onResponse: (body: string | null) => void): void {
+    this.onResponse = onResponse;
     this.socket.write(
       `POST ${path} HTTP/1.1\r\nHost: ${this.url.host}\r\nContent-Type: application/json\r\n` +
         `Content-Length: ${Buffer.byteLength(body)}${headEnd}${body}`,
@@ -46,32 +46,32 @@ export class PeerConnection {
   private onData(chunk: Buffer): void {
     this.chunks.push(chunk);
     const bytes = this.chunks.length === 1 ? chunk : Buffer.concat(this.chunks);
-    const answer = this.onAnswer === null ? 'malformed' : answerIn(bytes);
-    if (answer === 'malformed') return this.close();
-    if (answer === 'incomplete') {
+    const response = this.onResponse === null ? 'malformed' : parseResponse(bytes);
+    if (response === 'malformed') return this.close();
+    if (response === 'incomplete') {
       this.chunks = [bytes];
       return;
     }
     this.chunks = [];
-    this.finish(answer.body);
+    this.finish(response.body);
   }
 
   private finish(body: string | null): void {
-    const { onAnswer } = this;
-    this.onAnswer = null;
-    onAnswer?.(body);
+    const { onResponse } = this;
+    this.onResponse = null;
+    onResponse?.(body);
   }
 }
 
 /** Parses a response. Trailing bytes, and any status other than 200, count as malformed. */
-function answerIn(bytes: Buffer): { body: string } | 'incomplete' | 'malformed' {
+function parseResponse(bytes: Buffer): { body: string } | 'incomplete' | 'malformed' {
   const headBytes = bytes.indexOf(headEnd, 0, 'latin1');
-  if (headBytes < 0) return bytes.length > answerBytesMax ? 'malformed' : 'incomplete';
+  if (headBytes < 0) return bytes.length > responseBytesMax ? 'malformed' : 'incomplete';
   const head = bytes.toString('latin1', 0, headBytes);
   const length = /\r\ncontent-length: *(\d{1,9})(?:\r\n|$)/i.exec(head)?.[1];
   if (!head.startsWith('HTTP/1.1 200 ') || length === undefined) return 'malformed';
   const bodyAt = headBytes + headEnd.length;
   const end = bodyAt + Number(length);
-  if (Number(length) > answerBytesMax || bytes.length > end) return 'malformed';
+  if (Number(length) > responseBytesMax || bytes.length > end) return 'malformed';
   return bytes.length < end ? 'incomplete' : { body: bytes.toString('utf8', bodyAt) };
 }

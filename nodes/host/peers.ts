@@ -3,18 +3,18 @@ import type { NodeId } from '../kernel/ids.ts';
 import { Peer, type PeerCounters } from './peer.ts';
 
 /** Delivers a batch from a peer. Returns false, and delivers nothing, if any message is invalid. */
-export type Hear = (from: NodeId, messages: readonly unknown[]) => boolean;
+export type ReceiveBatch = (from: NodeId, messages: readonly unknown[]) => boolean;
 
 export class Peers<Message> {
   readonly counters: PeerCounters = { requests: 0, messages: 0, dropped: 0, answered: 0, broken: 0 };
   private readonly self: NodeId;
-  private readonly hear: Hear;
+  private readonly receive: ReceiveBatch;
   private readonly peers = new Map<NodeId, Peer>();
 
-  /** `hear` receives the messages piggybacked on peers' responses. */
-  constructor(self: NodeId, addresses: Readonly<Record<NodeId, string>>, hear: Hear) {
+  /** `receive` receives the messages piggybacked on peers' responses. */
+  constructor(self: NodeId, addresses: Readonly<Record<NodeId, string>>, receive: ReceiveBatch) {
     this.self = self;
-    this.hear = hear;
+    this.receive = receive;
     for (const [node, url] of Object.entries(addresses)) this.setAddress(node as NodeId, url);
   }
 
@@ -22,7 +22,7 @@ export class Peers<Message> {
   setAddress(node: NodeId, url: string): void {
     const peer = this.peers.get(node);
     if (peer !== undefined) peer.moveTo(new URL(url));
-    else this.peers.set(node, new Peer(this.self, new URL(url), this.counters, this.listenTo(node)));
+    else this.peers.set(node, new Peer(this.self, new URL(url), this.counters, this.receiverFor(node)));
   }
 
   /** The peer's origin, or undefined if it has no address. */
@@ -42,8 +42,8 @@ export class Peers<Message> {
   }
 
   /** Dequeues this peer's messages, as JSON, to piggyback on a response. They will not be sent otherwise. */
-  takeForAnswer(node: NodeId): readonly string[] {
-    return this.peers.get(node)?.takeForAnswer() ?? [];
+  takeForResponse(node: NodeId): readonly string[] {
+    return this.peers.get(node)?.takeForResponse() ?? [];
   }
 
   /** Closes all connections and drops queued messages. */
@@ -52,7 +52,7 @@ export class Peers<Message> {
   }
 
   /** Attributes the messages in a response to the peer that the request was sent to, regardless of their content. */
-  private listenTo(node: NodeId): (messages: readonly unknown[]) => boolean {
-    return (messages) => this.hear(node, messages);
+  private receiverFor(node: NodeId): (messages: readonly unknown[]) => boolean {
+    return (messages) => this.receive(node, messages);
   }
 }

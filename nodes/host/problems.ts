@@ -6,16 +6,16 @@ import type { SchemaError } from './compile.ts';
 
 /** One sentence per distinct problem. `subject` names the whole value. */
 export function problemsOf(errors: readonly SchemaError[], subject: string): readonly string[] {
-  return [...new Set(explained(errors).map((problem) => sentence(problem, subject)))];
+  return [...new Set(relevantProblems(errors).map((problem) => formatProblem(problem, subject)))];
 }
 
 /** An ajv error, plus the values that several alternatives would have accepted. */
 type Problem = SchemaError & { readonly expected?: readonly string[] };
 
-function explained(errors: readonly SchemaError[]): readonly Problem[] {
+function relevantProblems(errors: readonly SchemaError[]): readonly Problem[] {
   const choices = errors.filter(isChoice);
   const outermost = choices.filter((choice) => !choices.some((other) => isWithin(choice, other)));
-  const alone = errors.filter(
+  const standalone = errors.filter(
     (error) =>
       !choices.includes(error) &&
       // An `if` error adds nothing to the errors of the branch that was chosen.
@@ -29,7 +29,7 @@ function explained(errors: readonly SchemaError[]): readonly Problem[] {
       errors.filter((error) => isWithin(error, choice)),
     ),
   );
-  return [...alone, ...chosen];
+  return [...standalone, ...chosen];
 }
 
 /** Whether no alternative matched. A `oneOf` also fails if several match, but then none has errors of its own. */
@@ -57,18 +57,19 @@ function closest(choice: SchemaError, errors: readonly SchemaError[]): readonly 
   const tagged = branches.filter((branch) => branch.some(({ keyword }) => keyword === 'const'));
   if (tagged.length === branches.length) {
     const tags = tagged.flatMap((branch) => branch.filter(({ keyword }) => keyword === 'const'));
-    return together(tags, ({ params }) => JSON.stringify(params['allowedValue']));
+    return combine(tags, ({ params }) => JSON.stringify(params['allowedValue']));
   }
-  const meant = branches.filter((branch) => !tagged.includes(branch));
+  const candidates = branches.filter((branch) => !tagged.includes(branch));
   const isOtherKind = (error: SchemaError): boolean =>
     error.keyword === 'type' && error.instancePath === choice.instancePath;
-  const ofKind = meant.filter((branch) => !branch.some(isOtherKind));
-  if (ofKind.length === 0) return together(meant.flat().filter(isOtherKind), ({ params }) => typesOf(params));
-  const isLackingOne = (branch: readonly SchemaError[]): boolean =>
+  const ofKind = candidates.filter((branch) => !branch.some(isOtherKind));
+  if (ofKind.length === 0)
+    return combine(candidates.flat().filter(isOtherKind), ({ params }) => typesOf(params));
+  const isMissingOne = (branch: readonly SchemaError[]): boolean =>
     branch.length === 1 && branch[0]?.keyword === 'required';
-  if (ofKind.every(isLackingOne))
-    return together(ofKind.flat(), ({ params }) => JSON.stringify(params['missingProperty']));
-  const [first = [], ...others] = ofKind.map(explained);
+  if (ofKind.every(isMissingOne))
+    return combine(ofKind.flat(), ({ params }) => JSON.stringify(params['missingProperty']));
+  const [first = [], ...others] = ofKind.map(relevantProblems);
   return others.reduce((best, other) => (other.length < best.length ? other : best), first);
 }
 
@@ -85,7 +86,7 @@ function branchesOf(
 }
 
 /** Combines the errors of several alternatives into one that lists what each would have accepted. */
-function together(
+function combine(
   errors: readonly SchemaError[],
   expected: (error: SchemaError) => string,
 ): readonly Problem[] {
@@ -97,9 +98,9 @@ function typesOf(params: SchemaError['params']): string {
   return [params['type']].flat().join(' or ');
 }
 
-function sentence(problem: Problem, subject: string): string {
+function formatProblem(problem: Problem, subject: string): string {
   const { instancePath, keyword, params, message, propertyName } = problem;
-  const where = placeOf(instancePath, subject);
+  const where = formatPath(instancePath, subject);
   const rule = message ?? `breaks the rule ${keyword}`;
   if (propertyName !== undefined) return `the name ${JSON.stringify(propertyName)} in ${where} ${rule}`;
   const or = (one: unknown): string => (problem.expected ?? [one]).join(' or ');
@@ -124,7 +125,7 @@ function sentence(problem: Problem, subject: string): string {
 }
 
 /** "txn[0][1]" reads better than "/txn/0/1". */
-function placeOf(instancePath: string, subject: string): string {
+function formatPath(instancePath: string, subject: string): string {
   const path = instancePath
     .split('/')
     .slice(1)

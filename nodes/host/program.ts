@@ -16,36 +16,36 @@ const exitFailed = 255;
 /** Runs a node until it is stopped. `args` contains only the flags. */
 export async function runNode(args: readonly string[], models: readonly NodeModel[]): Promise<void> {
   // A node in an unknown state must not continue. The reason goes to stderr.
-  process.on('uncaughtException', (error) => leave(exitFailed, error.stack ?? String(error)));
-  process.on('unhandledRejection', (error) => leave(exitFailed, `unhandled rejection: ${String(error)}`));
+  process.on('uncaughtException', (error) => exitWith(exitFailed, error.stack ?? String(error)));
+  process.on('unhandledRejection', (error) => exitWith(exitFailed, `unhandled rejection: ${String(error)}`));
   try {
     await run(parseFlags(args, models));
   } catch (error) {
-    if (error instanceof FlagsError) leave(exitUsage, `${error.message}\n${usage}`);
-    else leave(exitFailed, error instanceof Error ? error.message : String(error));
+    if (error instanceof FlagsError) exitWith(exitUsage, `${error.message}\n${usage}`);
+    else exitWith(exitFailed, error instanceof Error ? error.message : String(error));
   }
 }
 
 async function run({ folder, exitWithStdin, ...flags }: NodeFlags): Promise<void> {
   // Optimising SQLite's WebAssembly costs half a second of CPU just as the first clients arrive, and gains little.
   setFlagsFromString('--liftoff-only');
-  let isEnding = false;
+  let isStopping = false;
   const node = await startNode({
     ...flags,
     disk: folderDisk(folder),
-    onFatal: (error) => leave(exitFailed, `fatal error: ${reasonOf(error)}`),
+    onFatal: (error) => exitWith(exitFailed, `fatal error: ${reasonOf(error)}`),
   }).catch((error: unknown) => {
-    if (error instanceof JournalCorrupt) throw new Error(refusal(folder, error));
+    if (error instanceof JournalCorrupt) throw new Error(corruptJournalMessage(folder, error));
     throw error;
   });
-  const end = (): void => {
-    if (isEnding) return;
-    isEnding = true;
+  const shutDown = (): void => {
+    if (isStopping) return;
+    isStopping = true;
     void node.stop().then(() => process.exit(0));
   };
-  process.on('SIGTERM', end);
-  process.on('SIGINT', end);
-  if (exitWithStdin) process.stdin.on('end', end).on('error', end).resume();
+  process.on('SIGTERM', shutDown);
+  process.on('SIGINT', shutDown);
+  if (exitWithStdin) process.stdin.on('end', shutDown).on('error', shutDown).resume();
   if (node.tornBytes > 0) {
     process.stderr.write(`truncated a torn write of ${node.tornBytes} bytes from ${folder}/${journalFile}\n`);
   }
@@ -55,7 +55,7 @@ async function run({ folder, exitWithStdin, ...flags }: NodeFlags): Promise<void
   );
 }
 
-function refusal(folder: string, error: JournalCorrupt): string {
+function corruptJournalMessage(folder: string, error: JournalCorrupt): string {
   return (
     `refusing to start: the journal ${folder}/${journalFile} is corrupt: ${error.message}. Starting without this ` +
     `data could lose acknowledged writes. Restore the file, or replace this node with a new one that has an empty folder.`
@@ -67,7 +67,7 @@ function reasonOf(error: Error): string {
   return 'syscall' in error ? error.message : (error.stack ?? error.message);
 }
 
-function leave(code: number, why: string): never {
+function exitWith(code: number, why: string): never {
   process.stderr.write(`${why}\n`);
   process.exit(code);
 }

@@ -8,7 +8,7 @@ import { problemsOf } from './problems.ts';
 export type Validate = (value: unknown) => readonly string[];
 
 /** The parts of a model that define its requests and messages. */
-export type Described<P extends Protocol = Protocol> = Pick<
+export type ModelSchemas<P extends Protocol = Protocol> = Pick<
   NodeModel<P>,
   'name' | 'routes' | 'messageSchemas'
 >;
@@ -16,7 +16,7 @@ export type Described<P extends Protocol = Protocol> = Pick<
 const noProblems: readonly string[] = [];
 
 /** A validator for each of the model's routes that has a schema. */
-export function validatorsOf<P extends Protocol>(model: Described<P>): ReadonlyMap<Route<P>, Validate> {
+export function validatorsOf<P extends Protocol>(model: ModelSchemas<P>): ReadonlyMap<Route<P>, Validate> {
   const compiled = compileSchemas(schemasOf(model));
   const validators = new Map<Route<P>, Validate>();
   for (const route of model.routes) {
@@ -29,10 +29,12 @@ export function validatorsOf<P extends Protocol>(model: Described<P>): ReadonlyM
 }
 
 /** A validator for each type of batched message. */
-export function messageValidatorsOf<P extends Protocol>(model: Described<P>): ReadonlyMap<string, Validate> {
+export function messageValidatorsOf<P extends Protocol>(
+  model: ModelSchemas<P>,
+): ReadonlyMap<string, Validate> {
   const compiled = compileSchemas(schemasOf(model));
   const validators = new Map<string, Validate>();
-  for (const [type, schema] of ofMessages(model)) {
+  for (const [type, schema] of messageSchemaEntries(model)) {
     if (schema === null) continue;
     const name = messageName(model.name, type);
     validators.set(type, validatorOf(schemaNamed(compiled, name), 'the message'));
@@ -41,21 +43,21 @@ export function messageValidatorsOf<P extends Protocol>(model: Described<P>): Re
 }
 
 /** The schemas of a model's routes and messages, with names that are unique across models. */
-export function schemasOf<P extends Protocol>(model: Described<P>): readonly NamedSchema[] {
+export function schemasOf<P extends Protocol>(model: ModelSchemas<P>): readonly NamedSchema[] {
   const { name, routes } = model;
   return [
     ...routes.flatMap((route) =>
       route.schema === undefined ? [] : [{ name: schemaName(name, route), schema: route.schema }],
     ),
-    ...ofMessages(model).flatMap(([type, schema]) =>
+    ...messageSchemaEntries(model).flatMap(([type, schema]) =>
       schema === null ? [] : [{ name: messageName(name, type), schema }],
     ),
   ];
 }
 
-function ofMessages<P extends Protocol>({
+function messageSchemaEntries<P extends Protocol>({
   messageSchemas,
-}: Described<P>): readonly (readonly [type: string, schema: JsonSchema | null])[] {
+}: ModelSchemas<P>): readonly (readonly [type: string, schema: JsonSchema | null])[] {
   return Object.entries(messageSchemas as Readonly<Record<string, JsonSchema | null>>);
 }
 

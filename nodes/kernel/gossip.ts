@@ -1,6 +1,6 @@
 /** Code shared by the models that converge by periodic anti-entropy: causal, crdt and eventual. */
 import { Core } from './core.ts';
-import type { OptionSpec, Settling } from './model.ts';
+import type { OptionSpec, ConvergenceTiming } from './model.ts';
 import { Outbox } from './outbox.ts';
 import type { Prng } from './prng.ts';
 import type { Effects, NodeEvent, Now, Protocol } from './protocol.ts';
@@ -18,7 +18,7 @@ export const syncIntervalOption = {
 } as const satisfies OptionSpec;
 
 /** A message into a partition times out after a second (nodes/host/carrier.ts), so shorter intervals gain nothing. */
-export function gossipSettling(intervalMs: number): Settling {
+export function gossipConvergence(intervalMs: number): ConvergenceTiming {
   return { intervalMs: Math.max(intervalMs, 500), deadlineMs: Math.max(10 * intervalMs, 10_000) };
 }
 

@@ -7,7 +7,7 @@
 export type Hash = readonly [high: number, low: number];
 
 /** The hash of the empty set. */
-export const noHash: Hash = [0, 0];
+export const emptyHash: Hash = [0, 0];
 
 /** O(length). */
 export function hashOf(text: string): Hash {
@@ -22,7 +22,7 @@ export function hashOf(text: string): Hash {
 }
 
 /** XORs two hashes, which adds a hash to a combined hash or removes it again. */
-export function toggled([high, low]: Hash, [otherHigh, otherLow]: Hash): Hash {
+export function xorHashes([high, low]: Hash, [otherHigh, otherLow]: Hash): Hash {
   return [(high ^ otherHigh) >>> 0, (low ^ otherLow) >>> 0];
 }
 

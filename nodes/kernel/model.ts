@@ -5,7 +5,7 @@
 import type { NodeId } from './ids.ts';
 import type { Prng } from './prng.ts';
 import type { Descriptions, Protocol, ProtocolCore } from './protocol.ts';
-import type { Json, WireAnswer, WireRequest } from './wire.ts';
+import type { Json, WireResponse, WireRequest } from './wire.ts';
 
 /** Names of consistency levels. Each has a checker of the same name. */
 export const guarantees = [
@@ -140,7 +140,7 @@ export interface Claim {
   /** How clients must choose nodes for the claim to hold. Default: `roaming`. */
   readonly sessions?: Sessions;
   /** How soon replicas converge after writes stop. Absent if reads return the same result at every node. */
-  readonly converges?: Settling;
+  readonly converges?: ConvergenceTiming;
   /** A node's responses always reflect the writes that it has acknowledged, whatever the state of other nodes. */
   readonly showsOwn?: true;
   /**
@@ -154,7 +154,7 @@ export interface Claim {
  * At the end of a run, all nodes are read repeatedly until they agree. Responses that differ and stay unchanged for
  * five intervals count as divergence. If they are still changing after `deadlineMs`, the result is unknown.
  */
-export interface Settling {
+export interface ConvergenceTiming {
   /** How often replicas exchange state. */
   readonly intervalMs: number;
   readonly deadlineMs: number;
@@ -253,16 +253,16 @@ export interface NodeModel<P extends Protocol = Protocol> extends System {
    */
   carried?(message: P['message']): WireRequest | null;
   /**
-   * Maps the response to a carried message to a message from the receiver, or to null to ignore it. `answer` is null
+   * Maps the response to a carried message to a message from the receiver, or to null to ignore it. `response` is null
    * after a timeout, in which case the request may or may not have been delivered (host law 4).
    */
-  answered?(message: P['message'], answer: WireAnswer | null): P['message'] | null;
+  answered?(message: P['message'], response: WireResponse | null): P['message'] | null;
   /**
    * Whether the receiver of a message must store data. Some network profiles delay such messages more
    * (harness/contract/latency.ts).
    */
   stores?(message: P['message']): boolean;
-  toAnswer(response: P['response']): WireAnswer;
+  toAnswer(response: P['response']): WireResponse;
   /** The leader according to this status, or null for leaderless models. Served as `GET /leader`. */
   leader(status: P['status']): { readonly leader: NodeId | null; readonly term: number } | null;
   /** Loads the dependencies that these options need. Completes before the process creates its first core. */

@@ -12,9 +12,9 @@ export class OptionsError extends Error {
   }
 }
 
-type Declared = Pick<NodeModel, 'name' | 'options'>;
+type ModelWithOptions = Pick<NodeModel, 'name' | 'options'>;
 
-export function defaultOptions(model: Pick<Declared, 'options'>): OptionValues {
+export function defaultOptions(model: Pick<ModelWithOptions, 'options'>): OptionValues {
   return Object.fromEntries(model.options.map((option) => [option.name, option.default]));
 }
 
@@ -46,7 +46,7 @@ function typedValue(spec: OptionSpec, value: string | number): string | number |
 }
 
 /** Parses `name=value` pairs and fills in defaults. Throws an `OptionsError` that lists all problems. */
-export function parseOptions(model: Declared, pairs: readonly string[]): OptionValues {
+export function parseOptions(model: ModelWithOptions, pairs: readonly string[]): OptionValues {
   const given: Record<string, string> = {};
   const problems: string[] = [];
   for (const pair of pairs) {
@@ -64,7 +64,7 @@ export function parseOptions(model: Declared, pairs: readonly string[]): OptionV
  * starting with those in `known`.
  */
 export function checkOptions(
-  model: Declared,
+  model: ModelWithOptions,
   given: Readonly<Record<string, unknown>>,
   known: readonly string[] = [],
 ): OptionValues {
@@ -112,11 +112,11 @@ function expected(option: OptionSpec): string {
     : `a number from ${option.min} to ${option.max}${option.unit === 'ms' ? ' (ms, or with a unit: 5s)' : ''}`;
 }
 
-function unknownOption(model: Declared, name: string): string {
+function unknownOption(model: ModelWithOptions, name: string): string {
   const names = model.options.map((option) => option.name);
   if (names.length === 0) return `model ${model.name} has no options, but "${name}" was given`;
-  const meant = closest(name, names);
-  const hint = meant === null ? `it has ${names.join(', ')}` : `did you mean "${meant}"?`;
+  const suggestion = closest(name, names);
+  const hint = suggestion === null ? `it has ${names.join(', ')}` : `did you mean "${suggestion}"?`;
   return `model ${model.name} has no option "${name}"; ${hint}`;
 }
 

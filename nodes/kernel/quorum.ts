@@ -9,7 +9,7 @@ export function majority(nodes: number): number {
  * The highest value that at least `quorum` nodes have reached, or -∞ if there are fewer nodes. Used for commit indexes,
  * heartbeat rounds and times of last contact. Sorts `values` in place.
  */
-export function reachedBy(quorum: number, values: number[]): number {
+export function highestReachedBy(quorum: number, values: number[]): number {
   // Insertion sort, highest first: clusters are small, and a leader calls this in every step.
   for (let next = 1; next < values.length; next++) {
     const value = values[next] as number;

@@ -15,7 +15,7 @@ export interface Roster {
 }
 
 /** The configuration of one process in a cluster. */
-export interface Seat {
+export interface ProcessConfig {
   readonly model: NodeModel;
   readonly options: OptionValues;
   /** Null unless the planted bug belongs to this process's model. */
@@ -38,12 +38,12 @@ export function rosterOf(
 }
 
 /** The configuration of `node`. A node that joins later is not in the roster, and starts without peers. */
-export function seatOf(
+export function processConfigOf(
   model: NodeModel,
   { options, bug }: { readonly options: OptionValues; readonly bug: string | null },
   { nodes, fronts }: Roster,
   node: NodeId,
-): Seat {
+): ProcessConfig {
   const planted = ({ bugs }: NodeModel): string | null =>
     bugs.some(({ name }) => name === bug) ? bug : null;
   const setup = fronts.includes(node) ? model.front?.of(options) : null;
@@ -59,6 +59,6 @@ export function seatOf(
 }
 
 /** The bugs that can be planted in a cluster of this model, including those of its front. */
-export function plantable({ bugs, front }: NodeModel): NodeModel['bugs'] {
+export function plantableBugs({ bugs, front }: NodeModel): NodeModel['bugs'] {
   return [...bugs, ...(front?.model.bugs ?? [])];
 }

@@ -5,7 +5,7 @@
 import type { JsonSchema } from './model.ts';
 
 /** A schema for each field. */
-type Members = Readonly<Record<string, JsonSchema>>;
+type FieldSchemas = Readonly<Record<string, JsonSchema>>;
 
 export const anyJson: JsonSchema = {};
 export const text: JsonSchema = { type: 'string' };
@@ -31,7 +31,7 @@ export function tuple(...items: readonly JsonSchema[]): JsonSchema {
 }
 
 /** An object with these fields and no others. */
-export function members(required: Members, optional: Members = {}): JsonSchema {
+export function objectOf(required: FieldSchemas, optional: FieldSchemas = {}): JsonSchema {
   return {
     type: 'object',
     properties: { ...required, ...optional },
@@ -41,8 +41,8 @@ export function members(required: Members, optional: Members = {}): JsonSchema {
 }
 
 /** An object with a `type` tag, these fields and no others. */
-export function typed(type: string, required: Members = {}, optional: Members = {}): JsonSchema {
-  return members({ type: { const: type }, ...required }, optional);
+export function typed(type: string, required: FieldSchemas = {}, optional: FieldSchemas = {}): JsonSchema {
+  return objectOf({ type: { const: type }, ...required }, optional);
 }
 
 /** A union of objects, discriminated by `type`. */

@@ -31,13 +31,17 @@ export interface WireRequest {
   readonly body?: Json;
 }
 
-export interface WireAnswer {
+export interface WireResponse {
   readonly status: number;
   readonly body: Json;
 }
 
 /** The response to a rejected or failed request: `{error, code}`, plus any details in `more`. */
-export function errorAnswer(name: ErrorName, error: string, more: { [key: string]: Json } = {}): WireAnswer {
+export function errorResponse(
+  name: ErrorName,
+  error: string,
+  more: { [key: string]: Json } = {},
+): WireResponse {
   const { code, status } = errorKind(name);
   const problems = name === 'malformed-request' ? { problems: [error] } : {};
   return { status, body: { error, code, ...problems, ...more } };

@@ -14,8 +14,8 @@ const bugs: readonly Bug<Rules>[] = [
     options: { failover: 'highest-log' },
     rules: {
       nextEpoch: (epoch) => epoch,
-      mayPromise: (asked, epoch) => asked >= epoch,
-      mayBegin: () => true,
+      mayPromise: (requested, epoch) => requested >= epoch,
+      mayStart: () => true,
     },
   },
   {
@@ -31,7 +31,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'the leader acknowledges a write as soon as it has appended it, ignoring the ack option',
     revealedBy: 'the linearizable check fails when a leader is partitioned or killed (failover=highest-log)',
     options: { failover: 'highest-log' },
-    rules: { copies: (copies) => ({ ...copies, toAnswer: 1, toShow: 1 }) },
+    rules: { copies: (copies) => ({ ...copies, toAnswer: 1, toBeVisible: 1 }) },
   },
   {
     name: 'counts-same-follower-twice',
@@ -95,7 +95,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'each statement of a request runs in its own transaction (machine=sql)',
     revealedBy: 'the snapshot-isolation check fails as soon as a transfer fails halfway (bank workload)',
     options: { machine: 'sql' },
-    rules: { appliesWhole: false },
+    rules: { appliesAtomically: false },
   },
   {
     name: 'stale-leader-read',
@@ -110,14 +110,14 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the monotonic-reads and writes-follow-reads checks fail when a leader is partitioned (failover=highest-log, reads=any)',
     options: { failover: 'highest-log', reads: 'any' },
-    rules: { copies: (copies) => ({ ...copies, toShow: 1 }) },
+    rules: { copies: (copies) => ({ ...copies, toBeVisible: 1 }) },
   },
   {
     name: 'follower-read-without-index',
     mistake: 'a follower serves a read without getting a read index from the leader (proxy=on)',
     revealedBy: 'the linearizable check fails as soon as a follower lags',
     options: { proxy: 'on' },
-    rules: { followersAskForIndex: false },
+    rules: { followersNeedReadIndex: false },
   },
 ];
 

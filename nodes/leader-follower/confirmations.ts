@@ -10,7 +10,7 @@ export interface Copies {
   /** Required to acknowledge the write. */
   readonly toAnswer: number;
   /** Required to make the entry visible to reads. */
-  readonly toShow: number;
+  readonly toBeVisible: number;
   /** Required for the entry to survive any change of leader. */
   readonly toBeSafe: number;
 }
@@ -22,12 +22,12 @@ export interface Copies {
  * miss its own acknowledged write.
  */
 export function copiesOf({ ack, failover }: LeaderFollowerOptions, nodes: number): Copies {
-  const toAnswer = copiesToAnswer(ack, nodes);
-  if (failover === 'none') return { toAnswer, toShow: 1, toBeSafe: 1 };
-  return { toAnswer, toShow: Math.min(toAnswer, majority(nodes)), toBeSafe: majority(nodes) };
+  const toAnswer = copiesToAck(ack, nodes);
+  if (failover === 'none') return { toAnswer, toBeVisible: 1, toBeSafe: 1 };
+  return { toAnswer, toBeVisible: Math.min(toAnswer, majority(nodes)), toBeSafe: majority(nodes) };
 }
 
-function copiesToAnswer(ack: LeaderFollowerOptions['ack'], nodes: number): number {
+function copiesToAck(ack: LeaderFollowerOptions['ack'], nodes: number): number {
   switch (ack) {
     case 'none':
       return 1;

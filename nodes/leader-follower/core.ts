@@ -7,16 +7,22 @@ import { Core } from '../kernel/core.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { expireFollowerReads, onReadIndex, serveFollowerReads } from '../log/followerReads.ts';
-import { onLeader } from './following.ts';
-import { advance, answerWrites, onAnswer, onHeartbeatTimeout, replicate } from './leading.ts';
+import { onLeaderMessage } from './following.ts';
+import {
+  advanceIndexes,
+  acknowledgeWrites,
+  onFollowerResponse,
+  onHeartbeatTimeout,
+  replicate,
+} from './leading.ts';
 import type { LeaderFollowerProtocol, Message, Request, Status, Timer } from './messages.ts';
 import { recover } from './recovery.ts';
 import { firstLeader, setEpoch, type Replica } from './replica.ts';
-import { onAskLogEnd, onLogEnd } from './followerReads.ts';
-import { advanceRounds, answerReads, applyShown, onAskReadIndex, onRequest } from './requests.ts';
-import { enterEpoch, lead, watchForSilence } from './roles.ts';
+import { onLogEndRequest, onLogEnd } from './followerReads.ts';
+import { advanceRounds, serveReads, applyVisible, onReadIndexRequest, onRequest } from './requests.ts';
+import { enterEpoch, becomeLeader, resetLeaderTimer } from './roles.ts';
 import { maybeCompact } from './snapshot.ts';
-import { onAsk, onLead, onPromise, onSilence } from './takeover.ts';
+import { onPromiseRequest, onLead, onPromise, onLeaderTimeout } from './failover.ts';
 
 export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
   private readonly isFresh: boolean;
@@ -44,13 +50,13 @@ export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
 
   protected settle(): void {
     const replica = this.state;
-    if (replica.leadership !== null) advance(replica, replica.leadership);
-    applyShown(replica);
+    if (replica.leadership !== null) advanceIndexes(replica, replica.leadership);
+    applyVisible(replica);
     serveFollowerReads(replica);
     if (replica.leadership !== null) {
-      answerWrites(replica, replica.leadership);
+      acknowledgeWrites(replica, replica.leadership);
       advanceRounds(replica.leadership);
-      answerReads(replica, replica.leadership);
+      serveReads(replica, replica.leadership);
       replicate(replica, replica.leadership);
     }
     maybeCompact(replica);
@@ -69,8 +75,8 @@ export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
     if (replica.self === firstLeader && (failover === 'none' || isFresh)) {
       // Journal something even if no entry follows, so that the next start is recognised as a restart.
       if (isFresh) setEpoch(replica, replica.epoch);
-      lead(replica);
-    } else watchForSilence(replica);
+      becomeLeader(replica);
+    } else resetLeaderTimer(replica);
   }
 
   protected onRequest(id: RequestId, request: Request): void {
@@ -83,7 +89,7 @@ export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
         onHeartbeatTimeout(this.state);
         return;
       case 'silence':
-        onSilence(this.state);
+        onLeaderTimeout(this.state);
         return;
       case 'reads':
         expireFollowerReads(this.state, this.state.options.heartbeatTimeout);
@@ -99,17 +105,17 @@ export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
     switch (message.type) {
       case 'append':
       case 'install':
-        onLeader(replica, from, message);
+        onLeaderMessage(replica, from, message);
         return;
       case 'confirmed':
       case 'mismatch':
-        onAnswer(replica, from, message);
+        onFollowerResponse(replica, from, message);
         return;
       case 'fenced':
         if (message.epoch > replica.epoch) enterEpoch(replica, message.epoch);
         return;
       case 'ask':
-        onAsk(replica, from, message);
+        onPromiseRequest(replica, from, message);
         return;
       case 'promise':
         onPromise(replica, from, message);
@@ -118,13 +124,13 @@ export class LeaderFollowerCore extends Core<LeaderFollowerProtocol, Replica> {
         onLead(replica, message.epoch);
         return;
       case 'ask-read-index':
-        onAskReadIndex(replica, from, message);
+        onReadIndexRequest(replica, from, message);
         return;
       case 'read-index':
         onReadIndex(replica, message);
         return;
       case 'ask-log-end':
-        onAskLogEnd(replica, from, message);
+        onLogEndRequest(replica, from, message);
         return;
       case 'log-end':
         onLogEnd(replica, from, message);

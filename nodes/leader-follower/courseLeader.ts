@@ -28,7 +28,7 @@ export function addReplicated(replica: Replica, values: KeyValues): void {
 }
 
 /** Discards the /replicar writes. Called before following or becoming a leader with an epoch, and on failover. */
-export function forgetReplicated(replica: Replica): void {
+export function discardReplicated(replica: Replica): void {
   if (replica.replicated.size === 0) return;
   replica.replicated = new Map();
   replica.out.persist({ type: 'replicated-no-more' });

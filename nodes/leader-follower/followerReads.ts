@@ -10,7 +10,7 @@
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import { majority } from '../kernel/quorum.ts';
 import { notLeader, type FollowerReader, type Reader } from '../log/leaderReads.ts';
-import { awaitedBy, queueRead, type WaitingRead } from '../log/followerReads.ts';
+import { pendingReadOf, queueRead, type WaitingRead } from '../log/followerReads.ts';
 import type { Query } from '../machines/index.ts';
 import type { Index, Message, Outcome } from './messages.ts';
 import type { Replica } from './replica.ts';
@@ -22,7 +22,7 @@ export function onFollowerRead(replica: Replica, id: RequestId, query: Query): v
   const { read, ticket } = queued;
   if (options.proxyReads === 'quorum') {
     // This node's own log counts immediately, because no output is released until it is durable (host law 2).
-    hearEnd(replica, read, replica.self, replica.log.lastIndex);
+    recordLogEnd(replica, read, replica.self, replica.log.lastIndex);
     for (const to of peers) out.send(to, { type: 'ask-log-end', to, ...ticket });
   } else if (leader !== null) {
     out.send(leader, { type: 'ask-read-index', to: leader, ...ticket });
@@ -30,7 +30,7 @@ export function onFollowerRead(replica: Replica, id: RequestId, query: Query): v
 }
 
 /** Responds to another node's quorum read with the end of this node's log. */
-export function onAskLogEnd(
+export function onLogEndRequest(
   { self, log, out }: Replica,
   from: NodeId,
   { to, incarnation, ticket }: Extract<Message, { type: 'ask-log-end' }>,
@@ -43,11 +43,11 @@ export function onLogEnd(
   from: NodeId,
   message: Extract<Message, { type: 'log-end' }>,
 ): void {
-  const read = awaitedBy(replica, message);
-  if (read !== undefined) hearEnd(replica, read, from, message.lastIndex);
+  const read = pendingReadOf(replica, message);
+  if (read !== undefined) recordLogEnd(replica, read, from, message.lastIndex);
 }
 
-function hearEnd({ peers }: Replica, read: WaitingRead<Index>, node: NodeId, lastIndex: Index): void {
+function recordLogEnd({ peers }: Replica, read: WaitingRead<Index>, node: NodeId, lastIndex: Index): void {
   read.ends.set(node, lastIndex);
   if (read.ends.size >= majority(peers.length + 1)) read.index = Math.max(...read.ends.values());
 }

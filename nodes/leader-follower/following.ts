@@ -5,16 +5,16 @@
 import { assert } from '../kernel/assert.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import type { Entry, Index, Message } from './messages.ts';
-import { forgetReplicated } from './courseLeader.ts';
+import { discardReplicated } from './courseLeader.ts';
 import { appendEntries, type Replica } from './replica.ts';
-import { enterEpoch, watchForSilence } from './roles.ts';
+import { enterEpoch, resetLeaderTimer } from './roles.ts';
 import { compactJournal, restore, stateAt } from './snapshot.ts';
 
 type Append = Extract<Message, { type: 'append' }>;
 type Install = Extract<Message, { type: 'install' }>;
 
 /** Handles a message from a leader. */
-export function onLeader(replica: Replica, from: NodeId, message: Append | Install): void {
+export function onLeaderMessage(replica: Replica, from: NodeId, message: Append | Install): void {
   if (message.to !== replica.self) {
     replica.out.probe('wrong-address');
     return;
@@ -40,8 +40,8 @@ function follow(replica: Replica, leader: NodeId): void {
     replica.leader = leader;
     replica.alive = [leader, replica.self];
   }
-  watchForSilence(replica);
-  forgetReplicated(replica);
+  resetLeaderTimer(replica);
+  discardReplicated(replica);
 }
 
 function onAppend(replica: Replica, from: NodeId, message: Append): void {
@@ -54,7 +54,7 @@ function onAppend(replica: Replica, from: NodeId, message: Append): void {
     replica.out.send(from, { type: 'mismatch', epoch, round, previousIndex, conflictIndex, conflictEpoch });
     return;
   }
-  take(replica, entries);
+  acceptEntries(replica, entries);
   const matchIndex = previousIndex + message.entries.length;
   replica.safeIndex = Math.max(replica.safeIndex, Math.min(message.safeIndex, matchIndex));
   replica.shownIndex = Math.max(replica.shownIndex, Math.min(message.shownIndex, matchIndex));
@@ -62,7 +62,7 @@ function onAppend(replica: Replica, from: NodeId, message: Append): void {
 }
 
 /** Appends entries, overwriting the log from the first entry's index onward. */
-function take(replica: Replica, entries: readonly Entry[]): void {
+function acceptEntries(replica: Replica, entries: readonly Entry[]): void {
   const [first] = entries;
   if (first === undefined) return;
   if (first.index <= replica.log.lastIndex) truncate(replica, first.index);
@@ -83,8 +83,8 @@ function truncate(replica: Replica, from: Index): void {
 function onInstall(replica: Replica, from: NodeId, { snapshot, round }: Install): void {
   const { log, epoch } = replica;
   const { index } = snapshot;
-  const hasIt = index <= log.baseIndex || log.termAt(index) === snapshot.epoch;
-  if (!hasIt) {
+  const isCovered = index <= log.baseIndex || log.termAt(index) === snapshot.epoch;
+  if (!isCovered) {
     log.reset(index, snapshot.epoch);
     replica.snapshot = snapshot;
     restore(replica, stateAt(replica, index));

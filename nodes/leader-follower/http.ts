@@ -5,8 +5,8 @@
 import { errorKind } from '../kernel/errors.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { key } from '../kernel/schemas.ts';
-import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
-import { answerOfResult, redirectAnswer } from '../machines/http.ts';
+import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
+import { responseOfResult, redirectResponse } from '../machines/http.ts';
 import { machineRoutes, routesOfMachine, type MachineName } from '../machines/index.ts';
 import type { KeyValues } from '../machines/keyValue.ts';
 import { operationRequest } from '../machines/requests.ts';
@@ -71,10 +71,10 @@ export function servedRoutes(machine: MachineName): readonly Route<LeaderFollowe
 }
 
 /** 200 with the result, or the status of the error. */
-export function toAnswer(response: Response): WireAnswer {
+export function toAnswer(response: Response): WireResponse {
   switch (response.type) {
     case 'course':
-      return courseAnswer(response.outcome);
+      return courseResponse(response.outcome);
     case 'replicated':
       return { status: 200, body: { success: 'stored on this follower' } };
     case 'leads-itself':
@@ -82,20 +82,20 @@ export function toAnswer(response: Response): WireAnswer {
     case 'about':
       return { status: 200, body: response.about };
     case 'not-leader':
-      return redirectAnswer(response.leader);
+      return redirectResponse(response.leader);
     default:
-      return answerOfResult(response);
+      return responseOfResult(response);
   }
 }
 
-function courseAnswer(outcome: Outcome): WireAnswer {
+function courseResponse(outcome: Outcome): WireResponse {
   switch (outcome.type) {
     case 'not-leader':
       return forbidden('this node is not the leader', { leader: outcome.leader });
     case 'refused': {
-      if (outcome.error !== 'timeout') return answerOfResult(outcome);
+      if (outcome.error !== 'timeout') return responseOfResult(outcome);
       // The write is in the leader's log and may still take effect, so the error must be indefinite.
-      const { body } = errorAnswer('timeout', outcome.why);
+      const { body } = errorResponse('timeout', outcome.why);
       return { status: 500, body };
     }
     default:
@@ -104,7 +104,7 @@ function courseAnswer(outcome: Outcome): WireAnswer {
 }
 
 /** A definite error: the request was not started. */
-function forbidden(error: string, more: { readonly [name: string]: Json } = {}): WireAnswer {
+function forbidden(error: string, more: { readonly [name: string]: Json } = {}): WireResponse {
   const { code } = errorKind('temporarily-unavailable');
   return { status: 403, body: { error, code, ...more } };
 }

@@ -13,10 +13,10 @@ function describeEntry({ index, epoch, command }: Entry): string {
   return `${index}/${epoch} ${command.type === 'operation' ? describeCommand(command) : command.type}`;
 }
 
-const words: safety.Wording<Entry> = { term: 'epoch', committed: 'safe', entry: describeEntry };
+const terms: safety.Terminology<Entry> = { term: 'epoch', committed: 'safe', entry: describeEntry };
 
 /** Adapts a generic log observer to this model's status. */
-function ofLog(observe: safety.Observe<safety.Shown<Entry>>): safety.Observe<Released<Status>> {
+function fromLogObserver(observe: safety.Observe<safety.LogStatus<Entry>>): safety.Observe<Released<Status>> {
   return ({ node, incarnation, status: { role, epoch, log, safeIndex } }) =>
     observe({ node, incarnation, isLeader: role === 'leader', term: epoch, log, committedIndex: safeIndex });
 }
@@ -26,14 +26,14 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
     name: 'one-leader-per-epoch',
     source: 'Ongaro 2014, §3.2 (election safety)',
     meaning: 'at most one node leads in an epoch',
-    observer: () => ofLog(safety.oneLeaderPerTerm(words)),
+    observer: () => fromLogObserver(safety.oneLeaderPerTerm(terms)),
   },
   {
     name: 'epochs-never-decrease',
     source: 'fencing',
     meaning: 'a node that has promised an epoch never follows an earlier leader, even after a restart',
     observer: () =>
-      safety.sinceBefore<Released<Status>>(({ node, status: now }, { status: before }) =>
+      safety.withPrevious<Released<Status>>(({ node, status: now }, { status: before }) =>
         now.epoch < before.epoch ? `${node} went back from epoch ${before.epoch} to ${now.epoch}` : null,
       ),
   },
@@ -41,32 +41,32 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
     name: 'leader-appends-only',
     source: 'Ongaro 2014, §3.2',
     meaning: 'a leader never overwrites or deletes entries in its log',
-    observer: () => ofLog(safety.leaderAppendsOnly(words)),
+    observer: () => fromLogObserver(safety.leaderAppendsOnly(terms)),
   },
   {
     name: 'log-matching',
     source: 'Ongaro 2014, §3.2, §3.5',
     meaning: 'if two logs have an entry with the same index and epoch, they are identical up to that entry',
-    observer: () => ofLog(safety.logMatching(words)),
+    observer: () => fromLogObserver(safety.logMatching(terms)),
   },
   {
     name: 'safe-entries-survive',
     source: 'Ongaro 2014, §3.2, §3.6.3 (leader completeness)',
     meaning: 'a safe (committed) entry is in the log of every leader of a later epoch',
-    observer: () => ofLog(safety.leaderHasCommitted(words)),
+    observer: () => fromLogObserver(safety.leaderHasCommitted(terms)),
   },
   {
     name: 'safe-entries-agree',
     source: 'Ongaro 2014, §3.2 (state machine safety)',
     meaning: 'no two nodes consider different entries safe (committed) at the same index',
-    observer: () => ofLog(safety.committedAgree(words)),
+    observer: () => fromLogObserver(safety.committedAgree(terms)),
   },
   {
     name: 'safe-entries-stay',
     source: 'safe entries are permanent',
     meaning: "a node's log keeps every entry that is safe (committed) or visible to reads",
     observer: () => {
-      const compare = safety.sinceBefore<Released<Status>>(({ node, status: now }, { status: before }) => {
+      const compare = safety.withPrevious<Released<Status>>(({ node, status: now }, { status: before }) => {
         const { safeIndex } = before;
         const isKept =
           safeIndex <= now.log.baseIndex || now.log.termAt(safeIndex) === before.log.termAt(safeIndex);
@@ -84,6 +84,6 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
     name: 'durable-log',
     source: 'acknowledged entries are durable',
     meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
-    observer: () => ofLog(safety.durableLog()),
+    observer: () => fromLogObserver(safety.durableLog()),
   },
 ];

@@ -5,15 +5,15 @@
  */
 import { assert } from '../kernel/assert.ts';
 import type { NodeId } from '../kernel/ids.ts';
-import { majority, reachedBy } from '../kernel/quorum.ts';
+import { majority, highestReachedBy } from '../kernel/quorum.ts';
 import { takeReads, unconfirmedRead } from '../log/leaderReads.ts';
 import { rejectReader } from './followerReads.ts';
 import type { Index, Message } from './messages.ts';
 import type { Progress } from './progress.ts';
-import { inForm, type Leadership, type Replica } from './replica.ts';
+import { formatResponse, type Leadership, type Replica } from './replica.ts';
 import { stepDown } from './roles.ts';
 
-type Answer = Extract<Message, { type: 'confirmed' | 'mismatch' }>;
+type FollowerResponse = Extract<Message, { type: 'confirmed' | 'mismatch' }>;
 
 /** The maximum number of entries per message. A follower that is far behind catches up in several batches. */
 const batchEntriesMax = 128;
@@ -23,20 +23,20 @@ export function onHeartbeatTimeout(replica: Replica): void {
   const { leadership, options, now } = replica;
   assert(leadership !== null, 'only leaders send heartbeats');
   const { heartbeatTimeout, heartbeatInterval } = options;
-  noteWhoIsAlive(replica, leadership);
-  if (options.failover !== 'none' && !hearsMajority(replica, leadership)) {
+  updateAlive(replica, leadership);
+  if (options.failover !== 'none' && !hasQuorumContact(replica, leadership)) {
     // The other nodes may have a new leader by now, so further writes here would probably be lost.
     stepDown(replica);
     return;
   }
-  refuseOldRequests(replica, leadership, now.monotonicMs - 2 * heartbeatTimeout);
+  expireRequests(replica, leadership, now.monotonicMs - 2 * heartbeatTimeout);
   const retryMs = Math.max(heartbeatInterval, heartbeatTimeout / 3);
   for (const progress of leadership.followers.values()) progress.retry(now.monotonicMs - retryMs);
   leadership.round++;
   replica.out.setTimer('heartbeat', heartbeatInterval);
 }
 
-function noteWhoIsAlive(replica: Replica, { followers }: Leadership): void {
+function updateAlive(replica: Replica, { followers }: Leadership): void {
   const { now, options, self } = replica;
   const sinceMs = now.monotonicMs - options.heartbeatTimeout;
   const alive = [self, ...replica.peers.filter((peer) => (followers.get(peer)?.lastHeardMs ?? 0) > sinceMs)];
@@ -44,30 +44,30 @@ function noteWhoIsAlive(replica: Replica, { followers }: Leadership): void {
   if (alive.join() !== replica.alive.join()) replica.alive = alive;
 }
 
-function hearsMajority({ now, options }: Replica, { followers }: Leadership): boolean {
+function hasQuorumContact({ now, options }: Replica, { followers }: Leadership): boolean {
   const heardMs = [...followers.values()].map(({ lastHeardMs }) => lastHeardMs);
   const sinceMs = now.monotonicMs - 2 * options.heartbeatTimeout;
-  return reachedBy(majority(followers.size + 1), [now.monotonicMs, ...heardMs]) > sinceMs;
+  return highestReachedBy(majority(followers.size + 1), [now.monotonicMs, ...heardMs]) > sinceMs;
 }
 
 /** Times out old requests: writes with an unknown outcome, and reads that no majority has confirmed. */
-function refuseOldRequests(replica: Replica, leadership: Leadership, beforeMs: number): void {
+function expireRequests(replica: Replica, leadership: Leadership, beforeMs: number): void {
   for (const [index, { id, form, sinceMs }] of leadership.writes) {
     if (sinceMs > beforeMs) break;
     leadership.writes.delete(index);
     const why = 'too few followers confirmed the write in time; it may still take effect';
-    replica.out.reply(id, inForm(form, { type: 'refused', error: 'timeout', why }));
+    replica.out.reply(id, formatResponse(form, { type: 'refused', error: 'timeout', why }));
   }
   for (const { reader } of takeReads(leadership, ({ sinceMs }) => sinceMs <= beforeMs))
     rejectReader(replica, reader, unconfirmedRead);
 }
 
 /** Handles a follower's response. Even a mismatch shows that the follower accepts this leader in this epoch. */
-export function onAnswer(replica: Replica, from: NodeId, message: Answer): void {
+export function onFollowerResponse(replica: Replica, from: NodeId, message: FollowerResponse): void {
   const progress = replica.leadership?.followers.get(from);
   if (progress === undefined || message.epoch !== replica.epoch) return;
   progress.lastHeardMs = replica.now.monotonicMs;
-  progress.answeredRound = Math.max(progress.answeredRound, message.round);
+  progress.ackedRound = Math.max(progress.ackedRound, message.round);
   if (message.type === 'confirmed') {
     progress.confirmed(Math.min(message.matchIndex, replica.log.lastIndex));
     return;
@@ -77,40 +77,40 @@ export function onAnswer(replica: Replica, from: NodeId, message: Answer): void 
 }
 
 /** The highest index that has `copies` copies, or 0 if that entry is from an earlier epoch. */
-function reach(replica: Replica, { followers }: Leadership, copies: number): Index {
+function replicatedIndex(replica: Replica, { followers }: Leadership, copies: number): Index {
   const { log, rules, epoch } = replica;
   const matches = [...followers.values()].map(({ match }) => match);
-  const index = reachedBy(copies, rules.copiesThatCount(log.lastIndex, matches));
+  const index = highestReachedBy(copies, rules.copiesThatCount(log.lastIndex, matches));
   return rules.countsCopies(log.termAt(index), epoch) ? index : 0;
 }
 
 /** Advances the safe and visible indexes according to the followers' confirmations. */
-export function advance(replica: Replica, leadership: Leadership): void {
-  const { toShow, toBeSafe } = replica.copies;
-  replica.safeIndex = Math.max(replica.safeIndex, reach(replica, leadership, toBeSafe));
-  replica.shownIndex = Math.max(replica.shownIndex, reach(replica, leadership, toShow));
+export function advanceIndexes(replica: Replica, leadership: Leadership): void {
+  const { toBeVisible, toBeSafe } = replica.copies;
+  replica.safeIndex = Math.max(replica.safeIndex, replicatedIndex(replica, leadership, toBeSafe));
+  replica.shownIndex = Math.max(replica.shownIndex, replicatedIndex(replica, leadership, toBeVisible));
 }
 
 /** Acknowledges the writes that have enough copies. */
-export function answerWrites(replica: Replica, leadership: Leadership): void {
+export function acknowledgeWrites(replica: Replica, leadership: Leadership): void {
   if (leadership.writes.size === 0) return;
-  const last = reach(replica, leadership, replica.copies.toAnswer);
+  const last = replicatedIndex(replica, leadership, replica.copies.toAnswer);
   for (const [index, { id, form, result }] of leadership.writes) {
     if (index > last || result === null) return;
     leadership.writes.delete(index);
-    replica.out.reply(id, inForm(form, result));
+    replica.out.reply(id, formatResponse(form, result));
   }
 }
 
 /** Sends each follower its missing entries, and always the latest round. */
 export function replicate(replica: Replica, leadership: Leadership): void {
   for (const [follower, progress] of leadership.followers) {
-    if (progress.wants(replica.log.lastIndex)) sendWhatLacks(replica, leadership, follower, progress);
+    if (progress.shouldSend(replica.log.lastIndex)) sendMissing(replica, leadership, follower, progress);
     if (progress.sentRound < leadership.round) sendHeartbeat(replica, leadership, follower, progress);
   }
 }
 
-function sendWhatLacks(replica: Replica, leadership: Leadership, follower: NodeId, progress: Progress): void {
+function sendMissing(replica: Replica, leadership: Leadership, follower: NodeId, progress: Progress): void {
   const { log, snapshot, epoch, now } = replica;
   progress.sentRound = leadership.round;
   if (log.termAt(progress.next - 1) !== null) {

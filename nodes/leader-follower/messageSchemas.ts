@@ -1,12 +1,12 @@
 /** JSON schemas for the messages in messages.ts. */
 import type { MessageSchemas } from '../kernel/model.ts';
-import { count, flag, listOf, members, node, oneOfTypes, orNull, typed } from '../kernel/schemas.ts';
+import { count, flag, listOf, objectOf, node, oneOfTypes, orNull, typed } from '../kernel/schemas.ts';
 import { ticket } from '../log/messageSchemas.ts';
 import { machineState, operation, savedSessions, serial } from '../machines/messageSchemas.ts';
 import type { Message } from './messages.ts';
 
 const command = oneOfTypes(typed('epoch-begins'), typed('operation', { operation }, { serial }));
-const entry = members({ epoch: count, index: count, command });
+const entry = objectOf({ epoch: count, index: count, command });
 
 export const messageSchemas: MessageSchemas<Message> = {
   append: typed('append', {
@@ -23,7 +23,7 @@ export const messageSchemas: MessageSchemas<Message> = {
     to: node,
     epoch: count,
     round: count,
-    snapshot: members({ index: count, epoch: count, state: machineState, sessions: savedSessions }),
+    snapshot: objectOf({ index: count, epoch: count, state: machineState, sessions: savedSessions }),
   }),
   confirmed: typed('confirmed', { epoch: count, round: count, matchIndex: count }),
   mismatch: typed('mismatch', {
@@ -38,7 +38,7 @@ export const messageSchemas: MessageSchemas<Message> = {
   promise: typed('promise', {
     epoch: count,
     binding: flag,
-    end: members({ lastEpoch: count, lastIndex: count }),
+    end: objectOf({ lastEpoch: count, lastIndex: count }),
   }),
   lead: typed('lead', { epoch: count }),
   'ask-read-index': typed('ask-read-index', { to: node, ...ticket }),

@@ -89,7 +89,7 @@ export type Message =
   | ({ readonly type: 'log-end'; readonly lastIndex: Index } & Ticket);
 
 /** The response format. The course routes use different bodies and statuses than the key–value routes. */
-export type Form = 'key-value' | 'course';
+export type ResponseFormat = 'key-value' | 'course';
 
 export type Request =
   | MachineRequest

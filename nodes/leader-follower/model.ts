@@ -1,7 +1,7 @@
 /** The leader–follower model definition. */
 import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
-import { localReadsClaim, logModel, logSettling } from '../log/model.ts';
+import { localReadsClaim, logModel, logConvergence } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { LeaderFollowerCore } from './core.ts';
 import { routes, servedRoutes, toAnswer } from './http.ts';
@@ -11,7 +11,7 @@ import { messageSchemas } from './messageSchemas.ts';
 import { optionSpecs, parseOptions, type LeaderFollowerOptions } from './options.ts';
 
 /** Whether a failover may lose acknowledged writes. A numeric `ack` may be less than a majority. */
-function mayLose(values: OptionValues): boolean {
+function mayLoseWrites(values: OptionValues): boolean {
   const { ack, failover } = parseOptions(values);
   return failover !== 'none' && ack !== 'majority' && ack !== 'all';
 }
@@ -29,8 +29,8 @@ function claim(values: OptionValues): Claim {
   const options = parseOptions(values);
   const { failover, heartbeatInterval, heartbeatTimeout } = options;
   const reads = readersOf(options);
-  const converges = logSettling(heartbeatTimeout, heartbeatInterval);
-  if (mayLose(values)) {
+  const converges = logConvergence(heartbeatTimeout, heartbeatInterval);
+  if (mayLoseWrites(values)) {
     const because = 'a failover loses acknowledged writes that had not reached a majority';
     // If only the leader serves reads, there are no other nodes to compare for convergence.
     if (reads === 'leader') return { guarantees: [], because };
@@ -58,7 +58,7 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   ...logModel,
   survives: () => ['partitions', 'crashes', 'pauses', 'poor-links', 'clocks', 'disks'],
   // If a failover loses an applied request, the next leader treats its retry as new.
-  deduplicates: (options) => !mayLose(options),
+  deduplicates: (options) => !mayLoseWrites(options),
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,

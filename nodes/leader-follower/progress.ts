@@ -15,7 +15,7 @@ export class Progress {
   private isProbed = false;
   /** The latest round that was sent, and the latest that was acknowledged. */
   sentRound = 0;
-  answeredRound = 0;
+  ackedRound = 0;
   /** When the follower last responded. */
   lastHeardMs: number;
 
@@ -34,7 +34,7 @@ export class Progress {
   }
 
   /** Whether to send entries now, or a probe to find where the logs match. */
-  wants(lastIndex: Index): boolean {
+  shouldSend(lastIndex: Index): boolean {
     return this.sentAtMs === null && (!this.isProbed || this.nextIndex <= lastIndex);
   }
 

@@ -3,7 +3,7 @@ import { assert, assertNever } from '../kernel/assert.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
 import { Log } from '../log/log.ts';
-import { noWaitingReads } from '../log/followerReads.ts';
+import { createWaitingReads } from '../log/followerReads.ts';
 import { createMachine } from '../machines/index.ts';
 import { Sessions } from '../machines/sessions.ts';
 import { rulesOf } from './bugs.ts';
@@ -38,10 +38,10 @@ export function recover(init: CoreInit<LeaderFollowerProtocol>): Replica {
     shownIndex: 0,
     safeIndex: 0,
     appliedIndex: 0,
-    machine: createMachine({ name: options.machine, isAtomic: rules.appliesWhole }, null),
+    machine: createMachine({ name: options.machine, isAtomic: rules.appliesAtomically }, null),
     sessions: new Sessions(options.sessionLimit),
     alive: [init.self],
-    followerReads: noWaitingReads(init.incarnation ?? 1),
+    followerReads: createWaitingReads(init.incarnation ?? 1),
     tally: null,
     leadership: null,
   };

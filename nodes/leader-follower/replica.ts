@@ -17,7 +17,7 @@ import type { Copies } from './confirmations.ts';
 import type {
   Entry,
   Epoch,
-  Form,
+  ResponseFormat,
   Index,
   LeaderFollowerProtocol,
   LogEnd,
@@ -36,7 +36,7 @@ export const firstLeader = nodeId(1);
 /** A client write that is waiting for confirmations. */
 export interface WaitingWrite {
   readonly id: RequestId;
-  readonly form: Form;
+  readonly form: ResponseFormat;
   readonly sinceMs: number;
   /** The state machine's result. Null until the entry is applied. */
   result: MachineResult | null;
@@ -115,17 +115,17 @@ export function appendEntries(replica: Replica, entries: readonly Entry[]): void
   const record = replica.rules.entriesRecord(entries, replica.role);
   if (record !== null) replica.out.persist(record);
   // Piggyback `shownIndex` on this write, so that it needs no fsync of its own.
-  journalShown(replica);
+  journalShownIndex(replica);
 }
 
 /** Journals `shownIndex`, so that a restart does not roll back entries that reads have seen. */
-export function journalShown(replica: Replica): void {
+export function journalShownIndex(replica: Replica): void {
   if (replica.journaledShownIndex >= replica.shownIndex) return;
   replica.journaledShownIndex = replica.shownIndex;
   replica.out.persist({ type: 'shown', index: replica.shownIndex });
 }
 
 /** Wraps the outcome in the course format if the request came through a course route. */
-export function inForm(form: Form, outcome: Outcome): Response {
+export function formatResponse(form: ResponseFormat, outcome: Outcome): Response {
   return form === 'course' ? { type: 'course', outcome } : outcome;
 }

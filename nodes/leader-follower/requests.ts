@@ -1,7 +1,7 @@
 /** Dispatches client requests to the log, the read path or the status routes. */
 import { assertNever } from '../kernel/assert.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
-import { majority, reachedBy } from '../kernel/quorum.ts';
+import { majority, highestReachedBy } from '../kernel/quorum.ts';
 import { isFollowerRead } from '../log/followerReads.ts';
 import { isRoundDue, notLeader, takeReads, type Reader } from '../log/leaderReads.ts';
 import type { Operation, Query } from '../machines/index.ts';
@@ -10,17 +10,23 @@ import { applyOnce } from '../machines/applyOnce.ts';
 import { type Serial } from '../machines/sessions.ts';
 import { onReplicate } from './courseLeader.ts';
 import { onFollowerRead, rejectReader, sendReadIndex } from './followerReads.ts';
-import type { Command, Form, Message, Request } from './messages.ts';
-import { appendEntries, inForm, journalShown, type Leadership, type Replica } from './replica.ts';
+import type { Command, ResponseFormat, Message, Request } from './messages.ts';
+import {
+  appendEntries,
+  formatResponse,
+  journalShownIndex,
+  type Leadership,
+  type Replica,
+} from './replica.ts';
 
 /** The maximum number of pending reads, and of pending writes. Further requests fail with a definite error. */
 const waitingMax = 10_000;
 
 export function onRequest(replica: Replica, id: RequestId, request: Request): void {
   const { out, self, role, epoch, leader, alive } = replica;
-  const refusal = refusalOf(replica, request);
-  if (refusal !== null) {
-    out.reply(id, refusal);
+  const rejection = rejectionOf(replica, request);
+  if (rejection !== null) {
+    out.reply(id, rejection);
     return;
   }
   switch (request.type) {
@@ -54,7 +60,7 @@ export function onRequest(replica: Replica, id: RequestId, request: Request): vo
 }
 
 /** The error for a request that the state machine does not accept, or null. */
-function refusalOf({ machine }: Replica, request: Request): MachineResult | null {
+function rejectionOf({ machine }: Replica, request: Request): MachineResult | null {
   switch (request.type) {
     case 'query':
       return machine.refusal(request.query);
@@ -72,17 +78,17 @@ function refusalOf({ machine }: Replica, request: Request): MachineResult | null
 function write(
   replica: Replica,
   id: RequestId,
-  form: Form,
+  form: ResponseFormat,
   operation: Operation,
   serial: Serial | undefined,
 ): void {
   const { leadership, log, epoch, now } = replica;
   if (leadership === null) {
-    replica.out.reply(id, inForm(form, notLeader(replica)));
+    replica.out.reply(id, formatResponse(form, notLeader(replica)));
     return;
   }
   if (leadership.writes.size >= waitingMax) {
-    replica.out.reply(id, inForm(form, unavailable('too many pending writes')));
+    replica.out.reply(id, formatResponse(form, unavailable('too many pending writes')));
     return;
   }
   const command: Command = { type: 'operation', operation, ...(serial && { serial }) };
@@ -92,7 +98,7 @@ function write(
 }
 
 /** Applies visible entries in order. Results are held until the writes have enough confirmations. */
-export function applyShown(replica: Replica): void {
+export function applyVisible(replica: Replica): void {
   const { log, leadership } = replica;
   // `shownIndex` exceeds the log only with a planted bug.
   const last = Math.min(replica.shownIndex, log.lastIndex);
@@ -111,7 +117,7 @@ function onQuery(replica: Replica, id: RequestId, query: Query): void {
   if (isFollowerRead(replica, isLocal)) onFollowerRead(replica, id, query);
   else if (isLocal) {
     // Make `shownIndex` durable before responding, so that reads stay monotonic across a restart.
-    journalShown(replica);
+    journalShownIndex(replica);
     out.reply(id, replica.machine.query(query));
   } else if (leadership === null) out.reply(id, notLeader(replica));
   else if (leadership.reads.length >= waitingMax) out.reply(id, unavailable('too many pending reads'));
@@ -119,7 +125,7 @@ function onQuery(replica: Replica, id: RequestId, query: Query): void {
 }
 
 /** Handles a follower's request for a read index. */
-export function onAskReadIndex(
+export function onReadIndexRequest(
   replica: Replica,
   node: NodeId,
   { to, incarnation, ticket }: Extract<Message, { type: 'ask-read-index' }>,
@@ -140,10 +146,10 @@ function addRead({ options, rules, now }: Replica, leadership: Leadership, reade
 
 /** Updates the confirmed round, and starts a new round if reads are waiting for one. */
 export function advanceRounds(leadership: Leadership): void {
-  const answered = [...leadership.followers.values()].map(({ answeredRound }) => answeredRound);
+  const acked = [...leadership.followers.values()].map(({ ackedRound }) => ackedRound);
   const confirm = (): void => {
     const nodes = leadership.followers.size + 1;
-    const confirmed = reachedBy(majority(nodes), [leadership.round, ...answered]);
+    const confirmed = highestReachedBy(majority(nodes), [leadership.round, ...acked]);
     leadership.confirmedRound = Math.max(leadership.confirmedRound, confirmed);
   };
   confirm();
@@ -154,7 +160,7 @@ export function advanceRounds(leadership: Leadership): void {
 }
 
 /** Serves confirmed reads, once every write that an earlier leader may have acknowledged is applied. */
-export function answerReads(replica: Replica, leadership: Leadership): void {
+export function serveReads(replica: Replica, leadership: Leadership): void {
   if (leadership.reads.length === 0 || replica.appliedIndex < leadership.startIndex) return;
   for (const { reader } of takeReads(leadership, ({ round }) => round <= leadership.confirmedRound)) {
     if (reader.kind === 'client') replica.out.reply(reader.id, replica.machine.query(reader.query));

@@ -11,17 +11,17 @@ import { assert } from '../kernel/assert.ts';
 import type { Epoch } from './messages.ts';
 import { Progress } from './progress.ts';
 import { rejectReader } from './followerReads.ts';
-import { appendEntries, inForm, setEpoch, type Replica } from './replica.ts';
+import { appendEntries, formatResponse, setEpoch, type Replica } from './replica.ts';
 
 /** Restarts the leader timeout. With failover it is randomized, so that nodes rarely start a failover together. */
-export function watchForSilence({ options, out, prng }: Replica): void {
+export function resetLeaderTimer({ options, out, prng }: Replica): void {
   const { heartbeatTimeout, failover } = options;
-  const patience = failover === 'none' ? 1 : 1 + prng.next();
-  out.setTimer('silence', patience * heartbeatTimeout);
+  const jitter = failover === 'none' ? 1 : 1 + prng.next();
+  out.setTimer('silence', jitter * heartbeatTimeout);
 }
 
 /** Becomes leader of the current epoch. With failover, appends a first entry to confirm those of earlier leaders. */
-export function lead(replica: Replica): void {
+export function becomeLeader(replica: Replica): void {
   const { log, epoch, options, self, now } = replica;
   replica.role = 'leader';
   replica.leader = self;
@@ -54,11 +54,11 @@ export function stepDown(replica: Replica): void {
   replica.alive = [replica.self];
   replica.out.cancelTimer('heartbeat');
   replica.out.probe('leader-stepped-down');
-  watchForSilence(replica);
+  resetLeaderTimer(replica);
   for (const { id, form } of leadership.writes.values()) {
     // The entry may already be on other nodes, so the next leader may or may not keep it.
     const why = 'the leader stepped down before the entry was confirmed';
-    replica.out.reply(id, inForm(form, { type: 'refused', error: 'timeout', why }));
+    replica.out.reply(id, formatResponse(form, { type: 'refused', error: 'timeout', why }));
   }
   for (const { reader } of leadership.reads) rejectReader(replica, reader);
 }

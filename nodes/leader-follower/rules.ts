@@ -9,7 +9,7 @@ import type { Copies } from './confirmations.ts';
 import type { Entry, Epoch, Index, JournalRecord, LogEnd, Role } from './messages.ts';
 
 /** The entries of an `append`, and the position that precedes them. */
-export interface Sent {
+export interface AppendBatch {
   readonly previousIndex: Index;
   readonly previousEpoch: Epoch;
   readonly entries: readonly Entry[];
@@ -26,14 +26,14 @@ export interface Rules {
   /** Fencing: every leader gets a new epoch. */
   nextEpoch(epoch: Epoch): Epoch;
   /** A node promises each epoch at most once. */
-  mayPromise(asked: Epoch, epoch: Epoch): boolean;
+  mayPromise(requested: Epoch, epoch: Epoch): boolean;
   /** An epoch starts only once. A node with entries from it has already been its leader or a follower. */
-  mayBegin(epoch: Epoch, lastEpoch: Epoch): boolean;
+  mayStart(epoch: Epoch, lastEpoch: Epoch): boolean;
   /** The node with the most up-to-date log among the promises. It has every entry that a majority confirmed. */
   mostAdvanced(ends: ReadonlyMap<NodeId, LogEnd>, self: NodeId): NodeId;
 
   /** The entries of `sent` that a follower must append, or null if its log does not match the preceding entry. */
-  newEntries(log: Log<Entry>, sent: Sent): readonly Entry[] | null;
+  newEntries(log: Log<Entry>, sent: AppendBatch): readonly Entry[] | null;
 
   /** The log positions to count: the leader's, and one per follower. */
   copiesThatCount(own: Index, matches: readonly Index[]): Index[];
@@ -45,17 +45,17 @@ export interface Rules {
   /** With failover, a leader confirms its leadership before serving a read. */
   confirmsReads: boolean;
   /** A follower gets a read index from the leader before serving a read (`proxyReads=follower`). */
-  followersAskForIndex: boolean;
+  followersNeedReadIndex: boolean;
 
   /** An operation is applied atomically (machine=sql). */
-  appliesWhole: boolean;
+  appliesAtomically: boolean;
 
   /** Snapshots include the client sessions. */
   snapshotSessions(sessions: SavedSessions): SavedSessions;
 }
 
 /** Whether `log` is at least as up to date as `other`. */
-export function isAsAdvanced(log: LogEnd, other: LogEnd): boolean {
+export function isUpToDate(log: LogEnd, other: LogEnd): boolean {
   return (
     log.lastEpoch > other.lastEpoch || (log.lastEpoch === other.lastEpoch && log.lastIndex >= other.lastIndex)
   );
@@ -66,7 +66,7 @@ function mostAdvanced(ends: ReadonlyMap<NodeId, LogEnd>, self: NodeId): NodeId {
   for (const [node, end] of ends) {
     const bestEnd = ends.get(best);
     // Ties go to the node that started the failover, which saves a message.
-    if (bestEnd === undefined || !isAsAdvanced(bestEnd, end)) best = node;
+    if (bestEnd === undefined || !isUpToDate(bestEnd, end)) best = node;
   }
   return best;
 }
@@ -74,7 +74,7 @@ function mostAdvanced(ends: ReadonlyMap<NodeId, LogEnd>, self: NodeId): NodeId {
 /** The entries from the first missing or conflicting one onward. Compacted entries are safe, so they always match. */
 function newEntries(
   log: Log<Entry>,
-  { previousIndex, previousEpoch, entries }: Sent,
+  { previousIndex, previousEpoch, entries }: AppendBatch,
 ): readonly Entry[] | null {
   if (previousIndex >= log.baseIndex && log.termAt(previousIndex) !== previousEpoch) return null;
   const at = entries.findIndex(({ index, epoch }) => index > log.baseIndex && log.termAt(index) !== epoch);
@@ -87,8 +87,8 @@ export const correctRules: Rules = {
 
   acceptsLeader: (leaderEpoch, epoch) => leaderEpoch >= epoch,
   nextEpoch: (epoch) => epoch + 1,
-  mayPromise: (asked, epoch) => asked > epoch,
-  mayBegin: (epoch, lastEpoch) => epoch > lastEpoch,
+  mayPromise: (requested, epoch) => requested > epoch,
+  mayStart: (epoch, lastEpoch) => epoch > lastEpoch,
   mostAdvanced,
 
   newEntries,
@@ -98,9 +98,9 @@ export const correctRules: Rules = {
   copies: (copies) => copies,
 
   confirmsReads: true,
-  followersAskForIndex: true,
+  followersNeedReadIndex: true,
 
-  appliesWhole: true,
+  appliesAtomically: true,
 
   snapshotSessions: (sessions) => sessions,
 };

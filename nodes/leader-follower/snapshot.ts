@@ -18,7 +18,7 @@ export interface State {
 
 /** Rebuilds the state at `index` from the snapshot and the log. O(keys + entries since the snapshot). */
 export function stateAt({ snapshot, log, options, rules }: Replica, index: Index): State {
-  const settings = { name: options.machine, isAtomic: rules.appliesWhole };
+  const settings = { name: options.machine, isAtomic: rules.appliesAtomically };
   const machine = createMachine(settings, snapshot?.state ?? null);
   const sessions = new Sessions(options.sessionLimit, snapshot?.sessions ?? []);
   const state = { index, machine, sessions };

@@ -33,7 +33,7 @@ export interface WaitingReads<End> {
 
 interface ReadingNode<End> {
   readonly options: ProxyChoices;
-  readonly rules: { readonly followersAskForIndex: boolean };
+  readonly rules: { readonly followersNeedReadIndex: boolean };
   readonly leader: NodeId | null;
   readonly leadership: object | null;
   readonly now: Now;
@@ -50,7 +50,7 @@ interface ReadingNode<End> {
 /** Further reads are rejected. */
 const waitingMax = 10_000;
 
-export function noWaitingReads<End>(incarnation: number): WaitingReads<End> {
+export function createWaitingReads<End>(incarnation: number): WaitingReads<End> {
   return { waiting: new Map(), incarnation, lastTicket: 0 };
 }
 
@@ -69,7 +69,7 @@ export function queueRead<End>(
 ): { readonly read: WaitingRead<End>; readonly ticket: Ticket } | null {
   const { waiting, incarnation } = followerReads;
   const needsLeader = options.proxyReads === 'follower';
-  if (needsLeader && !rules.followersAskForIndex) out.reply(id, machine.query(query));
+  if (needsLeader && !rules.followersNeedReadIndex) out.reply(id, machine.query(query));
   else if (needsLeader && leader === null) out.reply(id, unavailable('no leader is known'));
   else if (waiting.size >= waitingMax) out.reply(id, unavailable('too many pending reads'));
   else {
@@ -83,7 +83,7 @@ export function queueRead<End>(
 }
 
 /** Undefined if the ticket is from an earlier incarnation, or its read has ended or already has an index. */
-export function awaitedBy<End>(
+export function pendingReadOf<End>(
   { followerReads }: Pick<ReadingNode<End>, 'followerReads'>,
   { incarnation, ticket }: Ticket,
 ): WaitingRead<End> | undefined {
@@ -97,7 +97,7 @@ export function onReadIndex<End>(
   node: ReadingNode<End>,
   { index, ...ticket }: Ticket & { readonly index: Index | null },
 ): void {
-  const read = awaitedBy(node, ticket);
+  const read = pendingReadOf(node, ticket);
   if (read === undefined) return;
   read.index = index;
   if (index !== null) return;

@@ -1,7 +1,7 @@
 /**
  * Definitions shared by the models with a replicated log: their client API, and their claims when reads may be stale.
  */
-import type { Claim, Guarantee, NodeModel, Settling } from '../kernel/model.ts';
+import type { Claim, Guarantee, NodeModel, ConvergenceTiming } from '../kernel/model.ts';
 import { checkedMachine, machineOf, prepareMachine } from '../machines/index.ts';
 
 export const logModel = {
@@ -16,7 +16,7 @@ export const logModel = {
  * These hold whichever node serves reads, as long as the log loses nothing: updates take effect in log order, and a read
  * sees a prefix of the log. Locks and stock are decided in the log, never by a read.
  */
-export const keptByOneLog: readonly Guarantee[] = [
+export const logGuarantees: readonly Guarantee[] = [
   'serializable',
   'no-lost-writes',
   'mutual-exclusion',
@@ -27,10 +27,10 @@ export const keptByOneLog: readonly Guarantee[] = [
  * The claim when any node serves reads from local state. Without `converges`, a node that lags during the final reads
  * would appear to have lost writes. Proxies spread reads over the nodes, which rules out session guarantees.
  */
-export function localReadsClaim(isProxied: boolean, converges: Settling): Claim {
+export function localReadsClaim(isProxied: boolean, converges: ConvergenceTiming): Claim {
   if (isProxied) {
     return {
-      guarantees: ['convergence', ...keptByOneLog],
+      guarantees: ['convergence', ...logGuarantees],
       because: 'proxies spread reads over nodes that may lag, but no node loses a committed write',
       converges,
     };
@@ -41,7 +41,7 @@ export function localReadsClaim(isProxied: boolean, converges: Settling): Claim 
       'monotonic-writes',
       'writes-follow-reads',
       'convergence',
-      ...keptByOneLog,
+      ...logGuarantees,
     ],
     because:
       "each node serves reads from its own copy of the committed log, which never shrinks and eventually catches up, but may lack the client's latest writes",
@@ -51,6 +51,6 @@ export function localReadsClaim(isProxied: boolean, converges: Settling): Claim 
 }
 
 /** Replication may have to wait for an election, which takes up to twice the shortest timeout. */
-export function logSettling(timeoutMs: number, heartbeatMs: number): Settling {
+export function logConvergence(timeoutMs: number, heartbeatMs: number): ConvergenceTiming {
   return { intervalMs: 2 * timeoutMs + 2 * heartbeatMs, deadlineMs: 10_000 + 20 * timeoutMs };
 }

@@ -7,7 +7,7 @@ import type { NodeId } from '../kernel/ids.ts';
 import type { Index, LogEntry, LogView, Term } from './log.ts';
 
 /** The part of a released status that these properties need. */
-export interface Shown<E extends LogEntry> {
+export interface LogStatus<E extends LogEntry> {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly isLeader: boolean;
@@ -18,17 +18,17 @@ export interface Shown<E extends LogEntry> {
 }
 
 /** Returns a description of the violation, or null if the property holds. */
-export type Observe<S> = (shown: S) => string | null;
+export type Observe<S> = (status: S) => string | null;
 
 /** The model's words for "term" and "committed", and its entry formatter. */
-export interface Wording<E extends LogEntry> {
+export interface Terminology<E extends LogEntry> {
   readonly term: string;
   readonly committed: string;
   entry(entry: E): string;
 }
 
 /** An observer that compares each status with the same node's previous status. */
-export function sinceBefore<S extends { readonly node: NodeId }>(
+export function withPrevious<S extends { readonly node: NodeId }>(
   check: (current: S, previous: S) => string | null,
 ): Observe<S> {
   const latest = new Map<NodeId, S>();
@@ -40,31 +40,31 @@ export function sinceBefore<S extends { readonly node: NodeId }>(
 }
 
 /** At most one leader in a term (election safety). */
-export function oneLeaderPerTerm<E extends LogEntry>(words: Wording<E>): Observe<Shown<E>> {
+export function oneLeaderPerTerm<E extends LogEntry>(terms: Terminology<E>): Observe<LogStatus<E>> {
   const leaders = new Map<Term, NodeId>();
   return ({ node, isLeader, term }) => {
     if (!isLeader) return null;
     const leader = leaders.get(term) ?? node;
     leaders.set(term, leader);
-    return leader === node ? null : `${leader} and ${node} are both leaders in ${words.term} ${term}`;
+    return leader === node ? null : `${leader} and ${node} are both leaders in ${terms.term} ${term}`;
   };
 }
 
 /** A leader never overwrites or deletes entries in its log. */
-export function leaderAppendsOnly<E extends LogEntry>(words: Wording<E>): Observe<Shown<E>> {
-  return sinceBefore((now, before) => {
+export function leaderAppendsOnly<E extends LogEntry>(terms: Terminology<E>): Observe<LogStatus<E>> {
+  return withPrevious((now, before) => {
     const isSameLeader =
       now.incarnation === before.incarnation && now.isLeader && before.isLeader && now.term === before.term;
     if (!isSameLeader) return null;
     const changed = now.log.firstChangeSince(before.log);
     if (changed > before.log.lastIndex) return null;
-    return `${now.node}, leader of ${words.term} ${now.term}, overwrote or deleted its log entry at index ${changed}`;
+    return `${now.node}, leader of ${terms.term} ${now.term}, overwrote or deleted its log entry at index ${changed}`;
   });
 }
 
 /** A restart loses no released entry, unless a later leader has overwritten it. */
-export function durableLog<E extends LogEntry>(): Observe<Shown<E>> {
-  return sinceBefore((current, previous) => {
+export function durableLog<E extends LogEntry>(): Observe<LogStatus<E>> {
+  return withPrevious((current, previous) => {
     if (current.incarnation === previous.incarnation) return null;
     const [now, before] = [current.log, previous.log];
     const last = before.lastIndex;
@@ -87,7 +87,7 @@ interface Prefix {
 }
 
 /** Logs that have an entry with the same index and term are the same up to that entry (log matching). */
-export function logMatching<E extends LogEntry>(words: Wording<E>): Observe<Shown<E>> {
+export function logMatching<E extends LogEntry>(terms: Terminology<E>): Observe<LogStatus<E>> {
   // The prefix ending at each entry: in `seen` as first observed on any node, and in `nodes` for each node.
   const seen = new Map<string, Prefix>([['0/0', { entry: null, before: null }]]);
   const nodes = new Map<NodeId, { log: LogView<E>; prefixes: Prefix[] }>();
@@ -110,7 +110,7 @@ export function logMatching<E extends LogEntry>(words: Wording<E>): Observe<Show
       let prefix = seen.get(key);
       if (prefix === undefined) seen.set(key, (prefix = { entry, before }));
       else if (prefix.before !== before || !isSame(prefix.entry, entry))
-        return `${node} and another node both have ${words.entry(entry)}, but their logs differ at or before that entry`;
+        return `${node} and another node both have ${terms.entry(entry)}, but their logs differ at or before that entry`;
       prefixes[index] = prefix;
     }
     return null;
@@ -118,7 +118,7 @@ export function logMatching<E extends LogEntry>(words: Wording<E>): Observe<Show
 }
 
 /** No two nodes commit different entries at the same index (state machine safety). */
-export function committedAgree<E extends LogEntry>(words: Wording<E>): Observe<Shown<E>> {
+export function committedAgree<E extends LogEntry>(terms: Terminology<E>): Observe<LogStatus<E>> {
   const committed = new Map<Index, { entry: E; term: Term; node: NodeId }>();
   const latest = new Map<NodeId, { log: LogView<E>; committedIndex: Index }>();
   return ({ node, log, committedIndex }) => {
@@ -131,31 +131,37 @@ export function committedAgree<E extends LogEntry>(words: Wording<E>): Observe<S
       const other = committed.get(index);
       if (other === undefined) committed.set(index, { entry, term, node });
       else if (other.term !== term || !isSame(other.entry, entry))
-        return `${other.node} considers ${words.entry(other.entry)} ${words.committed}, but ${node} considers ${words.entry(entry)} ${words.committed}`;
+        return `${other.node} considers ${terms.entry(other.entry)} ${terms.committed}, but ${node} considers ${terms.entry(entry)} ${terms.committed}`;
     }
     const base = committed.get(log.baseIndex);
     if (base === undefined || base.term === log.baseTerm) return null;
-    return `${node} has a snapshot at ${log.baseIndex}/${log.baseTerm}, but ${base.node} considers ${words.entry(base.entry)} ${words.committed}`;
+    return `${node} has a snapshot at ${log.baseIndex}/${log.baseTerm}, but ${base.node} considers ${terms.entry(base.entry)} ${terms.committed}`;
   };
 }
 
 /** An entry that is committed in a term is in the log of every leader of a later one (leader completeness). */
-export function leaderHasCommitted<E extends LogEntry>(words: Wording<E>): Observe<Shown<E>> {
+export function leaderHasCommitted<E extends LogEntry>(terms: Terminology<E>): Observe<LogStatus<E>> {
   // The last entry known to be committed in each term, and the latest log of the leader of each term.
   const commits = new Map<Term, { index: Index; term: Term }>();
   const leaders = new Map<Term, { node: NodeId; log: LogView<E> }>();
   let highest = 0;
   const lacks = (log: LogView<E>, { index, term }: { index: Index; term: Term }): boolean =>
     index >= log.baseIndex && log.termAt(index) !== term;
-  const lacking = (node: NodeId, ledIn: Term, last: { index: Index; term: Term }, since: Term): string =>
-    `${node} is the leader in ${words.term} ${ledIn} but lacks entry ${last.index}/${last.term}, which was ${words.committed} by ${words.term} ${since}`;
+  const describeMissing = (
+    node: NodeId,
+    ledIn: Term,
+    last: { index: Index; term: Term },
+    since: Term,
+  ): string =>
+    `${node} is the leader in ${terms.term} ${ledIn} but lacks entry ${last.index}/${last.term}, which was ${terms.committed} by ${terms.term} ${since}`;
   return ({ node, isLeader, term, log, committedIndex }) => {
     if (committedIndex > highest && committedIndex >= log.baseIndex) {
       highest = committedIndex;
       const last = { index: committedIndex, term: log.termAt(committedIndex) ?? 0 };
       commits.set(term, last);
       for (const [laterTerm, leader] of leaders) {
-        if (laterTerm > term && lacks(leader.log, last)) return lacking(leader.node, laterTerm, last, term);
+        if (laterTerm > term && lacks(leader.log, last))
+          return describeMissing(leader.node, laterTerm, last, term);
       }
     }
     if (!isLeader) return null;
@@ -163,7 +169,7 @@ export function leaderHasCommitted<E extends LogEntry>(words: Wording<E>): Obser
     leaders.set(term, { node, log });
     if (!isNew) return null;
     for (const [earlierTerm, last] of commits) {
-      if (earlierTerm < term && lacks(log, last)) return lacking(node, term, last, earlierTerm);
+      if (earlierTerm < term && lacks(log, last)) return describeMissing(node, term, last, earlierTerm);
     }
     return null;
   };

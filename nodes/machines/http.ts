@@ -6,8 +6,8 @@ import { assertNever } from '../kernel/assert.ts';
 import { errorKind } from '../kernel/errors.ts';
 import type { NodeId } from '../kernel/ids.ts';
 import type { JsonSchema } from '../kernel/model.ts';
-import { anyJson, key, members, tuple } from '../kernel/schemas.ts';
-import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
+import { anyJson, key, objectOf, tuple } from '../kernel/schemas.ts';
+import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
 import { isReadOnly, type Operation } from './keyValue.ts';
 import type { MachineResult, MicroOperation } from './machine.ts';
 import { operationRequest, type MachineRequest, type MachineRoute } from './requests.ts';
@@ -53,7 +53,7 @@ export const keyValueRoutes: readonly MachineRoute[] = [
   {
     method: 'POST',
     path: '/put',
-    schema: members({ key, value: anyJson }),
+    schema: objectOf({ key, value: anyJson }),
     meaning: 'writes a key; null deletes it',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body, requestId }) => operationRequest(put(fields(body)), requestId),
@@ -61,7 +61,7 @@ export const keyValueRoutes: readonly MachineRoute[] = [
   {
     method: 'POST',
     path: '/delete',
-    schema: members({ key }),
+    schema: objectOf({ key }),
     meaning: 'deletes a key',
     example: { path: '/delete', body: { key: 'k1' } },
     toRequest: (input) => operationRequest({ type: 'delete', key: fields(input.body).key }, input.requestId),
@@ -69,7 +69,7 @@ export const keyValueRoutes: readonly MachineRoute[] = [
   {
     method: 'POST',
     path: '/cas',
-    schema: members({ key, from: anyJson, to: anyJson }),
+    schema: objectOf({ key, from: anyJson, to: anyJson }),
     meaning: 'compare-and-set; `from` null means absent; 409 on a mismatch',
     example: { path: '/cas', body: { key: 'k1', from: 1, to: 2 } },
     toRequest: ({ body, requestId }) => operationRequest(cas(fields(body)), requestId),
@@ -77,7 +77,7 @@ export const keyValueRoutes: readonly MachineRoute[] = [
   {
     method: 'POST',
     path: '/txn',
-    schema: members({ txn: { type: 'array', items: microOperation } }),
+    schema: objectOf({ txn: { type: 'array', items: microOperation } }),
     meaning: 'runs micro-operations atomically; 409 if the transaction aborts',
     example: {
       path: '/txn',
@@ -93,10 +93,11 @@ export const keyValueRoutes: readonly MachineRoute[] = [
 ];
 
 /** 200 with the result, or the status of the error. */
-export function answerOfResult(result: MachineResult): WireAnswer {
+export function responseOfResult(result: MachineResult): WireResponse {
   switch (result.type) {
     case 'value':
-      if (result.value === null) return errorAnswer('key-does-not-exist', 'no such key', { key: result.key });
+      if (result.value === null)
+        return errorResponse('key-does-not-exist', 'no such key', { key: result.key });
       return { status: 200, body: { key: result.key, value: result.value } };
     case 'written':
       return { status: 200, body: { status: 'success', key: result.key, value: result.value } };
@@ -105,11 +106,11 @@ export function answerOfResult(result: MachineResult): WireAnswer {
     case 'sql': {
       const [first] = result.results;
       // A single statement gets its result inline, and several get an array.
-      const answered = result.isSingle && first !== undefined ? { ...first } : { results: result.results };
-      return { status: 200, body: { status: 'success', ...answered } as unknown as Json };
+      const fields = result.isSingle && first !== undefined ? { ...first } : { results: result.results };
+      return { status: 200, body: { status: 'success', ...fields } as unknown as Json };
     }
     case 'refused':
-      return errorAnswer(result.error, result.why, {
+      return errorResponse(result.error, result.why, {
         ...(result.key !== undefined && { key: result.key }),
         ...(result.error === 'malformed-request' && { problems: [result.why] }),
       });
@@ -119,7 +120,7 @@ export function answerOfResult(result: MachineResult): WireAnswer {
 }
 
 /** A definite error: the request was not started. Status 421 redirects the client to the leader. */
-export function redirectAnswer(leader: NodeId): WireAnswer {
+export function redirectResponse(leader: NodeId): WireResponse {
   const { code } = errorKind('temporarily-unavailable');
   return { status: 421, body: { error: 'not the leader', code, leader } };
 }

@@ -45,7 +45,7 @@ interface Outcome {
   readonly changes: ReadonlyMap<string, Json>;
 }
 
-const nothing: ReadonlyMap<string, Json> = new Map();
+const noChanges: ReadonlyMap<string, Json> = new Map();
 
 /** The reason why a transaction aborts. */
 class Abort {
@@ -152,7 +152,7 @@ export class KeyValueMachine implements StateMachine<Operation, Query, KeyValues
         if (!jsonEquals(this.read(key), from)) {
           return {
             result: { type: 'refused', error: 'precondition-failed', why: `${key} did not match`, key },
-            changes: nothing,
+            changes: noChanges,
           };
         }
         return { result: { type: 'written', key, value: to }, changes: new Map([[key, to]]) };
@@ -170,11 +170,11 @@ export class KeyValueMachine implements StateMachine<Operation, Query, KeyValues
     const read = (key: string): Json => (changes.has(key) ? (changes.get(key) ?? null) : this.read(key));
     const done: MicroOperation[] = [];
     for (const step of txn) {
-      const answered = microStep(step, read, changes);
-      if (answered instanceof Abort) {
-        return { result: { type: 'refused', error: 'txn-conflict', why: answered.why }, changes: nothing };
+      const output = microStep(step, read, changes);
+      if (output instanceof Abort) {
+        return { result: { type: 'refused', error: 'txn-conflict', why: output.why }, changes: noChanges };
       }
-      done.push(answered);
+      done.push(output);
     }
     return { result: { type: 'txn', txn: done }, changes };
   }

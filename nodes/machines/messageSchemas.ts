@@ -7,7 +7,7 @@ import {
   count,
   flag,
   listOf,
-  members,
+  objectOf,
   oneOfTypes,
   text,
   tuple,
@@ -38,17 +38,17 @@ export const operation = oneOfTypes(
   typed('delete', { key: text }),
   typed('cas', { key: text, from: anyJson, to: anyJson }),
   typed('txn', { txn }),
-  typed('sql', { statements: listOf(members({ sql: text }, { params, changes: count })), isSingle: flag }),
+  typed('sql', { statements: listOf(objectOf({ sql: text }, { params, changes: count })), isSingle: flag }),
 );
 
-export const serial = members({ client: text, number: count });
+export const serial = objectOf({ client: text, number: count });
 
 const result = oneOfTypes(
   typed('value', { key: text, value: anyJson }),
   typed('written', { key: text, value: anyJson }),
   typed('txn', { txn }),
   typed('sql', {
-    results: listOf(members({ columns: listOf(text), rows: listOf(listOf(anyJson)), changes: count })),
+    results: listOf(objectOf({ columns: listOf(text), rows: listOf(listOf(anyJson)), changes: count })),
     isSingle: flag,
   }),
   typed('refused', { error: { enum: errorKinds.map(({ name }) => name) }, why: text }, { key: text }),
@@ -60,5 +60,5 @@ export const savedSessions = listOf(tuple(text, count, result));
 export const machineState = choice(
   { type: 'array' },
   { items: tuple(text, anyJson) },
-  members({ database: text }),
+  objectOf({ database: text }),
 );

@@ -61,8 +61,8 @@ export class Sessions {
     this.sessions.delete(client);
     this.sessions.set(client, { number, result });
     if (this.sessions.size <= this.limit) return;
-    for (const longestUnused of this.sessions.keys()) {
-      this.sessions.delete(longestUnused);
+    for (const leastRecent of this.sessions.keys()) {
+      this.sessions.delete(leastRecent);
       break;
     }
   }

@@ -14,7 +14,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the linearizable check fails when a response is lost and the write is applied twice (append workload)',
     options: { proxy: 'on' },
-    rules: { passedOn: withoutId, mayResend: () => true },
+    rules: { toForward: withoutId, mayResend: () => true },
   },
   {
     name: 'definite-error-after-send',
@@ -28,7 +28,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a proxy keeps using the first leader it found after another one is elected (proxy=on)',
     revealedBy: 'the latest-leader check fails when leaders change',
     options: { proxy: 'on' },
-    rules: { isNews: (_said, known) => known === null },
+    rules: { supersedes: (_reported, known) => known === null },
   },
 ];
 

@@ -12,17 +12,17 @@ import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
 import type { Effects, NodeEvent, Now, ProtocolCore } from '../kernel/protocol.ts';
-import { errorAnswer, type WireAnswer, type WireRequest } from '../kernel/wire.ts';
-import { meaningOf } from './answers.ts';
+import { errorResponse, type WireResponse, type WireRequest } from '../kernel/wire.ts';
+import { classifyResponse } from './responses.ts';
 import { rulesOf } from './bugs.ts';
 import { Lanes, nextId, type Lane } from './lanes.ts';
 import type { Message, ProxyProtocol, Request, Status, Timer } from './messages.ts';
-import { NodesKnown } from './nodesKnown.ts';
+import { ClusterView } from './clusterView.ts';
 import { parseOptions, type ProxyOptions } from './options.ts';
 import type { Rules } from './rules.ts';
 
 /** A pending client request. */
-interface Open {
+interface PendingRequest {
   readonly id: RequestId;
   readonly isRead: boolean;
   readonly request: WireRequest;
@@ -41,21 +41,21 @@ interface Open {
 }
 
 /** The maximum number of pending requests. Further requests are rejected. */
-const openMax = 256;
-const pauseMinMs = 5;
-const pauseMaxMs = 80;
+const pendingMax = 256;
+const backoffMinMs = 5;
+const backoffMaxMs = 80;
 
 export class ProxyCore implements ProtocolCore<ProxyProtocol> {
   private readonly self: NodeId;
   private readonly options: ProxyOptions;
   private readonly rules: Rules;
   private readonly nodes: readonly NodeId[];
-  private readonly known: NodesKnown;
+  private readonly known: ClusterView;
   private readonly incarnation: number;
   /** Created on the `start` event, because it needs the time. */
   private lanes: Lanes | undefined;
   private readonly out = new Outbox<ProxyProtocol>();
-  private readonly open = new Map<RequestId, Open>();
+  private readonly open = new Map<RequestId, PendingRequest>();
   /** Attempts in flight, including those of requests that have already completed. */
   private readonly attempts = new Map<number, { readonly node: NodeId; readonly id: RequestId }>();
   private readonly polled = new Set<NodeId>();
@@ -73,7 +73,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     this.options = parseOptions(options);
     this.rules = rulesOf(bug);
     this.nodes = peers;
-    this.known = new NodesKnown(peers, this.rules);
+    this.known = new ClusterView(peers, this.rules);
     this.incarnation = incarnation;
   }
 
@@ -113,7 +113,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
   private onMessage(from: NodeId, message: Message): void {
     switch (message.type) {
       case 'answered':
-        this.onAnswered(message.attempt, message.answer);
+        this.onResponse(message.attempt, message.answer);
         return;
       case 'leads':
         this.polled.delete(from);
@@ -128,18 +128,18 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     }
   }
 
-  private onRequest(id: RequestId, asked: Request): void {
-    if (asked.type === 'malformed') {
-      this.out.reply(id, errorAnswer('malformed-request', asked.why, { problems: [asked.why] }));
+  private onRequest(id: RequestId, incoming: Request): void {
+    if (incoming.type === 'malformed') {
+      this.out.reply(id, errorResponse('malformed-request', incoming.why, { problems: [incoming.why] }));
       return;
     }
-    if (this.open.size >= openMax) {
-      this.out.reply(id, errorAnswer('temporarily-unavailable', 'too many pending requests'));
+    if (this.open.size >= pendingMax) {
+      this.out.reply(id, errorResponse('temporarily-unavailable', 'too many pending requests'));
       return;
     }
-    const { isRead, request } = asked;
+    const { isRead, request } = incoming;
     const lane = isRead || request.requestId !== undefined ? null : (this.lanes?.take() ?? null);
-    const open: Open = {
+    const open: PendingRequest = {
       id,
       isRead,
       request: lane === null ? request : { ...request, requestId: nextId(lane) },
@@ -152,7 +152,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
       hint: null,
     };
     this.open.set(id, open);
-    this.tryAgain(open);
+    this.sendAttempt(open);
   }
 
   private onTimeout(timer: Timer): void {
@@ -171,12 +171,12 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
   }
 
   /** Makes the next attempt, or waits until a node is free. */
-  private tryAgain(open: Open): void {
+  private sendAttempt(open: PendingRequest): void {
     const { known, options } = this;
     const node = open.hint ?? (open.isRead ? known.reader(options.reads, this.nowMs) : known.leader());
     open.hint = null;
     if (node === null || !known.isFree(node)) {
-      this.pause(open);
+      this.backOff(open);
       return;
     }
     open.attempt = ++this.lastAttempt;
@@ -185,59 +185,59 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     this.out.send(node, {
       type: 'pass-on',
       attempt: open.attempt,
-      request: this.rules.passedOn(open.request),
+      request: this.rules.toForward(open.request),
     });
     this.wakeAt(open, this.nowMs + options.attemptMs);
   }
 
-  private onAnswered(number: number, answer: WireAnswer | null): void {
+  private onResponse(number: number, response: WireResponse | null): void {
     const attempt = this.attempts.get(number);
     if (attempt === undefined) return;
     this.attempts.delete(number);
     const { node, id } = attempt;
     this.known.sent(node, -1);
-    if (answer === null) this.known.failed(node, this.nowMs);
+    if (response === null) this.known.failed(node, this.nowMs);
     else this.known.answered(node);
     const open = this.open.get(id);
     if (open === undefined) return;
-    const meaning = meaningOf(answer);
+    const outcome = classifyResponse(response);
     // A late response to an earlier attempt is still a valid response to the request.
-    if (meaning.kind === 'final') this.answer(open, meaning.answer);
+    if (outcome.kind === 'final') this.answer(open, outcome.answer);
     else if (open.attempt !== number) return;
-    else if (meaning.kind === 'refused') this.onRefused(open, node, meaning.leader);
-    else this.onUnclear(open);
+    else if (outcome.kind === 'refused') this.onRejected(open, node, outcome.leader);
+    else this.onUnknown(open);
   }
 
-  private onRefused(open: Open, node: NodeId, leader: NodeId | null): void {
+  private onRejected(open: PendingRequest, node: NodeId, leader: NodeId | null): void {
     open.failures += 1;
-    const isElsewhere = leader !== null && leader !== node && this.nodes.includes(leader);
-    if (isElsewhere) open.hint = leader;
+    const isRedirect = leader !== null && leader !== node && this.nodes.includes(leader);
+    if (isRedirect) open.hint = leader;
     else this.known.failed(node, this.nowMs);
     // Follow only the first redirect immediately, so that two nodes naming each other cause no tight loop.
-    if (isElsewhere && open.failures === 1) this.tryAgain(open);
-    else this.pause(open);
+    if (isRedirect && open.failures === 1) this.sendAttempt(open);
+    else this.backOff(open);
     this.poll();
   }
 
   /** Handles an attempt whose outcome is unknown. */
-  private onUnclear(open: Open): void {
+  private onUnknown(open: PendingRequest): void {
     open.failures += 1;
     open.isUnclear = true;
     this.poll();
     if (open.isRead || this.rules.mayResend(open.request, this.options.resend)) {
       this.out.probe('attempt-repeated');
-      this.pause(open);
+      this.backOff(open);
     } else this.giveUp(open);
   }
 
-  private pause(open: Open): void {
+  private backOff(open: PendingRequest): void {
     open.attempt = null;
-    const pauseMs = Math.min(pauseMaxMs, pauseMinMs * 2 ** Math.min(10, open.failures));
-    this.wakeAt(open, this.nowMs + pauseMs);
+    const backoffMs = Math.min(backoffMaxMs, backoffMinMs * 2 ** Math.min(10, open.failures));
+    this.wakeAt(open, this.nowMs + backoffMs);
   }
 
   /** Schedules the request to be revisited at `atMs`, or at its deadline if that is earlier. */
-  private wakeAt(open: Open, atMs: number): void {
+  private wakeAt(open: PendingRequest, atMs: number): void {
     open.dueMs = Math.min(atMs, open.sinceMs + this.options.patienceMs);
     if (this.sweepMs !== null && this.sweepMs <= open.dueMs) return;
     this.sweepMs = open.dueMs;
@@ -254,29 +254,29 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
   }
 
   /** Handles the end of a backoff, an attempt timeout or the request's deadline. */
-  private onDue(open: Open): void {
-    const isOver = this.nowMs - open.sinceMs >= this.options.patienceMs;
+  private onDue(open: PendingRequest): void {
+    const isExpired = this.nowMs - open.sinceMs >= this.options.patienceMs;
     const awaited = open.attempt === null ? undefined : this.attempts.get(open.attempt);
     if (awaited !== undefined) {
       this.known.failed(awaited.node, this.nowMs);
       open.isUnclear = true;
     }
-    if (isOver) this.giveUp(open);
-    else if (awaited === undefined) this.tryAgain(open);
-    else this.onUnclear(open);
+    if (isExpired) this.giveUp(open);
+    else if (awaited === undefined) this.sendAttempt(open);
+    else this.onUnknown(open);
   }
 
-  private giveUp(open: Open): void {
+  private giveUp(open: PendingRequest): void {
     const name = open.isRead ? 'temporarily-unavailable' : this.rules.errorOfWrite(open.isUnclear);
     const why = open.isUnclear
       ? `${this.self} timed out waiting for a definite response`
       : `${this.self} found no node that could serve the request`;
-    this.answer(open, errorAnswer(name, why));
+    this.answer(open, errorResponse(name, why));
   }
 
-  private answer(open: Open, answer: WireAnswer): void {
+  private answer(open: PendingRequest, answer: WireResponse): void {
     this.open.delete(open.id);
-    if (open.lane !== null) this.lanes?.giveBack(open.lane);
+    if (open.lane !== null) this.lanes?.release(open.lane);
     this.out.reply(open.id, answer);
   }
 }

@@ -7,14 +7,14 @@ import type { WireRequest } from '../kernel/wire.ts';
 import { keyValueRoutes } from '../machines/http.ts';
 import type { ProxyProtocol } from './messages.ts';
 
-type Passed = (typeof keyValueRoutes)[number];
+type MachineRoute = (typeof keyValueRoutes)[number];
 
 /** Rebuilds a request's path from its route and parameters. */
-function pathOf({ path }: Passed, params: Readonly<Record<string, string>>): string {
+function pathOf({ path }: MachineRoute, params: Readonly<Record<string, string>>): string {
   return path.replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''));
 }
 
-function passedOn(route: Passed): Route<ProxyProtocol> {
+function forwardingRoute(route: MachineRoute): Route<ProxyProtocol> {
   const { method, path, schema, meaning, example } = route;
   return {
     method,
@@ -23,8 +23,8 @@ function passedOn(route: Passed): Route<ProxyProtocol> {
     meaning,
     example,
     toRequest: (input) => {
-      const understood = route.toRequest(input);
-      if (understood.type === 'malformed') return understood;
+      const parsed = route.toRequest(input);
+      if (parsed.type === 'malformed') return parsed;
       const { requestId, body } = input;
       const request: WireRequest = {
         method,
@@ -32,9 +32,9 @@ function passedOn(route: Passed): Route<ProxyProtocol> {
         ...(requestId !== undefined && { requestId }),
         ...(method === 'POST' && { body }),
       };
-      return { type: 'pass-on', isRead: understood.type === 'query', request };
+      return { type: 'pass-on', isRead: parsed.type === 'query', request };
     },
   };
 }
 
-export const routes: readonly Route<ProxyProtocol>[] = keyValueRoutes.map(passedOn);
+export const routes: readonly Route<ProxyProtocol>[] = keyValueRoutes.map(forwardingRoute);

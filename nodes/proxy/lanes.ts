@@ -19,12 +19,12 @@ export class Lanes {
     this.prefix = `proxy-${self}-${incarnation}-${Math.trunc(wallMs)}`;
   }
 
-  /** Acquires a free lane. Return it with `giveBack` when the request completes. */
+  /** Acquires a free lane. Return it with `release` when the request completes. */
   take(): Lane {
     return this.free.pop() ?? { name: `${this.prefix}-${++this.count}`, lastNumber: 0 };
   }
 
-  giveBack(lane: Lane): void {
+  release(lane: Lane): void {
     this.free.push(lane);
   }
 }

@@ -4,10 +4,10 @@
  */
 import type { NodeId } from '../kernel/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import type { WireAnswer, WireRequest } from '../kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../kernel/wire.ts';
 
 /** A leader and its term, as reported by a node. */
-export interface Leading {
+export interface LeaderInfo {
   readonly leader: NodeId;
   readonly term: number;
 }
@@ -16,10 +16,10 @@ export type Message =
   /** One attempt at a client's request. */
   | { readonly type: 'pass-on'; readonly attempt: number; readonly request: WireRequest }
   /** The result of an attempt. `answer` is null if the outcome is unknown. */
-  | { readonly type: 'answered'; readonly attempt: number; readonly answer: WireAnswer | null }
+  | { readonly type: 'answered'; readonly attempt: number; readonly answer: WireResponse | null }
   | { readonly type: 'who-leads' }
   /** `said` is null if the node did not respond or knows no leader. */
-  | { readonly type: 'leads'; readonly said: Leading | null };
+  | { readonly type: 'leads'; readonly said: LeaderInfo | null };
 
 export type Request =
   | { readonly type: 'pass-on'; readonly isRead: boolean; readonly request: WireRequest }
@@ -43,7 +43,7 @@ export interface Status {
 export interface ProxyProtocol extends Protocol {
   message: Message;
   request: Request;
-  response: WireAnswer;
+  response: WireResponse;
   timer: Timer;
   /** A proxy persists nothing. */
   record: never;

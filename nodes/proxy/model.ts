@@ -1,7 +1,7 @@
 /** The proxy's model definition. Its nodes run in front of another model's nodes. */
 import type { NodeModel } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
-import { leadingOf } from './answers.ts';
+import { leaderInfoOf } from './responses.ts';
 import { bugSpecs } from './bugs.ts';
 import { ProxyCore } from './core.ts';
 import { routes } from './http.ts';
@@ -29,7 +29,7 @@ export const proxy: NodeModel<ProxyProtocol> = {
   },
   answered: (message, answer) => {
     if (message.type === 'pass-on') return { type: 'answered', attempt: message.attempt, answer };
-    return message.type === 'who-leads' ? { type: 'leads', said: leadingOf(answer) } : null;
+    return message.type === 'who-leads' ? { type: 'leads', said: leaderInfoOf(answer) } : null;
   },
   stores: (message) => message.type === 'pass-on' && message.request.method !== 'GET',
   toAnswer: (answer) => answer,

@@ -35,24 +35,26 @@ export function onCompare(replica: Replica, from: NodeId, { level, digests }: Co
   const tree = replica.trees.get(from);
   if (tree === undefined) return;
   const differing = replica.rules.differing(
-    digests.filter(([place, digest]) => tree.digest(level, place) !== digest).map(([place]) => place),
+    digests
+      .filter(([position, digest]) => tree.digest(level, position) !== digest)
+      .map(([position]) => position),
   );
   if (differing.length === 0) return;
   replica.out.send(
     from,
-    level < leafLevel ? below(tree, level, differing) : summaries(replica, from, differing),
+    level < leafLevel ? compareChildren(tree, level, differing) : summaries(replica, from, differing),
   );
 }
 
-function below(tree: MerkleTree, level: number, places: readonly number[]): Compare {
-  const digests = places
+function compareChildren(tree: MerkleTree, level: number, positions: readonly number[]): Compare {
+  const digests = positions
     .flatMap(childrenOf)
-    .map((place): readonly [number, number] => [place, tree.digest(level + 1, place)]);
+    .map((position): readonly [number, number] => [position, tree.digest(level + 1, position)]);
   return { type: 'compare', level: level + 1, digests };
 }
 
-function summaries(replica: Replica, to: NodeId, places: readonly number[]): Summaries {
-  const leaves = places.slice(0, leavesMax);
+function summaries(replica: Replica, to: NodeId, positions: readonly number[]): Summaries {
+  const leaves = positions.slice(0, leavesMax);
   const shared = sharedIn(replica, to, leaves).map(([key, version]): Summary => [
     key,
     version.timestamp,
@@ -65,10 +67,10 @@ function summaries(replica: Replica, to: NodeId, places: readonly number[]): Sum
 function sharedIn(
   { leaves, versions, ring }: Replica,
   peer: NodeId,
-  places: readonly number[],
+  positions: readonly number[],
 ): readonly (readonly [key: string, version: Version])[] {
-  return places
-    .flatMap((place) => [...(leaves.get(place) ?? [])])
+  return positions
+    .flatMap((position) => [...(leaves.get(position) ?? [])])
     .filter((key) => ring.replicas(key).includes(peer))
     .flatMap((key): (readonly [string, Version])[] => {
       const version = versions.get(key);
@@ -107,9 +109,9 @@ export function onVersions(replica: Replica, from: NodeId, { versions, wanted }:
     if (!isReplica(replica, replica.self, key)) continue;
     if (store(replica, key, version) === 'success') replica.out.probe('anti-entropy-repaired');
   }
-  const asked = wanted.flatMap((key): (readonly [string, Version])[] => {
+  const requested = wanted.flatMap((key): (readonly [string, Version])[] => {
     const version = replica.versions.get(key);
     return version === undefined ? [] : [[key, version]];
   });
-  if (asked.length > 0) replica.out.send(from, { type: 'versions', versions: asked, wanted: [] });
+  if (requested.length > 0) replica.out.send(from, { type: 'versions', versions: requested, wanted: [] });
 }

@@ -55,7 +55,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: "a coordinator picks a write's timestamp from local state, without querying a quorum",
     revealedBy:
       'the linearizable check fails when a coordinator was partitioned or down (its acknowledged write is never read)',
-    rules: { asksHighest: false },
+    rules: { queriesHighest: false },
   },
   {
     name: 'quorum-of-live-nodes',
@@ -86,7 +86,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'anti-entropy skips the last key range in which two replicas differ',
     revealedBy: 'the convergence check fails after a partition (handoff=off, readRepair=off, r=1, w=1)',
     options: { level: 'ONE', readRepair: 'off', handoff: 'off' },
-    rules: { differing: (places) => places.slice(0, -1) },
+    rules: { differing: (positions) => positions.slice(0, -1) },
   },
 ];
 

@@ -12,14 +12,14 @@ import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { Json } from '../kernel/wire.ts';
 import type { Level, Response, Version } from './messages.ts';
 import { quorumsOf } from './options.ts';
-import { type Coordination, hint, isReplica, issue, newestHere, type Replica, store } from './replica.ts';
-import type { Reached } from './rules.ts';
+import { type Coordination, hint, isReplica, issue, newestLocal, type Replica, store } from './replica.ts';
+import type { QuorumProgress } from './rules.ts';
 import { covers, newest } from './timestamps.ts';
 
 /** The interval between checks for timeouts and retries. */
 export const sweepMs = 50;
 /** How long to wait for a replica before retrying, or choosing a stand-in for it. */
-const patienceMs = 100;
+const replicaTimeoutMs = 100;
 /** The maximum number of concurrent operations. Further requests are rejected. */
 const coordinationsMax = 10_000;
 
@@ -31,7 +31,7 @@ export function coordinate(
 ): void {
   const { coordinations, options, ring, now, out } = replica;
   if (coordinations.size >= coordinationsMax) {
-    refuse(replica, id, 'temporarily-unavailable', 'too many pending operations');
+    reject(replica, id, 'temporarily-unavailable', 'too many pending operations');
     return;
   }
   const { key, write, level = options.level } = request;
@@ -48,13 +48,13 @@ export function coordinate(
     answered: [],
     version: null,
     standIns: new Map(),
-    resendAtMs: now.monotonicMs + patienceMs,
-    resendDelayMs: patienceMs,
+    resendAtMs: now.monotonicMs + replicaTimeoutMs,
+    resendDelayMs: replicaTimeoutMs,
   };
   if (coordinations.size === 0) out.setTimer('sweep', sweepMs);
   coordinations.set(coordination.operation, coordination);
-  if (write !== null && !asksFirst(replica)) issueWrite(replica, coordination, write.value);
-  else ask(replica, coordination, coordination.replicas);
+  if (write !== null && !queriesFirst(replica)) issueWrite(replica, coordination, write.value);
+  else query(replica, coordination, coordination.replicas);
   settle(replica, coordination);
 }
 
@@ -63,30 +63,35 @@ function nextOperation(replica: Replica): number {
   return replica.incarnation * 2 ** 32 + ++replica.operationCount;
 }
 
-function asksFirst({ options, rules }: Replica): boolean {
-  return options.timestamps === 'logical' && rules.asksHighest;
+function queriesFirst({ options, rules }: Replica): boolean {
+  return options.timestamps === 'logical' && rules.queriesHighest;
 }
 
-function ask(replica: Replica, coordination: Coordination, nodes: readonly NodeId[]): void {
+function query(replica: Replica, coordination: Coordination, nodes: readonly NodeId[]): void {
   const { operation, key } = coordination;
   for (const node of nodes) {
     if (node !== replica.self) replica.out.send(node, { type: 'read', operation, key });
-    else noteHeld(replica, coordination, node, newestHere(replica, key));
+    else recordVersion(replica, coordination, node, newestLocal(replica, key));
   }
 }
 
 /** Handles a replica's response to the query phase. */
-export function onHeld(
+export function onVersion(
   replica: Replica,
   coordination: Coordination,
   from: NodeId,
   held: Version | null,
 ): void {
-  noteHeld(replica, coordination, from, held);
+  recordVersion(replica, coordination, from, held);
   settle(replica, coordination);
 }
 
-function noteHeld(replica: Replica, coordination: Coordination, from: NodeId, held: Version | null): void {
+function recordVersion(
+  replica: Replica,
+  coordination: Coordination,
+  from: NodeId,
+  held: Version | null,
+): void {
   const { phase, version, write } = coordination;
   coordination.held.set(from, held);
   if (phase === 'ask') coordination.answered.push(from);
@@ -107,13 +112,13 @@ export function onStored(replica: Replica, coordination: Coordination, from: Nod
 function settle(replica: Replica, coordination: Coordination): void {
   const { quorums, replicas } = coordination;
   if (coordination.phase === 'ask') {
-    if (!isReached(replica, coordination, quorums.r)) return;
+    if (!hasQuorum(replica, coordination, quorums.r)) return;
     advance(replica, coordination);
   }
   const { version, answered } = coordination;
   if (version === null) return;
-  if (coordination.client !== null && isReached(replica, coordination, quorums.w))
-    answer(replica, coordination, version);
+  if (coordination.client !== null && hasQuorum(replica, coordination, quorums.w))
+    respond(replica, coordination, version);
   if (replicas.every((node) => answered.includes(node))) finish(replica, coordination);
 }
 
@@ -127,7 +132,7 @@ function advance(replica: Replica, coordination: Coordination): void {
     return;
   }
   const repairsFirst = options.readRepair === 'sync' && rules.awaitsRepair;
-  if (highest === null || !repairsFirst) answer(replica, coordination, highest);
+  if (highest === null || !repairsFirst) respond(replica, coordination, highest);
   if (highest === null || options.readRepair === 'off') finish(replica, coordination);
   else repair(replica, coordination, highest);
 }
@@ -181,7 +186,7 @@ function storeAt(replica: Replica, coordination: Coordination, node: NodeId): vo
 }
 
 /** Responds to the client, and records the durability that the response implies, for `promise-kept`. */
-function answer(replica: Replica, coordination: Coordination, version: Version | null): void {
+function respond(replica: Replica, coordination: Coordination, version: Version | null): void {
   const { client, write, key, replicas, quorums } = coordination;
   const { out, options, changes } = replica;
   if (client === null) return;
@@ -196,25 +201,25 @@ function answer(replica: Replica, coordination: Coordination, version: Version |
 }
 
 /** Whether `quorum` nodes have responded in this phase. */
-function isReached(replica: Replica, coordination: Coordination, quorum: number): boolean {
+function hasQuorum(replica: Replica, coordination: Coordination, quorum: number): boolean {
   const { answered, replicas } = coordination;
   const { rules, options } = replica;
-  const reached: Reached = {
+  const reached: QuorumProgress = {
     answered,
     replicas: replicas.length,
-    silent: silent(replica, coordination).length,
+    silent: unresponsive(replica, coordination).length,
     areHinted: coordination.phase === 'store' && options.handoff && coordination.write !== null,
   };
   return rules.count(reached) >= rules.needed(quorum, reached);
 }
 
-/** The replicas that have not responded. Empty until `patienceMs` has passed. */
-function silent({ now }: Replica, { replicas, answered, sinceMs }: Coordination): readonly NodeId[] {
-  if (now.monotonicMs - sinceMs < patienceMs) return [];
+/** The replicas that have not responded. Empty until `replicaTimeoutMs` has passed. */
+function unresponsive({ now }: Replica, { replicas, answered, sinceMs }: Coordination): readonly NodeId[] {
+  if (now.monotonicMs - sinceMs < replicaTimeoutMs) return [];
   return replicas.filter((node) => !answered.includes(node));
 }
 
-function refuse(
+function reject(
   replica: Replica,
   id: RequestId,
   error: Extract<Response, { type: 'no-quorum' }>['error'],
@@ -236,24 +241,24 @@ export function onSweep(replica: Replica): void {
   const { coordinations, now, out } = replica;
   for (const coordination of [...coordinations.values()]) {
     if (now.monotonicMs - coordination.sinceMs >= replica.options.requestTimeoutMs)
-      giveUp(replica, coordination);
-    else if (now.monotonicMs >= coordination.resendAtMs) askAgain(replica, coordination);
+      timeOut(replica, coordination);
+    else if (now.monotonicMs >= coordination.resendAtMs) resend(replica, coordination);
   }
   if (coordinations.size > 0) out.setTimer('sweep', sweepMs);
 }
 
-function askAgain(replica: Replica, coordination: Coordination): void {
+function resend(replica: Replica, coordination: Coordination): void {
   const { options, now } = replica;
   coordination.resendAtMs = now.monotonicMs + coordination.resendDelayMs;
   coordination.resendDelayMs *= 2;
   // Repair is not retried once the client has its response.
   if (coordination.client === null) return;
-  const missing = silent(replica, coordination);
+  const missing = unresponsive(replica, coordination);
   if (options.sloppy) chooseStandIns(replica, coordination, missing);
   const nodes = [...missing, ...coordination.standIns.keys()].filter(
     (node) => !coordination.answered.includes(node),
   );
-  if (coordination.phase === 'ask') ask(replica, coordination, nodes);
+  if (coordination.phase === 'ask') query(replica, coordination, nodes);
   else for (const node of nodes) storeAt(replica, coordination, node);
   settle(replica, coordination);
 }
@@ -272,7 +277,7 @@ function chooseStandIns(replica: Replica, coordination: Coordination, missing: r
 /**
  * Fails an operation that timed out. The error is definite unless a write was issued, which may still take effect.
  */
-function giveUp(replica: Replica, coordination: Coordination): void {
+function timeOut(replica: Replica, coordination: Coordination): void {
   const { client, write, phase } = coordination;
   finish(replica, coordination);
   if (client === null) return;
@@ -281,5 +286,5 @@ function giveUp(replica: Replica, coordination: Coordination): void {
   const { r, w } = coordination.quorums;
   const have = new Set(coordination.answered).size;
   const need = phase === 'ask' ? r : w;
-  refuse(replica, client, error, `the quorum is ${need}, but only ${have} responded in time`);
+  reject(replica, client, error, `the quorum is ${need}, but only ${have} responded in time`);
 }

@@ -4,11 +4,11 @@ import { Core } from '../kernel/core.ts';
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { onAntiEntropyTimeout, onCompare, onSummaries, onVersions } from './antiEntropy.ts';
-import { coordinate, onHeld, onStored, onSweep } from './coordination.ts';
+import { coordinate, onVersion, onStored, onSweep } from './coordination.ts';
 import { onDelivered, onHandoffTimeout } from './handoff.ts';
 import type { Change, Message, QuorumProtocol, Request, Status, Timer } from './messages.ts';
 import { maybeCompact, recover } from './recovery.ts';
-import { hint, issue, newestHere, store, type Replica } from './replica.ts';
+import { hint, issue, newestLocal, store, type Replica } from './replica.ts';
 import { compareTimestamps } from './timestamps.ts';
 
 type Write = Extract<Message, { type: 'write' }>;
@@ -74,12 +74,12 @@ export class QuorumCore extends Core<QuorumProtocol, Replica> {
     switch (message.type) {
       case 'read': {
         const { operation, key } = message;
-        replica.out.send(from, { type: 'version', operation, key, version: newestHere(replica, key) });
+        replica.out.send(from, { type: 'version', operation, key, version: newestLocal(replica, key) });
         return;
       }
       case 'version': {
         const coordination = replica.coordinations.get(message.operation);
-        if (coordination !== undefined) onHeld(replica, coordination, from, message.version);
+        if (coordination !== undefined) onVersion(replica, coordination, from, message.version);
         return;
       }
       case 'write':

@@ -8,11 +8,11 @@ import type { Replica } from './replica.ts';
 
 export function onHandoffTimeout(replica: Replica): void {
   const { hints, options, out } = replica;
-  for (const node of hints.nodes) handOver(replica, node);
+  for (const node of hints.nodes) deliverHints(replica, node);
   if (hints.size > 0) out.setTimer('handoff', options.handoffInterval);
 }
 
-function handOver(replica: Replica, node: NodeId): void {
+function deliverHints(replica: Replica, node: NodeId): void {
   for (const [key, version] of replica.hints.batch(node)) {
     replica.out.send(node, { type: 'write', key, version, isHandoff: true });
   }
@@ -26,5 +26,5 @@ export function onDelivered(replica: Replica, node: NodeId, key: string, timesta
   changes.push({ type: 'delivered', node, key, timestamp: result.dropped });
   if (!result.isReady || !options.handoff) return;
   replica.out.probe('hints-handed-over');
-  handOver(replica, node);
+  deliverHints(replica, node);
 }

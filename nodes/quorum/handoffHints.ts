@@ -11,27 +11,27 @@ import { compareTimestamps, compareVersions } from './timestamps.ts';
 /** The maximum number of hints sent to a node in one batch. */
 const batchMax = 64;
 
-interface Kept {
+interface NodeHints {
   readonly versions: Map<string, Version>;
   /** The number of hints sent but not yet acknowledged. */
   awaited: number;
 }
 
 export class HandoffHints {
-  private readonly kept = new Map<NodeId, Kept>();
+  private readonly hints = new Map<NodeId, NodeHints>();
 
   get size(): number {
     let size = 0;
-    for (const { versions } of this.kept.values()) size += versions.size;
+    for (const { versions } of this.hints.values()) size += versions.size;
     return size;
   }
 
   /** Returns whether the version was added, which requires it to be newer than the existing hint. */
   add(node: NodeId, key: string, version: Version): boolean {
-    const kept = this.kept.get(node) ?? { versions: new Map<string, Version>(), awaited: 0 };
-    if (compareVersions(version, kept.versions.get(key) ?? null) <= 0) return false;
-    this.kept.set(node, kept);
-    kept.versions.set(key, version);
+    const hints = this.hints.get(node) ?? { versions: new Map<string, Version>(), awaited: 0 };
+    if (compareVersions(version, hints.versions.get(key) ?? null) <= 0) return false;
+    this.hints.set(node, hints);
+    hints.versions.set(key, version);
     return true;
   }
 
@@ -44,38 +44,38 @@ export class HandoffHints {
     key: string,
     timestamp: Timestamp,
   ): { readonly dropped: Timestamp; readonly isReady: boolean } | null {
-    const kept = this.kept.get(node);
-    const version = kept?.versions.get(key);
-    if (kept === undefined || version === undefined) return null;
+    const hints = this.hints.get(node);
+    const version = hints?.versions.get(key);
+    if (hints === undefined || version === undefined) return null;
     if (compareTimestamps(version.timestamp, timestamp) > 0) return null;
-    kept.versions.delete(key);
-    const isLast = kept.awaited === 1;
-    kept.awaited = Math.max(0, kept.awaited - 1);
-    if (kept.versions.size === 0) this.kept.delete(node);
+    hints.versions.delete(key);
+    const isLast = hints.awaited === 1;
+    hints.awaited = Math.max(0, hints.awaited - 1);
+    if (hints.versions.size === 0) this.hints.delete(node);
     return { dropped: version.timestamp, isReady: isLast };
   }
 
   /** The next batch of hints for a node, oldest first. */
   batch(node: NodeId): readonly (readonly [key: string, version: Version])[] {
-    const kept = this.kept.get(node);
-    if (kept === undefined) return [];
+    const hints = this.hints.get(node);
+    if (hints === undefined) return [];
     const batch: (readonly [string, Version])[] = [];
-    for (const entry of kept.versions) {
+    for (const entry of hints.versions) {
       if (batch.length === batchMax) break;
       batch.push(entry);
     }
-    kept.awaited = batch.length;
+    hints.awaited = batch.length;
     return batch;
   }
 
   get nodes(): readonly NodeId[] {
-    return [...this.kept.keys()];
+    return [...this.hints.keys()];
   }
 
   /** The newest hinted version of a key for any node, or null. O(nodes). */
   newestOf(key: string): Version | null {
     let found: Version | null = null;
-    for (const { versions } of this.kept.values()) {
+    for (const { versions } of this.hints.values()) {
       const version = versions.get(key) ?? null;
       if (compareVersions(version, found) > 0) found = version;
     }
@@ -83,7 +83,7 @@ export class HandoffHints {
   }
 
   entries(): readonly { readonly node: NodeId; readonly key: string; readonly version: Version }[] {
-    return [...this.kept].flatMap(([node, { versions }]) =>
+    return [...this.hints].flatMap(([node, { versions }]) =>
       [...versions].map(([key, version]) => ({ node, key, version })),
     );
   }

@@ -2,8 +2,8 @@
 import { assertNever } from '../kernel/assert.ts';
 import { errorKind } from '../kernel/errors.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
-import { anyJson, key, members, tuple } from '../kernel/schemas.ts';
-import { errorAnswer, type Json, type WireAnswer } from '../kernel/wire.ts';
+import { anyJson, key, objectOf, tuple } from '../kernel/schemas.ts';
+import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
 import { levels, type Level, type QuorumProtocol, type Response, type Timestamp } from './messages.ts';
 
 const level: JsonSchema = { enum: levels };
@@ -32,7 +32,7 @@ const quorumRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'GET',
     path: '/client_read/:key',
-    schema: members({}, { level }),
+    schema: objectOf({}, { level }),
     meaning: 'quorum read; ?level= overrides r; 404 if absent',
     example: { path: '/client_read/k1?level=QUORUM' },
     toRequest: ({ params }) => {
@@ -43,7 +43,7 @@ const quorumRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'POST',
     path: '/client_write',
-    schema: members({ key, value: anyJson }, { level }),
+    schema: objectOf({ key, value: anyJson }, { level }),
     meaning: 'quorum write; `level` overrides w; null deletes the key',
     example: { path: '/client_write', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => {
@@ -64,7 +64,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'POST',
     path: '/write_request',
-    schema: members({ key, value: anyJson, timestamp }),
+    schema: objectOf({ key, value: anyJson, timestamp }),
     meaning: 'stores a version, or responds "outdated" if this replica has a newer one',
     example: { path: '/write_request', body: { key: 'k1', value: 1, timestamp: [1, 1] } },
     toRequest: ({ body }) => {
@@ -82,7 +82,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
   {
     method: 'POST',
     path: '/put',
-    schema: members({ key, value: anyJson }, { timestamp }),
+    schema: objectOf({ key, value: anyJson }, { timestamp }),
     meaning: 'writes a key on this node only; the newer timestamp wins, and an omitted one is generated',
     example: { path: '/put', body: { key: 'k1', value: 1 } },
     toRequest: ({ body }) => {
@@ -96,12 +96,12 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
 export const routes: readonly Route<QuorumProtocol>[] = [...quorumRoutes, ...replicaRoutes];
 
 /** 200 with the result, 404 for a missing key, or 503 without a quorum. */
-export function toAnswer(response: Response): WireAnswer {
+export function toAnswer(response: Response): WireResponse {
   switch (response.type) {
     case 'value': {
       const { key, version } = response;
       if (version === null || version.value === null)
-        return errorAnswer('key-does-not-exist', 'no such key', { key });
+        return errorResponse('key-does-not-exist', 'no such key', { key });
       return { status: 200, body: { key, value: version.value, timestamp: version.timestamp } };
     }
     case 'written': {

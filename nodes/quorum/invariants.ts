@@ -12,27 +12,27 @@ import { compareTimestamps, describeTimestamp } from './timestamps.ts';
 type OfType<T extends Change['type']> = Extract<Change, { type: T }>;
 
 /** Checks every change of one type, and returns the first violation. */
-function each<T extends Change['type']>(
+function checkChanges<T extends Change['type']>(
   { status }: Released<Status>,
   type: T,
-  look: (change: OfType<T>) => string | null,
+  check: (change: OfType<T>) => string | null,
 ): string | null {
   for (const change of status.changes) {
-    const found = change.type === type ? look(change as OfType<T>) : null;
+    const found = change.type === type ? check(change as OfType<T>) : null;
     if (found !== null) return found;
   }
   return null;
 }
 
 /** The last released timestamp of each key, per node. */
-class Known {
+class TimestampsByNode {
   private readonly nodes = new Map<
     NodeId,
     { readonly incarnation: number; readonly keys: Map<string, Timestamp> }
   >();
 
   /** After a restart, returns the previous incarnation's timestamps and starts afresh. Otherwise returns null. */
-  lifeBefore({ node, incarnation }: Released<Status>): ReadonlyMap<string, Timestamp> | null {
+  previousIncarnation({ node, incarnation }: Released<Status>): ReadonlyMap<string, Timestamp> | null {
     const before = this.nodes.get(node);
     if (before?.incarnation === incarnation) return null;
     this.nodes.set(node, { incarnation, keys: new Map() });
@@ -45,7 +45,7 @@ class Known {
 }
 
 /** Describes the first key that is missing or older than before, or returns null. */
-function lostOver(
+function findLost(
   before: ReadonlyMap<string, Timestamp>,
   now: ReadonlyMap<string, Timestamp>,
   what: (key: string) => string,
@@ -65,18 +65,18 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
     source: 'ABD 1995, §3: a server adopts larger timestamps only',
     meaning: "a replica's timestamp for a key never decreases, even across restarts",
     observer: () => {
-      const known = new Known();
+      const known = new TimestampsByNode();
       return (released) => {
         const { node } = released;
-        const before = known.lifeBefore(released);
+        const before = known.previousIncarnation(released);
         const held = known.of(node);
-        const wentBack = each(released, 'stored', ({ key, timestamp }) => {
+        const wentBack = checkChanges(released, 'stored', ({ key, timestamp }) => {
           const earlier = held.get(key);
           held.set(key, timestamp);
           if (earlier === undefined || compareTimestamps(timestamp, earlier) >= 0) return null;
           return `${node} went back from ${describeTimestamp(earlier)} to ${describeTimestamp(timestamp)} for ${key}`;
         });
-        return wentBack ?? (before && lostOver(before, held, (key) => `${node} held ${key}`));
+        return wentBack ?? (before && findLost(before, held, (key) => `${node} held ${key}`));
       };
     },
   },
@@ -87,13 +87,13 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
     observer: () => {
       const latest = new Map<string, Timestamp>();
       return (released) =>
-        each(released, 'issued', ({ key, timestamp }) => {
+        checkChanges(released, 'issued', ({ key, timestamp }) => {
           // Wall clocks may go backwards.
           if (typeof timestamp === 'number') return null;
           const { node } = released;
-          const place = `${node} ${key}`;
-          const earlier = latest.get(place);
-          latest.set(place, timestamp);
+          const slot = `${node} ${key}`;
+          const earlier = latest.get(slot);
+          latest.set(slot, timestamp);
           const isForward = earlier === undefined || compareTimestamps(timestamp, earlier) > 0;
           if (isForward && timestamp[1] === nodeNumber(node)) return null;
           return `${node} issued ${describeTimestamp(timestamp)} for ${key} after ${earlier === undefined ? 'nothing' : describeTimestamp(earlier)}`;
@@ -112,17 +112,17 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
         const { node, incarnation } = released;
         if (incarnations.get(node) !== incarnation) held.set(node, new Map());
         incarnations.set(node, incarnation);
-        each(released, 'stored', ({ key, timestamp }) => {
+        checkChanges(released, 'stored', ({ key, timestamp }) => {
           held.get(node)?.set(key, timestamp);
           return null;
         });
-        return each(released, 'promised', ({ key, timestamp, replicas, holders }) => {
-          const having = replicas.filter((replica) => {
+        return checkChanges(released, 'promised', ({ key, timestamp, replicas, holders }) => {
+          const holding = replicas.filter((replica) => {
             const own = held.get(replica)?.get(key);
             return own !== undefined && compareTimestamps(own, timestamp) >= 0;
           });
-          if (having.length >= holders) return null;
-          return `${node} returned ${key} at ${describeTimestamp(timestamp)} to a client, but only ${having.length} of the required ${holders} replicas have it`;
+          if (holding.length >= holders) return null;
+          return `${node} returned ${key} at ${describeTimestamp(timestamp)} to a client, but only ${holding.length} of the required ${holders} replicas have it`;
         });
       };
     },
@@ -132,16 +132,16 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
     source: 'DeCandia et al. 2007, §4.6: hints are kept in a local database',
     meaning: 'an undelivered hint survives a restart',
     observer: () => {
-      const known = new Known();
+      const known = new TimestampsByNode();
       return (released) => {
         const { node } = released;
-        const before = known.lifeBefore(released);
+        const before = known.previousIncarnation(released);
         const kept = known.of(node);
         for (const change of released.status.changes) {
           if (change.type === 'hinted') kept.set(`${change.key} for ${change.node}`, change.timestamp);
           else if (change.type === 'delivered') kept.delete(`${change.key} for ${change.node}`);
         }
-        return before && lostOver(before, kept, (hint) => `${node} had a hint for ${hint}`);
+        return before && findLost(before, kept, (hint) => `${node} had a hint for ${hint}`);
       };
     },
   },

@@ -46,19 +46,19 @@ export class MerkleTree {
   }
 
   /** The digest of a place. O(fan-out) for each place below that has changed. */
-  digest(level: number, place: number): number {
-    if (level === leafLevel) return (this.high[place] ?? 0) * lowBits + (this.low[place] ?? 0);
-    if (level === 0) return this.digestOfChildren(level, place);
-    return (this.inner[place] ??= this.digestOfChildren(level, place));
+  digest(level: number, position: number): number {
+    if (level === leafLevel) return (this.high[position] ?? 0) * lowBits + (this.low[position] ?? 0);
+    if (level === 0) return this.digestOfChildren(level, position);
+    return (this.inner[position] ??= this.digestOfChildren(level, position));
   }
 
-  private digestOfChildren(level: number, place: number): number {
-    const children = childrenOf(place).map((child) => this.digest(level + 1, child));
+  private digestOfChildren(level: number, position: number): number {
+    const children = childrenOf(position).map((child) => this.digest(level + 1, child));
     return digestOf(children.join());
   }
 }
 
 /** The places below a place, on the next level. */
-export function childrenOf(place: number): readonly number[] {
-  return Array.from({ length: fanOut }, (_, at) => place * fanOut + at);
+export function childrenOf(position: number): readonly number[] {
+  return Array.from({ length: fanOut }, (_, at) => position * fanOut + at);
 }

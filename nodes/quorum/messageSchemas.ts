@@ -6,7 +6,7 @@ import {
   choice,
   count,
   listOf,
-  members,
+  objectOf,
   node,
   orNull,
   text,
@@ -17,19 +17,19 @@ import { fanOut, leafLevel } from './merkle.ts';
 import type { Message } from './messages.ts';
 
 const timestamp = choice({ type: 'number' }, anyJson, tuple(count, count));
-const version = members({ value: anyJson, timestamp });
+const version = objectOf({ value: anyJson, timestamp });
 const status: JsonSchema = { enum: ['success', 'outdated'] };
 /** Bounded by the size of the widest level, the leaves. */
-const place = below(fanOut ** leafLevel);
+const position = below(fanOut ** leafLevel);
 
 export const messageSchemas: MessageSchemas<Message> = {
   read: typed('read', { operation: count, key: text }),
   version: typed('version', { operation: count, key: text, version: orNull(version) }),
   write: typed('write', { key: text, version }, { standsFor: node, isHandoff: { const: true } }),
   written: typed('written', { key: text, timestamp, status }),
-  compare: typed('compare', { level: below(leafLevel + 1), digests: listOf(tuple(place, count)) }),
+  compare: typed('compare', { level: below(leafLevel + 1), digests: listOf(tuple(position, count)) }),
   summaries: typed('summaries', {
-    leaves: listOf(place),
+    leaves: listOf(position),
     summaries: listOf(tuple(text, timestamp, count)),
   }),
   versions: typed('versions', { versions: listOf(tuple(text, version)), wanted: listOf(text) }),

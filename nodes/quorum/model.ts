@@ -25,7 +25,7 @@ function claim(values: OptionValues): Claim {
   const { r, w } = quorumsOf(options, level);
   const intersects = r + w > n;
   if (!intersects || sloppy || timestamps === 'wall')
-    return eventual(options, whyEventual(options, intersects));
+    return eventualClaim(options, whyEventual(options, intersects));
   if (readRepair === 'sync') {
     return {
       guarantees: ['linearizable'],
@@ -33,8 +33,8 @@ function claim(values: OptionValues): Claim {
     };
   }
   const because = `every read quorum (${r}) intersects every write quorum (${w}), but reads do not wait for write-back, so a later read may return an older value`;
-  const { guarantees, ...settling } = eventual(options, because);
-  return { ...settling, guarantees: ['regular', ...guarantees] };
+  const { guarantees, ...rest } = eventualClaim(options, because);
+  return { ...rest, guarantees: ['regular', ...guarantees] };
 }
 
 function whyEventual({ timestamps, sloppy, level, r, w, n }: QuorumOptions, intersects: boolean): string {
@@ -52,7 +52,7 @@ const attempts = 3;
  * Every version eventually reaches every replica, given hinted handoff or anti-entropy. Anti-entropy alone is not
  * enough with sloppy quorums, because it misses versions that only stand-ins hold.
  */
-function eventual(options: QuorumOptions, because: string): Claim {
+function eventualClaim(options: QuorumOptions, because: string): Claim {
   const { handoff, sloppy, antiEntropyInterval, handoffInterval } = options;
   const compares = antiEntropyInterval > 0 && !sloppy;
   if (!handoff && !compares) {

@@ -8,7 +8,7 @@ import { HandoffHints } from './handoffHints.ts';
 import { MerkleTree } from './merkle.ts';
 import type { JournalRecord, QuorumProtocol } from './messages.ts';
 import { parseOptions } from './options.ts';
-import { keep, keepHint, type Replica } from './replica.ts';
+import { storeInMemory, hintInMemory, type Replica } from './replica.ts';
 import { Ring } from './ring.ts';
 import { compareVersions } from './timestamps.ts';
 
@@ -56,14 +56,14 @@ function replay(replica: Replica, record: JournalRecord): void {
       return;
     case 'version':
       if (compareVersions(record.version, versions.get(record.key) ?? null) > 0)
-        keep(replica, record.key, record.version);
-      for (const node of record.missing ?? []) keepHint(replica, node, record.key, record.version);
+        storeInMemory(replica, record.key, record.version);
+      for (const node of record.missing ?? []) hintInMemory(replica, node, record.key, record.version);
       return;
     case 'issued':
       issued.set(record.key, record.timestamp);
       return;
     case 'hint':
-      for (const node of record.nodes) keepHint(replica, node, record.key, record.version);
+      for (const node of record.nodes) hintInMemory(replica, node, record.key, record.version);
       return;
     default:
       assertNever(record);

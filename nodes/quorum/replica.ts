@@ -72,23 +72,23 @@ export function store(
   const { rules, versions } = replica;
   const held = versions.get(key) ?? null;
   if (!rules.replaces(version, held, isHandoff)) return 'outdated';
-  keep(replica, key, version);
+  storeInMemory(replica, key, version);
   const journaled = missing.length > 0 && rules.journalsHints;
   const record = rules.versionRecord({ type: 'version', key, version, ...(journaled && { missing }) });
   if (record !== null) persist(replica, record);
-  for (const node of missing) keepHint(replica, node, key, version);
+  for (const node of missing) hintInMemory(replica, node, key, version);
   return 'success';
 }
 
 /** Updates the in-memory version and the Merkle trees, without journaling. */
-export function keep(replica: Replica, key: string, version: Version): void {
+export function storeInMemory(replica: Replica, key: string, version: Version): void {
   const { self, versions, trees, changes } = replica;
   const held = versions.get(key);
   versions.set(key, version);
   changes.push({ type: 'stored', key, timestamp: version.timestamp });
   const replicas = replica.ring.replicas(key);
   if (trees.size === 0 || !replicas.includes(self)) return;
-  if (held === undefined) noteLeaf(replica, key);
+  if (held === undefined) addToLeaf(replica, key);
   const digests = [...(held ? [versionDigest(key, held)] : []), versionDigest(key, version)];
   for (const node of replicas) {
     const tree = trees.get(node);
@@ -96,7 +96,7 @@ export function keep(replica: Replica, key: string, version: Version): void {
   }
 }
 
-function noteLeaf({ leaves }: Replica, key: string): void {
+function addToLeaf({ leaves }: Replica, key: string): void {
   const leaf = leafOf(key);
   const keys = leaves.get(leaf) ?? new Set();
   leaves.set(leaf, keys.add(key));
@@ -104,14 +104,14 @@ function noteLeaf({ leaves }: Replica, key: string): void {
 
 /** Stores and journals a hint for each of `nodes` that does not already have one at least as new. */
 export function hint(replica: Replica, nodes: readonly NodeId[], key: string, version: Version): WriteStatus {
-  const added = nodes.filter((node) => keepHint(replica, node, key, version));
+  const added = nodes.filter((node) => hintInMemory(replica, node, key, version));
   if (added.length === 0) return 'outdated';
   if (replica.rules.journalsHints) persist(replica, { type: 'hint', nodes: added, key, version });
   return 'success';
 }
 
 /** Adds a hint in memory only. Returns whether it was new. */
-export function keepHint(replica: Replica, node: NodeId, key: string, version: Version): boolean {
+export function hintInMemory(replica: Replica, node: NodeId, key: string, version: Version): boolean {
   const { hints, out, options, changes } = replica;
   const wasEmpty = hints.size === 0;
   if (!hints.add(node, key, version)) return false;
@@ -161,7 +161,7 @@ function nextTimestamp(replica: Replica, known: readonly (Timestamp | undefined)
 }
 
 /** The newest version on this node, held as a replica or as a hint. */
-export function newestHere(replica: Replica, key: string): Version | null {
+export function newestLocal(replica: Replica, key: string): Version | null {
   const held = replica.versions.get(key) ?? null;
   const kept = isReplica(replica, replica.self, key) ? null : replica.hints.newestOf(key);
   return compareVersions(held, kept) < 0 ? kept : held;

@@ -31,16 +31,16 @@ export class Ring {
 
   /** All nodes, in order of preference for the key. O(log points). */
   preferenceList(key: string): readonly NodeId[] {
-    return this.lists[this.follower(hash32(key))] ?? [];
+    return this.lists[this.successor(hash32(key))] ?? [];
   }
 
   /** The nodes that hold the key. O(log points). */
   replicas(key: string): readonly NodeId[] {
-    return this.holders[this.follower(hash32(key))] ?? [];
+    return this.holders[this.successor(hash32(key))] ?? [];
   }
 
   /** The index of the first point at or after `point`, wrapping around. */
-  private follower(point: number): number {
+  private successor(point: number): number {
     let [low, high] = [0, this.points.length];
     while (low < high) {
       const middle = (low + high) >>> 1;

@@ -8,7 +8,7 @@ import type { JournalRecord, Version } from './messages.ts';
 import { compareVersions } from './timestamps.ts';
 
 /** The inputs for deciding whether a quorum is reached. */
-export interface Reached {
+export interface QuorumProgress {
   /** The nodes that have responded, including duplicates. */
   readonly answered: readonly NodeId[];
   readonly replicas: number;
@@ -26,28 +26,28 @@ export interface Rules {
   /** Last writer wins: whether the offered version replaces the stored one. */
   replaces(offered: Version, held: Version | null, isHandoff: boolean): boolean;
   /** Lynch & Shvartsman: a writer first queries a quorum for the highest timestamp. */
-  asksHighest: boolean;
+  queriesHighest: boolean;
   /** ABD write-back: a read responds only once a write quorum holds the version that it returns. */
   awaitsRepair: boolean;
   /** The number of responses that count towards the quorum. */
-  count(reached: Reached): number;
+  count(reached: QuorumProgress): number;
   /** The number of responses required. */
-  needed(quorum: number, reached: Reached): number;
+  needed(quorum: number, reached: QuorumProgress): number;
   /** The error for an issued write that missed its quorum. It is indefinite, as the write may still take effect. */
   outcomeOfIssued: Extract<ErrorName, 'timeout' | 'temporarily-unavailable'>;
   /** Dynamo §4.7: which of the differing subtrees to descend into. */
-  differing(places: readonly number[]): readonly number[];
+  differing(positions: readonly number[]): readonly number[];
 }
 
 export const correctRules: Rules = {
   versionRecord: (record) => record,
   journalsHints: true,
   replaces: (offered, held) => compareVersions(offered, held) > 0,
-  asksHighest: true,
+  queriesHighest: true,
   awaitsRepair: true,
   // Count distinct nodes, because messages may be duplicated or retried.
   count: ({ answered }) => new Set(answered).size,
   needed: (quorum) => quorum,
   outcomeOfIssued: 'timeout',
-  differing: (places) => places,
+  differing: (positions) => positions,
 };

@@ -104,7 +104,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'ack-before-commit',
     mistake: 'the leader acknowledges a write as soon as it has appended it',
     revealedBy: 'the linearizable check fails when a leader is partitioned',
-    rules: { answersBeforeCommit: true },
+    rules: { respondsBeforeCommit: true },
   },
   {
     name: 'definite-error-after-append',
@@ -117,7 +117,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'each statement of a request runs in its own transaction (machine=sql)',
     revealedBy: 'the snapshot-isolation check fails as soon as a transfer fails halfway (bank workload)',
     options: { machine: 'sql' },
-    rules: { appliesWhole: false },
+    rules: { appliesAtomically: false },
   },
   {
     name: 'no-request-dedup',
@@ -165,7 +165,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a follower serves a read without getting a read index from the leader (proxy=on)',
     revealedBy: 'the linearizable check fails as soon as a follower lags',
     options: { proxy: 'on' },
-    rules: { followersAskForIndex: false },
+    rules: { followersNeedReadIndex: false },
   },
   {
     name: 'quorum-read-of-commit-index',

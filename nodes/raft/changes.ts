@@ -93,8 +93,8 @@ function catchUp(raft: Raft, leadership: Leadership, change: CatchingUp): void {
   const progress = leadership.followers.get(change.node);
   const nowMs = raft.now.monotonicMs;
   const { electionTimeoutMs } = raft.options;
-  const isSilent = progress === undefined || nowMs - progress.lastAckMs > 4 * electionTimeoutMs;
-  if (isSilent || change.round > catchUpRoundsMax) {
+  const isUnresponsive = progress === undefined || nowMs - progress.lastAckMs > 4 * electionTimeoutMs;
+  if (isUnresponsive || change.round > catchUpRoundsMax) {
     leadership.change = null;
     leadership.followers.delete(change.node);
     raft.out.reply(change.id, unavailable(`${change.node} did not catch up with the log`));

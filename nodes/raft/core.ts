@@ -11,10 +11,10 @@ import { advanceChange, isRemoved } from './changes.ts';
 import { onElectionTimeout, onRequestVote, onTimeoutNow, onVote } from './election.ts';
 import type { Message, RaftProtocol, Request, Status, Timer } from './messages.ts';
 import { quorumValue, type Leadership, type Raft } from './raft.ts';
-import { onAskLogEnd, onLogEnd } from './followerReads.ts';
-import { advanceRounds, answerReads, onAskReadIndex, expireReads } from './reads.ts';
+import { onLogEndRequest, onLogEnd } from './followerReads.ts';
+import { advanceRounds, serveReads, onReadIndexRequest, expireReads } from './reads.ts';
 import { recover } from './recovery.ts';
-import { beginRound, onAppended, receiveEntries, replicate } from './replication.ts';
+import { startRound, onAppended, receiveEntries, replicate } from './replication.ts';
 import { applyCommitted, onRequest } from './requests.ts';
 import { becomeFollower, resetElectionTimer } from './roles.ts';
 import { maybeCompact, onInstallSnapshot, onSnapshotReceived } from './snapshot.ts';
@@ -25,7 +25,7 @@ type FromFollower = Extract<Message, { type: 'appended' | 'snapshot-received' }>
 
 export class RaftCore extends Core<RaftProtocol, Raft> {
   private readonly isRestart: boolean;
-  private shown: Status | null = null;
+  private lastStatus: Status | null = null;
 
   constructor(init: CoreInit<RaftProtocol>) {
     super(recover(init));
@@ -34,7 +34,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
 
   /** Returns the same object until a field changes. Most steps change none. */
   status(): Status {
-    const { state: raft, shown } = this;
+    const { state: raft, lastStatus } = this;
     const status: Status = {
       role: raft.role,
       term: raft.term,
@@ -48,8 +48,8 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
       members: raft.membership.members,
       membersIndex: raft.membership.index,
     };
-    if (shown === null || !isSameStatus(shown, status)) this.shown = status;
-    return this.shown ?? status;
+    if (lastStatus === null || !isSameStatus(lastStatus, status)) this.lastStatus = status;
+    return this.lastStatus ?? status;
   }
 
   protected settle(): void {
@@ -59,7 +59,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
     serveFollowerReads(raft);
     if (raft.leadership !== null) {
       advanceRounds(raft, raft.leadership);
-      answerReads(raft, raft.leadership);
+      serveReads(raft, raft.leadership);
       advanceChange(raft, raft.leadership);
       advanceTransfer(raft, raft.leadership);
       replicate(raft, raft.leadership);
@@ -127,13 +127,13 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
         if (message.term === raft.term) onTimeoutNow(raft);
         return;
       case 'ask-read-index':
-        onAskReadIndex(raft, from, message);
+        onReadIndexRequest(raft, from, message);
         return;
       case 'read-index':
         onReadIndex(raft, message);
         return;
       case 'ask-log-end':
-        onAskLogEnd(raft, from, message);
+        onLogEndRequest(raft, from, message);
         return;
       case 'log-end':
         onLogEnd(raft, from, message);
@@ -149,7 +149,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
   private onLeader(from: NodeId, message: FromLeader): void {
     const raft = this.state;
     if (!raft.rules.acceptsAppend(message.term, raft.term)) {
-      refuseDeposed(raft, from);
+      rejectStaleLeader(raft, from);
       return;
     }
     if (raft.role !== 'follower') becomeFollower(raft, raft.term, from);
@@ -215,7 +215,7 @@ function onHeartbeatTimeout(raft: Raft): void {
   }
   expireReads(raft, leadership);
   for (const progress of leadership.followers.values()) progress.retryProbe();
-  beginRound(raft, leadership);
+  startRound(raft, leadership);
   leadership.heartbeatAtMs = now.monotonicMs;
   raft.out.setTimer('heartbeat', options.heartbeatMs);
 }
@@ -224,7 +224,7 @@ function onHeartbeatTimeout(raft: Raft): void {
  * Sends a deposed leader the current term and nothing else. In particular, it must not echo the round: the sender may
  * since have been elected in the current term, and would count the response towards one of its new rounds.
  */
-function refuseDeposed(raft: Raft, to: NodeId): void {
+function rejectStaleLeader(raft: Raft, to: NodeId): void {
   raft.out.send(to, {
     type: 'appended',
     term: raft.term,

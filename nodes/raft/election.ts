@@ -64,7 +64,7 @@ function maybeWin(raft: Raft): void {
 }
 
 /** Whether this node has heard from a leader (as leader: from a majority) within the minimum election timeout. */
-export function sticksToLeader(raft: Raft): boolean {
+export function hasLeaderContact(raft: Raft): boolean {
   const { now, leadership, options } = raft;
   const since = now.monotonicMs - options.electionTimeoutMs;
   if (leadership === null) return raft.leaderContactMs > since;
@@ -75,7 +75,7 @@ export function sticksToLeader(raft: Raft): boolean {
 
 export function onRequestVote(raft: Raft, from: NodeId, message: RequestVote): void {
   // A node with a current leader ignores the request, and does not even update its term (§4.2.3).
-  const ignored = !message.transfer && sticksToLeader(raft);
+  const ignored = !message.transfer && hasLeaderContact(raft);
   if (!message.preVote && !ignored && message.term > raft.term) becomeFollower(raft, message.term, null);
   const { log } = raft;
   const isUpToDate = raft.rules.isUpToDate(message, { lastIndex: log.lastIndex, lastTerm: log.lastTerm });

@@ -16,7 +16,7 @@
  */
 import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { Query } from '../machines/index.ts';
-import { awaitedBy, queueRead, type Ticket, type WaitingRead } from '../log/followerReads.ts';
+import { pendingReadOf, queueRead, type Ticket, type WaitingRead } from '../log/followerReads.ts';
 import type { Message } from './messages.ts';
 import type { LogEnd, Raft } from './raft.ts';
 
@@ -29,7 +29,7 @@ export function onFollowerRead(raft: Raft, id: RequestId, query: Query): void {
 }
 
 /** Responds to another node's quorum read with the end of this node's log. */
-export function onAskLogEnd(raft: Raft, from: NodeId, { incarnation, ticket }: Ticket): void {
+export function onLogEndRequest(raft: Raft, from: NodeId, { incarnation, ticket }: Ticket): void {
   raft.out.send(from, { type: 'log-end', term: raft.term, incarnation, ticket, ...ownEnd(raft) });
 }
 
@@ -39,7 +39,7 @@ function ownEnd({ rules, log, commitIndex, membership: { members } }: Raft): Log
 }
 
 export function onLogEnd(raft: Raft, from: NodeId, message: Extract<Message, { type: 'log-end' }>): void {
-  const read = awaitedBy(raft, message);
+  const read = pendingReadOf(raft, message);
   if (read === undefined) return;
   read.ends.set(from, message);
   gatherEnds(raft, read, message);

@@ -1,9 +1,9 @@
 /** The HTTP mapping of Raft's client API: the state machine's routes, plus cluster administration. */
 import type { NodeId } from '../kernel/ids.ts';
 import type { MembershipRequests, Route } from '../kernel/model.ts';
-import { members, node } from '../kernel/schemas.ts';
-import type { Json, WireAnswer } from '../kernel/wire.ts';
-import { answerOfResult, redirectAnswer } from '../machines/http.ts';
+import { objectOf, node } from '../kernel/schemas.ts';
+import type { Json, WireResponse } from '../kernel/wire.ts';
+import { responseOfResult, redirectResponse } from '../machines/http.ts';
 import { machineRoutes, routesOfMachine, type MachineName } from '../machines/index.ts';
 import type { RaftProtocol, Response } from './messages.ts';
 
@@ -15,7 +15,7 @@ const adminRoutes: readonly Route<RaftProtocol>[] = [
   {
     method: 'POST',
     path: '/members/add',
-    schema: members({ node }),
+    schema: objectOf({ node }),
     meaning: 'adds a running node to the cluster, once it has caught up',
     example: { path: '/members/add', body: { node: 'n6' } },
     toRequest: ({ body }) => ({ type: 'add-member', node: fields(body).node }),
@@ -23,7 +23,7 @@ const adminRoutes: readonly Route<RaftProtocol>[] = [
   {
     method: 'POST',
     path: '/members/remove',
-    schema: members({ node }),
+    schema: objectOf({ node }),
     meaning: 'removes a node from the cluster; a removed leader steps down',
     example: { path: '/members/remove', body: { node: 'n2' } },
     toRequest: ({ body }) => ({ type: 'remove-member', node: fields(body).node }),
@@ -31,7 +31,7 @@ const adminRoutes: readonly Route<RaftProtocol>[] = [
   {
     method: 'POST',
     path: '/transfer',
-    schema: members({ to: node }),
+    schema: objectOf({ to: node }),
     meaning: 'transfers leadership',
     example: { path: '/transfer', body: { to: 'n2' } },
     toRequest: ({ body }) => ({ type: 'transfer', to: fields(body).to }),
@@ -53,15 +53,15 @@ export function servedRoutes(machine: MachineName): readonly Route<RaftProtocol>
 }
 
 /** 200 with the result, or the status of the error. */
-export function toAnswer(response: Response): WireAnswer {
+export function toAnswer(response: Response): WireResponse {
   switch (response.type) {
     case 'members':
       return { status: 200, body: { status: 'success', members: response.members } };
     case 'transferred':
       return { status: 200, body: { status: 'success', leader: response.leader } };
     case 'not-leader':
-      return redirectAnswer(response.leader);
+      return redirectResponse(response.leader);
     default:
-      return answerOfResult(response);
+      return responseOfResult(response);
   }
 }

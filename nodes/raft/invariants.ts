@@ -8,10 +8,10 @@ import * as safety from '../log/safety.ts';
 import { describeEntry } from './describe.ts';
 import type { Entry, RaftProtocol, Status } from './messages.ts';
 
-const words: safety.Wording<Entry> = { term: 'term', committed: 'committed', entry: describeEntry };
+const terms: safety.Terminology<Entry> = { term: 'term', committed: 'committed', entry: describeEntry };
 
 /** Adapts a generic log observer to Raft's status. */
-function ofLog(observe: safety.Observe<safety.Shown<Entry>>): safety.Observe<Released<Status>> {
+function fromLogObserver(observe: safety.Observe<safety.LogStatus<Entry>>): safety.Observe<Released<Status>> {
   return ({ node, incarnation, status: { role, term, log, commitIndex } }) =>
     observe({ node, incarnation, isLeader: role === 'leader', term, log, committedIndex: commitIndex });
 }
@@ -21,31 +21,31 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     name: 'election-safety',
     source: 'Ongaro §3.2, §3.4',
     meaning: 'at most one leader is elected in a term',
-    observer: () => ofLog(safety.oneLeaderPerTerm(words)),
+    observer: () => fromLogObserver(safety.oneLeaderPerTerm(terms)),
   },
   {
     name: 'leader-append-only',
     source: 'Ongaro §3.2, §3.5',
     meaning: 'a leader never overwrites or deletes entries in its log',
-    observer: () => ofLog(safety.leaderAppendsOnly(words)),
+    observer: () => fromLogObserver(safety.leaderAppendsOnly(terms)),
   },
   {
     name: 'log-matching',
     source: 'Ongaro §3.2, §3.5',
     meaning: 'if two logs have an entry with the same index and term, they are identical up to that entry',
-    observer: () => ofLog(safety.logMatching(words)),
+    observer: () => fromLogObserver(safety.logMatching(terms)),
   },
   {
     name: 'leader-completeness',
     source: 'Ongaro §3.2, §3.6.3',
     meaning: 'a committed entry is in the log of every leader of a later term',
-    observer: () => ofLog(safety.leaderHasCommitted(words)),
+    observer: () => fromLogObserver(safety.leaderHasCommitted(terms)),
   },
   {
     name: 'state-machine-safety',
     source: 'Ongaro §3.2, §3.6.3',
     meaning: 'no two nodes commit different entries at the same index',
-    observer: () => ofLog(safety.committedAgree(words)),
+    observer: () => fromLogObserver(safety.committedAgree(terms)),
   },
   {
     name: 'monotonic-commit',
@@ -53,12 +53,12 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     meaning:
       'the commit index stays within the log, and decreases only when a restart resets it to the last persisted value',
     observer: () => {
-      const compare = safety.sinceBefore<Released<Status>>((current, previous) => {
+      const compare = safety.withPrevious<Released<Status>>((current, previous) => {
         const [now, before] = [current.status, previous.status];
-        const isSameLife = current.incarnation === previous.incarnation;
-        const bound = isSameLife ? before.commitIndex : before.journaledCommitIndex;
+        const isSameIncarnation = current.incarnation === previous.incarnation;
+        const bound = isSameIncarnation ? before.commitIndex : before.journaledCommitIndex;
         if (now.commitIndex >= bound) return null;
-        const when = isSameLife ? '' : ' across a restart';
+        const when = isSameIncarnation ? '' : ' across a restart';
         return `the commit index of ${current.node} went back from ${bound} to ${now.commitIndex}${when}`;
       });
       return (released) => {
@@ -75,7 +75,7 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     source: 'Ongaro §3.4, §3.8',
     meaning: 'a node votes at most once per term, and its term and vote survive a restart',
     observer: () =>
-      safety.sinceBefore<Released<Status>>(({ node, status: now }, { status: before }) => {
+      safety.withPrevious<Released<Status>>(({ node, status: now }, { status: before }) => {
         if (now.term < before.term) return `${node} went back from term ${before.term} to ${now.term}`;
         if (now.term > before.term || before.votedFor === null || now.votedFor === before.votedFor)
           return null;
@@ -87,6 +87,6 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     name: 'durable-log',
     source: 'Ongaro §3.8',
     meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
-    observer: () => ofLog(safety.durableLog()),
+    observer: () => fromLogObserver(safety.durableLog()),
   },
 ];

@@ -5,7 +5,7 @@ import {
   count,
   flag,
   listOf,
-  members,
+  objectOf,
   node,
   oneOfTypes,
   orNull,
@@ -21,9 +21,9 @@ const command = oneOfTypes(
   typed('operation', { operation }, { serial }),
   typed('members', { members: listOf(node) }),
 );
-const entry = members({ term: count, index: count, command });
+const entry = objectOf({ term: count, index: count, command });
 
-const answered = { term: count, round: count };
+const responseFields = { term: count, round: count };
 
 export const messageSchemas: MessageSchemas<Message> = {
   'request-vote': typed('request-vote', {
@@ -44,9 +44,9 @@ export const messageSchemas: MessageSchemas<Message> = {
   }),
   appended: choice(
     { properties: { success: { const: true } } },
-    typed('appended', { ...answered, success: { const: true }, matchIndex: count }),
+    typed('appended', { ...responseFields, success: { const: true }, matchIndex: count }),
     typed('appended', {
-      ...answered,
+      ...responseFields,
       success: { const: false },
       previousIndex: count,
       conflictIndex: count,
@@ -63,7 +63,7 @@ export const messageSchemas: MessageSchemas<Message> = {
     done: flag,
   }),
   'snapshot-received': typed('snapshot-received', {
-    ...answered,
+    ...responseFields,
     lastIndex: count,
     offset: count,
     installed: flag,

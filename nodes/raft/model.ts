@@ -1,7 +1,7 @@
 /** Raft's model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
 import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
-import { keptByOneLog, localReadsClaim, logModel, logSettling } from '../log/model.ts';
+import { logGuarantees, localReadsClaim, logModel, logConvergence } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { RaftCore } from './core.ts';
 import { describe } from './describe.ts';
@@ -31,7 +31,7 @@ function claimBehindProxies(options: RaftOptions): Claim {
         'every write goes through the log, and a node serves a read only after applying up to a read index confirmed by the leader',
     };
   }
-  return localReadsClaim(true, logSettling(options.electionTimeoutMs, options.heartbeatMs));
+  return localReadsClaim(true, logConvergence(options.electionTimeoutMs, options.heartbeatMs));
 }
 
 function claim(values: OptionValues): Claim {
@@ -51,13 +51,13 @@ function claim(values: OptionValues): Claim {
       };
     case 'leader':
       return {
-        guarantees: ['sequential', 'ccv', ...keptByOneLog],
+        guarantees: ['sequential', 'ccv', ...logGuarantees],
         because:
           'a deposed leader may serve stale reads, but a client that stays on one node sees the log in order',
         sessions: 'one-node',
       };
     case 'follower':
-      return localReadsClaim(false, logSettling(options.electionTimeoutMs, options.heartbeatMs));
+      return localReadsClaim(false, logConvergence(options.electionTimeoutMs, options.heartbeatMs));
   }
 }
 

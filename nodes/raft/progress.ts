@@ -17,7 +17,7 @@ export class Progress {
   /** The last index of each unacknowledged message, in the order in which they were sent. */
   private inFlight: Index[] = [];
   private mode: 'probe' | 'replicate' = 'probe';
-  private probeIsOut = false;
+  private isProbeInFlight = false;
   /** The snapshot being sent, if the follower needs one. */
   outgoing: OutgoingSnapshot | null = null;
   /** The latest heartbeat round that was sent, and the latest that was acknowledged. */
@@ -41,15 +41,15 @@ export class Progress {
   }
 
   /** Whether a message with entries may be sent now. */
-  get mayCarryEntries(): boolean {
-    return this.mode === 'probe' ? !this.probeIsOut : this.inFlight.length < inFlightMax;
+  get maySendEntries(): boolean {
+    return this.mode === 'probe' ? !this.isProbeInFlight : this.inFlight.length < inFlightMax;
   }
 
   /** Records that `count` entries starting at `next` were sent. */
   sent(count: number): void {
-    assert(this.mayCarryEntries, 'the window of unacknowledged entries is full');
+    assert(this.maySendEntries, 'the window of unacknowledged entries is full');
     if (this.mode === 'probe') {
-      this.probeIsOut = true;
+      this.isProbeInFlight = true;
       return;
     }
     this.nextIndex += count;
@@ -72,7 +72,7 @@ export class Progress {
     if (previousIndex <= this.matchIndex) return false;
     if (this.mode === 'probe' && previousIndex !== this.nextIndex - 1) return false;
     this.mode = 'probe';
-    this.probeIsOut = false;
+    this.isProbeInFlight = false;
     this.inFlight = [];
     this.nextIndex = Math.max(this.matchIndex + 1, Math.min(previousIndex, possibleMatch + 1));
     assert(this.matchIndex < this.nextIndex, 'match < next');
@@ -81,14 +81,14 @@ export class Progress {
 
   /** Called on every heartbeat, because the probe may have been lost. */
   retryProbe(): void {
-    this.probeIsOut = false;
+    this.isProbeInFlight = false;
   }
 
   /** Records that the follower has installed the snapshot that ends at `index`. */
   installed(index: Index): void {
     this.outgoing = null;
     this.mode = 'probe';
-    this.probeIsOut = false;
+    this.isProbeInFlight = false;
     this.matchIndex = Math.max(this.matchIndex, index);
     this.nextIndex = this.matchIndex + 1;
   }

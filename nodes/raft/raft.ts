@@ -6,7 +6,7 @@ import type { NodeId, RequestId } from '../kernel/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import type { Prng } from '../kernel/prng.ts';
 import type { Now } from '../kernel/protocol.ts';
-import { reachedBy } from '../kernel/quorum.ts';
+import { highestReachedBy } from '../kernel/quorum.ts';
 import type { Log } from '../log/log.ts';
 import type { LeaderRead, Rounds } from '../log/leaderReads.ts';
 import type { WaitingReads } from '../log/followerReads.ts';
@@ -110,7 +110,7 @@ export function journalCommit(raft: Raft): void {
 /** The highest value that a majority of the current configuration has reached. */
 export function quorumValue(raft: Raft, valueOf: (member: NodeId) => number): number {
   const { members } = raft.membership;
-  return reachedBy(raft.rules.quorumOf(members.length), members.map(valueOf));
+  return highestReachedBy(raft.rules.quorumOf(members.length), members.map(valueOf));
 }
 
 /** The term of the last committed entry. Until it is the leader's term, the commit index may be stale (§6.4). */

@@ -31,9 +31,9 @@ import {
   type Raft,
   type WaitingRead,
 } from './raft.ts';
-import { beginRound } from './replication.ts';
+import { startRound } from './replication.ts';
 
-type Ticketed = Extract<Message, { type: 'ask-read-index' }>;
+type ReadIndexRequest = Extract<Message, { type: 'ask-read-index' }>;
 
 export function onQuery(raft: Raft, id: RequestId, query: Query): void {
   const isLocal = raft.options.reads === 'follower';
@@ -47,7 +47,11 @@ export function onQuery(raft: Raft, id: RequestId, query: Query): void {
 }
 
 /** Handles a follower's request for a read index. */
-export function onAskReadIndex(raft: Raft, node: NodeId, { incarnation, ticket }: Ticketed): void {
+export function onReadIndexRequest(
+  raft: Raft,
+  node: NodeId,
+  { incarnation, ticket }: ReadIndexRequest,
+): void {
   const reader = { kind: 'node', node, incarnation, ticket } as const;
   if (raft.leadership === null) sendReadIndex(raft, reader, null);
   else addRead(raft, raft.leadership, reader);
@@ -60,7 +64,7 @@ function addRead(raft: Raft, leadership: Leadership, reader: Reader): void {
     ? rules.roundOfRead(leadership.round, leadership.confirmedRound)
     : 0;
   leadership.reads.push({ reader, sinceMs: now.monotonicMs, round, readIndex: null });
-  answerReads(raft, leadership);
+  serveReads(raft, leadership);
 }
 
 function needsRound(raft: Raft, leadership: Leadership): boolean {
@@ -77,7 +81,7 @@ function needsRound(raft: Raft, leadership: Leadership): boolean {
 export function advanceRounds(raft: Raft, leadership: Leadership): void {
   confirmRounds(raft, leadership);
   if (!isRoundDue(leadership)) return;
-  beginRound(raft, leadership);
+  startRound(raft, leadership);
   // A leader that is a majority by itself gets no responses, so confirm the round now.
   confirmRounds(raft, leadership);
 }
@@ -91,10 +95,10 @@ function confirmRounds(raft: Raft, leadership: Leadership): void {
   const sentAtMs = openRounds.findLast(({ round }) => round <= confirmed)?.sentAtMs;
   assert(sentAtMs !== undefined, 'a round is open until it is confirmed');
   leadership.openRounds = openRounds.filter(({ round }) => round > confirmed);
-  prolongLease(raft, leadership, sentAtMs);
+  extendLease(raft, leadership, sentAtMs);
 }
 
-function prolongLease(raft: Raft, leadership: Leadership, sentAtMs: number): void {
+function extendLease(raft: Raft, leadership: Leadership, sentAtMs: number): void {
   if (leadership.leaseEnded) return;
   const { rules, now, options } = raft;
   const startMs = rules.leaseStartMs(sentAtMs, now.monotonicMs);
@@ -109,14 +113,14 @@ export function endLease(raft: Raft, leadership: Leadership): void {
 }
 
 /** Serves the reads whose round is confirmed and whose read index is applied. */
-export function answerReads(raft: Raft, leadership: Leadership): void {
+export function serveReads(raft: Raft, leadership: Leadership): void {
   if (leadership.reads.length === 0) return;
   if (!raft.rules.mayServeReads(committedTerm(raft), raft.term)) return;
   const waiting: WaitingRead[] = [];
   for (const read of leadership.reads) {
     read.readIndex ??= raft.commitIndex;
     if (read.round <= leadership.confirmedRound && read.readIndex <= raft.appliedIndex) {
-      answerReader(raft, read.reader, read.readIndex);
+      serveReader(raft, read.reader, read.readIndex);
       if (read.round > 0) raft.out.probe('read-index-confirmed');
     } else {
       waiting.push(read);
@@ -125,7 +129,7 @@ export function answerReads(raft: Raft, leadership: Leadership): void {
   leadership.reads = waiting;
 }
 
-function answerReader(raft: Raft, reader: Reader, readIndex: Index): void {
+function serveReader(raft: Raft, reader: Reader, readIndex: Index): void {
   if (reader.kind === 'client') raft.out.reply(reader.id, raft.machine.query(reader.query));
   else sendReadIndex(raft, reader, readIndex);
 }
@@ -140,7 +144,7 @@ function rejectReader(raft: Raft, reader: Reader, error: Response): void {
 }
 
 /** Rejects pending reads when the leader steps down. Clients must retry at the next leader. */
-export function leaveReaders(raft: Raft, { reads }: Leadership): void {
+export function rejectPendingReads(raft: Raft, { reads }: Leadership): void {
   for (const { reader } of reads) rejectReader(raft, reader, notLeader(raft));
 }
 

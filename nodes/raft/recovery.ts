@@ -4,7 +4,7 @@ import { nodeNumber, type NodeId } from '../kernel/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
 import { Log } from '../log/log.ts';
-import { noWaitingReads } from '../log/followerReads.ts';
+import { createWaitingReads } from '../log/followerReads.ts';
 import { createMachine } from '../machines/index.ts';
 import { Sessions } from '../machines/sessions.ts';
 import { rulesOf } from './bugs.ts';
@@ -44,12 +44,12 @@ export function recover(init: CoreInit<RaftProtocol>): Raft {
     leader: null,
     commitIndex: 0,
     appliedIndex: 0,
-    machine: createMachine({ name: options.machine, isAtomic: rules.appliesWhole }, null),
+    machine: createMachine({ name: options.machine, isAtomic: rules.appliesAtomically }, null),
     sessions: new Sessions(options.sessionLimit),
     votes: new Set(),
     leaderContactMs: Number.NEGATIVE_INFINITY,
     incoming: null,
-    followerReads: noWaitingReads(init.incarnation ?? 1),
+    followerReads: createWaitingReads(init.incarnation ?? 1),
     transferClient: null,
     leadership: null,
   };

@@ -17,12 +17,12 @@ const batchEntriesMax = 512;
 const batchCharactersMax = 1024 * 1024;
 
 /** How many consecutive heartbeats may be skipped. Heartbeats also retry lost messages and renew the lease. */
-const sparedMax = 2;
+const skippedHeartbeatsMax = 2;
 
 /**
  * Starts a heartbeat round. Once confirmed, the round proves that this node was still leader at this moment (§6.4).
  */
-export function beginRound(raft: Raft, leadership: Leadership): void {
+export function startRound(raft: Raft, leadership: Leadership): void {
   leadership.round++;
   leadership.openRounds.push({ round: leadership.round, sentAtMs: raft.now.monotonicMs });
 }
@@ -30,21 +30,21 @@ export function beginRound(raft: Raft, leadership: Leadership): void {
 /** Sends each follower its missing entries, as far as the window allows, and always the latest round. */
 export function replicate(raft: Raft, leadership: Leadership): void {
   const { followers } = leadership;
-  let heard = 0;
+  let contacted = 0;
   for (const [follower, progress] of followers) {
     if (raft.log.termAt(progress.next - 1) === null) {
       sendSnapshot(raft, leadership, follower, progress);
     } else {
       progress.outgoing = null;
-      if (sendEntries(raft, leadership, follower, progress)) heard++;
+      if (sendEntries(raft, leadership, follower, progress)) contacted++;
     }
   }
-  if (heard > 0 && heard === followers.size) putOffHeartbeat(raft, leadership);
+  if (contacted > 0 && contacted === followers.size) postponeHeartbeat(raft, leadership);
 }
 
 /** Postpones the heartbeat, which is needed only while followers receive no other messages (§3.4). */
-function putOffHeartbeat({ options, now, out }: Raft, { heartbeatAtMs }: Leadership): void {
-  const latestMs = heartbeatAtMs + (sparedMax + 1) * options.heartbeatMs;
+function postponeHeartbeat({ options, now, out }: Raft, { heartbeatAtMs }: Leadership): void {
+  const latestMs = heartbeatAtMs + (skippedHeartbeatsMax + 1) * options.heartbeatMs;
   out.setTimer('heartbeat', Math.max(0, Math.min(options.heartbeatMs, latestMs - now.monotonicMs)));
 }
 
@@ -53,7 +53,7 @@ function sendEntries(raft: Raft, leadership: Leadership, follower: NodeId, progr
   const { log } = raft;
   let isSent = false;
   // A backlog takes several messages. Usually there is at most one.
-  while (progress.next <= log.lastIndex && progress.mayCarryEntries) {
+  while (progress.next <= log.lastIndex && progress.maySendEntries) {
     const previousIndex = progress.next - 1;
     const entries = withinBatch(log.slice(progress.next, batchEntriesMax));
     progress.sent(entries.length);
@@ -66,13 +66,13 @@ function sendEntries(raft: Raft, leadership: Leadership, follower: NodeId, progr
 }
 
 /** Caches the length of each entry's JSON. */
-const measured = new WeakMap<Entry, number>();
+const entryLengths = new WeakMap<Entry, number>();
 
 function charactersOf(entry: Entry): number {
-  const known = measured.get(entry);
+  const known = entryLengths.get(entry);
   if (known !== undefined) return known;
   const characters = JSON.stringify(entry).length;
-  measured.set(entry, characters);
+  entryLengths.set(entry, characters);
   return characters;
 }
 

@@ -14,10 +14,10 @@ import { onTransferRequest } from './transfer.ts';
 export function onRequest(raft: Raft, id: RequestId, request: Request): void {
   switch (request.type) {
     case 'query':
-      if (!refuses(raft, id, request.query)) onQuery(raft, id, request.query);
+      if (!rejectIfInvalid(raft, id, request.query)) onQuery(raft, id, request.query);
       return;
     case 'operation':
-      if (!refuses(raft, id, request.operation)) propose(raft, id, request);
+      if (!rejectIfInvalid(raft, id, request.operation)) propose(raft, id, request);
       return;
     case 'add-member':
       onChangeRequest(raft, id, 'add', request.node);
@@ -37,10 +37,10 @@ export function onRequest(raft: Raft, id: RequestId, request: Request): void {
 }
 
 /** Rejects a request that the state machine does not accept. Returns true if it did so. */
-function refuses(raft: Raft, id: RequestId, asked: Operation | Query): boolean {
-  const refusal = raft.machine.refusal(asked);
-  if (refusal !== null) raft.out.reply(id, refusal);
-  return refusal !== null;
+function rejectIfInvalid(raft: Raft, id: RequestId, request: Operation | Query): boolean {
+  const rejection = raft.machine.refusal(request);
+  if (rejection !== null) raft.out.reply(id, rejection);
+  return rejection !== null;
 }
 
 /** Appends a client's operation to the leader's log. The client waits until the entry is applied (§3.5). */
@@ -56,7 +56,7 @@ function propose(raft: Raft, id: RequestId, command: Extract<Request, { type: 'o
   }
   const index = log.lastIndex + 1;
   appendEntries(raft, [{ term: raft.term, index, command }]);
-  const early = rules.answersBeforeCommit ? raft.machine.preview(command.operation) : null;
+  const early = rules.respondsBeforeCommit ? raft.machine.preview(command.operation) : null;
   if (early !== null && early.type !== 'refused') raft.out.reply(id, early);
   else leadership.pending.set(index, id);
 }

@@ -11,7 +11,7 @@ import { unavailable } from '../machines/machine.ts';
 import type { Term } from './messages.ts';
 import { Progress } from './progress.ts';
 import { appendEntries, setHardState, type Leadership, type Raft } from './raft.ts';
-import { leaveReaders } from './reads.ts';
+import { rejectPendingReads } from './reads.ts';
 
 /** Restarts the election timer with a new random timeout, so that split votes do not repeat (§3.4). */
 export function resetElectionTimer(raft: Raft): void {
@@ -32,11 +32,11 @@ export function becomeFollower(raft: Raft, term: Term, leader: NodeId | null): v
   raft.out.probe('leader-stepped-down');
   raft.out.cancelTimer('heartbeat');
   resetElectionTimer(raft);
-  leaveClients(raft, leadership);
+  failPendingRequests(raft, leadership);
 }
 
 /** Responds to all pending requests when the leader steps down. */
-function leaveClients(raft: Raft, leadership: Leadership): void {
+function failPendingRequests(raft: Raft, leadership: Leadership): void {
   // The entries may already be on other nodes, so the next leader may or may not commit them.
   const error = raft.rules.outcomeAfterStepDown;
   for (const id of leadership.pending.values()) {
@@ -46,7 +46,7 @@ function leaveClients(raft: Raft, leadership: Leadership): void {
       why: 'the leader stepped down before the entry was committed',
     });
   }
-  leaveReaders(raft, leadership);
+  rejectPendingReads(raft, leadership);
   const { change } = leadership;
   if (change?.phase === 'catching-up') {
     raft.out.reply(change.id, unavailable('the leader stepped down'));

@@ -64,9 +64,9 @@ export interface Rules {
   commitsByCount(entryTerm: Term | null, term: Term): boolean;
 
   /** §3.5: must be false, because the leader responds only after applying the entry. */
-  answersBeforeCommit: boolean;
+  respondsBeforeCommit: boolean;
   /** An operation is applied atomically (machine=sql). */
-  appliesWhole: boolean;
+  appliesAtomically: boolean;
   /** §6.3: a duplicate request gets its saved response and is not applied again. */
   deduplicates: boolean;
   /** The error for pending writes when the leader steps down. It is indefinite: another leader may commit them. */
@@ -79,7 +79,7 @@ export interface Rules {
   /** §6.4: a leader's commit index may be stale until it has committed an entry of its own term. */
   mayServeReads(committedTerm: Term | null, term: Term): boolean;
   /** §6.4: a follower gets a read index from the leader before serving a read (`proxyReads=follower`). */
-  followersAskForIndex: boolean;
+  followersNeedReadIndex: boolean;
   /** `proxyReads=quorum`: the index to report. It must cover committed entries not yet known to be committed. */
   endForReads(lastIndex: Index, commitIndex: Index): Index;
   /** §6.4.1: the lease starts when the round was sent, because followers received it no earlier. */
@@ -123,15 +123,15 @@ export const correctRules: Rules = {
   matchOfAcknowledgement: (matchIndex) => matchIndex,
   commitsByCount: (entryTerm, term) => entryTerm === term,
 
-  answersBeforeCommit: false,
-  appliesWhole: true,
+  respondsBeforeCommit: false,
+  appliesAtomically: true,
   deduplicates: true,
   outcomeAfterStepDown: 'timeout',
 
   confirmsReads: true,
   roundOfRead: (latestRound) => latestRound + 1,
   mayServeReads: (committedTerm, term) => committedTerm === term,
-  followersAskForIndex: true,
+  followersNeedReadIndex: true,
   endForReads: (lastIndex) => lastIndex,
   leaseStartMs: (sentAtMs) => sentAtMs,
   leaseDurationMs: (electionTimeoutMs) => (1 - clockDriftRatio) * electionTimeoutMs,

@@ -142,7 +142,7 @@ export function restoreSnapshot(raft: Raft, snapshot: Snapshot): void {
   raft.snapshot = snapshot;
   raft.membership = new Membership(snapshot.members, snapshot.index);
   const { rules, options } = raft;
-  raft.machine = createMachine({ name: options.machine, isAtomic: rules.appliesWhole }, snapshot.state);
+  raft.machine = createMachine({ name: options.machine, isAtomic: rules.appliesAtomically }, snapshot.state);
   raft.sessions = new Sessions(raft.options.sessionLimit, snapshot.sessions);
   raft.commitIndex = snapshot.index;
   raft.appliedIndex = snapshot.index;

@@ -24,13 +24,13 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
   const linesOf = (pointOf: (step: Step) => Line['points']): Line[] =>
     subjects.map((subject) => ({ subject, points: stepsOf(subject, mode).flatMap(pointOf) }));
   const clients = [...new Set(steps.map((step) => step.clients))].sort((a, b) => a - b);
-  const most = Math.max(...steps.map(({ perSecond }) => perSecond));
+  const maxPerSecond = Math.max(...steps.map(({ perSecond }) => perSecond));
   const times = steps.flatMap(({ p50 }) => (p50 !== null && p50 > 0 ? [p50] : []));
   const x = scaleLog([clients[0] ?? 1, Math.max(2, clients.at(-1) ?? 2)], [0, linesWidth(subjects)]);
   const xName = 'concurrent clients';
-  const ticked = clients.filter((_, at) => clients.length <= ticksMax || at % 2 === 0);
-  const xTicks = ticked.map((number) => ({ at: x(number), text: String(number) }));
-  const yRate = scaleLinear([0, most * 1.05], [plotHeight, 0]);
+  const tickValues = clients.filter((_, at) => clients.length <= ticksMax || at % 2 === 0);
+  const xTicks = tickValues.map((number) => ({ at: x(number), text: String(number) }));
+  const yRate = scaleLinear([0, maxPerSecond * 1.05], [plotHeight, 0]);
   const yTime = scaleLog([Math.min(...times) / 1.2, Math.max(...times) * 1.2], [plotHeight, 0]);
   return (
     <section id="capacity">

@@ -86,13 +86,13 @@ export interface Label {
   readonly className: string;
 }
 
-const pitch = 14;
+const labelPitch = 14;
 
 /** Moves overlapping labels apart, keeping their order and staying as close to their positions as possible. */
-export function apart<L extends Label>(labels: readonly L[], height: number = plotHeight): L[] {
+export function spreadLabels<L extends Label>(labels: readonly L[], height: number = plotHeight): L[] {
   const sorted = [...labels].sort((a, b) => a.y - b.y);
   let above = -Infinity;
-  const down = sorted.map((label) => ({ ...label, y: (above = Math.max(label.y, above + pitch)) }));
-  let below = height + pitch;
-  return down.reverse().map((label) => ({ ...label, y: (below = Math.min(label.y, below - pitch)) }));
+  const down = sorted.map((label) => ({ ...label, y: (above = Math.max(label.y, above + labelPitch)) }));
+  let below = height + labelPitch;
+  return down.reverse().map((label) => ({ ...label, y: (below = Math.min(label.y, below - labelPitch)) }));
 }

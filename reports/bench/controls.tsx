@@ -4,8 +4,8 @@
  */
 import type { JSX } from 'preact';
 import { milliseconds } from '../data/format.ts';
-import { linearizableInWords, whenNodeDown } from './figures.ts';
-import { ranked, readPercents, stalenesses, survivedBy, type Requirements } from './requirements.ts';
+import { describeLinearizability, describeNodeDown } from './metrics.ts';
+import { ranked, readPercents, stalenesses, failuresSurvivedBy, type Requirements } from './requirements.ts';
 import { Table } from './table.tsx';
 import type { BenchView, SubjectView } from './view.ts';
 
@@ -16,7 +16,7 @@ function choicesOf(subjects: readonly SubjectView[]): {
   readonly [Name in keyof Requirements]: readonly Requirements[Name][];
 } {
   const hasProbes = subjects.some(({ measured }) => measured?.staleness);
-  const failures = new Set([0, 1, ...subjects.map(survivedBy)]);
+  const failures = new Set([0, 1, ...subjects.map(failuresSurvivedBy)]);
   return {
     readPercent: readPercents,
     failures: [...failures].sort((a, b) => a - b),
@@ -54,7 +54,7 @@ export function Controls({ view: { subjects } }: { readonly view: BenchView }): 
         name="failures"
         legend="Node failures to survive"
         values={choices.failures}
-        initial={subjects.some((subject) => survivedBy(subject) > 0) ? 1 : 0}
+        initial={subjects.some((subject) => failuresSurvivedBy(subject) > 0) ? 1 : 0}
         label={String}
       />
       <Control
@@ -130,8 +130,8 @@ function Result({
               <td>{milliseconds(subject.meanMs)}</td>
               <td>{milliseconds(subject.load?.read.response.at.p50)}</td>
               <td>{milliseconds(subject.load?.write.response.at.p50)}</td>
-              <td>{whenNodeDown(subject)}</td>
-              <td>{linearizableInWords(subject)}</td>
+              <td>{describeNodeDown(subject)}</td>
+              <td>{describeLinearizability(subject)}</td>
             </tr>
           ))}
         </Table>

@@ -53,7 +53,7 @@ export function Failures({ subjects }: { readonly subjects: readonly SubjectView
                       </td>
                     ))}
                     <td>{share(failure.goodput)}</td>
-                    <td>{recoveryInWords(failure.recoveredMs)}</td>
+                    <td>{formatRecovery(failure.recoveredMs)}</td>
                   </tr>
                 ))}
             </Table>
@@ -64,7 +64,7 @@ export function Failures({ subjects }: { readonly subjects: readonly SubjectView
   );
 }
 
-function recoveryInWords(recoveredMs: number | null): string {
+function formatRecovery(recoveredMs: number | null): string {
   if (recoveredMs === null) return 'did not recover';
   return recoveredMs === 0 ? 'immediate' : milliseconds(recoveredMs);
 }

@@ -62,17 +62,17 @@ function summaryOf(points: readonly Point[]): string {
     predicted === null ? [] : [{ ...point, predicted, apart: Math.abs(point.fresh - predicted) }],
   );
   const [first, ...others] = compared;
-  const dots = 'Dots are measurements, with 95 % confidence intervals.';
-  if (!first) return `${dots} Lines connect them.`;
-  const joined =
+  const dotsNote = 'Dots are measurements, with 95 % confidence intervals.';
+  if (!first) return `${dotsNote} Lines connect them.`;
+  const joinedNote =
     compared.length < points.length ? ' Where there is no prediction, a line simply joins the dots.' : '';
   const widest = others.reduce((a, b) => (b.apart > a.apart ? b : a), first);
-  const lines = `${dots} Lines are predictions from the network latencies.${joined}`;
+  const lines = `${dotsNote} Lines are predictions from the network latencies.${joinedNote}`;
   if (widest.apart < 0.0005) return `${lines} Measurements and predictions agree.`;
   // Only repair can make reads fresher than the latencies predict.
-  const repaired =
+  const repairNote =
     widest.fresh - widest.predicted > 0.02
       ? ' The prediction ignores repair mechanisms, which make reads fresher.'
       : '';
-  return `${lines} The largest gap is ${(100 * widest.apart).toFixed(1)} percentage points (${widest.subject.name} after ${widest.afterMs} ms: ${share(widest.fresh)}, predicted ${share(widest.predicted)}).${repaired}`;
+  return `${lines} The largest gap is ${(100 * widest.apart).toFixed(1)} percentage points (${widest.subject.name} after ${widest.afterMs} ms: ${share(widest.fresh)}, predicted ${share(widest.predicted)}).${repairNote}`;
 }

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { stoppedBy, worstNodeDown } from '../../harness/contract/benchFindings.ts';
 import { milliseconds } from '../data/format.ts';
-import { at, type Plane } from './planes.ts';
+import { subjectAt, type Plane } from './planes.ts';
 import type { SubjectView } from './view.ts';
 
 export const protocolTitles = {
@@ -36,7 +36,7 @@ export function Lesson({
 function OneRound({ plane }: { readonly plane: Plane }): JSX.Element {
   const { n } = plane;
   const majority = Math.floor(n / 2) + 1;
-  const [readOne, balanced] = [at(plane, 1, n), at(plane, majority, majority)];
+  const [readOne, balanced] = [subjectAt(plane, 1, n), subjectAt(plane, majority, majority)];
   return (
     <p>
       A read waits for r replicas and a write for w, so a quorum that is small on one side must be large on
@@ -46,7 +46,7 @@ function OneRound({ plane }: { readonly plane: Plane }): JSX.Element {
           <b>r=1 w={n} buys</b> fresh reads in {median(readOne, 'read')}, against {median(balanced, 'read')}{' '}
           with majorities. <b>The cost:</b> writes take {median(readOne, 'write')} instead of{' '}
           {median(balanced, 'write')}
-          {stopped(readOne).includes('writes') && ', and fail when one node is down'}.
+          {unavailableKinds(readOne).includes('writes') && ', and fail when one node is down'}.
         </>
       )}
     </p>
@@ -56,8 +56,8 @@ function OneRound({ plane }: { readonly plane: Plane }): JSX.Element {
 function TwoRounds({ plane, oneRound }: { readonly plane: Plane; readonly oneRound: Plane }): JSX.Element {
   const { n } = plane;
   const majority = Math.floor(n / 2) + 1;
-  const [before, after] = [at(oneRound, majority, majority), at(plane, majority, majority)];
-  const [readOneBefore, readOne] = [at(oneRound, 1, n), at(plane, 1, n)];
+  const [before, after] = [subjectAt(oneRound, majority, majority), subjectAt(plane, majority, majority)];
+  const [readOneBefore, readOne] = [subjectAt(oneRound, 1, n), subjectAt(plane, 1, n)];
   return (
     <>
       <p>
@@ -71,7 +71,7 @@ function TwoRounds({ plane, oneRound }: { readonly plane: Plane; readonly oneRou
           <b>The price:</b> with majorities, writes take {median(after, 'write')} instead of{' '}
           {median(before, 'write')}. Every operation needs max(r, w) replicas, so with r=1 w={n} reads take{' '}
           {median(readOne, 'read')} instead of {median(readOneBefore, 'read')}
-          {stopped(readOne).includes('reads') && ', and fail when one node is down'}.
+          {unavailableKinds(readOne).includes('reads') && ', and fail when one node is down'}.
         </p>
       )}
     </>
@@ -82,7 +82,7 @@ function median({ load }: SubjectView, kind: 'read' | 'write'): string {
   return milliseconds(load?.[kind].response.at.p50).replace(' ', '\u00a0');
 }
 
-function stopped({ measured }: SubjectView): readonly string[] {
+function unavailableKinds({ measured }: SubjectView): readonly string[] {
   const down = measured && worstNodeDown(measured);
   return down ? stoppedBy(down) : [];
 }

@@ -1,7 +1,7 @@
 /** Charts with one line per subject. No two lines of a chart share both colour and dash pattern, up to 36 lines. */
 import { line } from 'd3-shape';
 import type { ComponentChildren, JSX } from 'preact';
-import { apart, Chart, plotHeight, plotWidth, type Tick } from './chart.tsx';
+import { spreadLabels, Chart, plotHeight, plotWidth, type Tick } from './chart.tsx';
 import { sizeOf, type Plane } from './planes.ts';
 import type { SubjectView } from './view.ts';
 
@@ -52,7 +52,7 @@ export function lineGroupsOf(
 }
 
 /** The number of labels that fit vertically. */
-const namedMax = 16;
+const labelsMax = 16;
 /** A name is preceded by a sample of its line. */
 const sampleWidth = 26;
 /** For the label at the end of a line: the bounds on its length in letters, and the approximate width of a letter. */
@@ -92,11 +92,11 @@ export function Lines(props: {
   const drawn = lines.filter(({ points }) => points.length > 0);
   // Highlighted lines are drawn last, on top.
   const ordered = drawn.toSorted((a, b) => rank(a.subject) - rank(b.subject));
-  const named = drawn.filter(({ subject }) => drawn.length <= namedMax || rank(subject) > 0);
-  const labels = named.map(({ subject, points }) => ({
+  const labelled = drawn.filter(({ subject }) => drawn.length <= labelsMax || rank(subject) > 0);
+  const labels = labelled.map(({ subject, points }) => ({
     y: y(points.at(-1)?.[1] ?? 0),
     text: labelOf(subject),
-    className: `${group.classOf(subject)} ${lookOf(subject)}`,
+    className: `${group.classOf(subject)} ${markClassOf(subject)}`,
   }));
   const labelsX = linesWidth(lines.map(({ subject }) => subject)) + 8;
   return (
@@ -104,14 +104,14 @@ export function Lines(props: {
       {ordered.map(({ subject, points }) => (
         <path
           key={subject.name}
-          class={`line ${group.classOf(subject)} ${lookOf(subject)}`}
+          class={`line ${group.classOf(subject)} ${markClassOf(subject)}`}
           d={path([...points]) ?? ''}
         >
           <title>{subject.name}</title>
         </path>
       ))}
       {children}
-      {apart(labels, plotHeight).map(({ y: at, text, className }) => (
+      {spreadLabels(labels, plotHeight).map(({ y: at, text, className }) => (
         <g key={text}>
           <path class={`line ${className}`} d={`M${labelsX} ${Math.round(at)}h${sampleWidth}`} />
           <text class={`line-name ${className}`} x={labelsX + sampleWidth + 4} y={Math.round(at) + 4}>
@@ -128,6 +128,6 @@ function rank(subject: SubjectView): number {
 }
 
 /** The CSS class of a subject's marks: `broken`, the recommendation that it won, or `other`. */
-export function lookOf(subject: SubjectView): string {
+export function markClassOf(subject: SubjectView): string {
   return subject.isBroken ? 'broken' : (subject.answers[0] ?? 'other');
 }

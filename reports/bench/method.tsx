@@ -8,7 +8,7 @@ import { Facts } from '../panels/environment.tsx';
 import { Table } from './table.tsx';
 import { modeNames, type BenchView } from './view.ts';
 
-const sentences: readonly (readonly [what: string, how: string])[] = [
+const definitions: readonly (readonly [what: string, how: string])[] = [
   [
     'Best',
     'The configuration with the lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % count as equal; the smaller cluster then wins, and after that a linearizable configuration.',
@@ -46,7 +46,7 @@ export function Method({ view }: { readonly view: BenchView }): JSX.Element {
     <section id="method">
       <h2>Method</h2>
       <dl class="guide">
-        {sentences.map(([what, how]) => (
+        {definitions.map(([what, how]) => (
           <div key={what}>
             <dt>{what}</dt>
             <dd>{how}</dd>
@@ -148,14 +148,14 @@ function sum<T>(items: readonly T[], of: (item: T) => number): number {
 function linksOf({ results: { network } }: BenchView): (readonly [string, string])[] {
   return Object.entries(network.between).flatMap(([from, others]) =>
     Object.entries(others).map(([to, { write, other }]) => {
-      const [storing, rest] = [inWords(write), inWords(other)];
+      const [writeText, otherText] = [formatDistribution(write), formatDistribution(other)];
       const name = from === to ? `within ${from}` : `${from} to ${to}`;
-      return [name, storing === rest ? rest : `${rest}; writes: ${storing}`] as const;
+      return [name, writeText === otherText ? otherText : `${otherText}; writes: ${writeText}`] as const;
     }),
   );
 }
 
-function inWords(time: Distribution): string {
+function formatDistribution(time: Distribution): string {
   switch (time.kind) {
     case 'constant':
       return milliseconds(time.ms);

@@ -4,11 +4,17 @@
  */
 import type { JSX } from 'preact';
 import { share, milliseconds } from '../data/format.ts';
-import { linearizableInWords, measuredFigures, shadeOf, whenNodeDown, type Figure } from './figures.ts';
-import { FiguresTable } from './figuresTable.tsx';
+import {
+  describeLinearizability,
+  measuredMetrics,
+  shadeOf,
+  describeNodeDown,
+  type Metric,
+} from './metrics.ts';
+import { MetricsTable } from './metricsTable.tsx';
 import { Lesson } from './lesson.tsx';
-import { at, doesBothTwice, someOf, type Plane } from './planes.ts';
-import { Marks } from './subjectName.tsx';
+import { subjectAt, isAbd, formatQuorum, type Plane } from './planes.ts';
+import { Badges } from './subjectName.tsx';
 import type { BenchView, SubjectView } from './view.ts';
 
 export function Planes({
@@ -18,12 +24,12 @@ export function Planes({
   readonly view: BenchView;
   readonly planes: readonly Plane[];
 }): JSX.Element {
-  const shown = measuredFigures(view.subjects);
+  const shown = measuredMetrics(view.subjects);
   return (
     <section id="plane">
       <h2>All configurations</h2>
       <div class="choosing">
-        <Choice figures={shown} />
+        <MetricSelector figures={shown} />
         <p class="note choice-note">Stronger colours are better.</p>
         {planes.map((plane) => (
           <>
@@ -41,7 +47,7 @@ export function Planes({
           <span class="frame" /> r + w ≤ n: a read may miss it
         </li>
       </ul>
-      {view.subjects.every(doesBothTwice) && (
+      {view.subjects.every(isAbd) && (
         <p class="note">
           A write first queries r replicas for the latest version, and a read returns only when w replicas
           have stored its value. Both therefore need max(r, w) replicas to be up.
@@ -49,13 +55,13 @@ export function Planes({
       )}
       <details>
         <summary>All metrics as a table</summary>
-        <FiguresTable view={view} />
+        <MetricsTable view={view} />
       </details>
     </section>
   );
 }
 
-function Choice({ figures }: { readonly figures: readonly Figure[] }): JSX.Element {
+function MetricSelector({ figures }: { readonly figures: readonly Metric[] }): JSX.Element {
   return (
     <>
       {figures.map(({ id, name }, index) => (
@@ -74,7 +80,7 @@ function PlaneTable({
   view,
 }: {
   readonly plane: Plane;
-  readonly figures: readonly Figure[];
+  readonly figures: readonly Metric[];
   readonly view: BenchView;
 }): JSX.Element {
   const { name, rs, ws, n } = plane;
@@ -87,7 +93,7 @@ function PlaneTable({
             <td />
             {ws.map((w) => (
               <th key={w} scope="col">
-                <b>w={w}</b> <span>a write waits for {someOf(w, n)}</span>
+                <b>w={w}</b> <span>a write waits for {formatQuorum(w, n)}</span>
               </th>
             ))}
           </tr>
@@ -96,10 +102,16 @@ function PlaneTable({
           {rs.map((r) => (
             <tr key={r}>
               <th scope="row">
-                <b>r={r}</b> <span>a read waits for {someOf(r, n)}</span>
+                <b>r={r}</b> <span>a read waits for {formatQuorum(r, n)}</span>
               </th>
               {ws.map((w) => (
-                <Cell key={w} subject={at(plane, r, w)} isStrict={r + w > n} figures={figures} view={view} />
+                <Cell
+                  key={w}
+                  subject={subjectAt(plane, r, w)}
+                  isStrict={r + w > n}
+                  figures={figures}
+                  view={view}
+                />
               ))}
             </tr>
           ))}
@@ -117,7 +129,7 @@ function Cell({
 }: {
   readonly subject: SubjectView | undefined;
   readonly isStrict: boolean;
-  readonly figures: readonly Figure[];
+  readonly figures: readonly Metric[];
   readonly view: BenchView;
 }): JSX.Element {
   if (!subject?.load)
@@ -126,9 +138,9 @@ function Cell({
         {subject?.measured ? 'no response' : 'not measured'}
       </td>
     );
-  const looks = ['cell', isStrict && 'strict', subject.isBroken && 'broken', ...subject.answers];
+  const classes = ['cell', isStrict && 'strict', subject.isBroken && 'broken', ...subject.answers];
   return (
-    <td class={looks.filter(Boolean).join(' ')}>
+    <td class={classes.filter(Boolean).join(' ')}>
       {figures.map((figure) => {
         const value = figure.of(subject);
         return (
@@ -139,13 +151,13 @@ function Cell({
           </div>
         );
       })}
-      <SmallFigures subject={subject} />
-      <Marks subject={subject} length="long" />
+      <CellDetails subject={subject} />
+      <Badges subject={subject} length="long" />
     </td>
   );
 }
 
-function SmallFigures({ subject }: { readonly subject: SubjectView }): JSX.Element {
+function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Element {
   const { load, measured } = subject;
   const kinds = load
     ? ([
@@ -155,7 +167,7 @@ function SmallFigures({ subject }: { readonly subject: SubjectView }): JSX.Eleme
     : [];
   const freshAfter = (after: number): number | undefined =>
     measured?.staleness?.fresh.find(({ afterMs }) => afterMs === after)?.fresh;
-  const [atOnce, later] = [freshAfter(0), freshAfter(10)];
+  const [immediate, later] = [freshAfter(0), freshAfter(10)];
   return (
     <ul class="small-figures">
       {kinds.map(([kind, { response }]) => (
@@ -163,14 +175,14 @@ function SmallFigures({ subject }: { readonly subject: SubjectView }): JSX.Eleme
           {kind} <b>{milliseconds(response.at.p50)}</b> <small>p99 {milliseconds(response.at.p99)}</small>
         </li>
       ))}
-      {atOnce !== undefined && (
+      {immediate !== undefined && (
         <li>
-          fresh {share(atOnce)}{' '}
-          {atOnce < 1 && later !== undefined && <small>{share(later)} after 10 ms</small>}
+          fresh {share(immediate)}{' '}
+          {immediate < 1 && later !== undefined && <small>{share(later)} after 10 ms</small>}
         </li>
       )}
-      <li>{whenNodeDown(subject)}</li>
-      <li>{linearizableInWords(subject)}</li>
+      <li>{describeNodeDown(subject)}</li>
+      <li>{describeLinearizability(subject)}</li>
     </ul>
   );
 }

@@ -60,11 +60,11 @@ export function replicasOf({ results: { subject } }: SubjectView): number {
 }
 
 /** `2 of 3` or `all 3`, with non-breaking spaces. */
-export function someOf(size: number, n: number): string {
+export function formatQuorum(size: number, n: number): string {
   return size === n ? `all\u00a0${n}` : `${size}\u00a0of\u00a0${n}`;
 }
 
-export function at(plane: Plane, r: number, w: number): SubjectView | undefined {
+export function subjectAt(plane: Plane, r: number, w: number): SubjectView | undefined {
   return plane.subjects.find((subject) => sizeOf(subject, 'r') === r && sizeOf(subject, 'w') === w);
 }
 
@@ -72,6 +72,6 @@ export function at(plane: Plane, r: number, w: number): SubjectView | undefined 
  * True with the quorum store's default options, whose two extra phases make it linearizable. Textbooks often omit
  * both.
  */
-export function doesBothTwice({ results: { subject } }: SubjectView): boolean {
+export function isAbd({ results: { subject } }: SubjectView): boolean {
   return protocolOf(subject) === 'ABD';
 }

@@ -4,11 +4,11 @@ import type { Recommendation, SubjectResults } from '../../harness/contract/benc
 import { oneRoundOptions } from '../../harness/contract/benchFindings.ts';
 import { listed, percent, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import { doesBothTwice, planesOf, replicasOf, sizeOf, someOf } from './planes.ts';
-import { alsoFresh, modeNames, repeatedAnswer, type BenchView, type SubjectView } from './view.ts';
+import { isAbd, planesOf, replicasOf, sizeOf, formatQuorum } from './planes.ts';
+import { alsoFresh, modeNames, repeatedRecommendation, type BenchView, type SubjectView } from './view.ts';
 
 /** When each recommendation applies. */
-const needs: Readonly<Record<Recommendation['question'], string>> = {
+const conditions: Readonly<Record<Recommendation['question'], string>> = {
   linearizable: 'If operations must be linearizable',
   fresh: 'If reads may be up to 10 ms stale',
 };
@@ -26,13 +26,13 @@ export function Recommendations({
   readonly isRunning: boolean;
 }): JSX.Element {
   const { answers, isPartial } = view.results;
-  const repeated = repeatedAnswer(answers);
+  const repeated = repeatedRecommendation(answers);
   return (
     <header class="answers" id="answers">
       <h1>{headline(view)}</h1>
       <p class="note">
-        {unbroken(comparedOf(view))}
-        {isUnfair(view) &&
+        {withNonBreakingSpaces(describeComparison(view))}
+        {favoursLeader(view) &&
           ' Each client runs next to the node it contacts, so a leader’s clients are all in the leader’s region. Clients in other regions would see an extra round trip.'}
       </p>
       {isPartial && (
@@ -63,18 +63,18 @@ function RecommendationCard({
 }): JSX.Element {
   const { question, subject, sentence, details } = answer;
   const isNamed = subject !== null && sentence.startsWith(subject);
-  const sizes = sizesInWords(view.subjects.find(({ results }) => results.subject.name === subject));
+  const sizes = describeQuorums(view.subjects.find(({ results }) => results.subject.name === subject));
   return (
     <article class={`answer ${subject === null ? 'none' : question}`}>
-      <h2>{needs[question]}</h2>
+      <h2>{conditions[question]}</h2>
       <p class="sentence">
         {isNamed && <strong>{visible(subject, 60)}</strong>}
-        {unbroken(visible(isNamed ? sentence.slice(subject.length) : sentence, 400))}
+        {withNonBreakingSpaces(visible(isNamed ? sentence.slice(subject.length) : sentence, 400))}
       </p>
       {sizes !== null && <p>{sizes}</p>}
       {details.map((detail) => (
         <p key={detail} class="note">
-          {unbroken(visible(detail, 600))}
+          {withNonBreakingSpaces(visible(detail, 600))}
         </p>
       ))}
     </article>
@@ -82,23 +82,23 @@ function RecommendationCard({
 }
 
 /** Explains r and w for readers who are new to quorums. */
-function sizesInWords(subject: SubjectView | undefined): string | null {
+function describeQuorums(subject: SubjectView | undefined): string | null {
   const [r, w] = subject ? [sizeOf(subject, 'r'), sizeOf(subject, 'w')] : [null, null];
   if (!subject || r === null || w === null) return null;
   const n = replicasOf(subject);
   const protocol = subject.protocol === 'ABD' ? 'ABD, with two rounds. ' : '';
-  if (r === w || !doesBothTwice(subject))
-    return `${protocol}A read waits for ${someOf(r, n)} replicas, a write for ${someOf(w, n)}.`;
-  return `${protocol}A read queries ${someOf(r, n)} replicas, a write is stored on ${someOf(w, n)}; both need ${someOf(Math.max(r, w), n)} to be up.`;
+  if (r === w || !isAbd(subject))
+    return `${protocol}A read waits for ${formatQuorum(r, n)} replicas, a write for ${formatQuorum(w, n)}.`;
+  return `${protocol}A read queries ${formatQuorum(r, n)} replicas, a write is stored on ${formatQuorum(w, n)}; both need ${formatQuorum(Math.max(r, w), n)} to be up.`;
 }
 
 /** Prevents line breaks between a number and its unit. */
-function unbroken(text: string): string {
+function withNonBreakingSpaces(text: string): string {
   return text.replace(/(\d|p99) (?=[mµ]s|%|\d)/g, '$1\u00a0');
 }
 
 /** With several regions, results for a system with a leader look as if all clients were close to the leader. */
-function isUnfair({ results, subjects }: BenchView): boolean {
+function favoursLeader({ results, subjects }: BenchView): boolean {
   const hasLeader = subjects.some(({ measured }) =>
     measured?.failures.some(({ failure }) => failure === 'leader-killed'),
   );
@@ -106,18 +106,18 @@ function isUnfair({ results, subjects }: BenchView): boolean {
 }
 
 /** `9 configurations of quorum on 3 nodes, with the network profile lan, compared in virtual time with 50 % reads.` */
-function comparedOf({ results, mode, subjects: views }: BenchView): string {
+function describeComparison({ results, mode, subjects: views }: BenchView): string {
   const { subjects, network } = results;
-  const origin = origins[network.name];
+  const description = networkDescriptions[network.name];
   const models = [...new Set(subjects.map(({ subject }) => visible(subject.model, 40)))];
   const sizes = [...new Set(subjects.map(({ subject }) => subject.nodes))].sort((a, b) => a - b).map(String);
-  const fixed = fixedIn(subjects, views.some(({ protocol }) => protocol) ? oneRoundOptions : {});
+  const fixed = fixedOptions(subjects, views.some(({ protocol }) => protocol) ? oneRoundOptions : {});
   const [load] = views.flatMap((view) => view.load ?? []);
   return [
     `${plural(subjects.length, 'configuration')} of ${listed(models)}`,
     fixed.length > 0 && ` with ${listed(fixed)}`,
     ` on ${sizes.join() === '1' ? '1 node' : `${listed(sizes)} nodes`}, with the network profile ${visible(network.name, 60)}`,
-    origin !== undefined && ` (${origin})`,
+    description !== undefined && ` (${description})`,
     load &&
       `, compared ${modeNames[mode]} with ${load.isCustom ? 'the test’s own operations' : `${percent(load.readShare, 1)} reads`}`,
     '.',
@@ -127,7 +127,7 @@ function comparedOf({ results, mode, subjects: views }: BenchView): string {
 }
 
 /** Options from `--set`, such as `readRepair=off`. `implied` has those that the benchmark set itself. */
-function fixedIn(subjects: readonly SubjectResults[], implied: object): readonly string[] {
+function fixedOptions(subjects: readonly SubjectResults[], implied: object): readonly string[] {
   const chosen = subjects.flatMap(({ subject: { options, swept } }) =>
     Object.entries(options)
       .filter(([name]) => !Object.hasOwn(swept, name) && !Object.hasOwn(implied, name))
@@ -137,7 +137,7 @@ function fixedIn(subjects: readonly SubjectResults[], implied: object): readonly
 }
 
 /** Descriptions of the networks whose names are not self-explanatory. */
-const origins: Readonly<Record<string, string>> = {
+const networkDescriptions: Readonly<Record<string, string>> = {
   'lnkd-ssd': 'LinkedIn’s measured latencies with SSDs',
   'lnkd-disk': 'LinkedIn’s measured latencies with hard disks',
   loopback: 'no added delay',

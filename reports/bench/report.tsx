@@ -12,7 +12,7 @@ import { Recommendations, headline } from './recommendations.tsx';
 import { Capacity } from './capacity.tsx';
 import { Controls, controlsStyle } from './controls.tsx';
 import { Failures } from './failures.tsx';
-import { FiguresTable } from './figuresTable.tsx';
+import { MetricsTable } from './metricsTable.tsx';
 import { Freshness } from './freshness.tsx';
 import { lineGroupsOf } from './lines.tsx';
 import { Method } from './method.tsx';
@@ -44,7 +44,7 @@ export function renderBench(
       ) : (
         <section id="figures">
           <h2>All configurations</h2>
-          <FiguresTable view={view} />
+          <MetricsTable view={view} />
         </section>
       )}
       <Controls view={view} />
@@ -72,12 +72,12 @@ export function renderBench(
   const title = visible(`${headline(view)} · seed ${results.seed}`);
   return documentOf({
     title,
-    body: renderToString(<Places main={main} />) + main,
+    body: renderToString(<SectionLinks main={main} />) + main,
     style: style + controlsStyle(view),
   });
 }
 
-const places = {
+const sectionNames = {
   answers: 'Recommendations',
   plane: 'Configurations',
   figures: 'Configurations',
@@ -93,10 +93,10 @@ const places = {
 } as const;
 
 /** Links to the sections that are present on this page. */
-function Places({ main }: { readonly main: string }): JSX.Element {
+function SectionLinks({ main }: { readonly main: string }): JSX.Element {
   return (
     <nav aria-label="Sections">
-      {Object.entries(places)
+      {Object.entries(sectionNames)
         .filter(([id]) => main.includes(` id="${id}"`))
         .map(([id, name]) => (
           <a key={id} href={`#${id}`}>

@@ -15,7 +15,7 @@ export const stalenesses = ['linearizable', 0, 1, 10, 100, 'any'] as const;
 
 export type Ranked = SubjectView & Priced;
 
-export function survivedBy({ measured, results }: SubjectView): number {
+export function failuresSurvivedBy({ measured, results }: SubjectView): number {
   return measured ? failuresSurvived(measured, results.subject.nodes) : 0;
 }
 
@@ -42,7 +42,7 @@ export function ranked(
 
 function meets(subject: SubjectView, { failures, staleness }: Requirements): boolean {
   const { results, isBroken, failed } = subject;
-  if (isBroken || failed !== null || survivedBy(subject) < failures) return false;
+  if (isBroken || failed !== null || failuresSurvivedBy(subject) < failures) return false;
   if (staleness === 'any') return true;
   return (staleness === 'linearizable' ? isLinearizable(results) : isFresh(results, staleness)) === true;
 }

@@ -1,10 +1,10 @@
 /** The CSS that the benchmark page adds to that of a run report. */
 import { style as runStyle } from '../page/style.ts';
-import { figures, shades } from './figures.ts';
+import { metrics, shades } from './metrics.ts';
 import { lineStyles } from './lines.tsx';
 
 /** A cell of the plane shows only the selected metric in large type. */
-const choices = figures.map(({ id }) => `#show-${id}:checked~.plane-scroll .${id}`).join(',');
+const choices = metrics.map(({ id }) => `#show-${id}:checked~.plane-scroll .${id}`).join(',');
 const tints = Array.from(
   { length: shades + 1 },
   (_, shade) => `.shade-${shade}{opacity:${(0.04 + (0.42 * shade) / shades).toFixed(2)}}`,

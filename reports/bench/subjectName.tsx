@@ -7,7 +7,7 @@ import type { Recommendation } from '../../harness/contract/bench.ts';
 import { percent } from '../data/format.ts';
 import { modeNames, type SubjectView } from './view.ts';
 
-const answerWords: Readonly<
+const recommendationLabels: Readonly<
   Record<Recommendation['question'], { readonly short: string; readonly long: string }>
 > = {
   linearizable: { short: 'linearizable', long: 'best linearizable' },
@@ -18,12 +18,12 @@ export function SubjectName({ subject }: { readonly subject: SubjectView }): JSX
   return (
     <>
       <span class={subject.isBroken ? 'subject broken' : 'subject'}>{subject.name}</span>{' '}
-      <Marks subject={subject} length="short" />
+      <Badges subject={subject} length="short" />
     </>
   );
 }
 
-export function Marks({
+export function Badges({
   subject,
   length,
 }: {
@@ -43,8 +43,8 @@ export function Marks({
         </span>
       )}
       {subject.answers.map((question) => (
-        <span key={question} class={`chip ${question}`} title={answerWords[question].long}>
-          ★<span> {answerWords[question][length]}</span>
+        <span key={question} class={`chip ${question}`} title={recommendationLabels[question].long}>
+          ★<span> {recommendationLabels[question][length]}</span>
         </span>
       ))}
     </>

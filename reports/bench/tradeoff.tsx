@@ -7,13 +7,13 @@ import type { JSX } from 'preact';
 import { listed, share, milliseconds } from '../data/format.ts';
 import { round } from '../plots/frame.tsx';
 import { Chart, plotHeight, plotWidth } from './chart.tsx';
-import { lookOf } from './lines.tsx';
+import { markClassOf } from './lines.tsx';
 import type { SubjectView } from './view.ts';
 
 /** Room for labels above the highest points. */
 const headroom = 30;
 /** With more points, only recommendations and the front are labelled. */
-const namedMax = 12;
+const labelsMax = 12;
 
 export interface Point {
   readonly subject: SubjectView;
@@ -47,13 +47,13 @@ export function frontOf(points: readonly Point[]): Point[] {
 const sameFresh = 0.01;
 
 /** The front, plus the points that are within noise of it. */
-export function besideFront(points: readonly Point[], front: readonly Point[]): readonly Point[] {
-  const isAlike = (a: Point, b: Point): boolean =>
+export function nearFront(points: readonly Point[], front: readonly Point[]): readonly Point[] {
+  const isWithinNoise = (a: Point, b: Point): boolean =>
     Math.abs(a.fresh - b.fresh) < sameFresh &&
     a.meanMs < b.meanMs * sameMean &&
     b.meanMs < a.meanMs * sameMean;
   return points
-    .filter((point) => !point.subject.isBroken && front.some((member) => isAlike(point, member)))
+    .filter((point) => !point.subject.isBroken && front.some((member) => isWithinNoise(point, member)))
     .sort((a, b) => a.meanMs - b.meanMs);
 }
 
@@ -67,7 +67,7 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
     ({ meanMs, fresh }, at) =>
       `${at === 0 ? 'M' : 'H'}${round(x(meanMs))}${at === 0 ? ' ' : 'V'}${round(y(fresh))}`,
   );
-  const names = listed(besideFront(points, front).map(({ subject }) => subject.name));
+  const names = listed(nearFront(points, front).map(({ subject }) => subject.name));
   return (
     <div>
       <Chart
@@ -82,7 +82,7 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
         {points.map(({ subject, meanMs, fresh }) => (
           <circle
             key={subject.name}
-            class={`dot ${lookOf(subject)}`}
+            class={`dot ${markClassOf(subject)}`}
             cx={round(x(meanMs))}
             cy={round(y(fresh))}
             r={6}
@@ -90,7 +90,7 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
             <title>{`${subject.name}: ${milliseconds(meanMs)}, ${share(fresh)} fresh`}</title>
           </circle>
         ))}
-        <PointNames points={points} front={front} x={x} y={y} />
+        <PointLabels points={points} front={front} x={x} y={y} />
       </Chart>
       <p class="note">
         The line marks the best trade-offs: {names}. For any other point, some configuration is faster and at
@@ -104,7 +104,7 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
  * Places labels next to their points without covering other labels or points. Recommendations and the front have
  * priority.
  */
-function PointNames({
+function PointLabels({
   points,
   front,
   x,
@@ -121,18 +121,18 @@ function PointNames({
     width: 14,
     height: 14,
   }));
-  const matters = points.filter(({ subject }) => subject.answers.length > 0);
-  const named = new Set([...matters, ...front, ...(points.length > namedMax ? [] : points)]);
-  const placed = [...named].flatMap(({ subject, meanMs, fresh }) => {
+  const recommended = points.filter(({ subject }) => subject.answers.length > 0);
+  const labelled = new Set([...recommended, ...front, ...(points.length > labelsMax ? [] : points)]);
+  const placed = [...labelled].flatMap(({ subject, meanMs, fresh }) => {
     // Recommendations are bold.
     const width = subject.name.length * (subject.answers.length > 0 ? 8.4 : 7.4);
-    const places = [22, -14, 38, -30].map((below) => ({
+    const candidates = [22, -14, 38, -30].map((below) => ({
       x: Math.min(plotWidth - width, Math.max(0, x(meanMs) - width / 2)),
       y: y(fresh) + below - 10,
       width,
       height: 15,
     }));
-    const free = places.find(
+    const free = candidates.find(
       (place) =>
         place.y > 0 &&
         place.y < plotHeight - 12 &&
@@ -151,7 +151,12 @@ function PointNames({
   return (
     <>
       {placed.map(({ subject, at }) => (
-        <text key={subject.name} class={`line-name ${lookOf(subject)}`} x={round(at.x)} y={round(at.y + 10)}>
+        <text
+          key={subject.name}
+          class={`line-name ${markClassOf(subject)}`}
+          x={round(at.x)}
+          y={round(at.y + 10)}
+        >
           {subject.name}
         </text>
       ))}

@@ -5,7 +5,7 @@ import { worst } from '../../harness/contract/verdict.ts';
 import { listed, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { VerdictBadge } from '../panels/validity.tsx';
-import { linearizableInWords } from './figures.ts';
+import { describeLinearizability } from './metrics.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import { modeNames, type SubjectView } from './view.ts';
@@ -59,15 +59,15 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
         )}
       </td>
       <td class="text">
-        {linearizableInWords(subject)}
-        <Found verdicts={verdicts} />
+        {describeLinearizability(subject)}
+        <ViolationNote verdicts={verdicts} />
       </td>
     </tr>
   );
 }
 
 /** One explanation is enough, since both modes find the same violation. */
-function Found({ verdicts }: { readonly verdicts: readonly BenchVerdict[] }): JSX.Element | null {
+function ViolationNote({ verdicts }: { readonly verdicts: readonly BenchVerdict[] }): JSX.Element | null {
   const found =
     verdicts.find(({ valid, why }) => why !== undefined && valid === false) ??
     verdicts.find(({ why }) => why);

@@ -15,7 +15,7 @@ export function Versions({ subjects }: { readonly subjects: readonly SubjectView
     return staleness && staleness.versions.length > 0 ? [{ subject, staleness }] : [];
   });
   if (all.length === 0) return null;
-  const isBehind = ({ staleness }: (typeof all)[number]): boolean => furthest(staleness) > 0;
+  const isBehind = ({ staleness }: (typeof all)[number]): boolean => maxVersionsBehind(staleness) > 0;
   const current = all.filter((one) => !isBehind(one)).map(({ subject }) => subject.name);
   return (
     <section id="versions">
@@ -44,9 +44,9 @@ export function Versions({ subjects }: { readonly subjects: readonly SubjectView
               {[0, 1, 2].map((behind) => (
                 <td key={behind}>{share(shareWithin(staleness, behind))}</td>
               ))}
-              <td>{furthest(staleness)}</td>
+              <td>{maxVersionsBehind(staleness)}</td>
               <td>
-                {freshFrom(staleness)}{' '}
+                {formatTimeToFresh(staleness)}{' '}
                 {staleness.freshAfterMs.predicted !== null && (
                   <small>predicted {milliseconds(staleness.freshAfterMs.predicted)}</small>
                 )}
@@ -59,7 +59,7 @@ export function Versions({ subjects }: { readonly subjects: readonly SubjectView
   );
 }
 
-function furthest({ versions }: Staleness): number {
+function maxVersionsBehind({ versions }: Staleness): number {
   return versions.find((version) => version.share === 1)?.behind ?? 0;
 }
 
@@ -68,7 +68,7 @@ function shareWithin({ versions }: Staleness, behind: number): number {
 }
 
 /** Reads were probed at only a few delays, so the true time lies between two of them. */
-function freshFrom({ fresh, freshAfterMs: { measured } }: Staleness): string {
+function formatTimeToFresh({ fresh, freshAfterMs: { measured } }: Staleness): string {
   if (measured !== null) return measured === 0 ? 'immediate' : `at most ${milliseconds(measured)}`;
   const last = fresh.at(-1);
   return last && last.high < 0.999 ? `more than ${milliseconds(last.afterMs)}` : '–';

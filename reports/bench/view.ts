@@ -62,7 +62,9 @@ export function viewOf(results: BenchResults, environment: Environment): BenchVi
       load: measured?.loads[0] ?? null,
       isBroken: isBroken(subject),
       failed: failedOf(subject),
-      answers: results.answers.filter((answer) => answer.subject === name).map(({ question }) => question),
+      answers: results.answers
+        .filter((recommendation) => recommendation.subject === name)
+        .map(({ question }) => question),
     };
   });
   return { results, environment, mode, subjects };
@@ -86,7 +88,7 @@ function shortener(subjects: readonly SubjectResults[]): (name: string) => strin
 }
 
 /** The second recommendation, if it names the same subject as the first. `alsoFresh` then replaces it. */
-export function repeatedAnswer([first, second]: BenchResults['answers']): Recommendation | undefined {
+export function repeatedRecommendation([first, second]: BenchResults['answers']): Recommendation | undefined {
   return first?.subject && first.subject === second?.subject ? second : undefined;
 }
 

@@ -4,7 +4,7 @@ import { matches } from '../explorer/filter.ts';
 import { firstWhere, isBlamed, type Order, type Row } from '../explorer/model.ts';
 import { outcomes } from '../explorer/packed.ts';
 import { characterWidth, type Scene } from '../explorer/scene.ts';
-import { clamp, rect, roundSeconds, svg } from './dom.ts';
+import { clamp, rect, secondTicks, svg } from './dom.ts';
 
 /** The width of the row labels. */
 export const margin = 92;
@@ -67,8 +67,8 @@ export class Clients {
   /** The operation at a viewport pixel, or within a few pixels of it. */
   rowAt(x: number, y: number): Row | undefined {
     const inLane = this.visible.filter((row) => Math.abs(this.top(row) + barHeight / 2 - y) < laneHeight / 2);
-    const near = (reach: number): Row | undefined =>
-      inLane.find((row) => this.left(row) - reach <= x && x <= this.right(row) + reach);
+    const near = (tolerance: number): Row | undefined =>
+      inLane.find((row) => this.left(row) - tolerance <= x && x <= this.right(row) + tolerance);
     return near(0) ?? near(6);
   }
 
@@ -205,7 +205,7 @@ export class Clients {
     const { scene } = this;
     const { positions, model, from, unit, width } = scene;
     const ticks: (readonly [position: number, text: string])[] = scene.isToScale
-      ? roundSeconds(from, from + width * unit, width / 110).map(({ ns, text }) => [ns, `${text} s`] as const)
+      ? secondTicks(from, from + width * unit, width / 110).map(({ ns, text }) => [ns, `${text} s`] as const)
       : [];
     // When time is not to scale, ticks are placed at events. They are spaced from the start of the history, so that
     // they move with the content when panning.

@@ -3,7 +3,7 @@ import { filterFields, linkTo, noFilter, parseLink } from '../explorer/filter.ts
 import type { Model, Row } from '../explorer/model.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { margin } from './clients.ts';
-import { listedRows, placeIn } from './details.ts';
+import { listedRows, positionIn } from './details.ts';
 import { byId, clamp, html } from './dom.ts';
 import { Explorer } from './explorer.ts';
 
@@ -75,8 +75,8 @@ function actionsOf({ scene, blamed, stage }: Explorer): Readonly<Record<string, 
   const step = (by: number) => (): void => {
     if (scene.selected === undefined) return;
     const rows = listedRows(scene);
-    const place = placeIn(rows, scene.selected);
-    scene.select(rows[rows[place] === scene.selected || by < 0 ? place + by : place]);
+    const position = positionIn(rows, scene.selected);
+    scene.select(rows[rows[position] === scene.selected || by < 0 ? position + by : position]);
   };
   const pan = (by: number) => (): void => scene.panTo(scene.from + by * scene.width * scene.unit);
   const zoom = (factor: number) => (): void => {

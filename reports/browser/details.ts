@@ -23,7 +23,7 @@ export function listedRows({ selected, rows }: Scene): readonly Row[] {
 }
 
 /** The index of the selected operation in `rows`, or else of the first operation invoked after it. */
-export function placeIn(rows: readonly Row[], selected: Row): number {
+export function positionIn(rows: readonly Row[], selected: Row): number {
   const own = rows.indexOf(selected);
   const next = own === -1 ? rows.findIndex(({ id }) => id > selected.id) : own;
   return next === -1 ? rows.length : next;
@@ -32,8 +32,8 @@ export function placeIn(rows: readonly Row[], selected: Row): number {
 export function stepsPane(scene: Scene, selected: Row): HTMLElement[] {
   const { order } = selected;
   const listed = listedRows(scene);
-  const place = placeIn(listed, selected);
-  const lines = listed.slice(Math.max(0, place - rowsAround), place + rowsAround).map((row) => {
+  const position = positionIn(listed, selected);
+  const lines = listed.slice(Math.max(0, position - rowsAround), position + rowsAround).map((row) => {
     const cells = order
       ? stepCells(row, order)
       : [String(row.id), scene.labelOf(row), String(row.process), row.outcome];
@@ -99,7 +99,7 @@ export function selectedPane({ model, filter }: Scene, row: Row): HTMLElement[] 
     client: [`process ${row.process}${row.node && `, served by ${row.node}`}`],
     [keys.length > 1 ? 'keys' : 'key']: keys.length > 0 ? [keys.join(', ')] : [],
     outcome: [`${outcome}${row.error && `: ${row.error}`}${meanings[outcome]}`],
-    linearization: row.order ? placeOf(row, row.order) : [],
+    linearization: row.order ? describePosition(row, row.order) : [],
     concurrent: links(concurrent),
     ...(violation && {
       [`violation ${violation.number}`]: [violation.explanation],
@@ -118,7 +118,7 @@ export function selectedPane({ model, filter }: Scene, row: Row): HTMLElement[] 
 }
 
 /** Describes an operation's place in the linearization. */
-function placeOf(row: Row, order: Order): Child[] {
+function describePosition(row: Row, order: Order): Child[] {
   const { steps, blocked, valid } = order;
   const code = (state = ''): HTMLElement => html('code', {}, state);
   if (row.step !== undefined)

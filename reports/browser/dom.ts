@@ -8,32 +8,32 @@ export function byId<E extends Element = HTMLElement>(id: string): E {
 }
 
 export function html(name: string, attributes: Attributes, ...children: readonly Child[]): HTMLElement {
-  return filled(document.createElement(name), attributes, children);
+  return populate(document.createElement(name), attributes, children);
 }
 
 export function svg(name: string, attributes: Attributes, ...children: readonly Child[]): SVGElement {
-  return filled(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, children);
+  return populate(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, children);
 }
 
 export function rect(x: number, y: number, width: number, height: number, more: Attributes = {}): SVGElement {
   return svg('rect', { x, y, width: Math.max(width, 1), height, ...more });
 }
 
-function filled<E extends Element>(element: E, attributes: Attributes, children: readonly Child[]): E {
+function populate<E extends Element>(element: E, attributes: Attributes, children: readonly Child[]): E {
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
   element.append(...children);
   return element;
 }
 
-export function clamp(value: number, least: number, most: number): number {
-  return Math.max(least, Math.min(most, value));
+export function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value));
 }
 
 /** Up to `count` axis ticks between two times, at round values in seconds. */
-export function roundSeconds(fromNs: number, toNs: number, count: number): { ns: number; text: string }[] {
-  const least = (toNs - fromNs) / count;
-  const power = 10 ** Math.floor(Math.log10(least));
-  const step = ([1, 2, 5].find((factor) => factor * power >= least) ?? 10) * power;
+export function secondTicks(fromNs: number, toNs: number, count: number): { ns: number; text: string }[] {
+  const stepMin = (toNs - fromNs) / count;
+  const power = 10 ** Math.floor(Math.log10(stepMin));
+  const step = ([1, 2, 5].find((factor) => factor * power >= stepMin) ?? 10) * power;
   const digits = Math.max(0, 9 - Math.floor(Math.log10(step) + 1e-9));
   const ticks = [];
   for (let at = Math.ceil(Math.max(0, fromNs) / step); at * step <= toNs; at++)

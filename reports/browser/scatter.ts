@@ -17,7 +17,7 @@ const shapes = {
 };
 const stampSize = 12;
 /** Maximum distance between the pointer and a mark for a hit, in plot units. */
-const reach = 9;
+const hitRadius = 9;
 
 export class Scatter {
   readonly plot: Plot;
@@ -58,7 +58,7 @@ export class Scatter {
       canvas.style[side] = `${plot[side] * scale}px`;
     const pixels = scale * devicePixelRatio;
     [canvas.width, canvas.height] = [plot.width * pixels, plot.height * pixels];
-    const pen = canvas.getContext('2d');
+    const context = canvas.getContext('2d');
     const rows = this.rowsBetween(0, plot.width);
     // Rare outcomes are drawn last, on top. To save time, each outcome gets at most one mark per pixel.
     for (const outcome of outcomes) {
@@ -69,7 +69,7 @@ export class Scatter {
         const mark = this.markOf(row);
         const [x, y] = [Math.floor(mark.x * pixels), Math.floor(mark.y * pixels)];
         const pixel = y * (canvas.width + 1) + x;
-        if (taken[pixel] !== 1) pen?.drawImage(stamp, x - stamp.width / 2, y - stamp.width / 2);
+        if (taken[pixel] !== 1) context?.drawImage(stamp, x - stamp.width / 2, y - stamp.width / 2);
         taken[pixel] = 1;
       }
     }
@@ -81,11 +81,11 @@ export class Scatter {
   rowAt(event: MouseEvent): Row | undefined {
     const { x, y } = this.pointOf(event);
     let nearest: Row | undefined;
-    let least = reach;
-    for (const row of this.rowsBetween(x - reach, x + reach)) {
+    let distanceMin = hitRadius;
+    for (const row of this.rowsBetween(x - hitRadius, x + hitRadius)) {
       const mark = this.markOf(row);
       const distance = Math.hypot(mark.x - x, mark.y - y);
-      if (distance < least) [nearest, least] = [row, distance];
+      if (distance < distanceMin) [nearest, distanceMin] = [row, distance];
     }
     return nearest;
   }
@@ -131,15 +131,15 @@ export class Scatter {
 function stampOf(outcome: Row['outcome']): HTMLCanvasElement {
   const stamp = document.createElement('canvas');
   stamp.width = stamp.height = Math.ceil(stampSize * devicePixelRatio);
-  const pen = stamp.getContext('2d') as CanvasRenderingContext2D;
+  const context = stamp.getContext('2d') as CanvasRenderingContext2D;
   const color = getComputedStyle(document.body).getPropertyValue(
     outcome === 'open' ? '--info' : `--${outcome}`,
   );
-  pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, stamp.width / 2, stamp.width / 2);
-  pen.fillStyle = pen.strokeStyle = color;
-  pen.lineWidth = 1.4;
-  pen.globalAlpha = outcome === 'ok' ? 0.6 : 1;
-  if (outcome === 'ok' || outcome === 'info') pen.fill(new Path2D(shapes[outcome]));
-  else pen.stroke(new Path2D(shapes[outcome]));
+  context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, stamp.width / 2, stamp.width / 2);
+  context.fillStyle = context.strokeStyle = color;
+  context.lineWidth = 1.4;
+  context.globalAlpha = outcome === 'ok' ? 0.6 : 1;
+  if (outcome === 'ok' || outcome === 'info') context.fill(new Path2D(shapes[outcome]));
+  else context.stroke(new Path2D(shapes[outcome]));
   return stamp;
 }

@@ -1,6 +1,6 @@
 /** Zooms the plots of the Timeline section together, by dragging or with the keyboard. */
 import type { Model } from '../explorer/model.ts';
-import { byId, clamp, html, roundSeconds, svg } from './dom.ts';
+import { byId, clamp, html, secondTicks, svg } from './dom.ts';
 import { Scatter } from './scatter.ts';
 
 /** Minimum drag distance, in plot units. Anything shorter is a click. */
@@ -89,7 +89,7 @@ function stretchPlots(scatter: Scatter): void {
     else mark.setAttribute('transform', `translate(${x} 17)`);
     mark.classList.toggle('hidden', x < -1 || x > plot.width + 1);
   }
-  const ticks = roundSeconds(fromNs, fromNs + spanNs, 12).map(({ ns, text }) =>
+  const ticks = secondTicks(fromNs, fromNs + spanNs, 12).map(({ ns, text }) =>
     svg(
       'g',
       { transform: `translate(${scatter.xOf(ns)} 0)` },

@@ -2,7 +2,7 @@
 import { legible } from '../data/text.ts';
 import type { Case, CaseOutcome, Suite } from './cases.ts';
 
-const signs: Readonly<Record<CaseOutcome, string>> = {
+const icons: Readonly<Record<CaseOutcome, string>> = {
   passed: '✅',
   failed: '❌',
   skipped: '❔',
@@ -14,12 +14,13 @@ export function githubSummary(suites: readonly Suite[]): string {
   return suites
     .map(({ name, cases }) =>
       [
-        `### ${markdown(name)}`,
+        `### ${escapeMarkdown(name)}`,
         '',
         '| | check | details |',
         '|---|---|---|',
         ...cases.map(
-          (one) => `| ${signs[one.outcome]} | ${markdown(one.name)} | ${markdown(one.message ?? '')} |`,
+          (one) =>
+            `| ${icons[one.outcome]} | ${escapeMarkdown(one.name)} | ${escapeMarkdown(one.message ?? '')} |`,
         ),
         '',
       ].join('\n'),
@@ -40,17 +41,17 @@ function isFailure({ outcome }: Case): boolean {
 }
 
 function annotationOf(suite: string, { name, message = '', detail = '' }: Case): string {
-  const title = data(`${suite}: ${name}`).replaceAll(':', '%3A').replaceAll(',', '%2C');
-  return `::error title=${title}::${data(`${message}\n${detail}`.trim())}`;
+  const title = escapeData(`${suite}: ${name}`).replaceAll(':', '%3A').replaceAll(',', '%2C');
+  return `::error title=${title}::${escapeData(`${message}\n${detail}`.trim())}`;
 }
 
 /** Escapes workflow command data. An unescaped newline would start another command. */
-function data(text: string): string {
+function escapeData(text: string): string {
   return legible(text).replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }
 
 /** Escapes text for one table cell. */
-function markdown(text: string): string {
+function escapeMarkdown(text: string): string {
   return legible(text)
     .replace(/[\\`*_{}[\]()#+!|~-]/g, '\\$&')
     .replaceAll('&', '&amp;')

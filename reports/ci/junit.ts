@@ -28,8 +28,8 @@ function caseOf(
   if (outcome === 'passed') return `${open}/>`;
   const element = elements[outcome];
   const kind = outcome === 'skipped' ? {} : { type: outcome };
-  const within = `${element} ${attributes({ message, ...kind })}`;
-  return `${open}><${within}>${escaped(`${message}\n${detail}`.trim())}</${element}></testcase>`;
+  const openingTag = `${element} ${attributes({ message, ...kind })}`;
+  return `${open}><${openingTag}>${escaped(`${message}\n${detail}`.trim())}</${element}></testcase>`;
 }
 
 function countsOf(cases: readonly Case[]): Readonly<Record<string, string>> {

@@ -4,7 +4,7 @@ import type { Anomaly } from '../../harness/contract/verdict.ts';
 import { contextOf, type Checked } from '../story/context.ts';
 import { diagnose, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
 import { observationsOf } from '../story/witness.ts';
-import type { Happenings, HistoryResults, TimedOperation } from './view.ts';
+import type { HistoryData, HistoryResults, TimedOperation } from './view.ts';
 
 export interface FoundAnomaly {
   /** 1-based, as in the page's `#violation-1`. */
@@ -24,7 +24,7 @@ export interface FoundAnomaly {
   readonly diagnosis: Diagnosis;
 }
 
-export interface CheckedHistory extends Pick<Happenings, 'operations' | 'bands'> {
+export interface CheckedHistory extends Pick<HistoryData, 'operations' | 'bands'> {
   readonly results: Checked & Pick<HistoryResults, 'isRecorded'>;
 }
 
@@ -54,14 +54,14 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
   const context = contextOf(view, view.results);
   return found
     .map(({ anomaly, checkers }) => {
-      const { offending, minimal, timeNs } = located(anomaly, byEvent);
+      const { offending, minimal, timeNs } = locate(anomaly, byEvent);
       const proof = { anomaly, offending, ofKey: byKey.get(anomaly.key) ?? [] };
       const diagnosis = view.results.isRecorded === true ? undiagnosed(proof) : diagnose(proof, context);
       return {
         anomaly,
         checkers,
         offending,
-        minimal: isAbout(minimal, diagnosis) ? minimal : [],
+        minimal: containsWitness(minimal, diagnosis) ? minimal : [],
         timeNs,
         diagnosis,
       };
@@ -80,12 +80,12 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
  * Whether the minimal sub-history contains the witness. Minimisation can keep different operations from those in the
  * explanation, and the diagram would then contradict the text.
  */
-function isAbout(minimal: readonly TimedOperation[], { witness }: Diagnosis): boolean {
+function containsWitness(minimal: readonly TimedOperation[], { witness }: Diagnosis): boolean {
   const named = observationsOf(witness).slice(0, witness.kind === 'other' ? 1 : undefined);
   return named.every(({ operation }) => minimal.includes(operation));
 }
 
-function located(
+function locate(
   anomaly: Anomaly,
   byEvent: ReadonlyMap<number, TimedOperation>,
 ): Pick<FoundAnomaly, 'offending' | 'minimal' | 'timeNs'> {

@@ -34,8 +34,8 @@ export function bandsOf(history: readonly Op[], endNs: number): Band[] {
   const open = new Map<string, OpenBand>();
   const bands: Band[] = [];
   const close = (id: string, timeNs: number): void => {
-    const begun = open.get(id);
-    if (begun) bands.push({ ...begun, toNs: Math.max(timeNs, begun.fromNs) });
+    const started = open.get(id);
+    if (started) bands.push({ ...started, toNs: Math.max(timeNs, started.fromNs) });
     open.delete(id);
   };
   for (const op of history) {
@@ -44,11 +44,11 @@ export function bandsOf(history: readonly Op[], endNs: number): Band[] {
     const id = identityOf(fault, fieldsOf(op.value));
     if (verb === 'start') {
       close(id, op.timeNs);
-      open.set(id, beginning(op, fault));
+      open.set(id, openBand(op, fault));
     } else if (verb === 'stop') close(id, op.timeNs);
-    else if (op.f === 'heal') for (const left of [...open.keys()]) close(left, op.timeNs);
+    else if (op.f === 'heal') for (const openId of [...open.keys()]) close(openId, op.timeNs);
   }
-  for (const left of [...open.keys()]) close(left, endNs);
+  for (const openId of [...open.keys()]) close(openId, endNs);
   return bands.sort((a, b) => a.fromNs - b.fromNs || a.index - b.index);
 }
 
@@ -70,7 +70,7 @@ function identityOf(fault: string, fields: JsonObject): string {
   return JSON.stringify([fault, fields['entry'] ?? fields['node'] ?? null]);
 }
 
-function beginning(op: Op, fault: string): OpenBand {
+function openBand(op: Op, fault: string): OpenBand {
   const detail = `${visible(op.f, 60)} ${visibleJson(op.value, 400)}`;
   return { fault, fromNs: op.timeNs, ...labelsOf(fieldsOf(op.value)), detail, index: op.index };
 }
@@ -78,14 +78,14 @@ function beginning(op: Op, fault: string): OpenBand {
 /** `isolate-leader n3 (hold)`, `minority n1 n4`. */
 function labelsOf(fields: JsonObject): Pick<Band, 'label' | 'shortLabel' | 'nodes' | 'cutOff' | 'leader'> {
   const { shape, target, nodes, node, mode, leader } = fields;
-  const hit = namesIn(Array.isArray(nodes) ? nodes : [node ?? null]);
+  const affected = namesIn(Array.isArray(nodes) ? nodes : [node ?? null]);
   const text = (words: readonly (Json | undefined)[]): string =>
     visible(words.filter((word) => typeof word === 'string').join(' '), 60);
-  const how = typeof mode === 'string' ? `(${mode})` : undefined;
+  const modeText = typeof mode === 'string' ? `(${mode})` : undefined;
   return {
-    label: text([shape ?? target, ...hit, how]),
-    shortLabel: text(hit),
-    nodes: hit.map((name) => visible(name, 30)),
+    label: text([shape ?? target, ...affected, modeText]),
+    shortLabel: text(affected),
+    nodes: affected.map((name) => visible(name, 30)),
     cutOff: minorityOf(fields).map((name) => visible(name, 30)),
     leader: typeof leader === 'string' ? visible(leader, 30) : undefined,
   };

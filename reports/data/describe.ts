@@ -2,16 +2,16 @@
 import type { Operation } from '../../harness/contract/event.ts';
 import { orElse } from '../../harness/contract/orElse.ts';
 import {
-  describeAnswer,
-  describeAsked,
+  describeOutput,
+  describeInput,
   describeMicros,
   describeValue,
-  wholeValue,
+  formatValue,
 } from '../../harness/specs/describe.ts';
 import { specs } from '../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
-import { beginning, visible } from './text.ts';
+import { truncated, visible } from './text.ts';
 
 /** How an operation ended; `open` if it is still pending at the end of the history. */
 export type Outcome = 'ok' | 'fail' | 'info' | 'open';
@@ -38,18 +38,19 @@ export function describeOperation(operation: DescribedOperation, lengthMax?: num
   const { invocation, completion } = operation;
   const f = visible(invocation.f, 40);
   const outcome = outcomeOf(operation);
-  const show = (value: Json): string => visible(spelled(value, wholeValue), lengthMax);
+  const show = (value: Json): string => visible(formatSafely(value, formatValue), lengthMax);
   const failed = outcome === 'fail' ? ' ✕' : outcome === 'ok' ? '' : ' ?';
   if (operation.description !== undefined) return `${visible(operation.description, lengthMax)}${failed}`;
   if (f === 'cas' && Array.isArray(invocation.value) && invocation.value.length === 2) {
     const [from = null, to = null] = invocation.value as readonly Json[];
     return `cas ${show(from)} → ${show(to)}${failed}`;
   }
-  const asked = (value: Json): string => describeAsked({ f: invocation.f, value });
+  const formatInput = (value: Json): string => describeInput({ f: invocation.f, value });
   const request =
-    invocation.value === null ? f : `${f} ${visible(spelled(invocation.value, asked), lengthMax)}`;
+    invocation.value === null ? f : `${f} ${visible(formatSafely(invocation.value, formatInput), lengthMax)}`;
   if (outcome !== 'ok' || completion === undefined) return `${request}${failed}`;
-  const micros = f === 'txn' ? spelled(completion.value, (value) => describeMicros(value, true) ?? '') : '';
+  const micros =
+    f === 'txn' ? formatSafely(completion.value, (value) => describeMicros(value, true) ?? '') : '';
   if (micros !== '') return `${f} ${visible(micros, lengthMax)}`;
   // A write echoes its argument, which is not worth repeating.
   const isSame = (): boolean =>
@@ -57,7 +58,7 @@ export function describeOperation(operation: DescribedOperation, lengthMax?: num
     JSON.stringify(invocation.value) === JSON.stringify(completion.value);
   const hasResult = invocation.value === null || (completion.value !== null && !isSame());
   return hasResult
-    ? `${request} → ${visible(spelled(completion.value, describeAnswer), lengthMax)}`
+    ? `${request} → ${visible(formatSafely(completion.value, describeOutput), lengthMax)}`
     : request;
 }
 
@@ -69,29 +70,32 @@ export function describeRequest({ invocation }: Operation): string {
 /** A short form for diagrams: elides the middle of long lists and drops the `txn` prefix. */
 export function labelOf(operation: Operation, lengthMax: number): string {
   const text = describeOperation(operation, 300).replace(/^txn /, '');
-  return beginning(text.replace(/\[([^[\]]*)\]/g, withoutMiddle).replace(/\{([^{}]*)\}/g, dense), lengthMax);
+  return truncated(
+    text.replace(/\[([^[\]]*)\]/g, elideMiddle).replace(/\{([^{}]*)\}/g, compactFields),
+    lengthMax,
+  );
 }
 
 const endsShown = 3;
 
-function withoutMiddle(list: string, inside: string): string {
+function elideMiddle(list: string, inside: string): string {
   const elements = inside.split(',');
   if (elements.length <= 2 * endsShown) return list;
   return `[${elements.slice(0, endsShown).join(',')},…,${elements.slice(-endsShown).join(',')}]`;
 }
 
 /** Compacts an object's fields: `a0:20 a1:13`. */
-function dense(_object: string, inside: string): string {
+function compactFields(_object: string, inside: string): string {
   return inside.replaceAll(': ', ':').replaceAll(', ', ' ');
 }
 
 /** Formats a value for use in a sentence, as the checkers do. */
 export function valueInWords(value: Json): string {
-  return spelled(value, describeValue);
+  return formatSafely(value, describeValue);
 }
 
-function spelled(value: Json, spell: (value: Json) => string): string {
-  return orElse(() => spell(value), '(nested too deeply to be shown)');
+function formatSafely(value: Json, format: (value: Json) => string): string {
+  return orElse(() => format(value), '(nested too deeply to be shown)');
 }
 
 /** User-facing explanation of each outcome. */

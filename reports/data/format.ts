@@ -56,14 +56,14 @@ export function listed(words: readonly string[]): string {
 
 /** `searchNodes`, `leader-changes`, `ageP99Ms` → `search nodes`, `leader changes`, `age p99 ms`. */
 export function words(name: string): string {
-  const apart = name
+  const spaced = name
     .replace(/(?<=[a-z\d])(?:Ms|K|P\d+)(?=[A-Z]|$)/g, (short) => ` ${short.toLowerCase()}`)
     .replace(/([a-z])([KMG]iB)$/, '$1 $2')
     .replace(
       /([a-z])([A-Z])(?=[a-z]{2})/g,
       (_, end: string, start: string) => `${end} ${start.toLowerCase()}`,
     );
-  return apart.replace(/([a-z])-/g, '$1 ');
+  return spaced.replace(/([a-z])-/g, '$1 ');
 }
 
 /**

@@ -14,29 +14,29 @@ const hidden = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Cn}\p{Co}]/gu;
 /** Fast path: nearly all text matches this, and it is several times faster to test than `hidden`. */
 const plain = /^[ -~→✕]*$/;
 
-function spellOut(character: string): string {
+function escapeCharacter(character: string): string {
   return `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
 }
 
 /** Sanitises text to one line of visible characters. Truncates it at `lengthMax` and appends the number omitted. */
 export function visible(text: string, lengthMax: number = valueLengthMax): string {
-  const shown = beginning(text, lengthMax);
+  const shown = truncated(text, lengthMax);
   if (text.length <= lengthMax) return shown;
   const more = (text.length - cutAt(text, lengthMax)).toLocaleString('en-US');
   return `${shown} ${more} more characters`;
 }
 
 /** Like `visible`, but without the count. For text that is shown in full elsewhere. */
-export function beginning(text: string, lengthMax: number): string {
-  if (text.length <= lengthMax) return plain.test(text) ? text : text.replace(hidden, spellOut);
-  return `${text.slice(0, cutAt(text, lengthMax)).replace(hidden, spellOut)}…`;
+export function truncated(text: string, lengthMax: number): string {
+  if (text.length <= lengthMax) return plain.test(text) ? text : text.replace(hidden, escapeCharacter);
+  return `${text.slice(0, cutAt(text, lengthMax)).replace(hidden, escapeCharacter)}…`;
 }
 
-/** Like `beginning`, but elides the middle, because lists grow at the end. */
+/** Like `truncated`, but elides the middle, because lists grow at the end. */
 export function shortened(text: string, lengthMax: number): string {
-  if (text.length <= lengthMax) return beginning(text, lengthMax);
+  if (text.length <= lengthMax) return truncated(text, lengthMax);
   const end = text.slice(cutAt(text, text.length - Math.floor(lengthMax / 3)));
-  return beginning(text, Math.ceil((2 * lengthMax) / 3)) + beginning(end, Infinity);
+  return truncated(text, Math.ceil((2 * lengthMax) / 3)) + truncated(end, Infinity);
 }
 
 /** Never splits a surrogate pair. */
@@ -49,8 +49,9 @@ function cutAt(text: string, lengthMax: number): number {
  * text direction.
  */
 export function legible(text: string): string {
-  const spelled = (character: string): string => (/[\n\t]/.test(character) ? character : spellOut(character));
-  return text.replaceAll('\r\n', '\n').replace(hidden, spelled);
+  const escapeInvisible = (character: string): string =>
+    /[\n\t]/.test(character) ? character : escapeCharacter(character);
+  return text.replaceAll('\r\n', '\n').replace(hidden, escapeInvisible);
 }
 
 /** Splits text into paragraphs, each sanitised to one line. */

@@ -8,7 +8,7 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import { MalformedHistory, operationsOf, type Op, type Operation } from '../../harness/contract/event.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import type { Results } from '../../harness/contract/results.ts';
-import type { Traced } from '../../harness/contract/trace.ts';
+import type { SimTrace } from '../../harness/contract/trace.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { FindMessages } from '../messages/transit.ts';
 import { bandsOf, type Band } from './bands.ts';
@@ -39,7 +39,7 @@ interface HistoryInput {
   /** The message log, if the harness relayed the messages. */
   readonly messages?: FindMessages;
   /** The trace of a simulated run. Replaces the message log. */
-  readonly trace?: Traced;
+  readonly trace?: SimTrace;
 }
 
 export interface ReportInput extends HistoryInput {
@@ -68,7 +68,7 @@ export interface TimedOperation {
 }
 
 /** Data derived from the history alone. */
-export interface Happenings {
+export interface HistoryData {
   readonly operations: readonly TimedOperation[];
   readonly bands: readonly Band[];
   /** The messages after which a sweep injected its faults. */
@@ -79,7 +79,7 @@ export interface Happenings {
 }
 
 /** Data for the report of any history. */
-export interface HistoryView extends HistoryInput, Happenings {
+export interface HistoryView extends HistoryInput, HistoryData {
   /** If false, each event's time is its index, and no times are shown. */
   readonly isTimed: boolean;
 }
@@ -88,13 +88,13 @@ export interface HistoryView extends HistoryInput, Happenings {
 export type ReportView = ReportInput & HistoryView;
 
 export function viewOf(input: ReportInput): ReportView {
-  return { ...input, ...happeningsOf(input.history, input.spec && describerOf(input.spec)), isTimed: true };
+  return { ...input, ...historyDataOf(input.history, input.spec && describerOf(input.spec)), isTimed: true };
 }
 
-export function happeningsOf(
+export function historyDataOf(
   history: readonly Op[],
   describe?: (operation: Operation) => string,
-): Happenings {
+): HistoryData {
   let endNs = 0;
   for (const op of history) endNs = Math.max(endNs, op.timeNs);
   const { operations, malformed } = paired(history);

@@ -30,16 +30,16 @@ export function violationWindowOf(view: HistoryView, found: FoundAnomaly): Viola
     ({ operation, outcome }) =>
       outcome !== 'fail' && (anomaly.key === undefined || operation.invocation.key === anomaly.key),
   );
-  const named = namedIn(found);
-  const [culprit] = named;
+  const mentioned = mentionedIn(found);
+  const [culprit] = mentioned;
   const offending = new Set(nearest(found.offending, culprit, offendingMax));
-  for (const operation of named) offending.add(operation);
+  for (const operation of mentioned) offending.add(operation);
   const others = candidates.filter((operation) => !offending.has(operation));
   const isLater = ({ startNs }: TimedOperation): boolean => culprit !== undefined && startNs > culprit.endNs;
   const later = nearest(others.filter(isLater), culprit, laterMax);
   const slots = Math.max(4, shownMax - offending.size - later.length);
   const earlier = nearest(
-    fewOfEachProcess(others.filter((operation) => !isLater(operation))),
+    lastFewPerProcess(others.filter((operation) => !isLater(operation))),
     culprit,
     slots,
   );
@@ -49,15 +49,15 @@ export function violationWindowOf(view: HistoryView, found: FoundAnomaly): Viola
   return { shown, offending, culprit, ofKey };
 }
 
-export function blamedIn(found: FoundAnomaly): TimedOperation | undefined {
-  return namedIn(found)[0];
+export function culpritIn(found: FoundAnomaly): TimedOperation | undefined {
+  return mentionedIn(found)[0];
 }
 
 /** The operations mentioned in the explanation, culprit first. */
-function namedIn({ diagnosis: { witness } }: FoundAnomaly): readonly TimedOperation[] {
-  const named = observationsOf(witness).map(({ operation }) => operation);
-  if (witness.kind === 'diverged' && witness.write) return [...named, witness.write.operation];
-  return witness.kind === 'other' ? named.slice(0, 1) : named;
+function mentionedIn({ diagnosis: { witness } }: FoundAnomaly): readonly TimedOperation[] {
+  const mentioned = observationsOf(witness).map(({ operation }) => operation);
+  if (witness.kind === 'diverged' && witness.write) return [...mentioned, witness.write.operation];
+  return witness.kind === 'other' ? mentioned.slice(0, 1) : mentioned;
 }
 
 /** Counts the transactions that access the key, since transactions have no key of their own. */
@@ -66,8 +66,8 @@ function transactionsOn(key: string, { operations }: HistoryView): number {
     const { value } = invocation;
     if (outcome === 'fail' || !Array.isArray(value)) return false;
     return (value as readonly Json[]).some((micro) => {
-      const named = Array.isArray(micro) ? (micro as readonly Json[])[1] : undefined;
-      return named === key || JSON.stringify(named) === key;
+      const accessedKey = Array.isArray(micro) ? (micro as readonly Json[])[1] : undefined;
+      return accessedKey === key || JSON.stringify(accessedKey) === key;
     });
   }).length;
 }
@@ -84,13 +84,13 @@ export function minimalWindowOf(found: FoundAnomaly): ViolationWindow | undefine
   const { witness } = found.diagnosis;
   const minimal = witness.kind === 'stale' && witness.isElement ? found.offending : found.minimal;
   if (minimal.length === 0 || (witness.kind !== 'other' && minimal.length > offendingMax)) return undefined;
-  const [culprit] = namedIn(found);
+  const [culprit] = mentionedIn(found);
   const shown = [...nearest(minimal, culprit, minimalMax)].sort((a, b) => a.index - b.index);
   return { shown, offending: new Set(culprit ? [culprit] : []), culprit, ofKey: minimal.length };
 }
 
 /** The last few operations of each process, latest first. */
-function fewOfEachProcess(operations: readonly TimedOperation[]): readonly TimedOperation[] {
+function lastFewPerProcess(operations: readonly TimedOperation[]): readonly TimedOperation[] {
   const taken = new Map<Process, number>();
   return operations.toReversed().filter(({ operation }) => {
     const { process } = operation.invocation;

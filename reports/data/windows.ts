@@ -46,8 +46,8 @@ export function quantile(ascending: Float64Array, share: number): number | null 
 }
 
 function roundLengthNs(endNs: number): number {
-  const least = Math.max(windowShortestNs, endNs / windowsMax);
-  const magnitude = 10 ** Math.floor(Math.log10(least));
-  const step = niceSteps.find((candidate) => candidate * magnitude >= least * (1 - 1e-9)) ?? 10;
+  const lengthMinNs = Math.max(windowShortestNs, endNs / windowsMax);
+  const magnitude = 10 ** Math.floor(Math.log10(lengthMinNs));
+  const step = niceSteps.find((candidate) => candidate * magnitude >= lengthMinNs * (1 - 1e-9)) ?? 10;
   return step * magnitude;
 }

@@ -9,7 +9,7 @@ import { describeOperation } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { shortened } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
-import { blamedIn } from '../data/violationWindow.ts';
+import { culpritIn } from '../data/violationWindow.ts';
 import { firstWhere } from './model.ts';
 import { outcomes, type PackedHistory, type PackedOrder, type PackedViolation } from './packed.ts';
 
@@ -96,7 +96,7 @@ function packedOrder(
 }
 
 function packedViolation(found: FoundAnomaly, rowOf: (index: number) => number): PackedViolation[] {
-  const culprit = blamedIn(found);
+  const culprit = culpritIn(found);
   if (culprit === undefined) return [];
   const proof = new Set([...found.offending.slice(-24), culprit]);
   return [

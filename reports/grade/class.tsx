@@ -28,7 +28,7 @@ export function renderClass({ submissions, missing = [] }: Gradebook, language: 
   const body = renderToString(
     <main>
       <Overview {...part} />
-      <NeedsPerson {...part} />
+      <ManualReview {...part} />
       <NotRunning {...part} />
       {rubrics.map((hash) => (
         <Matrix key={hash} {...part} submissions={submissions.filter(({ rubric }) => rubric.hash === hash)} />
@@ -115,18 +115,18 @@ function Distribution({
 }
 
 /** The withheld items, as a checklist. */
-function NeedsPerson({ submissions, words, language }: Part): JSX.Element {
-  const open = submissions.flatMap((grade) =>
+function ManualReview({ submissions, words, language }: Part): JSX.Element {
+  const withheld = submissions.flatMap((grade) =>
     grade.items.filter(({ status }) => status === 'withheld').map((item) => ({ grade, item })),
   );
   return (
     <section>
       <h2>{words.class.needsPerson}</h2>
-      {open.length === 0 ? (
+      {withheld.length === 0 ? (
         <p class="note">{words.class.noneToReview}</p>
       ) : (
         <ul>
-          {open.map(({ grade, item }) => (
+          {withheld.map(({ grade, item }) => (
             <li key={`${grade.name} ${item.id}`}>
               <a href={`${pageOf(grade)}#${item.id}`}>{visible(grade.student ?? grade.name, 80)}</a>,{' '}
               {visible(textIn(item.title, language))}:{' '}
@@ -142,7 +142,7 @@ function NeedsPerson({ submissions, words, language }: Part): JSX.Element {
 /** Submissions that lost all points to a single error, such as a missing package. These are often quick to fix. */
 function NotRunning({ submissions, words }: Part): JSX.Element | null {
   const broken = submissions.flatMap((grade) => {
-    const why = grade.problem?.explanation ?? wholeProblem(grade);
+    const why = grade.problem?.explanation ?? fatalProblem(grade);
     return why === undefined ? [] : [{ grade, why: words.said(why) }];
   });
   if (broken.length === 0) return null;
@@ -168,7 +168,7 @@ function NotRunning({ submissions, words }: Part): JSX.Element | null {
 }
 
 /** The failure reason, if no item could be run. */
-function wholeProblem({ items }: SubmissionGrade): string | undefined {
+function fatalProblem({ items }: SubmissionGrade): string | undefined {
   if (!items.every(({ status }) => status === 'broken' || status === 'blocked')) return undefined;
   const why = items.find(({ status }) => status === 'broken')?.why;
   return why === undefined ? undefined : textIn(why, 'en');
@@ -259,12 +259,12 @@ function Points({
   readonly language: string;
 }): JSX.Element {
   const share = max === 0 ? 1 : points / max;
-  const look = status === 'withheld' ? 'open' : share === 1 ? 'full' : share === 0 ? 'lost' : 'part';
-  const sign = { open: '?', full: '✓', lost: '✗', part: '~' }[look];
+  const className = status === 'withheld' ? 'open' : share === 1 ? 'full' : share === 0 ? 'lost' : 'part';
+  const symbol = { open: '?', full: '✓', lost: '✗', part: '~' }[className];
   const reason = why === undefined ? words.statuses[status] : words.said(textIn(why, language));
   return (
-    <td class={look} data-value={points} title={visible(reason, 300)}>
-      {sign} {status !== 'withheld' && points}
+    <td class={className} data-value={points} title={visible(reason, 300)}>
+      {symbol} {status !== 'withheld' && points}
     </td>
   );
 }

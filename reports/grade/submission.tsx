@@ -31,7 +31,7 @@ export interface SubmissionPage {
   readonly evidence: ReadonlyMap<string, Evidence>;
 }
 
-interface Shown {
+interface ItemView {
   readonly item: ItemGrade;
   /** The trial that decided the item. */
   readonly trial: Trial | undefined;
@@ -39,7 +39,7 @@ interface Shown {
 }
 
 /** An earlier item with the same likely cause, since one bug may cost several items. */
-function firstLike({ proof }: Shown, all: readonly Shown[]): ItemGrade | undefined {
+function firstWithSameCause({ proof }: ItemView, all: readonly ItemView[]): ItemGrade | undefined {
   const cause = proof?.found.diagnosis.cause;
   const first = all.find((each) => each.proof?.found.diagnosis.cause === cause);
   return cause === undefined || first?.proof === proof ? undefined : first?.item;
@@ -47,12 +47,12 @@ function firstLike({ proof }: Shown, all: readonly Shown[]): ItemGrade | undefin
 
 export function renderSubmission({ grade, book, language, evidence }: SubmissionPage): string {
   const words = gradeWords(language);
-  const open = grade.items.filter(({ visibility }) => visibility === 'visible');
+  const visibleItems = grade.items.filter(({ visibility }) => visibility === 'visible');
   const hidden = grade.items.filter(({ visibility }) => visibility !== 'visible');
-  const lost = open
+  const lost = visibleItems
     .filter(({ points, max }) => points < max)
     .map((item, at) => shown(item, at + 1, evidence));
-  const earned = open.filter(({ points, max }) => points === max);
+  const earned = visibleItems.filter(({ points, max }) => points === max);
   const proofs = lost.flatMap(({ proof }) => proof ?? []);
   const faults = faultPlotsOf(proofs.flatMap(({ view }) => view.bands.map(({ fault }) => fault)));
   const part = { words, language };
@@ -100,7 +100,7 @@ export function renderSubmission({ grade, book, language, evidence }: Submission
   });
 }
 
-function shown(item: ItemGrade, number: number, evidence: ReadonlyMap<string, Evidence>): Shown {
+function shown(item: ItemGrade, number: number, evidence: ReadonlyMap<string, Evidence>): ItemView {
   const trial = decidingTrial(item.trials, item.status === 'withheld');
   const run = evidence.get(trial?.evidence ?? '');
   return { item, trial, proof: run && proofIn(run, number) };
@@ -175,7 +175,7 @@ function LostItems({
   ...rest
 }: Part & {
   readonly heading: string;
-  readonly items: readonly Shown[];
+  readonly items: readonly ItemView[];
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element | null {
   if (items.length === 0) return null;
@@ -183,7 +183,7 @@ function LostItems({
     <section>
       <h2>{heading}</h2>
       {items.map((one) => (
-        <LostItem key={one.item.id} shown={one} like={firstLike(one, items)} {...rest} />
+        <LostItem key={one.item.id} shown={one} like={firstWithSameCause(one, items)} {...rest} />
       ))}
     </section>
   );
@@ -196,12 +196,12 @@ function LostItem({
   words,
   language,
 }: Part & {
-  readonly shown: Shown;
+  readonly shown: ItemView;
   readonly like: ItemGrade | undefined;
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
   const why = item.why === undefined ? '' : words.said(textIn(item.why, language));
-  const right = proof && expectedValue(proof.found.diagnosis.witness);
+  const expected = proof && expectedValue(proof.found.diagnosis.witness);
   const printed = proof && printedError(proof);
   const advice = trial?.advice?.[language] ?? trial?.advice?.['en'] ?? [];
   return (
@@ -219,7 +219,7 @@ function LostItem({
       ))}
       {like && <p class="note">{words.sameCause(visible(textIn(like.title, language)))}</p>}
       <dl class="advice">
-        {right !== undefined && <Row label={words.correct} text={right} />}
+        {expected !== undefined && <Row label={words.correct} text={expected} />}
         {printed !== undefined && <Row label={words.printed} text={printed} />}
         {advice.map(({ label, text }) => (
           <Row key={label} label={label} text={text} />

@@ -15,7 +15,7 @@ export interface GradeWords {
   readonly review: string;
   readonly hidden: string;
   readonly repeat: string;
-  readonly notHandedIn: string;
+  readonly noSubmission: string;
   readonly correct: string;
   readonly printed: string;
   readonly hints: string;
@@ -69,7 +69,7 @@ const english: GradeWords = {
   review: 'Needs manual review',
   hidden: 'Hidden tests',
   repeat: 'Reproduce',
-  notHandedIn: 'no submission',
+  noSubmission: 'no submission',
   correct: 'Expected',
   printed: 'Program output',
   hints: 'Hint',
@@ -128,7 +128,7 @@ const spanish: GradeWords = {
   review: 'Requiere revisión manual',
   hidden: 'Pruebas ocultas',
   repeat: 'Para reproducirlo',
-  notHandedIn: 'sin entrega',
+  noSubmission: 'sin entrega',
   correct: 'Valor esperado',
   printed: 'Salida del programa',
   hints: 'Pista',

@@ -2,11 +2,11 @@
  * Selects the relevant messages of a simulated run: those sent in the causal past of the violation (Lamport 1978),
  * with repeated heartbeats and gossip collapsed.
  */
-import type { CarriedMessage } from '../../harness/contract/carriedMessage.ts';
+import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
 import { isClient } from './transit.ts';
 
-export interface Delivery extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs' | 'label'> {
+export interface Delivery extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 'label'> {
   /** When the message arrived, or was stopped by a fault. */
   readonly timeNs: number;
   readonly hasArrived: boolean;
@@ -21,8 +21,8 @@ export type Horizons = ReadonlyMap<string, number>;
 /**
  * Messages between nodes and services, ordered by `timeNs`. A message that was held and later delivered counts once.
  */
-export function deliveriesOf(messages: readonly CarriedMessage[]): readonly Delivery[] {
-  const idOf = ({ from, to, sentNs, message }: CarriedMessage): string =>
+export function deliveriesOf(messages: readonly MessageRecord[]): readonly Delivery[] {
+  const idOf = ({ from, to, sentNs, message }: MessageRecord): string =>
     JSON.stringify([from, to, sentNs, message]);
   const between = messages.filter(({ from, to }) => !isClient(from) && !isClient(to));
   const released = new Set(between.filter(({ fate }) => fate !== 'held').map(idOf));
@@ -55,7 +55,7 @@ export function horizonsOf(
 }
 
 /** Fields that only hold sequence numbers. */
-export const counters = /^(msg_id|in_reply_to|id|round|ticket)$/;
+export const counterFields = /^(msg_id|in_reply_to|id|round|ticket)$/;
 
 /**
  * Folds each message into the previous message of the same type on the same link, if they differ only in counters and
@@ -70,10 +70,10 @@ export function foldRepeats(
   const last = new Map<string, { readonly at: number; readonly text: string }>();
   for (const delivery of deliveries.toSorted((a, b) => a.sentNs - b.sentNs)) {
     const { from, to, sentNs, hasArrived, content } = delivery;
-    const era = breaksNs.filter((timeNs) => timeNs <= sentNs).length;
+    const epoch = breaksNs.filter((timeNs) => timeNs <= sentNs).length;
     const kind = JSON.stringify([from, to, fieldsOf(content)['type']]);
-    const text = JSON.stringify([era, hasArrived, content], (name, value: Json) =>
-      counters.test(name) ? undefined : value,
+    const text = JSON.stringify([epoch, hasArrived, content], (name, value: Json) =>
+      counterFields.test(name) ? undefined : value,
     );
     const previous = last.get(kind);
     const first = previous?.text === text ? kept[previous.at] : undefined;

@@ -2,9 +2,9 @@
 import type { JSX } from 'preact';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds, duration, plural } from '../data/format.ts';
-import { beginning, visible } from '../data/text.ts';
+import { truncated, visible } from '../data/text.ts';
 import { round } from '../plots/frame.tsx';
-import { layOut, timesRight, top, type Layout, type Placed } from './layout.ts';
+import { layOut, timesRight, top, type Layout, type PlacedArrow } from './layout.ts';
 import type { Picture } from './picture.ts';
 
 interface DiagramProps {
@@ -127,9 +127,9 @@ function Bands({
   );
 }
 
-function MessageArrow({ placed }: { readonly placed: Placed }): JSX.Element {
+function MessageArrow({ placed }: { readonly placed: PlacedArrow }): JSX.Element {
   const { arrow, x1, y1, x2, y2, goal } = placed;
-  const way = Math.sign(x2 - x1);
+  const direction = Math.sign(x2 - x1);
   const length = Math.hypot(x2 - x1, y2 - y1);
   const [along, down] = [(x2 - x1) / length, (y2 - y1) / length];
   const wing = (side: number): string =>
@@ -152,9 +152,9 @@ function MessageArrow({ placed }: { readonly placed: Placed }): JSX.Element {
       ) : (
         <path class="head" d={`M${round(x2)} ${round(y2)}L${wing(1)}L${wing(-1)}Z`} />
       )}
-      <text x={round(x1 + way * 12)} y={round(y1 - 4)} text-anchor={way > 0 ? 'start' : 'end'}>
+      <text x={round(x1 + direction * 12)} y={round(y1 - 4)} text-anchor={direction > 0 ? 'start' : 'end'}>
         {arrow.emphasis === 'wrong' && arrow.kind === 'answer' ? '✗ ' : ''}
-        {beginning(arrow.label, charactersMax)}
+        {truncated(arrow.label, charactersMax)}
       </text>
     </g>
   );

@@ -3,11 +3,11 @@ import { atSeconds, count, listed } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { observationOf } from '../story/observations.ts';
-import type { Overwriting } from './overwriting.ts';
+import type { LostUpdate } from './lostUpdate.ts';
 import type { Trace } from './trace.ts';
 import {
   isClient,
-  mayBeAbout,
+  mayCarryUndetected,
   mayCarry,
   transitsOf,
   type FindMessages,
@@ -16,11 +16,11 @@ import {
 } from './transit.ts';
 
 /** Services that may return stale values. */
-const lagging: readonly string[] = ['seq-kv', 'lww-kv'];
+const laggingServices: readonly string[] = ['seq-kv', 'lww-kv'];
 
 export function findingOf(trace: Trace, find: FindMessages): string | undefined {
-  const { subject, blamed, told, lost, operations, overwriting, transits } = trace;
-  if (overwriting !== undefined) return overwritten(overwriting);
+  const { subject, blamed, told, lost, operations, lostUpdate, transits } = trace;
+  if (lostUpdate !== undefined) return describeLostUpdate(lostUpdate);
   const [writer] = operations;
   if (subject === undefined || blamed === undefined || writer === undefined || blamed === writer)
     return undefined;
@@ -38,7 +38,7 @@ export function findingOf(trace: Trace, find: FindMessages): string | undefined 
   if (known !== undefined)
     return `${name} did not receive ${what} until ${atSeconds(known.fromNs)}, during the read.`;
   if (!isComplete(subject, writer.startNs, blamed, find)) return undefined;
-  const service = told.find((one) => lagging.includes(one.node))?.node;
+  const service = told.find((one) => laggingServices.includes(one.node))?.node;
   const hasQueried = transits.some(
     ({ from, to, sentNs }) => from === node && to === service && sentNs > writer.endNs,
   );
@@ -55,7 +55,7 @@ export function findingOf(trace: Trace, find: FindMessages): string | undefined 
     : `${name} never received ${what}: ${notDelivered(lostThere)}.`;
 }
 
-function overwritten({ key, lost, by }: Overwriting): string {
+function describeLostUpdate({ key, lost, by }: LostUpdate): string {
   const [one, other] = [lost, by].map((operation) => visible(observationOf(operation).node ?? '', 30));
   const name = typeof key === 'string' ? visible(key, 40) : visibleJson(key, 40);
   return `${other} read ${name}, then ${one} updated it, then ${other} overwrote that update. The addition at ${one} was lost.`;
@@ -77,11 +77,11 @@ function describeSubject({ value, key }: Subject): string {
  * either in truncated text or under another field name.
  */
 function isComplete(subject: Subject, fromNs: number, blamed: TimedOperation, find: FindMessages): boolean {
-  const mayHave = mayCarry(subject);
+  const mayContain = mayCarry(subject);
   const isAmbiguous = (line: string): boolean =>
-    line.includes('"fate":"arrived"') && (line.includes('"message":"') || mayHave(line));
+    line.includes('"fate":"arrived"') && (line.includes('"message":"') || mayContain(line));
   const ambiguous = transitsOf(find(fromNs, blamed.endNs, isAmbiguous)).filter(
-    (transit) => !isClient(transit.from) && !isClient(transit.to) && mayBeAbout(transit, subject),
+    (transit) => !isClient(transit.from) && !isClient(transit.to) && mayCarryUndetected(transit, subject),
   );
   const { node = '' } = observationOf(blamed);
   const isResponse = (line: string): boolean => line.includes(`"from":${JSON.stringify(node)},"to":"c`);

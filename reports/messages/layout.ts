@@ -5,7 +5,7 @@
 import { atSeconds } from '../data/format.ts';
 import type { Arrow, Lane, Note, Picture } from './picture.ts';
 
-export interface Placed {
+export interface PlacedArrow {
   readonly arrow: Arrow;
   readonly x1: number;
   readonly y1: number;
@@ -19,7 +19,7 @@ export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly lanes: readonly { readonly lane: Lane; readonly x: number }[];
-  readonly arrows: readonly Placed[];
+  readonly arrows: readonly PlacedArrow[];
   readonly notes: readonly { readonly note: Note; readonly x: number; readonly y: number }[];
   /** The times shown in the margin. */
   readonly times: readonly { readonly timeNs: number; readonly y: number }[];
@@ -51,12 +51,12 @@ const startRow = 25;
 const endRow = 11;
 const skipRow = 34;
 /** An idle period is skipped if it exceeds both this duration and this fraction of the total time. */
-const skipLeastNs = 20e6;
+const skipMinNs = 20e6;
 const skipShare = 0.1;
 /** Fraction of the distance that a stopped message's arrow covers. */
 const stoppedShare = 0.66;
 
-interface Moment {
+interface Endpoint {
   readonly timeNs: number;
   readonly arrow: Arrow;
   readonly edge: 'start' | 'end';
@@ -64,16 +64,16 @@ interface Moment {
 
 export function layOut({ lanes, arrows, notes }: Picture): Layout {
   const { xs, width } = columnsOf(lanes, notes !== undefined);
-  const moments = arrows
-    .flatMap((arrow): Moment[] => [
+  const endpoints = arrows
+    .flatMap((arrow): Endpoint[] => [
       { timeNs: arrow.startNs, arrow, edge: 'start' },
       { timeNs: arrow.endNs, arrow, edge: 'end' },
     ])
     .sort((a, b) => a.timeNs - b.timeNs);
-  const wholeNs = (moments.at(-1)?.timeNs ?? 0) - (moments[0]?.timeNs ?? 0);
-  const skipNs = Math.max(skipLeastNs, skipShare * wholeNs);
+  const wholeNs = (endpoints.at(-1)?.timeNs ?? 0) - (endpoints[0]?.timeNs ?? 0);
+  const skipNs = Math.max(skipMinNs, skipShare * wholeNs);
   const ys = new Map<string, number>();
-  const nameOf = ({ arrow, edge: which }: Pick<Moment, 'arrow' | 'edge'>): string =>
+  const nameOf = ({ arrow, edge: which }: Pick<Endpoint, 'arrow' | 'edge'>): string =>
     `${arrows.indexOf(arrow)} ${which}`;
   const knots: { timeNs: number; y: number }[] = [];
   const skips: { y: number; ns: number }[] = [];
@@ -92,17 +92,17 @@ export function layOut({ lanes, arrows, notes }: Picture): Layout {
       placed.push({ note, x: xs.get(note.node) ?? 0, y });
     }
   };
-  for (const [at, moment] of moments.entries()) {
+  for (const [at, endpoint] of endpoints.entries()) {
     // Place a state note after the arrival that caused it, and before the messages that it triggers.
-    placeNotes(moment.edge === 'start' ? moment.timeNs : moment.timeNs - 1);
-    const sinceNs = moment.timeNs - (moments[at - 1]?.timeNs ?? moment.timeNs);
+    placeNotes(endpoint.edge === 'start' ? endpoint.timeNs : endpoint.timeNs - 1);
+    const sinceNs = endpoint.timeNs - (endpoints[at - 1]?.timeNs ?? endpoint.timeNs);
     if (sinceNs > skipNs) {
       skips.push({ y: y + skipRow / 2, ns: sinceNs });
       y += skipRow;
     }
-    y += moment.edge === 'start' ? startRow : endRow;
-    ys.set(nameOf(moment), y);
-    knots.push({ timeNs: moment.timeNs, y });
+    y += endpoint.edge === 'start' ? startRow : endRow;
+    ys.set(nameOf(endpoint), y);
+    knots.push({ timeNs: endpoint.timeNs, y });
   }
   placeNotes(Infinity);
   const height = y + bottom;
@@ -118,9 +118,9 @@ export function layOut({ lanes, arrows, notes }: Picture): Layout {
       const share = arrow.isStopped ? stoppedShare : 1;
       return { arrow, x1, y1, x2: x1 + (to - x1) * share, y2, goal: [to, y1 + (y2 - y1) / share] };
     }),
-    times: timesOf(moments, knots),
+    times: timesOf(endpoints, knots),
     skips,
-    yOf: (timeNs) => between(knots, timeNs, height),
+    yOf: (timeNs) => interpolate(knots, timeNs, height),
   };
 }
 
@@ -132,10 +132,10 @@ function columnsOf(
   const margin = (hasNotes ? 1.5 : 1) * rightEdge;
   const isWide = (at: number): boolean => lanes[at]?.kind === 'client' || lanes[at - 1]?.kind === 'client';
   const wide = lanes.filter((_, at) => at > 0 && isWide(at)).length;
-  const room = pageWidth - timesRight - edge - margin - wide * clientGap;
+  const availableWidth = pageWidth - timesRight - edge - margin - wide * clientGap;
   const gap = Math.max(
     laneGapMin,
-    Math.min(hasNotes ? laneGapWithNotes : laneGap, Math.floor(room / (lanes.length - 1 - wide))),
+    Math.min(hasNotes ? laneGapWithNotes : laneGap, Math.floor(availableWidth / (lanes.length - 1 - wide))),
   );
   let x = timesRight;
   for (const [at, { id }] of lanes.entries()) {
@@ -147,11 +147,11 @@ function columnsOf(
 
 /** The distinct times of requests, responses and lost messages. */
 function timesOf(
-  moments: readonly Moment[],
+  endpoints: readonly Endpoint[],
   knots: readonly { readonly timeNs: number; readonly y: number }[],
 ): Layout['times'] {
   const times: { timeNs: number; y: number }[] = [];
-  for (const [at, { arrow, edge: which }] of moments.entries()) {
+  for (const [at, { arrow, edge: which }] of endpoints.entries()) {
     const knot = knots[at];
     const isShown = atSeconds(knot?.timeNs ?? 0) === atSeconds(times.at(-1)?.timeNs ?? -1);
     if (knot === undefined || which === 'end' || isShown) continue;
@@ -160,7 +160,7 @@ function timesOf(
   return times;
 }
 
-function between(
+function interpolate(
   knots: readonly { readonly timeNs: number; readonly y: number }[],
   timeNs: number,
   height: number,

@@ -5,7 +5,7 @@ import type { FaultPlot } from '../data/faultPlots.ts';
 import { duration } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
-import { PrintedBy } from '../panels/printed.tsx';
+import { NodeOutput } from '../panels/printed.tsx';
 import { observationOf } from '../story/observations.ts';
 import { MessageDiagram } from './diagram.tsx';
 import { findingOf } from './finding.ts';
@@ -52,7 +52,7 @@ export function SlowestOperation({ view, faults }: MessagesProps): JSX.Element |
       <h2>{title}</h2>
       <MessageDiagram picture={pictureOf(trace, bands)} faults={faults} title={title} />
       <Legend trace={trace} />
-      <PrintedBy view={view} moments={[{ node: observationOf(trace.blamed).node, endNs }]} />
+      <NodeOutput view={view} moments={[{ node: observationOf(trace.blamed).node, endNs }]} />
     </section>
   );
 }

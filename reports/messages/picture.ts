@@ -7,7 +7,7 @@ import { atSeconds, duration } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { observationOf, isRead } from '../story/observations.ts';
-import type { Knowledge, Trace } from './trace.ts';
+import type { Possession, Trace } from './trace.ts';
 import { bodyOf, contentOf, carries, type Subject, type Transit } from './transit.ts';
 
 export interface Lane {
@@ -42,7 +42,7 @@ export interface Picture {
   /** From left to right. */
   readonly lanes: readonly Lane[];
   readonly arrows: readonly Arrow[];
-  readonly told: readonly Knowledge[];
+  readonly told: readonly Possession[];
   readonly bands: readonly Band[];
   /** If present, the lanes are spread across the page to make room for the notes. */
   readonly notes?: readonly Note[];
@@ -56,11 +56,11 @@ export function pictureOf(trace: Trace, allBands: readonly Band[]): Picture {
     ...trace.transits.flatMap((transit) => messageArrows(transit, trace.subject)),
   ];
   const lanes = lanesOf(trace);
-  const matters = ({ fromNs, toNs, nodes }: Band): boolean =>
+  const isRelevant = ({ fromNs, toNs, nodes }: Band): boolean =>
     lanes.some(({ id }) => nodes.includes(id)) &&
     (arrows.some(({ startNs, endNs }) => startNs <= toNs && endNs >= fromNs) ||
       trace.told.some((told) => told.toNs === fromNs));
-  const bands = allBands.filter(matters);
+  const bands = allBands.filter(isRelevant);
   return { lanes, arrows, told: trace.told, bands };
 }
 
@@ -79,15 +79,15 @@ function lanesOf({ operations, transits }: Trace): readonly Lane[] {
   const others = [...new Set([...nodes, ...transits.flatMap(({ from, to }) => [from, to])])]
     .filter((name) => name !== first && name !== last)
     .sort((a, b) => Number(isNode(b)) - Number(isNode(a)));
-  const isApart = last !== first;
-  const toTheRight = isApart && clients.length > 1 ? clients.slice(-1) : [];
+  const hasDistinctEnds = last !== first;
+  const toTheRight = hasDistinctEnds && clients.length > 1 ? clients.slice(-1) : [];
   const client = (id: string): Lane => ({ id, kind: 'client' });
   const server = (id: string): Lane => ({ id, kind: isNode(id) ? 'node' : 'service' });
   return [
     ...clients.filter((id) => !toTheRight.includes(id)).map(client),
     ...(first === undefined ? [] : [server(first)]),
     ...others.map(server),
-    ...(isApart && last !== undefined ? [server(last)] : []),
+    ...(hasDistinctEnds && last !== undefined ? [server(last)] : []),
     ...toTheRight.map(client),
   ];
 }
@@ -107,10 +107,10 @@ export function clientArrows(
   const took = `${atSeconds(startNs)} to ${atSeconds(endNs)} (${duration(endNs - startNs)})`;
   const title = `${describeOperation(operation, titleLengthMax)} by ${client}, ${took}; ${outcomeMeaning[outcome]}`;
   const emphasis: Arrow['emphasis'] = timed !== blamed ? undefined : isViolation ? 'wrong' : 'slow';
-  const both = { isStopped: false, emphasis, title };
+  const common = { isStopped: false, emphasis, title };
   const sent = describeRequest(operation);
   const request: Arrow = {
-    ...both,
+    ...common,
     from: client,
     to: node,
     startNs,
@@ -120,7 +120,7 @@ export function clientArrows(
   };
   if (outcome === 'open' || outcome === 'info') return [{ ...request, label: `${sent}, no response` }];
   const label = outcome === 'fail' ? 'rejected' : responseText(timed, subject);
-  return [request, { ...both, from: node, to: client, startNs: endNs, endNs, kind: 'answer', label }];
+  return [request, { ...common, from: node, to: client, startNs: endNs, endNs, kind: 'answer', label }];
 }
 
 /** For a long list, whether it has the value matters more than its first elements. */
@@ -147,44 +147,44 @@ function typeOf(transit: Transit): string {
  * A short label such as `cas sum 5 7`: the type, the key, then the other values. Booleans are omitted, since they are
  * meaningless without their names.
  */
-function inShort(transit: Transit): string {
-  const held = Object.entries(contentOf(transit))
-    .filter(([name, member]) => name !== 'type' && typeof member !== 'boolean')
+function shortLabelOf(transit: Transit): string {
+  const values = Object.entries(contentOf(transit))
+    .filter(([name, field]) => name !== 'type' && typeof field !== 'boolean')
     .sort(([one], [other]) => Number(other === 'key') - Number(one === 'key'))
-    .map(([, member]) => (typeof member === 'string' ? visible(member, 20) : endOf(member)));
-  return [typeOf(transit), ...held].join(' ');
+    .map(([, field]) => (typeof field === 'string' ? visible(field, 20) : abbreviate(field)));
+  return [typeOf(transit), ...values].join(' ');
 }
 
 /** Abbreviates a list to its last element, which is usually the newest. */
-function endOf(member: Json): string {
-  if (!Array.isArray(member) || member.length < 3) return visibleJson(member, 20);
-  return `[…,${visibleJson((member as readonly Json[]).at(-1) ?? null, 20)}]`;
+function abbreviate(field: Json): string {
+  if (!Array.isArray(field) || field.length < 3) return visibleJson(field, 20);
+  return `[…,${visibleJson((field as readonly Json[]).at(-1) ?? null, 20)}]`;
 }
 
 /** One arrow per delivery, or one that shows where the message was stopped. */
 function messageArrows(transit: Transit, subject: Subject | undefined): readonly Arrow[] {
   const { from, to, sentNs, arrivalsNs, stoppedNs, message } = transit;
-  const isTelling = subject !== undefined && carries(transit, subject);
-  const label = isTelling ? `${typeOf(transit)} ${visibleJson(subject.value, 20)}` : inShort(transit);
+  const carriesValue = subject !== undefined && carries(transit, subject);
+  const label = carriesValue ? `${typeOf(transit)} ${visibleJson(subject.value, 20)}` : shortLabelOf(transit);
   const text = typeof message === 'string' ? message : JSON.stringify(fieldsOf(message)['body'] ?? message);
   const arrow = {
     from,
     to,
     startNs: sentNs,
-    kind: isTelling ? 'telling' : 'message',
+    kind: carriesValue ? 'telling' : 'message',
     emphasis: undefined,
   } as const;
   const sent = `${visible(from, 30)} to ${visible(to, 30)}, sent at ${atSeconds(sentNs)}`;
-  const said = visible(text, titleLengthMax);
+  const content = visible(text, titleLengthMax);
   if (arrivalsNs.length === 0) {
     const endNs = stoppedNs ?? sentNs;
-    return [{ ...arrow, endNs, isStopped: true, label, title: `${sent}, did not arrive: ${said}` }];
+    return [{ ...arrow, endNs, isStopped: true, label, title: `${sent}, did not arrive: ${content}` }];
   }
   return arrivalsNs.slice(0, 2).map((endNs, at) => ({
     ...arrow,
     endNs,
     isStopped: false,
     label: at > 0 ? `${label}, duplicate` : stoppedNs === undefined ? label : `${label}, delayed`,
-    title: `${sent}, arrived ${duration(endNs - sentNs)} later: ${said}`,
+    title: `${sent}, arrived ${duration(endNs - sentNs)} later: ${content}`,
   }));
 }

@@ -1,12 +1,12 @@
 /** Builds the diagram of a simulated failure, and the steps for walking through it. */
-import type { NodeLog, NodeState, Traced } from '../../harness/contract/trace.ts';
+import type { NodeLog, NodeState, SimTrace } from '../../harness/contract/trace.ts';
 import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
 import { observationOf } from '../story/observations.ts';
 import { observationsOf } from '../story/witness.ts';
-import { counters, deliveriesOf, foldRepeats, horizonsOf, type Delivery } from './causalPast.ts';
+import { counterFields, deliveriesOf, foldRepeats, horizonsOf, type Delivery } from './causalPast.ts';
 import { clientArrows, isNode, type Arrow, type Lane, type Note, type Picture } from './picture.ts';
 
 export interface Step {
@@ -38,7 +38,7 @@ const arrowsMax = 120;
  */
 const reactionNs = 20e6;
 
-export function storyOf(view: HistoryView, trace: Traced, found: FoundAnomaly | undefined): Story {
+export function storyOf(view: HistoryView, trace: SimTrace, found: FoundAnomaly | undefined): Story {
   const { operations, bands } = view;
   const deliveries = deliveriesOf(trace.messages);
   const ends = endsOf(view, found);
@@ -55,7 +55,7 @@ export function storyOf(view: HistoryView, trace: Traced, found: FoundAnomaly | 
   // invariant.
   const startNs = view.results.internalFailure === undefined ? Math.min(...breaksNs) : 0;
   const sent = deliveries.filter(({ from, sentNs }) => sentNs >= startNs && isPast(from, sentNs));
-  const blamed = blamedIn(view, found);
+  const blamed = culpritIn(view, found);
   const all = [
     ...requests
       .flatMap((one) => clientArrows(one, { blamed, subject: undefined, isViolation: true }))
@@ -94,7 +94,7 @@ function endsOf(
   return (found?.offending ?? []).map((one) => [observationOf(one).node ?? '', one.endNs]);
 }
 
-function blamedIn({ operations }: HistoryView, found: FoundAnomaly | undefined): TimedOperation | undefined {
+function culpritIn({ operations }: HistoryView, found: FoundAnomaly | undefined): TimedOperation | undefined {
   const [first] = found === undefined ? [] : observationsOf(found.diagnosis.witness);
   return operations.find((one) => one === first?.operation) ?? found?.offending.at(-1);
 }
@@ -114,7 +114,7 @@ function labelOf(content: Json): string {
   const { type = 'message', body, ...own } = fieldsOf(content);
   const fields = Object.entries({ ...own, ...fieldsOf(body) })
     .filter(
-      ([name, value]) => name !== 'request' && !counters.test(name) && value !== false && value !== null,
+      ([name, value]) => name !== 'request' && !counterFields.test(name) && value !== false && value !== null,
     )
     .sort(([a], [b]) => Number(/^(key|value)$/.test(b)) - Number(/^(key|value)$/.test(a)))
     .map(([name, value]) => `${name}=${typeof value === 'string' ? value : visibleJson(value, 40)}`);
@@ -153,7 +153,7 @@ function failureNotes({ results: { internalFailure: failure } }: HistoryView): r
 function stepsOf(
   shown: readonly Omit<Step, 'nodes'>[],
   lanes: readonly Lane[],
-  { states, logs }: Traced,
+  { states, logs }: SimTrace,
 ): readonly Step[] {
   const nodes = lanes.filter(({ kind }) => kind === 'node').map(({ id }) => id);
   const seenNs = new Map<string, number>();

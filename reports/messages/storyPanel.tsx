@@ -1,6 +1,6 @@
 /** The space–time diagram of a simulated failure, with a pane that shows one step at a time (browser/steps.ts). */
 import type { JSX } from 'preact';
-import type { Traced } from '../../harness/contract/trace.ts';
+import type { SimTrace } from '../../harness/contract/trace.ts';
 import { fieldsOf } from '../../nodes/kernel/wire.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
@@ -12,7 +12,7 @@ import { storyOf, type NodeAtStep, type Step } from './story.ts';
 
 interface StoryProps {
   readonly view: HistoryView;
-  readonly trace: Traced;
+  readonly trace: SimTrace;
   readonly found: FoundAnomaly | undefined;
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }

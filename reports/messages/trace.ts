@@ -9,8 +9,8 @@ import type { TimedOperation } from '../data/view.ts';
 import { observationOf, isRead } from '../story/observations.ts';
 import { hits, isCrash } from '../story/relevantFault.ts';
 import { observationsOf, type Observation, type Witness } from '../story/witness.ts';
-import { decisiveOf, exchangesDuring, lastBefore } from './conversation.ts';
-import { overwritingIn, overwritingMessages, type Overwriting } from './overwriting.ts';
+import { keyTransitsOf, exchangesDuring, messageChainBefore } from './exchanges.ts';
+import { findLostUpdate, lostUpdateMessages, type LostUpdate } from './lostUpdate.ts';
 import {
   isClient,
   mayCarry,
@@ -31,12 +31,12 @@ export interface Trace {
   readonly transits: readonly Transit[];
   /** All messages that carried the value but never reached a node that lacked it. */
   readonly lost: readonly Transit[];
-  readonly told: readonly Knowledge[];
-  readonly overwriting?: Overwriting;
+  readonly told: readonly Possession[];
+  readonly lostUpdate?: LostUpdate;
 }
 
 /** The interval in which a node had the value: from its arrival until the process ended. */
-export interface Knowledge {
+export interface Possession {
   readonly node: string;
   readonly fromNs: number;
   readonly toNs: number;
@@ -51,7 +51,7 @@ export interface Sources {
 /** Above this many deliveries, only the chain that leads to the reader is shown. */
 const deliveriesMax = 8;
 const toReaderMax = 1;
-const provingMax = 3;
+const proofOperationsMax = 3;
 /** How long to keep tracing the value after the slowest operation completes. */
 const followedNs = 1e9;
 
@@ -61,19 +61,19 @@ export function traceOf(
 ): Trace {
   const { operations } = sources;
   const observed = observationsOf(witness);
-  const lost = lostIn(witness, anomaly.key, operations);
+  const lost = lostValueIn(witness, anomaly.key, operations);
   const blamed = lost?.reader ?? observed[0]?.operation ?? offending.at(-1);
   const proof = observed.map(({ operation }) => operation);
-  const overwriting =
-    witness.kind === 'sum' && witness.side === 'less' ? overwritingIn(operations, sources.find) : undefined;
-  if (overwriting !== undefined && blamed !== undefined) {
-    const transits = overwritingMessages(overwriting, blamed, sources.find);
-    const shown = inOrder([overwriting.lost, overwriting.by, blamed]);
+  const lostUpdate =
+    witness.kind === 'sum' && witness.side === 'less' ? findLostUpdate(operations, sources.find) : undefined;
+  if (lostUpdate !== undefined && blamed !== undefined) {
+    const transits = lostUpdateMessages(lostUpdate, blamed, sources.find);
+    const shown = inOrder([lostUpdate.lost, lostUpdate.by, blamed]);
     const none = { subject: undefined, lost: [], told: [] };
-    return { ...none, operations: shown, blamed, transits, overwriting, isViolation: true };
+    return { ...none, operations: shown, blamed, transits, lostUpdate, isViolation: true };
   }
-  const shown = lost === undefined ? proof.slice(0, provingMax) : [lost.writer, lost.reader];
-  return { ...traced(shown, blamed, lost, sources, lost?.reader.endNs), isViolation: true };
+  const shown = lost === undefined ? proof.slice(0, proofOperationsMax) : [lost.writer, lost.reader];
+  return { ...buildTrace(shown, blamed, lost, sources, lost?.reader.endNs), isViolation: true };
 }
 
 /** The trace of the slowest successful operation, for runs without a violation. */
@@ -86,28 +86,31 @@ export function traceOfSlowest(sources: Sources): Trace | undefined {
   );
   const { value: requested, key } = slowest.operation.invocation;
   const value = writtenBy(requested);
-  const isWrite = !isRead(slowest) && isPlain(value);
+  const isWrite = !isRead(slowest) && isScalar(value);
   const subject = isWrite
     ? { value, key: hasKeys(operations) ? key : undefined, writer: slowest }
     : undefined;
-  return { ...traced([slowest], slowest, subject, sources, slowest.endNs + followedNs), isViolation: false };
+  return {
+    ...buildTrace([slowest], slowest, subject, sources, slowest.endNs + followedNs),
+    isViolation: false,
+  };
 }
 
-interface Lost extends Subject {
+interface LostValue extends Subject {
   readonly writer: TimedOperation;
   readonly reader: TimedOperation;
 }
 
 /** The value that the culprit read missed, and the operation that wrote it. */
-function lostIn(
+function lostValueIn(
   witness: Witness,
   key: string | undefined,
   operations: readonly TimedOperation[],
-): Lost | undefined {
+): LostValue | undefined {
   if (witness.kind !== 'stale' && witness.kind !== 'diverged') return undefined;
   const source = witness.kind === 'stale' ? witness.newer : (witness.write ?? witness.other);
   const value = (witness.kind === 'diverged' ? witness.missing[0] : undefined) ?? source.value;
-  const writer = isPlain(value) ? writerOf(value, key, source, operations) : undefined;
+  const writer = isScalar(value) ? writerOf(value, key, source, operations) : undefined;
   return (
     writer && { value, key: hasKeys(operations) ? key : undefined, writer, reader: witness.read.operation }
   );
@@ -138,7 +141,7 @@ function writtenBy(requested: Json): Json {
   return Array.isArray(requested) ? ((requested as readonly Json[]).at(-1) ?? null) : requested;
 }
 
-function isPlain(value: Json): boolean {
+function isScalar(value: Json): boolean {
   return typeof value === 'number' || typeof value === 'string';
 }
 
@@ -152,7 +155,7 @@ function inOrder(operations: readonly TimedOperation[]): readonly TimedOperation
   return [...new Set(operations)].sort((a, b) => a.index - b.index);
 }
 
-function traced(
+function buildTrace(
   shown: readonly TimedOperation[],
   blamed: TimedOperation | undefined,
   subject: (Subject & { readonly writer: TimedOperation }) | undefined,
@@ -162,9 +165,9 @@ function traced(
   const operations = inOrder(shown);
   const spread = subject === undefined ? undefined : spreadOf(subject, blamed, sources, toNs);
   const exchanges = operations.map((operation) => exchangesDuring(operation, sources.find));
-  const requested = decisiveOf(exchanges, blamed?.operation.invocation.key);
-  const isSilent = requested.length === 0 && (spread?.transits ?? []).length === 0;
-  const last = isSilent && blamed !== undefined ? lastBefore(blamed, sources.find) : [];
+  const requested = keyTransitsOf(exchanges, blamed?.operation.invocation.key);
+  const hasNoMessages = requested.length === 0 && (spread?.transits ?? []).length === 0;
+  const last = hasNoMessages && blamed !== undefined ? messageChainBefore(blamed, sources.find) : [];
   const transits = new Map(
     [...(spread?.transits ?? []), ...requested, ...last].map((transit) => [
       `${transit.from} ${transit.to} ${transit.sentNs}`,
@@ -192,26 +195,26 @@ function spreadOf(
   const carrying = transitsOf(find(writer.startNs, toNs, mayCarry(subject))).filter(
     (transit) => !isClient(transit.from) && !isClient(transit.to) && carries(transit, subject),
   );
-  const told: Knowledge[] = [];
-  const learn = (node: string, fromNs: number): void => {
+  const told: Possession[] = [];
+  const recordArrival = (node: string, fromNs: number): void => {
     const end = bands.find((band) => band.fromNs > fromNs && isCrash(band) && hits(band, node));
     told.push({ node, fromNs, toNs: end?.fromNs ?? Infinity });
   };
-  learn(observationOf(writer).node ?? '', writer.startNs);
+  recordArrival(observationOf(writer).node ?? '', writer.startNs);
   const endOf = ({ arrivalsNs: [atNs], stoppedNs, sentNs }: Transit): number => atNs ?? stoppedNs ?? sentNs;
-  const news = carrying
+  const firstDeliveries = carrying
     .toSorted((a, b) => endOf(a) - endOf(b))
     .filter((transit) => {
       const atNs = endOf(transit);
-      const isNews = !told.some(({ node, toNs: untilNs }) => node === transit.to && atNs < untilNs);
-      if (isNews && transit.arrivalsNs.length > 0) learn(transit.to, atNs);
-      return isNews;
+      const isFirstDelivery = !told.some(({ node, toNs: untilNs }) => node === transit.to && atNs < untilNs);
+      if (isFirstDelivery && transit.arrivalsNs.length > 0) recordArrival(transit.to, atNs);
+      return isFirstDelivery;
     });
   const reader = blamed === undefined || blamed === writer ? undefined : observationOf(blamed).node;
   return {
-    transits: news.length <= deliveriesMax ? news : leadingTo(reader, news),
+    transits: firstDeliveries.length <= deliveriesMax ? firstDeliveries : leadingTo(reader, firstDeliveries),
     told,
-    lost: news.filter(({ arrivalsNs }) => arrivalsNs.length === 0),
+    lost: firstDeliveries.filter(({ arrivalsNs }) => arrivalsNs.length === 0),
   };
 }
 
@@ -219,12 +222,12 @@ function spreadOf(
  * The messages to the reader, and the messages that delivered the value to their senders. If there is no reader, the
  * first few messages.
  */
-function leadingTo(reader: string | undefined, news: readonly Transit[]): readonly Transit[] {
-  if (reader === undefined) return news.slice(0, deliveriesMax);
-  const kept = new Set(news.filter(({ to }) => to === reader).slice(0, toReaderMax));
+function leadingTo(reader: string | undefined, firstDeliveries: readonly Transit[]): readonly Transit[] {
+  if (reader === undefined) return firstDeliveries.slice(0, deliveriesMax);
+  const kept = new Set(firstDeliveries.filter(({ to }) => to === reader).slice(0, toReaderMax));
   for (const { from } of kept) {
-    const source = news.find(({ to, arrivalsNs }) => to === from && arrivalsNs.length > 0);
+    const source = firstDeliveries.find(({ to, arrivalsNs }) => to === from && arrivalsNs.length > 0);
     if (source !== undefined) kept.add(source);
   }
-  return kept.size === 0 ? news.slice(0, deliveriesMax) : [...kept];
+  return kept.size === 0 ? firstDeliveries.slice(0, deliveriesMax) : [...kept];
 }

@@ -1,8 +1,8 @@
 /** Reassembles messages from the lines of messages.jsonl, and detects whether a message carries a given value. */
-import type { CarriedMessage } from '../../harness/contract/carriedMessage.ts';
+import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
 
-export interface Transit extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs' | 'message'> {
+export interface Transit extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 'message'> {
   /**
    * Arrival times: several if the message was duplicated, none if it was lost or arrived after the interval examined.
    */
@@ -16,19 +16,19 @@ export type FindMessages = (
   fromNs: number,
   toNs: number,
   isWanted: (line: string) => boolean,
-) => readonly CarriedMessage[];
+) => readonly MessageRecord[];
 
 /** One transit per message, in send order. */
-export function transitsOf(lines: readonly CarriedMessage[]): readonly Transit[] {
+export function transitsOf(lines: readonly MessageRecord[]): readonly Transit[] {
   const byMessage = new Map<string, Transit>();
   for (const { from, to, sentNs, message, fate, timeNs } of lines) {
     const name = `${from} ${to} ${sentNs}`;
     const known = byMessage.get(name) ?? { from, to, sentNs, message, arrivalsNs: [], stoppedNs: undefined };
-    const became =
+    const update =
       fate === 'arrived'
         ? { arrivalsNs: [...known.arrivalsNs, timeNs] }
         : { stoppedNs: known.stoppedNs ?? timeNs };
-    byMessage.set(name, { ...known, ...became });
+    byMessage.set(name, { ...known, ...update });
   }
   return [...byMessage.values()].sort((a, b) => a.sentNs - b.sentNs);
 }
@@ -54,17 +54,17 @@ const bodyAt = 60;
 export function mayCarry({ value }: Subject): (line: string) => boolean {
   const text = JSON.stringify(value);
   const escaped = text.replaceAll(/[$()*+./?[\\\]^{|}]/g, String.raw`\$&`);
-  const alone = new RegExp(`(?<![\\w.-])${escaped}(?![\\w.])`);
-  return (line) => line.includes(text, bodyAt) && alone.test(line.slice(line.indexOf('"message":')));
+  const wholeToken = new RegExp(`(?<![\\w.-])${escaped}(?![\\w.])`);
+  return (line) => line.includes(text, bodyAt) && wholeToken.test(line.slice(line.indexOf('"message":')));
 }
 
 /** Fields that only hold message ids. */
-const numbering: readonly string[] = ['msg_id', 'in_reply_to'];
+const idFields: readonly string[] = ['msg_id', 'in_reply_to'];
 
 /** The body without its message ids. */
 export function contentOf(transit: Transit): JsonObject {
   return Object.fromEntries(
-    Object.entries(bodyOf(transit)).filter(([name]) => !numbering.includes(name)),
+    Object.entries(bodyOf(transit)).filter(([name]) => !idFields.includes(name)),
   ) as JsonObject;
 }
 
@@ -81,24 +81,24 @@ export function carries(transit: Transit, subject: Subject): boolean {
     return subject.key === undefined && mayCarry(subject)(`"message":${message}`);
   const content = contentOf(transit);
   return subject.key === undefined
-    ? holds(content, subject.value, Infinity)
-    : holdsUnder(content, subject.key, subject.value);
+    ? contains(content, subject.value, Infinity)
+    : containsUnderKey(content, subject.key, subject.value);
 }
 
 /** Whether the message may carry the value in an encoding that `carries` does not recognise. */
-export function mayBeAbout(transit: Transit, subject: Subject): boolean {
+export function mayCarryUndetected(transit: Transit, subject: Subject): boolean {
   if (carries(transit, subject)) return false;
   const { key, value } = subject;
   if (typeof transit.message === 'string' || key === undefined) return true;
   const names = namesOf(key);
   const hasKey = (json: Json): boolean =>
     typeof json === 'object'
-      ? insidesOf(json).some(
-          ([name, inside]) => (!Array.isArray(json) && names.includes(name)) || hasKey(inside),
+      ? childrenOf(json).some(
+          ([name, child]) => (!Array.isArray(json) && names.includes(name)) || hasKey(child),
         )
       : names.includes(String(json));
   const content = contentOf(transit);
-  return holds(content, value, Infinity) && hasKey(content);
+  return contains(content, value, Infinity) && hasKey(content);
 }
 
 /** Possible spellings of a key: many workloads send `k12` as 12. */
@@ -106,39 +106,39 @@ function namesOf(key: string): readonly string[] {
   return [key, key.replace(/^\D+/, '')];
 }
 
-function holds(json: Json | undefined, value: Json, depth: number): boolean {
+function contains(json: Json | undefined, value: Json, depth: number): boolean {
   if (json === undefined) return false;
   if (json === value || (typeof value === 'object' && JSON.stringify(json) === JSON.stringify(value)))
     return true;
-  return depth > 0 && insidesOf(json).some(([, inside]) => holds(inside, value, depth - 1));
+  return depth > 0 && childrenOf(json).some(([, child]) => contains(child, value, depth - 1));
 }
 
 /**
  * Whether the key is a sibling of the value, as in `{"key": 1, "value": 5}` and `["w", 1, 5]`, or its field name, as
  * in `{"1": 5}`.
  */
-function holdsUnder(json: Json, key: string, value: Json): boolean {
+function containsUnderKey(json: Json, key: string, value: Json): boolean {
   const names = namesOf(key);
   const isList = Array.isArray(json);
-  const insides = insidesOf(json);
-  const isKey = ([name, inside]: readonly [string, Json]): boolean =>
+  const children = childrenOf(json);
+  const isKey = ([name, child]: readonly [string, Json]): boolean =>
     (isList || keyName.test(name)) &&
-    (typeof inside === 'string' || typeof inside === 'number') &&
-    names.includes(String(inside));
-  const isBeside = insides.some(
+    (typeof child === 'string' || typeof child === 'number') &&
+    names.includes(String(child));
+  const isSibling = children.some(
     (one) =>
       isKey(one) &&
-      insides.some(
+      children.some(
         (other) =>
-          other !== one && (isList || valueName.test(other[0])) && holds(other[1], value, depthMax - 1),
+          other !== one && (isList || valueName.test(other[0])) && contains(other[1], value, depthMax - 1),
       ),
   );
-  const isOver = insides.some(
-    ([name, inside]) => !isList && names.includes(name) && holds(inside, value, depthMax),
+  const isFieldName = children.some(
+    ([name, child]) => !isList && names.includes(name) && contains(child, value, depthMax),
   );
-  return isBeside || isOver || insides.some(([, inside]) => holdsUnder(inside, key, value));
+  return isSibling || isFieldName || children.some(([, child]) => containsUnderKey(child, key, value));
 }
 
-function insidesOf(json: Json): readonly (readonly [string, Json])[] {
+function childrenOf(json: Json): readonly (readonly [string, Json])[] {
   return Array.isArray(json) || isObject(json) ? (Object.entries(json) as [string, Json][]) : [];
 }

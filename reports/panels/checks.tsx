@@ -115,11 +115,11 @@ function HeldUntil({
 }): JSX.Element | null {
   const { heldUntil } = verdict;
   if (heldUntil === undefined) return null;
-  const at = view.history[heldUntil];
+  const event = view.history[heldUntil];
   return (
     <p>
-      {at
-        ? `Held until event ${heldUntil}${view.isTimed ? `, at ${atSeconds(at.timeNs)}` : ''}.`
+      {event
+        ? `Held until event ${heldUntil}${view.isTimed ? `, at ${atSeconds(event.timeNs)}` : ''}.`
         : 'Failed from the first event.'}
     </p>
   );

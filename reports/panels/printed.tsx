@@ -8,7 +8,7 @@ import { observationsOf } from '../story/witness.ts';
 
 const lineLengthMax = 300;
 
-export function Printed({
+export function ViolationOutput({
   view,
   found,
 }: {
@@ -18,11 +18,11 @@ export function Printed({
   const moments = observationsOf(found.diagnosis.witness)
     .slice(0, 2)
     .map(({ node, operation: { endNs } }) => ({ node, endNs }));
-  return <PrintedBy view={view} moments={moments} />;
+  return <NodeOutput view={view} moments={moments} />;
 }
 
 /** The output of each node up to the given time. */
-export function PrintedBy({
+export function NodeOutput({
   view: { printedBy },
   moments,
 }: {

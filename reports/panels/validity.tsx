@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Validity } from '../../harness/contract/verdict.ts';
 
-const looks = {
+const appearances = {
   true: { word: 'no violation found', className: 'valid', path: 'M7 16.5L13 22.5L25 9.5' },
   false: { word: 'violated', className: 'invalid', path: 'M9 9L23 23M23 9L9 23' },
   unknown: {
@@ -12,16 +12,16 @@ const looks = {
   },
 } as const;
 
-function lookOf(valid: Validity): (typeof looks)[keyof typeof looks] {
-  return valid === 'unknown' ? looks.unknown : valid ? looks.true : looks.false;
+function appearanceOf(valid: Validity): (typeof appearances)[keyof typeof appearances] {
+  return valid === 'unknown' ? appearances.unknown : valid ? appearances.true : appearances.false;
 }
 
 export function verdictWord(valid: Validity): string {
-  return lookOf(valid).word;
+  return appearanceOf(valid).word;
 }
 
 export function validityClass(valid: Validity): string {
-  return lookOf(valid).className;
+  return appearanceOf(valid).className;
 }
 
 /** A tick in a circle, a cross in an octagon, or a question mark in a square (in a diamond it would look like U+FFFD). */
@@ -43,7 +43,7 @@ export function VerdictIcon({
       {valid === true && <circle class="icon-ground" cx="16" cy="16" r="15" />}
       {valid === false && <path class="icon-ground" d="M10 1H22L31 10V22L22 31H10L1 22V10Z" />}
       {valid === 'unknown' && <path class="icon-ground" d="M5 1H27L31 5V27L27 31H5L1 27V5Z" />}
-      <path class="icon-line" d={lookOf(valid).path} />
+      <path class="icon-line" d={appearanceOf(valid).path} />
     </svg>
   );
 }

@@ -5,12 +5,12 @@ import type { FaultPlot } from '../data/faultPlots.ts';
 import { capitalised, listed, plural } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
-import { blamedIn, minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
+import { culpritIn, minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
 import { linkTo } from '../explorer/filter.ts';
 import { en } from '../story/en.ts';
 import { describeViolation } from '../story/explanation.ts';
 import { ViolationMessages } from '../messages/panel.tsx';
-import { Printed } from './printed.tsx';
+import { ViolationOutput } from './printed.tsx';
 import { SwimLanes } from '../plots/swimLanes.tsx';
 
 interface ViolationProps {
@@ -25,7 +25,7 @@ export function Violation({ view, found, faults }: ViolationProps): JSX.Element 
       <Description view={view} found={found} />
       {found.number === 1 && <ViolationMessages view={view} found={found} faults={faults} />}
       <Diagram view={view} found={found} faults={faults} />
-      <Printed view={view} found={found} />
+      <ViolationOutput view={view} found={found} />
     </article>
   );
 }
@@ -52,7 +52,7 @@ function Description({ view, found }: Omit<ViolationProps, 'faults'>): JSX.Eleme
 
 /** A link that opens the culprit in the explorer, with the other operations on its key. */
 export function ExplorerLink({ found }: { readonly found: FoundAnomaly }): JSX.Element | null {
-  const blamed = blamedIn(found);
+  const blamed = culpritIn(found);
   if (blamed === undefined) return null;
   const { key } = blamed.operation.invocation;
   const isOnKey =

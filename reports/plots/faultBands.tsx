@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Band } from '../data/bands.ts';
 import { atSeconds, duration, plural } from '../data/format.ts';
-import { left, Moments, plotWidth, round, width, Zoomed, type Stage } from './frame.tsx';
+import { left, EventLines, plotWidth, round, width, Zoomed, type Stage } from './frame.tsx';
 
 const rowHeight = 30;
 const headroom = 22;
@@ -32,7 +32,7 @@ export function FaultBands({ stage }: { readonly stage: Stage }): JSX.Element | 
       <g transform={`translate(${left} ${headroom})`}>
         <rect class="plot-ground" width={plotWidth} height={height} />
         <Zoomed height={height}>
-          <Moments stage={stage} height={height} />
+          <EventLines stage={stage} height={height} />
           {rows.map((row, at) => (
             <g key={row.name} fill={`url(#${row.patternId})`} stroke={row.color}>
               {bandsOfRow(stage, row.name).map((band) => (

@@ -89,7 +89,7 @@ export function Frame(props: FrameProps): JSX.Element {
         <Zoomed height={height}>
           <FaultShading stage={stage} height={height} />
           {children}
-          <Moments stage={stage} height={height} />
+          <EventLines stage={stage} height={height} />
         </Zoomed>
         <rect class="plot-edge" width={plotWidth} height={height} />
         {labels}
@@ -133,7 +133,13 @@ function FaultShading({ stage, height }: { readonly stage: Stage; readonly heigh
 }
 
 /** Vertical lines across all plots that mark the final heal and each violation. */
-export function Moments({ stage, height }: { readonly stage: Stage; readonly height: number }): JSX.Element {
+export function EventLines({
+  stage,
+  height,
+}: {
+  readonly stage: Stage;
+  readonly height: number;
+}): JSX.Element {
   const path = stage.violationsNs.map((timeNs) => `M${round(stage.x(timeNs))} 0V${height}`).join('');
   return (
     <g>

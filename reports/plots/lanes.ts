@@ -16,7 +16,7 @@ export interface LaneBar {
   /** The x of the completion, or the right edge if the operation may still take effect. */
   readonly to: number;
   /** Whether the operation may still take effect after the diagram ends. */
-  readonly unending: boolean;
+  readonly isOpenEnded: boolean;
 }
 
 export interface LaneLayout {
@@ -62,8 +62,8 @@ export function layOut(operations: readonly TimedOperation[], options: LaneOptio
   for (const { operation, kind, timeNs: eventNs } of events) {
     const lane = processOf(operation);
     const wait = Math.min(gapMax, Math.max(gap, (eventNs - timeNs) / nsPerUnit));
-    const least = kind === 'start' ? free.get(lane) : (starts.get(operation) ?? 0) + options.barWidthMin;
-    x = Math.max(x + wait, least ?? 0);
+    const xMin = kind === 'start' ? free.get(lane) : (starts.get(operation) ?? 0) + options.barWidthMin;
+    x = Math.max(x + wait, xMin ?? 0);
     timeNs = eventNs;
     if (kind === 'start') free.set(lane, x + options.labelWidth(operation));
     (kind === 'start' ? starts : ends).set(operation, x);
@@ -78,8 +78,8 @@ export function layOut(operations: readonly TimedOperation[], options: LaneOptio
       operation,
       lane: lanes.indexOf(processOf(operation)),
       from: (starts.get(operation) ?? 0) * stretch,
-      to: isUnending(operation) ? width : (ends.get(operation) ?? 0) * stretch,
-      unending: isUnending(operation),
+      to: mayTakeEffectLater(operation) ? width : (ends.get(operation) ?? 0) * stretch,
+      isOpenEnded: mayTakeEffectLater(operation),
     })),
     lanes,
     width,
@@ -90,7 +90,7 @@ export function layOut(operations: readonly TimedOperation[], options: LaneOptio
 /**
  * An operation with an unknown outcome may take effect at any later time, so its completion is not an upper bound.
  */
-export function isUnending({ outcome }: TimedOperation): boolean {
+export function mayTakeEffectLater({ outcome }: TimedOperation): boolean {
   return outcome === 'info' || outcome === 'open';
 }
 
@@ -102,7 +102,7 @@ function eventsOf(operations: readonly TimedOperation[]): LaneEvent[] {
   const events = operations.flatMap((operation): LaneEvent[] => {
     const start: LaneEvent = { at: operation.index, timeNs: operation.startNs, operation, kind: 'start' };
     const completion = operation.operation.completion;
-    if (!completion || isUnending(operation)) return [start];
+    if (!completion || mayTakeEffectLater(operation)) return [start];
     return [start, { at: completion.index, timeNs: operation.endNs, operation, kind: 'end' }];
   });
   return events.sort((a, b) => a.at - b.at);

@@ -76,10 +76,10 @@ function describe(stage: Stage): string {
     .filter(({ outcome }) => outcome === 'ok')
     .map(({ startNs, endNs }) => endNs - startNs);
   const ascending = Float64Array.from(latencies).sort();
-  const figures = quantiles.map(
+  const summaries = quantiles.map(
     ({ share, name }) => `${name} ${duration(quantile(ascending, share) ?? NaN)}`,
   );
-  return `Latency percentiles of successful operations over time. Whole run: ${figures.join(', ')}.`;
+  return `Latency percentiles of successful operations over time. Whole run: ${summaries.join(', ')}.`;
 }
 
 /** Labels each line at its right end, spreading out labels that would overlap. */

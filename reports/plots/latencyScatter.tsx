@@ -101,7 +101,7 @@ function markPath(stage: Stage, y: LatencyScale, shown: readonly TimedOperation[
     .filter((operation) => operation.outcome === outcome)
     .map(
       ({ startNs, endNs }) =>
-        `M${tenth(stage.x(startNs))} ${tenth(y(Math.max(1, endNs - startNs)))}${shapes[outcome]}`,
+        `M${roundToTenth(stage.x(startNs))} ${roundToTenth(y(Math.max(1, endNs - startNs)))}${shapes[outcome]}`,
     )
     .join('');
 }
@@ -121,6 +121,6 @@ function ScatterLegend(): JSX.Element {
   );
 }
 
-function tenth(value: number): number {
+function roundToTenth(value: number): number {
   return round(Math.round(value * 10) / 10);
 }

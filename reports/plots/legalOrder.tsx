@@ -1,7 +1,7 @@
 /** The longest valid order, drawn through the bars of a lane diagram. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
-import { beginning, visible } from '../data/text.ts';
+import { truncated, visible } from '../data/text.ts';
 import { round } from './frame.tsx';
 import { barTop, laneHeight, type LaneLayout } from './lanes.ts';
 
@@ -40,7 +40,7 @@ export function LegalOrder({
         <g key={step} transform={`translate(${round(px)} ${round(y)})`}>
           <circle r={4} />
           <text class="step" x={7} y={-4}>
-            <tspan class="step-number">{step}:</tspan> {beginning(state, stateLengthMax)}
+            <tspan class="step-number">{step}:</tspan> {truncated(state, stateLengthMax)}
           </text>
           <title>
             {said(`step ${step} of the longest valid order; the state is then ${visible(state, 200)}`)}

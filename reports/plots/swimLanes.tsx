@@ -190,9 +190,9 @@ function Times({
   readonly height: number;
 }): JSX.Element {
   const bars = layout.bars.filter(({ operation }) => window.offending.has(operation));
-  const marks = bars.flatMap(({ operation, from, to, unending }) => [
+  const marks = bars.flatMap(({ operation, from, to, isOpenEnded }) => [
     { x: from, timeNs: operation.startNs },
-    ...(unending ? [] : [{ x: to, timeNs: operation.endNs }]),
+    ...(isOpenEnded ? [] : [{ x: to, timeNs: operation.endNs }]),
   ]);
   let occupied = -Infinity;
   return (
@@ -251,14 +251,14 @@ function Bar({
   readonly bar: LaneBar;
   readonly window: ViolationWindow;
 }): JSX.Element {
-  const { operation, from, to, lane, unending } = bar;
+  const { operation, from, to, lane, isOpenEnded } = bar;
   const { outcome, startNs, endNs, index } = operation;
   const { invocation } = operation.operation;
   const offending = window.offending.has(operation);
   const culprit = operation === window.culprit;
   const label = said(labelOf(operation.operation, labelLengthMax));
-  const solidTo = unending ? Math.min(to, from + labelWidth(operation)) : to;
-  const times = unending
+  const solidTo = isOpenEnded ? Math.min(to, from + labelWidth(operation)) : to;
+  const times = isOpenEnded
     ? `from ${atSeconds(startNs)}`
     : `${atSeconds(startNs)} to ${atSeconds(endNs)} (${duration(endNs - startNs)})`;
   return (
@@ -266,7 +266,7 @@ function Bar({
       class={`bar ${outcome}${offending ? ' offending' : ''}${culprit ? ' culprit' : ''}`}
       transform={`translate(${round(from)} ${lane * laneHeight + barTop})`}
     >
-      {unending && (
+      {isOpenEnded && (
         <path class="bar-open" d={`M${round(solidTo - from)} ${barHeight / 2}H${round(to - from)}`} />
       )}
       <rect class="bar-body" width={round(solidTo - from)} height={barHeight} rx={4} />

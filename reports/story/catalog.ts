@@ -11,7 +11,7 @@ export type Catalog = readonly (readonly [english: string, other: string])[];
 
 /** Longer lines are assumed to be data, and are not translated. */
 const lengthMax = 1000;
-const gap = /\{([a-z])\}|\{(\d)\}|<([a-z])>/g;
+const placeholder = /\{([a-z])\}|\{(\d)\}|<([a-z])>/g;
 
 /** A heading and the lines indented under it, which are a program's own output. */
 const quotedOutput = /^( *)last lines .*:\n(?!\1 +\(nothing\)$)((?:\1 .*(?:\n|$))+)/gm;
@@ -24,8 +24,8 @@ export function translator(catalog: Catalog): (text: string) => string {
       const found = pattern.exec(text);
       if (found === null) continue;
       const { groups = {} } = found;
-      return other.replace(gap, (_, kept?: string, number?: string, said?: string) =>
-        said === undefined ? (groups[kept ?? `n${number}`] ?? '') : phrase(groups[said] ?? ''),
+      return other.replace(placeholder, (_, verbatim?: string, number?: string, nested?: string) =>
+        nested === undefined ? (groups[verbatim ?? `n${number}`] ?? '') : phrase(groups[nested] ?? ''),
       );
     }
     return text;
@@ -50,9 +50,9 @@ export function translator(catalog: Catalog): (text: string) => string {
 function patternOf(english: string): RegExp {
   let source = '';
   let from = 0;
-  for (const { 0: whole, 1: kept, 2: number, 3: said, index } of english.matchAll(gap)) {
+  for (const { 0: whole, 1: verbatim, 2: number, 3: nested, index } of english.matchAll(placeholder)) {
     source += literal(english.slice(from, index));
-    source += number === undefined ? `(?<${kept ?? said}>.*?)` : `(?<n${number}>\\d+)`;
+    source += number === undefined ? `(?<${verbatim ?? nested}>.*?)` : `(?<n${number}>\\d+)`;
     from = index + whole.length;
   }
   return new RegExp(`^${source}${literal(english.slice(from))}$`, 'u');

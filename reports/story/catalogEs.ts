@@ -1,7 +1,7 @@
 /** Spanish for the messages that the harness stores in English and that grade reports show. */
 import type { Catalog } from './catalog.ts';
 import { filesEs } from './filesEs.ts';
-import { picturesEs } from './picturesEs.ts';
+import { diagramsEs } from './diagramsEs.ts';
 import { programsEs } from './programsEs.ts';
 
 /** Why a verdict is unknown. In results, the name of the checker precedes the reason. */
@@ -148,4 +148,4 @@ const grading: Catalog = [
   ],
 ];
 
-export const catalogEs: Catalog = [...verdicts, ...grading, ...programsEs, ...filesEs, ...picturesEs];
+export const catalogEs: Catalog = [...verdicts, ...grading, ...programsEs, ...filesEs, ...diagramsEs];

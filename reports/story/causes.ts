@@ -41,33 +41,35 @@ export type Cause = (typeof causes)[number];
 export function causeOf(witness: Witness, proof: Proof, context: RunContext): Cause | undefined {
   switch (witness.kind) {
     case 'stale':
-      return ofStaleRead(witness, proof, context);
+      return staleReadCause(witness, proof, context);
     case 'diverged':
-      return ofDivergence(witness, context);
+      return divergenceCause(witness, context);
     case 'sum':
-      return ofSum(witness, proof, context);
+      return wrongSumCause(witness, proof, context);
     case 'garbage':
       if (witness.rejected) return 'failed-write-applied';
       return witness.written === undefined ? undefined : 'type-changed';
     case 'outcome':
-      return ofOutcome(witness, context);
+      return wrongOutcomeCause(witness, context);
     case 'other':
-      return ofOther(witness.observations, proof, context);
+      return otherCause(witness.observations, proof, context);
   }
 }
 
 /** Minimum number of operations on one key for its history to count as long. */
 const longHistory = 10;
 
-function ofStaleRead(witness: StaleRead, { ofKey }: Proof, context: RunContext): Cause | undefined {
+function staleReadCause(witness: StaleRead, { ofKey }: Proof, context: RunContext): Cause | undefined {
   const { read, newer, order } = witness;
   const { bands, empty, isSingleCopy } = context;
   if (empty.isAll) return 'reads-find-nothing';
   // In a short history, replication that is merely slow looks the same as none.
   const isUnreplicated = context.isUnreplicated && ofKey.length >= longHistory && read.node !== newer.node;
   if (empty.nodes.has(read.node) || isUnreplicated) return 'no-replication';
-  const sightings = ofKey.filter((each) => isRead(each) && shows(observationOf(each).value, witness));
-  const isKept = sightings.some(({ index }) => index > read.operation.index);
+  const readsOfNewer = ofKey.filter(
+    (each) => isRead(each) && reflectsNewer(observationOf(each).value, witness),
+  );
+  const isReadLater = readsOfNewer.some(({ index }) => index > read.operation.index);
   const crashed = crashesBetween(newer, read, bands);
   const hasWriterCrashed = crashed.some((band) => hits(band, newer.node));
   if (hasWriterCrashed && read.node === newer.node) return 'volatile-state';
@@ -78,17 +80,18 @@ function ofStaleRead(witness: StaleRead, { ofKey }: Proof, context: RunContext):
     if (partition)
       return hasLeader(context) && partition.leader === read.node ? 'deposed-leader' : 'local-read';
   }
-  if (!isKept && read.value !== null && skewDuring([newer, witness.overwritten], bands))
+  if (!isReadLater && read.value !== null && skewDuring([newer, witness.overwritten], bands))
     return crashed.length === 0 && !hasLeader(context) ? 'wall-clock' : undefined;
-  if (order === 'final') return ofLostWrite(witness, context);
+  if (order === 'final') return lostWriteCause(witness, context);
   // If every operation involves a majority, a replica must have forgotten the write.
   if (crashed.length > 0)
     return context.architecture === 'quorum' && context.needsMajority && hasWriterCrashed
       ? 'volatile-state'
       : undefined;
   // The write was merely late if it is read afterwards. Without faults, it also cannot have been lost.
-  const isCalm = !bands.some(({ fromNs }) => fromNs < read.operation.endNs);
-  const isSafe = isKept || (isCalm && (read.value === null || witness.isElement || sightings.length > 0));
+  const isFaultFree = !bands.some(({ fromNs }) => fromNs < read.operation.endNs);
+  const isSafe =
+    isReadLater || (isFaultFree && (read.value === null || witness.isElement || readsOfNewer.length > 0));
   const isLate = isSafe && read.node !== newer.node;
   if (order !== 'real-time') return isLate ? 'missing-dependency' : undefined;
   const isAcknowledged = writesOf(newer.value, ofKey).some((write) => isBefore(write, read.operation));
@@ -100,7 +103,7 @@ function ofStaleRead(witness: StaleRead, { ofKey }: Proof, context: RunContext):
   return context.architecture === 'quorum' ? 'no-write-back' : undefined;
 }
 
-function shows(value: Json, { newer, isElement }: StaleRead): boolean {
+function reflectsNewer(value: Json, { newer, isElement }: StaleRead): boolean {
   const values = isElement && Array.isArray(value) ? (value as readonly Json[]) : [value];
   return values.some((each) => sameValue(each, newer.value));
 }
@@ -110,7 +113,7 @@ function hasLeader({ architecture }: RunContext): boolean {
 }
 
 /** The cause of a write that no node has at the end of the run. */
-function ofLostWrite({ read, newer, isElement }: StaleRead, context: RunContext): Cause | undefined {
+function lostWriteCause({ read, newer, isElement }: StaleRead, context: RunContext): Cause | undefined {
   const { bands, isSingleCopy } = context;
   const crashed = crashesBetween(newer, read, bands);
   if (hasLeader(context)) {
@@ -126,7 +129,10 @@ function ofLostWrite({ read, newer, isElement }: StaleRead, context: RunContext)
   return newer.value === null ? 'no-tombstone' : 'older-wins';
 }
 
-function ofDivergence({ read, other, missing, write }: Divergence, context: RunContext): Cause | undefined {
+function divergenceCause(
+  { read, other, missing, write }: Divergence,
+  context: RunContext,
+): Cause | undefined {
   const { bands, empty } = context;
   if (context.isUnreplicated || empty.nodes.has(read.node)) return 'no-replication';
   // After a change of leader, a follower may have a conflicting log, which resending would not repair.
@@ -141,7 +147,7 @@ function ofDivergence({ read, other, missing, write }: Divergence, context: RunC
   return crashesBetween(write, read, bands).length === 0 ? 'no-total-order' : undefined;
 }
 
-function ofSum(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): Cause | undefined {
+function wrongSumCause(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): Cause | undefined {
   const { read, side, bound, earlier } = sum;
   if (side === 'more') {
     // The excess could also be a rejected addition that took effect, or a lost decrement.
@@ -154,14 +160,14 @@ function ofSum(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): Cause | 
   const crashed = crashesBetween(earlier, read, bands);
   if (crashed.length > 0)
     return sum.isLocal && crashed.some((band) => hits(band, read.node)) ? 'volatile-state' : undefined;
-  const isCalm = !bands.some(({ fromNs }) => fromNs < read.operation.endNs);
-  return isCalm && (sum.isLocal || sum.isFinal) ? 'lost-update' : undefined;
+  const isFaultFree = !bands.some(({ fromNs }) => fromNs < read.operation.endNs);
+  return isFaultFree && (sum.isLocal || sum.isFinal) ? 'lost-update' : undefined;
 }
 
 /** Errors that a client sees when a request handler throws. */
 const handlerFailure = /^(?:connection broken|client error|500)\b/;
 
-function ofOutcome({ expected, request }: WrongOutcome, { bands }: RunContext): Cause | undefined {
+function wrongOutcomeCause({ expected, request }: WrongOutcome, { bands }: RunContext): Cause | undefined {
   const { operation, startNs, endNs } = request.operation;
   if (expected === 'rejection')
     return readNames.includes(operation.invocation.f) ? 'local-read' : 'minority-write';
@@ -179,7 +185,7 @@ const doubleGrants: readonly string[] = [
   'negative-balance',
 ];
 
-function ofOther(
+function otherCause(
   observations: readonly Observation[],
   { anomaly }: Proof,
   context: RunContext,
@@ -201,9 +207,9 @@ function ofOther(
   const isCoordinated = anomaly.kind !== 'duplicate-id';
   if (isCoordinated && context.isSingleCopy && [blamed, ...rivals].some((each) => isolationOf(each, bands)))
     return 'minority-write';
-  const isCalm = !bands.some(({ fromNs }) => fromNs < blamed.operation.endNs);
+  const isFaultFree = !bands.some(({ fromNs }) => fromNs < blamed.operation.endNs);
   const isRace = (isCoordinated ? rivals : local).some(
     ({ operation }) => !isBefore(operation, blamed.operation) && !isBefore(blamed.operation, operation),
   );
-  return isCalm && isRace ? 'check-then-act' : undefined;
+  return isFaultFree && isRace ? 'check-then-act' : undefined;
 }

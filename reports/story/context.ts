@@ -2,7 +2,7 @@
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { Band } from '../data/bands.ts';
-import type { Happenings } from '../data/view.ts';
+import type { HistoryData } from '../data/view.ts';
 import { emptyNodes, needsMajority, wasReplicated } from './observations.ts';
 
 const models = ['raft', 'leader-follower', 'quorum', 'eventual', 'crdt', 'causal'] as const;
@@ -15,7 +15,7 @@ export interface Checked extends Pick<Results, 'checkers' | 'system'>, Partial<P
   readonly guarantee: Pick<Results['guarantee'], 'claimed' | 'judged'>;
 }
 
-export interface RunContext extends Pick<Happenings, 'breakpoints'> {
+export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
   readonly architecture: Architecture;
   /** Whether the nodes must behave like a single copy of the data, rather than like replicas that converge later. */
   readonly isSingleCopy: boolean;
@@ -33,7 +33,7 @@ export interface RunContext extends Pick<Happenings, 'breakpoints'> {
 }
 
 export function contextOf(
-  { operations, bands, breakpoints = [] }: Pick<Happenings, 'operations' | 'bands' | 'breakpoints'>,
+  { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
   results: Checked,
 ): RunContext {
   const { model, system, guarantee } = results;

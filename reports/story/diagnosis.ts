@@ -2,7 +2,7 @@
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
-import { findWitness, plainWitness, type Proof } from './findWitness.ts';
+import { findWitness, genericWitness, type Proof } from './findWitness.ts';
 import { relevantFaultOf, type RelevantFault } from './relevantFault.ts';
 import { observationsOf, type Witness } from './witness.ts';
 
@@ -32,7 +32,7 @@ export function diagnose(proof: Proof, context: RunContext): Diagnosis {
 
 /** A diagnosis that only identifies the culprit. Reports then use the checker's own explanation. */
 export function undiagnosed(proof: Proof): Diagnosis {
-  return { witness: plainWitness(proof), fault: undefined, cause: undefined, architecture: 'unknown' };
+  return { witness: genericWitness(proof), fault: undefined, cause: undefined, architecture: 'unknown' };
 }
 
 /**

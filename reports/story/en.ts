@@ -47,30 +47,30 @@ function divergence({ read, other, missing }: Divergence): string {
   return `In the final reads, ${nodeOf(read)} was missing ${values}, which ${nodeOf(other)} returned`;
 }
 
-function witness(seen: Described): string {
-  switch (seen.kind) {
+function witness(described: Described): string {
+  switch (described.kind) {
     case 'stale':
-      return staleRead(seen);
+      return staleRead(described);
     case 'sum':
-      return wrongSum(seen);
+      return wrongSum(described);
     case 'diverged':
-      return divergence(seen);
+      return divergence(described);
     case 'garbage':
-      if (seen.rejected)
-        return `${returned(seen.read)}, although ${nodeOf(seen.rejected)} reported that ${requestOf(seen.rejected)} had failed`;
-      return seen.written === undefined
-        ? `${returned(seen.read)}, which was never written`
-        : `${returned(seen.read)}, but the value written was ${valueInWords(seen.written)}`;
+      if (described.rejected)
+        return `${returned(described.read)}, although ${nodeOf(described.rejected)} reported that ${requestOf(described.rejected)} had failed`;
+      return described.written === undefined
+        ? `${returned(described.read)}, which was never written`
+        : `${returned(described.read)}, but the value written was ${valueInWords(described.written)}`;
     case 'outcome':
-      return seen.expected === 'rejection'
-        ? `${nodeOf(seen.request)} acknowledged ${requestOf(seen.request)}, which it should have rejected`
-        : `${nodeOf(seen.request)} did not complete ${requestOf(seen.request)}, although enough nodes were reachable`;
+      return described.expected === 'rejection'
+        ? `${nodeOf(described.request)} acknowledged ${requestOf(described.request)}, which it should have rejected`
+        : `${nodeOf(described.request)} did not complete ${requestOf(described.request)}, although enough nodes were reachable`;
   }
 }
 
 function fault({
   node,
-  phrases: [state, start, restart],
+  templates: [state, start, restart],
   when,
   gapMs,
   subject,

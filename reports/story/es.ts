@@ -64,24 +64,24 @@ function divergence({ read, other, missing }: Divergence): string {
   return `En las lecturas finales, ${nodeOf(read)} no tenía ${list}, que ${nodeOf(other)} sí devolvió`;
 }
 
-function witness(seen: Described): string {
-  switch (seen.kind) {
+function witness(described: Described): string {
+  switch (described.kind) {
     case 'stale':
-      return staleRead(seen);
+      return staleRead(described);
     case 'sum':
-      return wrongSum(seen);
+      return wrongSum(described);
     case 'diverged':
-      return divergence(seen);
+      return divergence(described);
     case 'garbage':
-      if (seen.rejected)
-        return `${returned(seen.read)}, aunque ${nodeOf(seen.rejected)} informó que ${requestOf(seen.rejected)} había fallado`;
-      return seen.written === undefined
-        ? `${returned(seen.read)}, un valor que nunca se escribió`
-        : `${returned(seen.read)}, pero el valor escrito era ${valueInWords(seen.written)}`;
+      if (described.rejected)
+        return `${returned(described.read)}, aunque ${nodeOf(described.rejected)} informó que ${requestOf(described.rejected)} había fallado`;
+      return described.written === undefined
+        ? `${returned(described.read)}, un valor que nunca se escribió`
+        : `${returned(described.read)}, pero el valor escrito era ${valueInWords(described.written)}`;
     case 'outcome':
-      return seen.expected === 'rejection'
-        ? `${nodeOf(seen.request)} confirmó ${requestOf(seen.request)}, que debía rechazar`
-        : `${nodeOf(seen.request)} no completó ${requestOf(seen.request)}, aunque había suficientes nodos disponibles`;
+      return described.expected === 'rejection'
+        ? `${nodeOf(described.request)} confirmó ${requestOf(described.request)}, que debía rechazar`
+        : `${nodeOf(described.request)} no completó ${requestOf(described.request)}, aunque había suficientes nodos disponibles`;
   }
 }
 
@@ -98,7 +98,7 @@ function otherAnomaly({ observations }: OtherWitness, explanation: string): stri
 
 function fault({
   node,
-  phrases: [state, start, restart],
+  templates: [state, start, restart],
   when,
   gapMs,
   subject,

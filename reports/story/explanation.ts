@@ -7,7 +7,7 @@ import type { Results } from '../../harness/contract/results.ts';
 import { implies } from '../../harness/verdict/levels.ts';
 import { anomaliesOf, type FoundAnomaly } from '../data/anomalies.ts';
 import { capitalised } from '../data/format.ts';
-import { happeningsOf } from '../data/view.ts';
+import { historyDataOf } from '../data/view.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { ByArchitecture, DescribedFault, Sentences } from './sentences.ts';
@@ -20,7 +20,7 @@ export function explainRun(
   results: Checked & Pick<Results, 'valid'>,
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
-  return explainFirst(sentences, results, anomaliesOf({ ...happeningsOf(history), results }));
+  return explainFirst(sentences, results, anomaliesOf({ ...historyDataOf(history), results }));
 }
 
 type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis'>;
@@ -36,14 +36,14 @@ export function explainFirst(
   const { labels, headline } = sentences;
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = diagnosis.cause && sentences.causes[diagnosis.cause];
-  const fitted = (text: ByArchitecture): string =>
+  const forArchitecture = (text: ByArchitecture): string =>
     typeof text === 'string' ? text : (text[diagnosis.architecture] ?? text.any);
-  const rows: Row[] = advice ? [{ label: labels.cause, text: fitted(advice.cause) }] : [];
+  const rows: Row[] = advice ? [{ label: labels.cause, text: forArchitecture(advice.cause) }] : [];
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
     const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
     rows.push({ label: labels.promised, text: sentences.promised(isPromised, system.promise) });
-  } else if (advice) rows.push({ label: labels.fix, text: fitted(advice.fix) });
+  } else if (advice) rows.push({ label: labels.fix, text: forArchitecture(advice.fix) });
   const name = anomalyName(violation);
   const check = level ?? checkers[0] ?? '';
   const isRedundant =
@@ -104,6 +104,13 @@ function describeFault(
   if (!Object.hasOwn(faults, name)) return [];
   const isBlamed = witness.kind !== 'other' && subject.operation === observationsOf(witness)[0]?.operation;
   return [
-    sentence({ node, phrases: faults[name as DescribedFault], when, gapMs: gapNs / 1e6, subject, isBlamed }),
+    sentence({
+      node,
+      templates: faults[name as DescribedFault],
+      when,
+      gapMs: gapNs / 1e6,
+      subject,
+      isBlamed,
+    }),
   ];
 }

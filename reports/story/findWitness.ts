@@ -42,11 +42,11 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
     return { kind: 'outcome', expected, request: observationOf(request) };
   const culprit = culpritOf(proof);
   const isWrongRead = culprit && isRead(culprit) && culprit.operation.invocation.key === anomaly.key;
-  return (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? plainWitness(proof);
+  return (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? genericWitness(proof);
 }
 
 /** A generic witness: the proof's operations, culprit first. */
-export function plainWitness(proof: Proof): Witness {
+export function genericWitness(proof: Proof): Witness {
   const culprit = culpritOf(proof);
   const operations = culprit ? [culprit, ...proof.offending.filter((each) => each !== culprit)] : [];
   return { kind: 'other', observations: operations.map(observationOf) };
@@ -112,7 +112,8 @@ function divergenceOf(
     write?.operation.index ?? -1,
   ];
   const [forward, backward] = [directed(one, two), directed(two, one)];
-  const [mine, theirs] = [evidenceOf(forward), evidenceOf(backward)];
-  const difference = mine.map((each, at) => each - (theirs[at] ?? 0)).find((each) => each !== 0) ?? 0;
+  const [forwardEvidence, backwardEvidence] = [evidenceOf(forward), evidenceOf(backward)];
+  const difference =
+    forwardEvidence.map((each, at) => each - (backwardEvidence[at] ?? 0)).find((each) => each !== 0) ?? 0;
   return difference >= 0 ? forward : backward;
 }

@@ -14,7 +14,7 @@ export function newerThan(
   ofKey: readonly TimedOperation[],
   candidates: readonly TimedOperation[],
 ): Observation | undefined {
-  const since = inPlaceSince(read.value, ofKey);
+  const since = effectiveSince(read.value, ofKey);
   if (since === undefined) return undefined;
   const newer = candidates
     .filter((each) => isRead(each) || (each.outcome === 'ok' && isUpdate(each)))
@@ -73,7 +73,7 @@ export function lookalikeOf(value: Json, ofKey: readonly TimedOperation[]): Json
  * The index of the event by which every write of a value had taken effect: either all had completed, or a read had
  * returned the value of the only write. Undefined if the value was never written, or the object is not a register.
  */
-function inPlaceSince(value: Json, ofKey: readonly TimedOperation[]): number | undefined {
+function effectiveSince(value: Json, ofKey: readonly TimedOperation[]): number | undefined {
   if (ofKey.some((each) => isUpdate(each) && writtenBy(each) === undefined)) return undefined;
   const writes = writesOf(value, ofKey);
   if (value === null) return Math.max(-1, ...writes.map(endOf));

@@ -75,7 +75,7 @@ export function skewDuring(
 export function relevantFaultOf(witness: Witness, bands: readonly Band[]): RelevantFault | undefined {
   switch (witness.kind) {
     case 'stale':
-      return behindStaleRead(witness, bands);
+      return faultForStaleRead(witness, bands);
     case 'diverged': {
       const { read, write } = witness;
       return write && (faultNearWrite(write, read, bands) ?? restart(write, read, bands));
@@ -100,7 +100,7 @@ export function relevantFaultOf(witness: Witness, bands: readonly Band[]): Relev
   }
 }
 
-function behindStaleRead(
+function faultForStaleRead(
   { read, newer, overwritten, order }: StaleRead,
   bands: readonly Band[],
 ): RelevantFault | undefined {

@@ -34,7 +34,7 @@ export type FaultPhrases = readonly [state: string, start: string, restart?: str
 /** A fault in relation to an operation of the witness. */
 export interface FaultSentence {
   readonly node: string;
-  readonly phrases: FaultPhrases;
+  readonly templates: FaultPhrases;
   readonly when: 'during' | 'before' | 'after';
   readonly gapMs: number;
   readonly subject: Observation;

@@ -58,12 +58,12 @@ describe('over gRPC, end to end', () => {
       '--set',
       'transport=grpc',
     ]);
-    let said = '';
-    child.stdout?.on('data', (chunk: Buffer) => (said += chunk.toString()));
-    await eventually('the example calls', () => said.includes('Ctrl-C') || child.exitCode !== null);
+    let output = '';
+    child.stdout?.on('data', (chunk: Buffer) => (output += chunk.toString()));
+    await eventually('the example calls', () => output.includes('Ctrl-C') || child.exitCode !== null);
     child.kill('SIGINT');
     assert.equal((await ended).code, 0);
-    assert.match(said, /ordeal\.KeyValue\/Delete/);
-    assert.doesNotMatch(said, /ordeal\.KeyValue\/(Cas|Txn|Leader)/);
+    assert.match(output, /ordeal\.KeyValue\/Delete/);
+    assert.doesNotMatch(output, /ordeal\.KeyValue\/(Cas|Txn|Leader)/);
   });
 });

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CarriedMessage } from '../../harness/contract/carriedMessage.ts';
+import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
-import { happeningsOf } from '../../reports/data/view.ts';
+import { historyDataOf } from '../../reports/data/view.ts';
 import { runCommand, type CommandResult } from '../command.ts';
 import { temporaryFolder } from './folder.ts';
 
@@ -86,10 +86,10 @@ describe('a program written for Maelstrom', () => {
   it('may be a folder, and take arguments', async () => {
     const example = ['--submission', 'test/submissions/maelstrom-echo', '--faults', 'none'];
     // Its handlers share a variable, which shows as soon as two requests overlap.
-    const crowd = ['--nodes', '1', '--concurrency', '20', '--rate', '0'];
+    const contention = ['--nodes', '1', '--concurrency', '20', '--rate', '0'];
     const plan = ['--time-limit', '1', '--seed', '1', '--out', join(folder(), 'runs'), '--json'];
     const { code, stdout, stderr } = await runCommand([
-      ...['jepsen', ...example, ...crowd, ...plan],
+      ...['jepsen', ...example, ...contention, ...plan],
       ...['--', '--mistake', 'shared'],
     ]);
     assert.equal(code, 1, stderr);
@@ -108,16 +108,18 @@ describe('a program written for Maelstrom', () => {
         .trimEnd()
         .split('\n')
         .map((line) => JSON.parse(line) as unknown);
-    const asked = (linesOf('messages.jsonl') as CarriedMessage[]).filter(({ from }) => from.startsWith('c'));
-    const { operations } = happeningsOf(linesOf('history.jsonl') as Op[]);
-    const unheard = operations.filter(
+    const requests = (linesOf('messages.jsonl') as MessageRecord[]).filter(({ from }) =>
+      from.startsWith('c'),
+    );
+    const { operations } = historyDataOf(linesOf('history.jsonl') as Op[]);
+    const unlogged = operations.filter(
       ({ operation, startNs, endNs }) =>
-        !asked.some(
+        !requests.some(
           ({ to, timeNs }) => to === operation.invocation.node && timeNs >= startNs && timeNs <= endNs,
         ),
     );
     assert.ok(operations.length > 0, stderr);
-    assert.deepEqual(unheard, []);
+    assert.deepEqual(unlogged, []);
     assert.match(readFileSync(join(made, 'report.html'), 'utf8'), /<h2>The slowest operation took /);
   });
 

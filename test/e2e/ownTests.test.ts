@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { libraryFile } from '../../harness/build/library.ts';
 import { VerificationError, verify, type RunResult } from '../../harness/index.ts';
-import { installLine } from '../../harness/targets/database/installed.ts';
+import { installProblem } from '../../harness/targets/database/installed.ts';
 import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
 import { runCommand } from '../command.ts';
 import { eventually } from '../eventually.ts';
@@ -48,7 +48,7 @@ describe('a user’s own test', () => {
 
   it('finds the oversell in the inventory example, with a report and a repro command', async function () {
     needsNamespaces(this);
-    const line = installLine(postgresql);
+    const line = installProblem(postgresql);
     needs(this, line === null ? [] : [line]);
     const options = {
       set: { sale: 'unlocked' },

@@ -52,10 +52,10 @@ describe('the installed package', () => {
     return { code: status, stdout, stderr };
   }
 
-  const calm = ['--time-limit', '2', '--faults', 'none', '--seed', '1'];
+  const noFaults = ['--time-limit', '2', '--faults', 'none', '--seed', '1'];
 
   it('runs a cluster, stores the run in the working directory, and prints an npx repro command', () => {
-    const { code, stdout, stderr } = ordeal('jepsen', '--model', 'raft', ...calm, '--json');
+    const { code, stdout, stderr } = ordeal('jepsen', '--model', 'raft', ...noFaults, '--json');
     assert.equal(code, 0, stderr);
     const { valid, repro, folder } = JSON.parse(stdout) as Results;
     assert.equal(valid, true);
@@ -66,7 +66,7 @@ describe('the installed package', () => {
 
   it('runs a user’s program, given by a relative path', () => {
     cpSync('test/submissions/eventual-node', join(project, 'mine'), { recursive: true });
-    const { code, stdout, stderr } = ordeal('jepsen', '--submission', 'mine', ...calm, '--json');
+    const { code, stdout, stderr } = ordeal('jepsen', '--submission', 'mine', ...noFaults, '--json');
     assert.equal(code, 0, stderr);
     assert.match((JSON.parse(stdout) as Results).repro, /^npx ordeal jepsen --submission \/\S+\/mine /);
   });
@@ -205,7 +205,7 @@ describe('the installed package', () => {
   });
 
   it('includes every file that its sources load relative to import.meta', () => {
-    const asked = ['harness', 'nodes'].flatMap((folder) =>
+    const referenced = ['harness', 'nodes'].flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' })
         .filter((file) => file.endsWith('.ts') && !file.startsWith('build'))
         .flatMap((file) => [
@@ -215,10 +215,10 @@ describe('the installed package', () => {
         ])
         .map(([, name = '']) => name),
     );
-    assert(asked.includes('kv.proto'));
+    assert(referenced.includes('kv.proto'));
     const programs = join(project, 'node_modules/ordeal/dist/programs');
     assert.deepEqual(
-      asked.filter((name) => !existsSync(join(programs, name))),
+      referenced.filter((name) => !existsSync(join(programs, name))),
       [],
     );
   });

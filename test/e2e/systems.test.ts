@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { chmodSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Results } from '../../harness/contract/results.ts';
-import { installLine } from '../../harness/targets/database/installed.ts';
+import { installProblem } from '../../harness/targets/database/installed.ts';
 import { redis } from '../../harness/targets/database/redis/index.ts';
 import { runCommand, startCommand, type CommandResult } from '../command.ts';
 import { eventually } from '../eventually.ts';
@@ -62,7 +62,7 @@ describe('a database under test', () => {
   describe('Redis', () => {
     before(function () {
       needsNamespaces(this);
-      const line = installLine(redis);
+      const line = installProblem(redis);
       needs(this, line === null ? [] : [line]);
     });
 

@@ -14,7 +14,7 @@ import { temporaryFolder } from './folder.ts';
 describe('bad input', () => {
   const folder = temporaryFolder();
 
-  const refused: readonly (readonly [string, readonly string[], RegExp])[] = [
+  const rejected: readonly (readonly [string, readonly string[], RegExp])[] = [
     [
       'an unknown model, with a suggestion',
       ['jepsen', '--model', 'rafft'],
@@ -59,7 +59,7 @@ describe('bad input', () => {
     ['an unknown model in the simulator', ['sim', '--model', 'rafft', '--seeds', '1'], /raft/],
     ['a missing history file', ['check', 'no-such-file.jsonl'], /no-such-file\.jsonl/],
   ];
-  for (const [name, args, expected] of refused) {
+  for (const [name, args, expected] of rejected) {
     it(`${name}: exit 254`, async () => {
       const { code, stdout, stderr } = await runCommand([...args]);
       assert.equal(code, 254, stderr);
@@ -89,9 +89,9 @@ describe('bad input', () => {
   it('a file as the output folder: exit 254 before anything is started', async () => {
     const file = join(folder(), 'a-file');
     writeFileSync(file, '');
-    for (const asked of [['jepsen', '--model', 'raft'], ['bench']])
+    for (const args of [['jepsen', '--model', 'raft'], ['bench']])
       for (const out of [file, join(file, 'runs')]) {
-        const { code, stderr } = await runCommand([...asked, '--out', out]);
+        const { code, stderr } = await runCommand([...args, '--out', out]);
         assert.equal(code, 254, stderr);
         assert.match(stderr, /cannot be written.*it is a file.*--out/s);
         assert.doesNotMatch(stderr, /^ {4}at /m);
@@ -188,8 +188,8 @@ describe('bad input', () => {
 
   it('--help of every command shows examples and exits with 0', async () => {
     for (const command of ['jepsen', 'sim', 'check', 'node', 'cluster', 'bench-harness']) {
-      const asked = command === 'sim' ? ['help', command] : [command, '--help'];
-      const { code, stdout } = await runCommand(asked);
+      const args = command === 'sim' ? ['help', command] : [command, '--help'];
+      const { code, stdout } = await runCommand(args);
       assert.equal(code, 0);
       assert.match(stdout, /Examples?:/, command);
     }

@@ -2,7 +2,7 @@
  * Reproduces known behaviours of real databases: each row of the tables in harness/docs/databases.md, in ten seeds.
  */
 import { databases } from '../../harness/targets/database/index.ts';
-import { installLine } from '../../harness/targets/database/installed.ts';
+import { installProblem } from '../../harness/targets/database/installed.ts';
 import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
 import { etcdFindings } from './databases/etcd.ts';
 import { mariadbFindings } from './databases/mariadb.ts';
@@ -28,27 +28,27 @@ function unitOf(system: string, { name, args, verdict }: Finding): Unit {
   return {
     name: `${system}: ${name}`,
     seconds: 130,
-    lacking: () => lackingFor(system),
+    lacking: () => missingFor(system),
     run: async () => {
       const runs = await seededRuns(seeds, (seed) =>
         realRun(['--system', system, ...args, '--seed', String(seed)], timeLimitSeconds),
       );
-      const right = runs.filter(({ code }) => code === exitCodes[verdict]);
-      const other = runs.find((run) => !right.includes(run));
+      const matching = runs.filter(({ code }) => code === exitCodes[verdict]);
+      const other = runs.find((run) => !matching.includes(run));
       const longest = Math.max(...runs.map(({ overSeconds }) => overSeconds)).toFixed(1);
       return {
-        passed: right.length === seeds,
+        passed: matching.length === seeds,
         figure:
-          `${verdict} in ${right.length} of ${runs.length} seeds, ${longest} s over the time limit at most` +
+          `${verdict} in ${matching.length} of ${runs.length} seeds, ${longest} s over the time limit at most` +
           (other === undefined ? '' : `; not so: ${other.repro}`),
       };
     },
   };
 }
 
-function lackingFor(name: string): readonly string[] {
+function missingFor(name: string): readonly string[] {
   const database = databases.find((one) => one.name === name);
-  const lacking = [database && installLine(database), whyNoNamespaces()];
+  const lacking = [database && installProblem(database), whyNoNamespaces()];
   return lacking.filter((line) => typeof line === 'string');
 }
 
@@ -66,6 +66,6 @@ export const mongodbUnit: Unit = {
   seconds: 120,
   lacking: () => {
     const programs = [{ name: 'mongod', install: 'conda install -c conda-forge mongodb' }];
-    return [installLine({ programs }), whyNoNamespaces()].filter((line) => line !== null);
+    return [installProblem({ programs }), whyNoNamespaces()].filter((line) => line !== null);
   },
 };

@@ -2,7 +2,7 @@
  * Violations of unclaimed or wrongly claimed guarantees are found on real processes within ten seeds, and named
  * correctly.
  */
-import { describeHunt, hunt, type RealRun } from './runs.ts';
+import { describeSearch, searchSeeds, type RealRun } from './runs.ts';
 import type { Unit } from './unit.ts';
 import type { Verdict } from '../../harness/contract/verdict.ts';
 
@@ -108,7 +108,7 @@ const flaws: readonly Flaw[] = [
 ];
 
 function isFound({ level, anomaly }: Flaw, result: RealRun): boolean {
-  const anomalies = deciding(level, result)
+  const anomalies = verdictsFor(level, result)
     .filter(({ valid }) => valid === false)
     .flatMap((verdict) => verdict.anomalies);
   return (
@@ -117,7 +117,7 @@ function isFound({ level, anomaly }: Flaw, result: RealRun): boolean {
 }
 
 /** The verdicts that decide a level: its own, that of a level which implies it, or those of its substitutes. */
-function deciding(level: string, { guarantee, checkers }: RealRun): readonly Verdict[] {
+function verdictsFor(level: string, { guarantee, checkers }: RealRun): readonly Verdict[] {
   const impliedBy: Readonly<Record<string, string | undefined>> = guarantee.impliedBy ?? {};
   const instead: Readonly<Record<string, readonly string[] | undefined>> = guarantee.instead ?? {};
   const own = [level, impliedBy[level] ?? level].find((name) => checkers[name] !== undefined);
@@ -129,7 +129,7 @@ export const foundUnits: readonly Unit[] = flaws.map((flaw) => ({
   name: `found: ${flaw.name}`,
   seconds: 40,
   run: async () => {
-    const outcome = await hunt(flaw.args, (result) => isFound(flaw, result));
-    return { passed: outcome.found.length > 0, figure: describeHunt(outcome) };
+    const outcome = await searchSeeds(flaw.args, (result) => isFound(flaw, result));
+    return { passed: outcome.found.length > 0, figure: describeSearch(outcome) };
   },
 }));

@@ -2,7 +2,7 @@
  * Example programs for Maelstrom's workloads: the correct ones pass ten seeds, and the buggy ones fail within five.
  */
 import { npmRun } from '../command.ts';
-import { describeHunt, realRun, seededRuns, type RealRun } from './runs.ts';
+import { describeSearch, realRun, seededRuns, type RealRun } from './runs.ts';
 import type { Unit } from './unit.ts';
 
 /** Each program in test/submissions/maelstrom-…, with a bug that it can enable. */
@@ -14,8 +14,8 @@ const examples: readonly (readonly [name: string, mistake: string])[] = [
   ['raft', 'local-reads'],
 ];
 
-const rightSeeds = 10;
-const wrongSeeds = 5;
+const correctSeeds = 10;
+const buggySeeds = 5;
 const timeLimitSeconds = 15;
 
 function runOf(name: string, flags: readonly string[] = [], args: readonly string[] = []) {
@@ -30,7 +30,7 @@ function holds(name: string): Unit {
     name: `maelstrom-${name} holds`,
     seconds: 150,
     run: async () => {
-      const runs = await seededRuns(rightSeeds, runOf(name));
+      const runs = await seededRuns(correctSeeds, runOf(name));
       const other = runs.find(({ code }) => code !== 0);
       const figure = `in ${runs.filter(({ code }) => code === 0).length} of ${runs.length} seeds`;
       return { passed: other === undefined, figure: figure + (other ? `; not so: ${other.repro}` : '') };
@@ -44,9 +44,9 @@ function isFound(name: string, mistake: string): Unit {
     seconds: 40,
     run: async () => {
       const run = runOf(name, ['--faults', 'partition'], ['--mistake', mistake]);
-      const runs = await seededRuns(wrongSeeds, run, ({ code }) => code === 1);
+      const runs = await seededRuns(buggySeeds, run, ({ code }) => code === 1);
       const found = runs.filter(({ code }) => code === 1);
-      return { passed: found.length > 0, figure: describeHunt({ runs, found }) };
+      return { passed: found.length > 0, figure: describeSearch({ runs, found }) };
     },
   };
 }

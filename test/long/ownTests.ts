@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { runTest } from '../../harness/index.ts';
 import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
 import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
-import { installLine } from '../../harness/targets/database/installed.ts';
+import { installProblem } from '../../harness/targets/database/installed.ts';
 import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
 import type { Unit } from './unit.ts';
 
@@ -15,7 +15,7 @@ function inventory(sale: string, expected: boolean): Unit {
   return {
     name: `the inventory example ${expected ? 'holds' : 'oversells'} with sale=${sale}`,
     seconds: 150,
-    lacking: () => [installLine(postgresql), whyNoNamespaces()].filter((why) => why !== null),
+    lacking: () => [installProblem(postgresql), whyNoNamespaces()].filter((why) => why !== null),
     run: () =>
       withTemporaryFolder(join(tmpdir(), 'ordeal-inventory-'), async (out) => {
         let matching = 0;

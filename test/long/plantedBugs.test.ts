@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { addRunFlags, settingsIn } from '../../harness/cli/jepsen/flags.ts';
 import { planRun } from '../../harness/engine/plan.ts';
 import { models } from '../../nodes/index.ts';
-import { plantable } from '../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../nodes/kernel/roster.ts';
 import { plantedBugs } from './plantedBugs.ts';
 import { referenceTarget } from '../../harness/targets/reference/target.ts';
 import type { RunSettings } from '../../harness/contract/runOptions.ts';
@@ -19,7 +19,7 @@ describe('the planted bugs on real processes', () => {
     const named = Object.entries(plantedBugs).map(([model, bugs]) => [model, Object.keys(bugs).sort()]);
     const known = models.map((model) => [
       model.name,
-      plantable(model)
+      plantableBugs(model)
         .map(({ name }) => name)
         .sort(),
     ]);
@@ -28,9 +28,9 @@ describe('the planted bugs on real processes', () => {
 
   it('have valid flags, with and without the bug', () => {
     for (const [model, bugs] of Object.entries(plantedBugs)) {
-      for (const [bug, sight] of Object.entries(bugs)) {
-        if ('unseen' in sight) continue;
-        const words = ['--model', model, ...sight.flags.split(' ')];
+      for (const [bug, detection] of Object.entries(bugs)) {
+        if ('unseen' in detection) continue;
+        const words = ['--model', model, ...detection.flags.split(' ')];
         assert.equal(planRun(referenceTarget(flagsOf([...words, '--bug', bug]))).config.bug, bug);
         assert.equal(planRun(referenceTarget(flagsOf(words))).config.bug, null);
       }

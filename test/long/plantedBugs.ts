@@ -20,16 +20,16 @@
  */
 
 /** The flags that expose a bug to clients, or the reason why none do. */
-export type Sight = { readonly flags: string } | { readonly unseen: string };
+export type Detection = { readonly flags: string } | { readonly unseen: string };
 
-const found = (flags: string): Sight => ({ flags });
-const unseen = (unseen: string): Sight => ({ unseen });
+const found = (flags: string): Detection => ({ flags });
+const unseen = (unseen: string): Detection => ({ unseen });
 
 const staleLeader = unseen(
   'fewer operations succeed while the first leader is away, and no guarantee says how many. A directed test expects an answer: old-leader-reads',
 );
 
-export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Sight>>>> = {
+export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detection>>>> = {
   raft: {
     'vote-not-persisted': unseen(
       'a voter has to die, start and be asked again in the same term: a pre-vote asks for a later one, so only the request of a candidate of the same moment can do that, which arrives after the restart',

@@ -1,5 +1,5 @@
 /** Splits the long tests into shards, runs them, and accounts for every unit: passed, failed or not run. */
-import { sideBySide } from './sideBySide.ts';
+import { twoAtATime } from './twoAtATime.ts';
 import type { Outcome, Unit } from './unit.ts';
 
 /** Shard `index` of `count`, from 1, in the original order. Each unit, longest first, goes to the shard with the least work. */
@@ -53,7 +53,7 @@ export async function runUnits(units: readonly Unit[], options: RunOptions): Pro
     }
   }
 
-  for (const batch of batchesOf(units)) await sideBySide(batch, runUnit);
+  for (const batch of batchesOf(units)) await twoAtATime(batch, runUnit);
   // Failures are repeated last, because CI services often keep only the end of a long log.
   if (notRun.length > 0) print(`\nnot run:\n${notRun.join('\n')}`);
   if (failed.length > 0) print(`\nfailed:\n${failed.join('\n')}`);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Results } from '../../harness/contract/results.ts';
 import { npmRun } from '../command.ts';
-import { sideBySide } from './sideBySide.ts';
+import { twoAtATime } from './twoAtATime.ts';
 
 export interface SimSummary {
   readonly seeds: number;
@@ -53,20 +53,21 @@ export async function realRun(
 }
 
 /**
- * Runs seeds 1 to `count`, two at a time, until all are done or one satisfies `isEnough`. Returns the runs in seed
+ * Runs seeds 1 to `count`, two at a time, until all are done or one satisfies `shouldStop`. Returns the runs in seed
  * order. They disturb each other a little, as they would on a user's machine. Rethrows the first error.
  */
 export async function seededRuns(
   count: number,
   run: (seed: number) => Promise<RealRun>,
-  isEnough: (result: RealRun) => boolean = () => false,
+  shouldStop: (result: RealRun) => boolean = () => false,
 ): Promise<readonly RealRun[]> {
   const results: RealRun[] = [];
   const problems: unknown[] = [];
   function* seeds(): Generator<number> {
-    for (let seed = 1; seed <= count && problems.length === 0 && !results.some(isEnough); seed++) yield seed;
+    for (let seed = 1; seed <= count && problems.length === 0 && !results.some(shouldStop); seed++)
+      yield seed;
   }
-  await sideBySide(seeds(), async (seed) => {
+  await twoAtATime(seeds(), async (seed) => {
     try {
       results.push(await run(seed));
     } catch (error) {
@@ -77,25 +78,28 @@ export async function seededRuns(
   return results.sort((one, other) => one.seed - other.seed);
 }
 
-const huntedSeeds = 10;
+const searchedSeeds = 10;
 export const timeLimitSeconds = 8;
 
-export interface Hunt {
+export interface SeedSearch {
   readonly runs: readonly RealRun[];
   readonly found: readonly RealRun[];
 }
 
 /** Runs up to ten seeds with these flags, until one satisfies `isFound`. */
-export async function hunt(args: readonly string[], isFound: (result: RealRun) => boolean): Promise<Hunt> {
+export async function searchSeeds(
+  args: readonly string[],
+  isFound: (result: RealRun) => boolean,
+): Promise<SeedSearch> {
   const runs = await seededRuns(
-    huntedSeeds,
+    searchedSeeds,
     (seed) => realRun([...args, '--seed', String(seed)], timeLimitSeconds),
     isFound,
   );
   return { runs, found: runs.filter(isFound) };
 }
 
-export function describeHunt({ runs, found }: Hunt): string {
+export function describeSearch({ runs, found }: SeedSearch): string {
   const [first] = found;
   return first === undefined
     ? `in none of ${runs.length} seeds: ${runs.map(({ code }) => `exit ${code}`).join(', ')}`

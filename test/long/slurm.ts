@@ -12,7 +12,7 @@ import { systemPath } from '../../harness/runtime/netns/systemPath.ts';
 import { isolatedCommand } from '../../harness/runtime/netns/isolation.ts';
 import { commandLine } from '../command.ts';
 import { makeBrokenPrograms } from '../harness/cli/grade/brokenPrograms.ts';
-import { lackingProgram } from '../programs.ts';
+import { missingProgram } from '../programs.ts';
 import type { Unit } from './unit.ts';
 
 const page = 'harness/docs/grading.md';
@@ -101,7 +101,7 @@ export const slurmUnit: Unit = {
   seconds: 90,
   lacking: () => {
     const why = whyNoSandbox();
-    return [...lackingProgram('sbatch'), ...(why === null ? [] : [`bubblewrap; ${why}`])];
+    return [...missingProgram('sbatch'), ...(why === null ? [] : [`bubblewrap; ${why}`])];
   },
   run: async () => {
     const folder = mkdtempSync(join(tmpdir(), 'ordeal-slurm-'));

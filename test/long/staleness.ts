@@ -4,8 +4,8 @@ import { plainQuorums } from '../harness/bench/simulated/systems.ts';
 import type { Unit } from './unit.ts';
 
 const sizes = [1, 2, 3];
-const ofThree = sizes.flatMap((r) => sizes.map((w) => ({ nodes: 3, r, w })));
-const ofFive = [
+const threeNodeQuorums = sizes.flatMap((r) => sizes.map((w) => ({ nodes: 3, r, w })));
+const fiveNodeQuorums = [
   [1, 1],
   [1, 3],
   [2, 1],
@@ -15,14 +15,14 @@ const ofFive = [
 
 /** The largest difference that is allowed; it is more than seven standard errors. */
 const differenceMax = 0.02;
-const effort = { afterMs: [0, 1, 10, 100], readsOnce: 12000, errorMax: 0.0026 };
+const effort = { afterMs: [0, 1, 10, 100], readsPerRun: 12000, errorMax: 0.0026 };
 
 export const stalenessUnits: readonly Unit[] = ['lnkd-disk', '5ms'].map((network) => ({
   name: `reads are as fresh as predicted on ${network}`,
   seconds: 210,
   run: async () => {
     let passed = true;
-    const lines = [...ofThree, ...ofFive].map(({ nodes, r, w }) => {
+    const lines = [...threeNodeQuorums, ...fiveNodeQuorums].map(({ nodes, r, w }) => {
       const { fresh } = freshnessOf(plainQuorums(r, w, network, nodes), effort);
       const differences = fresh.map((found) => Math.abs(found.fresh - (found.predicted ?? NaN)));
       const largest = Math.max(...differences);

@@ -13,11 +13,11 @@ const combinations = ['raft', 'leader-follower'].flatMap((model) =>
 );
 
 export const tableUnits: readonly Unit[] = [
-  ...combinations.map((args) => areClean(args)),
+  ...combinations.map((args) => cleanSeeds(args)),
   ...combinations.map((args) => holds(args)),
 ];
 
-function areClean(args: readonly string[]): Unit {
+function cleanSeeds(args: readonly string[]): Unit {
   return {
     name: `${seeds} simulated seeds are clean: ${args.join(' ')}`,
     seconds: 100,

@@ -89,7 +89,7 @@ const harnessBenchmark: Unit = {
 };
 
 /** One of each kind, then a second of each, until there are no more. */
-function inTurn(kinds: readonly (readonly Unit[])[]): readonly Unit[] {
+function interleave(kinds: readonly (readonly Unit[])[]): readonly Unit[] {
   const longest = Math.max(...kinds.map(({ length }) => length));
   return Array.from({ length: longest }, (_, turn) =>
     kinds.flatMap((kind) => kind.slice(turn, turn + 1)),
@@ -112,7 +112,7 @@ export const longUnits: readonly Unit[] = [
   mongodbUnit,
   ...fuzzUnits,
   ...cleanUnits,
-  ...inTurn([
+  ...interleave([
     ...processUnits.map((unit) => [unit]),
     foundUnits,
     ...databaseUnits.map((findings) => findings.slice(1)),

@@ -51,21 +51,21 @@ export function alterations(message: Json): readonly Altered[] {
 function alteredAt(value: Json, path: Path, put: (altered: Json) => Json): readonly Altered[] {
   if (typeof value !== 'object' || value === null) return [];
   const holder: Holder = value;
-  return Object.entries(holder).flatMap(([name, member]: [string, Json]) => {
+  return Object.entries(holder).flatMap(([name, field]: [string, Json]) => {
     const at = [...path, Array.isArray(holder) ? Number(name) : name];
     const place = at.join('.');
-    const replaced = (altered: Json): Json => put(withMember(holder, name, altered));
+    const replaced = (altered: Json): Json => put(withField(holder, name, altered));
     if (isFree(at, holder)) return [];
     const missing = mayBeMissing(at, holder)
       ? []
       : [{ place: `-${place}`, message: put(without(holder, name)) }];
-    return [...missing, { place, message: replaced(another(member)) }, ...alteredAt(member, at, replaced)];
+    return [...missing, { place, message: replaced(another(field)) }, ...alteredAt(field, at, replaced)];
   });
 }
 
-function withMember(holder: Holder, name: string, member: Json): Json {
-  if (Array.isArray(holder)) return (holder as readonly Json[]).with(Number(name), member);
-  return { ...holder, [name]: member };
+function withField(holder: Holder, name: string, field: Json): Json {
+  if (Array.isArray(holder)) return (holder as readonly Json[]).with(Number(name), field);
+  return { ...holder, [name]: field };
 }
 
 function without(holder: Holder, name: string): Json {

@@ -66,7 +66,7 @@ const more: Readonly<Record<string, readonly (readonly [path: string, body: Json
   'or-set': [['/sync', { values: [1] }]],
 };
 
-async function assertRefused(subject: Subject, method: string, path: string, body?: string): Promise<void> {
+async function assertRejected(subject: Subject, method: string, path: string, body?: string): Promise<void> {
   const { status, body: answer } = await subject.ask(method, path, body);
   const what = `${method} ${path} ${body?.slice(0, 100)}: ${status} ${JSON.stringify(answer).slice(0, 300)}`;
   assert.equal(status, body !== undefined && body.length > bodyBytesMax.client ? 413 : 400, what);
@@ -75,18 +75,22 @@ async function assertRefused(subject: Subject, method: string, path: string, bod
   for (const problem of answer.problems ?? []) assert(problem.length > 0, what);
 }
 
-async function refuseAll(subject: Subject, name: string, routes: readonly Route<Protocol>[]): Promise<void> {
+async function assertAllRejected(
+  subject: Subject,
+  name: string,
+  routes: readonly Route<Protocol>[],
+): Promise<void> {
   for (const route of routes) {
     const { method, path, example } = route;
     const bare = example.path.replace(/\?.*/, '');
     const body = method === 'POST' ? JSON.stringify(example.body) : undefined;
-    await assertRefused(subject, method, `${bare}?nonsense=1`, body);
-    if (path.includes(':key')) await assertRefused(subject, method, path.replace(':key', '%zz'), body);
+    await assertRejected(subject, method, `${bare}?nonsense=1`, body);
+    if (path.includes(':key')) await assertRejected(subject, method, path.replace(':key', '%zz'), body);
     if (method === 'GET') continue;
-    await Promise.all(badBodies(route).map((bad) => assertRefused(subject, method, bare, bad)));
+    await Promise.all(badBodies(route).map((bad) => assertRejected(subject, method, bare, bad)));
   }
   for (const [path, body] of more[name] ?? [])
-    await assertRefused(subject, 'POST', path, JSON.stringify(body));
+    await assertRejected(subject, 'POST', path, JSON.stringify(body));
 }
 
 const cases = models.flatMap((model) => {
@@ -111,7 +115,7 @@ describe('bad requests', () => {
           );
         const before = await subject.state(routes);
         assert.notEqual(before, fresh, 'valid requests must change the state, or the test proves nothing');
-        await refuseAll(subject, type ?? model.name, routes);
+        await assertAllRejected(subject, type ?? model.name, routes);
         assert.equal(await subject.state(routes), before);
       } finally {
         subject.stop();

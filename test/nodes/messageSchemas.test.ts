@@ -9,7 +9,7 @@ import type { NodeModel } from '../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../nodes/kernel/options.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { alterations } from './altered.ts';
-import { listenTo, type Message } from './overheard.ts';
+import { captureMessages, type Message } from './overheard.ts';
 import { Subject } from './subject.ts';
 
 /** Messages that simulated runs rarely produce. */
@@ -77,7 +77,7 @@ async function samplesOf(model: NodeModel): Promise<Samples> {
     assert.deepEqual(check([message]), [], JSON.stringify(message).slice(0, 1000));
     if (speaker.name === model.name) samples.add(message);
   };
-  await listenTo(model, hear);
+  await captureMessages(model, hear);
   for (const message of seldom[model.name] ?? []) hear(model, message);
   return samples;
 }

@@ -49,10 +49,10 @@ const settings: Readonly<Record<string, readonly Setting[]>> = {
 const seedsPerSetting = Number(process.env['ORDEAL_FUZZ_RUNS'] ?? 2);
 
 /** Wraps the model and its front, so that `listen` receives every message that their nodes send. */
-function overheard(model: NodeModel, listen: Listener): NodeModel {
+function withListener(model: NodeModel, listen: Listener): NodeModel {
   return {
     ...model,
-    ...(model.front && { front: { ...model.front, model: overheard(model.front.model, listen) } }),
+    ...(model.front && { front: { ...model.front, model: withListener(model.front.model, listen) } }),
     create: (init) => {
       const core = model.create(init);
       return {
@@ -67,7 +67,7 @@ function overheard(model: NodeModel, listen: Listener): NodeModel {
   };
 }
 
-export async function listenTo(model: NodeModel, listen: Listener): Promise<void> {
+export async function captureMessages(model: NodeModel, listen: Listener): Promise<void> {
   const chosen = settings[model.name];
   assert(chosen !== undefined, `no settings are listed for ${model.name}`);
   for (const [at, [workload, ...set]] of chosen.entries()) {
@@ -75,7 +75,7 @@ export async function listenTo(model: NodeModel, listen: Listener): Promise<void
     await model.prepare?.(campaign.options);
     for (let turn = 0; turn < seedsPerSetting; turn++) {
       const seed = at * seedsPerSetting + turn;
-      const { kind, explanation } = runTrial({ ...campaign, model: overheard(model, listen) }, seed);
+      const { kind, explanation } = runTrial({ ...campaign, model: withListener(model, listen) }, seed);
       assert.equal(kind, null, explanation);
     }
   }

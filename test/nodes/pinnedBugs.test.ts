@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../harness/runtime/sim/trial.ts';
 import { models } from '../../nodes/index.ts';
-import { plantable } from '../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../nodes/kernel/roster.ts';
 import { pins, turmoilSeeds, unpinned, type Pin } from './pinnedBugs.ts';
 import { clientScenarios } from './raft/bugs/clients.ts';
 import { logScenarios } from './raft/bugs/log.ts';
@@ -38,7 +38,9 @@ describe('planted bugs', () => {
       ...Object.keys(turmoilSeeds).map((bug) => `eventual ${bug}`),
       ...[...logScenarios, ...clientScenarios, ...readScenarios].map(({ bug }) => `raft ${bug}`),
     ]);
-    const planted = models.flatMap((model) => plantable(model).map(({ name }) => `${model.name} ${name}`));
+    const planted = models.flatMap((model) =>
+      plantableBugs(model).map(({ name }) => `${model.name} ${name}`),
+    );
     assert.deepEqual([...pinned, ...Object.keys(unpinned)].sort(), planted.sort());
   });
 

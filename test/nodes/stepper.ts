@@ -8,12 +8,12 @@ import type { NodeModel, OptionValues } from '../../nodes/kernel/model.ts';
 import { createPrng } from '../../nodes/kernel/prng.ts';
 import type { NodeEvent, Protocol, ProtocolCore } from '../../nodes/kernel/protocol.ts';
 
-export interface Letter<P extends Protocol> {
+export interface Envelope<P extends Protocol> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: P['message'];
 }
-type Which<P extends Protocol> = (letter: Letter<P>) => boolean;
+type EnvelopeFilter<P extends Protocol> = (envelope: Envelope<P>) => boolean;
 
 interface Member<P extends Protocol> {
   core: ProtocolCore<P> | null;
@@ -36,7 +36,7 @@ export interface Setup {
 export class ModelStepper<P extends Protocol> {
   nowMs = 1000;
   /** The messages in flight, in the order in which they were sent. */
-  letters: Letter<P>[] = [];
+  letters: Envelope<P>[] = [];
   /** Descriptions of violated invariants. */
   readonly violations: string[] = [];
   readonly probes = new Map<string, number>();
@@ -149,26 +149,26 @@ export class ModelStepper<P extends Protocol> {
   }
 
   /** Delivers the messages now in flight, in order. Messages that they cause stay in flight. */
-  deliver(which: Which<P> = () => true): void {
+  deliver(which: EnvelopeFilter<P> = () => true): void {
     const due = this.letters.filter(which);
     this.drop(which);
-    for (const letter of due) this.hand(letter);
+    for (const envelope of due) this.hand(envelope);
   }
 
   /** Delivers messages until none is in flight. */
-  settle(which: Which<P> = () => true): void {
+  settle(which: EnvelopeFilter<P> = () => true): void {
     for (let rounds = 0; this.letters.some(which); rounds++) {
       assert(rounds < 1000, 'the messages never end');
       this.deliver(which);
     }
   }
 
-  drop(which: Which<P> = () => true): void {
-    this.letters = this.letters.filter((letter) => !which(letter));
+  drop(which: EnvelopeFilter<P> = () => true): void {
+    this.letters = this.letters.filter((envelope) => !which(envelope));
   }
 
   /** Delivers one message as the network would, so that tests can choose the order. */
-  hand({ from, to, message }: Letter<P>): void {
+  hand({ from, to, message }: Envelope<P>): void {
     const member = this.members.get(to);
     if (member === undefined || member.core === null || this.cutLinks.has(`${from}→${to}`)) return;
     this.step(to, { kind: 'message', from, message: JSON.parse(JSON.stringify(message)) as P['message'] });
@@ -252,12 +252,12 @@ export const [n1, n2, n3, n4, n5] = [1, 2, 3, 4, 5].map(nodeId) as [NodeId, Node
 /** Filters messages by sender, receiver or type. */
 export const from =
   (node: NodeId) =>
-  (letter: { readonly from: NodeId }): boolean =>
-    letter.from === node;
+  (envelope: { readonly from: NodeId }): boolean =>
+    envelope.from === node;
 export const to =
   (node: NodeId) =>
-  (letter: { readonly to: NodeId }): boolean =>
-    letter.to === node;
+  (envelope: { readonly to: NodeId }): boolean =>
+    envelope.to === node;
 export const ofType =
   <T extends string>(...types: T[]) =>
   ({ message }: { readonly message: { readonly type: string } }): boolean =>

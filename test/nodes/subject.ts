@@ -8,7 +8,7 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 import { eventually } from '../eventually.ts';
 import { MemoryDisk } from './host/memoryDisk.ts';
 
-export interface Answer {
+export interface HttpResponse {
   readonly status: number;
   readonly body: { readonly code?: number; readonly error?: string; readonly problems?: readonly string[] };
 }
@@ -39,14 +39,14 @@ export class Subject {
     return new Subject(node, disk);
   }
 
-  async ask(method: string, path: string, body?: string): Promise<Answer> {
+  async ask(method: string, path: string, body?: string): Promise<HttpResponse> {
     const init = { method, ...(body !== undefined && { body }) };
     const response = await fetch(`http://127.0.0.1:${this.node.port}${path}`, init);
-    return { status: response.status, body: (await response.json()) as Answer['body'] };
+    return { status: response.status, body: (await response.json()) as HttpResponse['body'] };
   }
 
   /** Sends one batch of peer messages. */
-  tell(messages: readonly Json[]): Promise<Answer> {
+  tell(messages: readonly Json[]): Promise<HttpResponse> {
     return this.ask('POST', '/peer', JSON.stringify({ from: nodeId(2), messages }));
   }
 

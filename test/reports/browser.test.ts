@@ -34,7 +34,7 @@ describe('a page in a browser', () => {
 
     it('plots every operation, zooms by dragging, and opens the operation under the pointer', async () => {
       const run = syntheticRun({ seed: 7, operations: 2_500, seconds: 20, faults: true, staleRead: true });
-      const { page, complaints } = await open(renderReport(run));
+      const { page, consoleMessages } = await open(renderReport(run));
       assert.equal(await drawnIn(page), 2_500);
       await page.locator('#stack canvas').scrollIntoViewIfNeeded();
       const { x, y, width } = await boxOf(page, '#stack canvas');
@@ -51,30 +51,30 @@ describe('a page in a browser', () => {
       const [, op] = /^k\d (?:read|write|cas).*: (?:ok|fail|info|open)op (\d+) · n\d/.exec(tip) ?? [];
       await page.mouse.click(...mark);
       assert.equal(await page.evaluate('location.hash'), `#op=${op}`, tip);
-      assert.deepEqual(complaints, []);
+      assert.deepEqual(consoleMessages, []);
     });
 
     it('draws only the operations in view, and merges them when there are many', async () => {
       const run = syntheticRun({ seed: 7, operations: 5_000, seconds: 20, faults: true, staleRead: true });
-      const { page, complaints } = await open(renderReport(run), { link: '#op=1234' });
+      const { page, consoleMessages } = await open(renderReport(run), { link: '#op=1234' });
       assert.equal(await page.textContent('#matching'), '5,000 operations');
       const bars = await page.locator('#clients .op').count();
       assert.ok(bars > 0 && bars < 100, `${bars} bars`);
       await page.keyboard.press('0');
       assert.ok((await boxOf(page, '#clients .dense.ok')).width > 900);
       assert.equal(await page.locator('#clients .op').count(), 1, 'the violation');
-      assert.deepEqual(complaints, []);
+      assert.deepEqual(consoleMessages, []);
     });
 
     it('shows faults above the clients, and times to scale on request', async () => {
-      const { page, complaints } = await open(renderReport(small));
+      const { page, consoleMessages } = await open(renderReport(small));
       await page.check('#to-scale');
       await page.keyboard.press('0');
       const faults = small.history.filter(({ f }) => f.startsWith('start-'));
       assert.ok(faults.length > 0);
       assert.equal(await page.locator('#clients .fault').count(), faults.length);
       assert.match((await page.textContent('#clients')) ?? '', /^0 s1 s2 s3 s4 s/);
-      assert.deepEqual(complaints, []);
+      assert.deepEqual(consoleMessages, []);
     });
 
     it('fits the page, the checks, the counterexample and the explorer on a phone', async () => {
@@ -116,20 +116,22 @@ describe('a page in a browser', () => {
       assert.deepEqual(await page.evaluate(beyond), [0]);
     });
 
-    it('shows hostile text as text, and executes none of it', async () => {
-      const { page, complaints } = await open(renderReport(hostileRun()), { link: '#op=0' });
+    it('shows hostile text, and executes none of it', async () => {
+      const { page, consoleMessages } = await open(renderReport(hostileRun()), { link: '#op=0' });
       assert.ok(await drawnIn(page));
       assert.ok((await page.textContent('#selected'))?.includes(attacks[1] ?? '-'));
       assert.equal(await page.locator('script').count(), 2);
       assert.equal(await page.locator('img').count(), 0);
-      assert.deepEqual(complaints, []);
+      assert.deepEqual(consoleMessages, []);
     });
 
     it('blocks an injected script with its content security policy', async () => {
       const smuggled = '<script>document.documentElement.dataset.smuggled = "1"</script>';
-      const { page, complaints } = await open(renderReport(small).replace('<main>', `${smuggled}<main>`));
+      const { page, consoleMessages } = await open(
+        renderReport(small).replace('<main>', `${smuggled}<main>`),
+      );
       assert.equal(await page.getAttribute('html', 'data-smuggled'), null);
-      assert.match(complaints.join('\n'), /Content Security Policy/);
+      assert.match(consoleMessages.join('\n'), /Content Security Policy/);
     });
   });
 
@@ -168,7 +170,7 @@ describe('a page in a browser', () => {
     };
 
     it('opens at the violation, with the longest partial linearization and its states', async () => {
-      const { page, complaints } = await open(html);
+      const { page, consoleMessages } = await open(html);
       assert.deepEqual(await bars(page), ['write 1', 'write 9 ✕', 'write 2', 'read → 1']);
       assert.equal(await page.textContent('#clients .blamed title'), 'read → 1');
       assert.equal(await page.textContent('#steps h3'), 'Longest partial linearization of x: 2 steps');
@@ -179,7 +181,7 @@ describe('a page in a browser', () => {
       ]);
       assert.deepEqual(await page.locator('#clients .state title').allTextContents(), ['null', '1', '2']);
       assert.match((await page.textContent('#selected')) ?? '', /the state could only be 2/);
-      assert.deepEqual(complaints, []);
+      assert.deepEqual(consoleMessages, []);
     });
 
     it('follows links to either event of an operation, and says if there is none', async () => {
@@ -194,7 +196,7 @@ describe('a page in a browser', () => {
     });
 
     it('filters by key, process, outcome and text', async () => {
-      const { page, complaints } = await open(html);
+      const { page, consoleMessages } = await open(html);
       await page.selectOption('#filter-key', '');
       assert.equal((await bars(page)).length, 9);
       // The client that crashed keeps its lane.
@@ -211,7 +213,7 @@ describe('a page in a browser', () => {
       await page.keyboard.type('no lead');
       assert.deepEqual(await bars(page), ['x: write 9 ✕']);
       assert.equal(await page.textContent('#matching'), '1 of 9 operations');
-      assert.deepEqual(complaints, []);
+      assert.deepEqual(consoleMessages, []);
     });
 
     it('is usable with the keyboard alone, and keeps a link to the selection in the address', async () => {

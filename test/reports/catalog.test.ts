@@ -6,8 +6,8 @@ import { profiles } from '../../harness/client/profiles/index.ts';
 import { failureWarnings } from '../../harness/run/failureWarnings.ts';
 import { nodeId } from '../../nodes/kernel/ids.ts';
 import { describeNeverReady, type NeverReady } from '../../harness/runtime/process/readiness.ts';
-import { formProblems, manifestProblems } from '../../harness/targets/submission/manifest.ts';
-import { readHandwritten } from '../../harness/targets/submission/handwrittenJson.ts';
+import { manifestSchemaProblems, manifestProblems } from '../../harness/targets/submission/manifest.ts';
+import { parseHandwritten } from '../../harness/targets/submission/handwrittenJson.ts';
 import { models } from '../../nodes/index.ts';
 import { translator } from '../../reports/story/catalog.ts';
 import { catalogEs } from '../../reports/story/catalogEs.ts';
@@ -22,7 +22,7 @@ const failure: NeverReady = {
   program: { command: ['node', 'x.mjs'], workingDirectory: '/x' },
   exit: null,
   printed: { text: '', file: 'stdout.log' },
-  portTrouble: 'none',
+  portProblem: 'none',
   listensOn: [],
   readyMs: 20_000,
 };
@@ -39,7 +39,7 @@ describe('the translation of harness messages', () => {
     'never listened': describeNeverReady(failure),
     'listens elsewhere': describeNeverReady({ ...failure, listensOn: [8080] }),
     'listens on another interface': describeNeverReady({ ...failure, listensOn: [5001] }),
-    'port is taken': describeNeverReady({ ...failure, portTrouble: 'taken' }),
+    'port is taken': describeNeverReady({ ...failure, portProblem: 'taken' }),
     'exited with an error': describeNeverReady({ ...failure, exit: { ...exit, code: 1, broken: null } }),
     'exited with code 0': describeNeverReady({ ...failure, exit: { ...exit, code: 0, broken: null } }),
     'exceeded its memory limit': describeNeverReady({
@@ -53,11 +53,11 @@ describe('the translation of harness messages', () => {
     'opens another port': describeNeverReady({
       ...{ ...failure, exit: { ...exit, code: 1, broken: null } },
       program: { command: ['node', 'x.mjs', '5001'] },
-      portTrouble: 'another-port',
+      portProblem: 'another-port',
     }),
     'is not given its port': describeNeverReady({
       ...{ ...failure, exit: { ...exit, code: 1, broken: null } },
-      portTrouble: 'another-port',
+      portProblem: 'another-port',
     }),
     'lacks its file': describeNeverReady({
       ...{ ...failure, exit: { ...exit, code: 2, broken: null } },
@@ -73,7 +73,7 @@ describe('the translation of harness messages', () => {
       '{"a": 1',
       '',
     ]
-      .flatMap((text) => readHandwritten(text).mistakes)
+      .flatMap((text) => parseHandwritten(text).syntaxErrors)
       .join('\n'),
     'fields of the wrong type': schemaProblems('submission', {
       nodes: 0,
@@ -89,7 +89,9 @@ describe('the translation of harness messages', () => {
       api: 5,
       stdin: 5,
     }).join('\n'),
-    'numbers in quotes': formProblems({ nodes: '3', durable: 'false', run: 'node x.mjs' }).join('\n'),
+    'numbers in quotes': manifestSchemaProblems({ nodes: '3', durable: 'false', run: 'node x.mjs' }).join(
+      '\n',
+    ),
     'unknown fields': schemaProblems('submission', { name: 'x', modle: 'raft' }).join('\n'),
     'unknown names': manifestProblems(manifest, models).join('\n'),
     'a wrong api': manifestProblems(
@@ -146,17 +148,17 @@ describe('the translation of harness messages', () => {
   });
 
   it('supports placeholders for text, numbers and nested phrases', () => {
-    const say = translator([
+    const translate = translator([
       ['{a} took {1} s: <b>', '{a} tardó {1} s: <b>'],
       ['it was busy', 'estaba ocupado'],
     ]);
-    assert.equal(say('  n1 took 5 s: it was busy'), '  n1 tardó 5 s: estaba ocupado');
-    assert.equal(say('n1 took five s: it was busy'), 'n1 took five s: it was busy');
+    assert.equal(translate('  n1 took 5 s: it was busy'), '  n1 tardó 5 s: estaba ocupado');
+    assert.equal(translate('n1 took five s: it was busy'), 'n1 took five s: it was busy');
   });
 });
 
 describe('the Spanish catalog', () => {
-  const gap = /\{[a-z\d]\}|<[a-z]>/g;
+  const placeholder = /\{[a-z\d]\}|<[a-z]>/g;
 
   it('has only templates whose words occur in the source', () => {
     const source = ['harness', 'nodes', 'reports', 'workloads']
@@ -170,7 +172,7 @@ describe('the Spanish catalog', () => {
       .replace(/\\(['"\\])/g, '$1');
     // Messages are often assembled from clauses, so each clause is looked up separately.
     const stale = catalogEs
-      .flatMap(([template]) => template.split(gap))
+      .flatMap(([template]) => template.split(placeholder))
       .flatMap((part) => part.split(/[.;:?] /))
       .map((clause) => clause.replace(/^\W+|\W+$/g, ''))
       .filter((clause) => !source.includes(clause));
@@ -179,14 +181,14 @@ describe('the Spanish catalog', () => {
 
   it('uses only placeholders that the English template has', () => {
     const wrong = catalogEs.filter(([template, spanish]) =>
-      (spanish.match(gap) ?? []).some((name) => !template.includes(name)),
+      (spanish.match(placeholder) ?? []).some((name) => !template.includes(name)),
     );
     assert.deepEqual(wrong, []);
   });
 
   it('has no template that an earlier, more general one hides', () => {
     const hidden = catalogEs.filter((entry) => {
-      const sample = entry[0].replace(gap, (name) => (/\d/.test(name) ? '7' : 'X'));
+      const sample = entry[0].replace(placeholder, (name) => (/\d/.test(name) ? '7' : 'X'));
       return es.said(sample) !== translator([entry])(sample);
     });
     assert.deepEqual(hidden, []);

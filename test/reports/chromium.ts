@@ -13,7 +13,7 @@ const executablePath = ['chromium', 'chromium-browser', 'google-chrome']
 export interface OpenedPage {
   readonly page: Page;
   /** Console messages and uncaught errors so far. */
-  readonly complaints: readonly string[];
+  readonly consoleMessages: readonly string[];
 }
 
 type Open = (
@@ -27,7 +27,7 @@ export function pageOpener(): Open {
   let page: Page;
   let folder = '';
   let opened = 0;
-  let complaints: string[] = [];
+  let consoleMessages: string[] = [];
   before(async function () {
     if (executablePath === undefined) {
       process.stderr.write('missing system package: chromium (apt-get install chromium)\n');
@@ -37,8 +37,8 @@ export function pageOpener(): Open {
     browser = await chromium.launch({ executablePath });
     page = await browser.newPage();
     page.setDefaultTimeout(120_000);
-    page.on('console', (message) => complaints.push(message.text()));
-    page.on('pageerror', (error) => complaints.push(String(error.stack)));
+    page.on('console', (message) => consoleMessages.push(message.text()));
+    page.on('pageerror', (error) => consoleMessages.push(String(error.stack)));
   });
   after(async () => {
     await browser?.close();
@@ -47,10 +47,10 @@ export function pageOpener(): Open {
   return async (html, { width = 1400, link = '' } = {}) => {
     const file = join(folder, `${opened++}.html`);
     writeFileSync(file, html);
-    complaints = [];
+    consoleMessages = [];
     await page.setViewportSize({ width, height: 1200 });
     await page.goto(pathToFileURL(file).href + link);
     if (html.includes('id="packed"')) await page.waitForSelector('html.scripted');
-    return { page, complaints };
+    return { page, consoleMessages };
   };
 }

@@ -110,7 +110,7 @@ describe('lanes', () => {
         for (const a of bars) {
           for (const b of bars) {
             const ended = a.operation.operation.completion;
-            if (a.unending || !ended) continue;
+            if (a.isOpenEnded || !ended) continue;
             assert.equal(ended.index < b.operation.index, a.to < b.from);
           }
         }

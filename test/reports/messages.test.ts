@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { CarriedMessage } from '../../harness/contract/carriedMessage.ts';
+import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import { nodeId } from '../../nodes/kernel/ids.ts';
 import type { Json, JsonObject } from '../../nodes/kernel/wire.ts';
 import { anomaliesOf } from '../../reports/data/anomalies.ts';
-import { happeningsOf, type Happenings } from '../../reports/data/view.ts';
+import { historyDataOf, type HistoryData } from '../../reports/data/view.ts';
 import { findingOf } from '../../reports/messages/finding.ts';
 import { layOut } from '../../reports/messages/layout.ts';
-import { overwritingIn } from '../../reports/messages/overwriting.ts';
+import { findLostUpdate } from '../../reports/messages/lostUpdate.ts';
 import { pictureOf } from '../../reports/messages/picture.ts';
 import { traceOf, traceOfSlowest, type Trace } from '../../reports/messages/trace.ts';
 import {
@@ -26,13 +26,13 @@ function operation(
   node: number,
   [startMs, endMs]: readonly [number, number],
   f: string,
-  asked: Json,
-  answered: Json = asked,
+  input: Json,
+  output: Json = input,
 ): Omit<Op, 'index'>[] {
   const common = { process, f, key: 'set', node: nodeId(node) };
   return [
-    { ...common, timeNs: startMs * ms, type: 'invoke', value: asked },
-    { ...common, timeNs: endMs * ms, type: 'ok', value: answered },
+    { ...common, timeNs: startMs * ms, type: 'invoke', value: input },
+    { ...common, timeNs: endMs * ms, type: 'ok', value: output },
   ];
 }
 
@@ -40,9 +40,9 @@ function nemesis(timeMs: number, f: string, nodes: readonly string[]): Omit<Op, 
   return { process: 'nemesis', f, timeNs: timeMs * ms, type: 'info', value: { entry: 0, nodes } };
 }
 
-function happenings(events: readonly Omit<Op, 'index'>[]): Happenings {
+function historyData(events: readonly Omit<Op, 'index'>[]): HistoryData {
   const history = events.toSorted((a, b) => a.timeNs - b.timeNs).map((event, index) => ({ index, ...event }));
-  return happeningsOf(history);
+  return historyDataOf(history);
 }
 
 function line(
@@ -50,14 +50,14 @@ function line(
   to: string,
   [sentMs, timeMs]: readonly [number, number],
   body: JsonObject,
-  fate: CarriedMessage['fate'] = 'arrived',
-): CarriedMessage {
+  fate: MessageRecord['fate'] = 'arrived',
+): MessageRecord {
   const message = { src: from, dest: to, body };
   return { from, to, sentNs: sentMs * ms, timeNs: timeMs * ms, fate, message };
 }
 
-const finding =
-  (lines: readonly CarriedMessage[]): FindMessages =>
+const finderOf =
+  (lines: readonly MessageRecord[]): FindMessages =>
   (fromNs, toNs, isWanted) =>
     lines.filter((one) => one.timeNs >= fromNs && one.timeNs <= toNs && isWanted(JSON.stringify(one)));
 
@@ -71,7 +71,7 @@ const answered = line('n3', 'c9', [914, 914], { type: 'read_ok', messages: [6] }
 const toN2 = line('n1', 'n2', [101, 102], { type: 'broadcast', message: 7 });
 const toN3 = line('n1', 'n3', [101.5, 102.5], { type: 'broadcast', message: 7 }, 'dropped');
 
-function traced(view: Happenings, find: FindMessages): Trace {
+function traced(view: HistoryData, find: FindMessages): Trace {
   const reads = view.operations.filter(({ operation: { invocation } }) => invocation.f === 'read');
   const anomaly = {
     kind: 'diverged',
@@ -86,19 +86,22 @@ function traced(view: Happenings, find: FindMessages): Trace {
   return traceOf(found, { ...view, find });
 }
 
-function told(events: readonly Omit<Op, 'index'>[], lines: readonly CarriedMessage[]): string | undefined {
-  const find = finding(lines);
-  return findingOf(traced(happenings(events), find), find);
+function findingFor(
+  events: readonly Omit<Op, 'index'>[],
+  lines: readonly MessageRecord[],
+): string | undefined {
+  const find = finderOf(lines);
+  return findingOf(traced(historyData(events), find), find);
 }
 
 describe('the messages around a violation', () => {
   it('are laid out as in the golden file', () => {
-    const view = happenings([
+    const view = historyData([
       ...lost,
       nemesis(50, 'start-partition', ['n3']),
       nemesis(400, 'stop-partition', ['n3']),
     ]);
-    const picture = pictureOf(traced(view, finding([toN2, toN3, answered])), view.bands);
+    const picture = pictureOf(traced(view, finderOf([toN2, toN3, answered])), view.bands);
     const layout = layOut(picture);
     const text = [
       `${layout.width} × ${layout.height}`,
@@ -120,19 +123,22 @@ describe('the messages around a violation', () => {
 
   it('explain how the value was lost', () => {
     assert.equal(
-      told(lost, [toN2, toN3, answered]),
+      findingFor(lost, [toN2, toN3, answered]),
       'n3 never received 7: the message carrying the value did not arrive, and the value was not sent again before the read.',
     );
     assert.equal(
-      told(lost, [toN3, answered]),
+      findingFor(lost, [toN3, answered]),
       'No other node received 7: the message carrying the value did not arrive, and the value was not sent again before the read.',
     );
-    assert.equal(told(lost, [answered]), 'n1 did not send 7 to any node before the read.');
-    assert.equal(told(lost, [toN2, answered]), 'n2 received 7, but no node sent it to n3 before the read.');
-    const arrived = { ...toN3, fate: 'arrived' } as const;
-    assert.equal(told(lost, [arrived, answered]), 'n3 received 7 at 0.102 s, but did not return it.');
+    assert.equal(findingFor(lost, [answered]), 'n1 did not send 7 to any node before the read.');
     assert.equal(
-      told([...lost, nemesis(200, 'start-kill', ['n3'])], [arrived, answered]),
+      findingFor(lost, [toN2, answered]),
+      'n2 received 7, but no node sent it to n3 before the read.',
+    );
+    const arrived = { ...toN3, fate: 'arrived' } as const;
+    assert.equal(findingFor(lost, [arrived, answered]), 'n3 received 7 at 0.102 s, but did not return it.');
+    assert.equal(
+      findingFor([...lost, nemesis(200, 'start-kill', ['n3'])], [arrived, answered]),
       'n3 received 7 at 0.102 s. Its process ended at 0.200 s, and after the restart it did not return the value.',
     );
   });
@@ -142,33 +148,33 @@ describe('the messages around a violation', () => {
     const read = line('n3', 'seq-kv', [911, 912], { type: 'read', key: 'all', msg_id: 2 });
     const reply = line('seq-kv', 'n3', [912, 913], { type: 'read_ok', value: [6], in_reply_to: 2 });
     assert.match(
-      told(lost, [write, read, reply, answered]) ?? '',
+      findingFor(lost, [write, read, reply, answered]) ?? '',
       /^n3 read from seq-kv, which had stored 7 /,
     );
   });
 
   it('are those on a storage key that several operations accessed', () => {
-    const view = happenings(lost);
-    const asks = (node: string, atMs: number, id: number, body: JsonObject): readonly CarriedMessage[] => [
+    const view = historyData(lost);
+    const request = (node: string, atMs: number, id: number, body: JsonObject): readonly MessageRecord[] => [
       line(node, 'lin-kv', [atMs, atMs + 0.1], { msg_id: id, ...body }),
       line('lin-kv', node, [atMs + 0.1, atMs + 1], { type: 'ok', in_reply_to: id }),
     ];
     const lines = [
-      ...asks('n1', 101, 1, { type: 'write', key: 'set', value: 1 }),
-      ...asks('n1', 102, 2, { type: 'write', key: 'clock', value: 1 }),
-      ...asks('n3', 911, 1, { type: 'read', key: 'other' }),
-      ...asks('n3', 913, 2, { type: 'read', key: 'set' }),
+      ...request('n1', 101, 1, { type: 'write', key: 'set', value: 1 }),
+      ...request('n1', 102, 2, { type: 'write', key: 'clock', value: 1 }),
+      ...request('n3', 911, 1, { type: 'read', key: 'other' }),
+      ...request('n3', 913, 2, { type: 'read', key: 'set' }),
     ];
-    const keys = traced(view, finding(lines)).transits.flatMap((transit) => bodyOf(transit)['key'] ?? []);
+    const keys = traced(view, finderOf(lines)).transits.flatMap((transit) => bodyOf(transit)['key'] ?? []);
     assert.deepEqual(keys, ['set', 'set']);
   });
 
   it('give no explanation that the log cannot prove', () => {
     // The log was truncated before the response.
-    assert.equal(told(lost, [toN2, toN3]), undefined);
+    assert.equal(findingFor(lost, [toN2, toN3]), undefined);
     // The middle of a long message is not logged.
     const cut = { ...line('n2', 'n3', [200, 201], {}), message: '{"seen":[1,2 … 9,10]}' };
-    assert.equal(told(lost, [toN2, toN3, cut, answered]), undefined);
+    assert.equal(findingFor(lost, [toN2, toN3, cut, answered]), undefined);
   });
 });
 
@@ -178,18 +184,18 @@ describe('a lost update', () => {
     ...operation(2, 2, [11, 50], 'add', 5),
     ...operation(3, 3, [90, 95], 'read', null, 5),
   ];
-  const { operations } = happenings(events);
-  const asks = (node: string, atMs: number, body: JsonObject): CarriedMessage =>
+  const { operations } = historyData(events);
+  const request = (node: string, atMs: number, body: JsonObject): MessageRecord =>
     line(node, 'seq-kv', [atMs, atMs + 1], { key: 'sum', ...body });
   const lines = [
-    asks('n1', 15, { type: 'read' }),
-    asks('n2', 20, { type: 'read' }),
-    asks('n1', 30, { type: 'write', value: 2 }),
-    asks('n2', 45, { type: 'write', value: 5 }),
+    request('n1', 15, { type: 'read' }),
+    request('n2', 20, { type: 'read' }),
+    request('n1', 30, { type: 'write', value: 2 }),
+    request('n2', 45, { type: 'write', value: 5 }),
   ];
 
   it('is found, along with the addition that overwrote it', () => {
-    const found = overwritingIn(operations, finding(lines));
+    const found = findLostUpdate(operations, finderOf(lines));
     assert.deepEqual(
       [found?.lost, found?.by].map((one) => one?.operation.invocation.value),
       [2, 5],
@@ -205,10 +211,10 @@ describe('a lost update', () => {
   });
 
   it('is not reported if the node read again, or the second sum includes the first', () => {
-    const again = asks('n2', 35, { type: 'read' });
-    assert.equal(overwritingIn(operations, finding([...lines, again])), undefined);
-    const larger = asks('n2', 45, { type: 'write', value: 7 });
-    assert.equal(overwritingIn(operations, finding([...lines.slice(0, 3), larger])), undefined);
+    const again = request('n2', 35, { type: 'read' });
+    assert.equal(findLostUpdate(operations, finderOf([...lines, again])), undefined);
+    const larger = request('n2', 45, { type: 'write', value: 7 });
+    assert.equal(findLostUpdate(operations, finderOf([...lines.slice(0, 3), larger])), undefined);
   });
 });
 
@@ -242,14 +248,14 @@ describe('a message', () => {
 
 describe('the slowest operation', () => {
   it('is shown with the requests that its node waited for', () => {
-    const view = happenings([
+    const view = historyData([
       ...operation(1, 1, [10, 12], 'read', null, []),
       ...operation(2, 2, [20, 90], 'read', null, []),
     ]);
     const asked = line('n2', 'seq-kv', [21, 22], { type: 'read', key: 'sum', msg_id: 0 });
     const reply = line('seq-kv', 'n2', [22, 88], { type: 'read_ok', value: 3, in_reply_to: 0 });
     const other = line('n2', 'n1', [30, 31], { type: 'gossip' });
-    const trace = traceOfSlowest({ ...view, find: finding([asked, reply, other]) });
+    const trace = traceOfSlowest({ ...view, find: finderOf([asked, reply, other]) });
     assert.deepEqual(
       trace?.transits.map(({ to }) => to),
       ['seq-kv', 'n2'],
@@ -257,7 +263,7 @@ describe('the slowest operation', () => {
   });
 
   it('is shown with the messages that led to its response, if requests have no ids', () => {
-    const view = happenings(operation(1, 1, [10, 90], 'read', null, []));
+    const view = historyData(operation(1, 1, [10, 90], 'read', null, []));
     const lines = [
       line('n2', 'n3', [5, 20], { type: 'older' }),
       line('n1', 'n2', [12, 14], { type: 'forward' }),
@@ -266,7 +272,7 @@ describe('the slowest operation', () => {
       line('n2', 'n1', [70, 80], { type: 'done' }),
       line('n3', 'n1', [40, 50], { type: 'heartbeat' }),
     ];
-    const trace = traceOfSlowest({ ...view, find: finding(lines) });
+    const trace = traceOfSlowest({ ...view, find: finderOf(lines) });
     const types = trace?.transits.map((transit) => bodyOf(transit)['type']);
     assert.deepEqual(types, ['forward', 'append', 'appended', 'done']);
   });

@@ -87,12 +87,12 @@ describe('the report of a run', () => {
       /convergence|lost|stale/,
     );
     const whyNot = { lost: 'no operation succeeded' };
-    const untold = {
+    const unmeasured = {
       ...results,
       guarantee: { ...guarantee, claimHeld: false },
       figures: { ...nothing, whyNot },
     };
-    const run = { ...valid, results: untold };
+    const run = { ...valid, results: unmeasured };
     assert.match(facts(run), /strict-serializable<small> violated<\/small>/);
     assert.doesNotMatch(facts(run), /lost/);
     assert.match(renderReport(run), /Not measured: lost writes \(no operation succeeded\)\./);

@@ -99,7 +99,7 @@ describe('the report of a shrunk failure', () => {
   }
 
   it('steps through the messages with the keyboard, and shows their bodies and the state of each node', async () => {
-    const { page, complaints } = await opened(run);
+    const { page, consoleMessages } = await opened(run);
     const pane = async (): Promise<string> => (await page.textContent('#story-steps > :not([hidden])')) ?? '';
     await page.keyboard.press('ArrowRight');
     assert.match(await pane(), /^Step 1 of \d+/);
@@ -111,7 +111,7 @@ describe('the report of a shrunk failure', () => {
     assert.match(await pane(), /"type":"append-entries".*role: "leader"/s);
     assert.match((await page.textContent('#story svg')) ?? '', /leader, term \d+, log \[.*\], commit \d+/);
     assert.equal(await page.locator('#story .message.answer.wrong').count(), 1);
-    assert.deepEqual(complaints, []);
+    assert.deepEqual(consoleMessages, []);
   });
 
   it('puts a crash in the headline, and escapes node logs', async () => {
@@ -122,13 +122,13 @@ describe('the report of a shrunk failure', () => {
       explanation: 'n1 crashed with <i>',
     };
     const logs = [{ timeNs: 0, node: 'n1', stream: 'stderr', text: '<img src=x>\n' }] as const;
-    const { page, complaints } = await opened({ ...run, failure, logs });
+    const { page, consoleMessages } = await opened({ ...run, failure, logs });
     assert.deepEqual(
       [await page.textContent('h1'), await page.textContent('.lead')],
       ['n1 crashed', failure.explanation],
     );
     assert.match((await page.textContent('#story-steps')) ?? '', /<img src=x>/);
     assert.equal(await page.textContent('#story .state-note.wrong'), '✗ crash');
-    assert.deepEqual(complaints, []);
+    assert.deepEqual(consoleMessages, []);
   });
 });

@@ -125,20 +125,21 @@ function clientEvents(prng: Prng, options: SyntheticOptions, spans: readonly Fau
     const f = prng.pick(['read', 'write', 'cas'] as const);
     const before = values.get(key) ?? null;
     const value: Json = f === 'read' ? null : f === 'write' ? ++written : [before, ++written];
-    const trouble = spans.some(({ fromNs, toNs }) => fromNs <= thread.timeNs && thread.timeNs < toNs);
-    const type = !trouble || prng.chance(0.85) ? 'ok' : f === 'read' || prng.chance(0.5) ? 'fail' : 'info';
-    const spread = Math.exp(4 * prng.next() ** 3) * (trouble ? 1 + 20 * prng.next() ** 4 : 1);
+    const isDuringFault = spans.some(({ fromNs, toNs }) => fromNs <= thread.timeNs && thread.timeNs < toNs);
+    const type =
+      !isDuringFault || prng.chance(0.85) ? 'ok' : f === 'read' || prng.chance(0.5) ? 'fail' : 'info';
+    const spread = Math.exp(4 * prng.next() ** 3) * (isDuringFault ? 1 + 20 * prng.next() ** 4 : 1);
     const latencyNs =
       type === 'info' ? Math.min(1e9, 5 * paceNs) : Math.min(0.8 * paceNs + 1e6, 6e5 * spread);
     const common = { process: thread.process, f, key, node: nodeId(prng.int(1, 6)) };
     if (type === 'ok' && f !== 'read') values.set(key, written);
-    const answered = f === 'read' && type === 'ok' ? (values.get(key) ?? null) : value;
+    const output = f === 'read' && type === 'ok' ? (values.get(key) ?? null) : value;
     events.push({ ...common, timeNs: thread.timeNs, type: 'invoke', value });
     events.push({
       ...common,
       timeNs: thread.timeNs + latencyNs,
       type,
-      value: answered,
+      value: output,
       ...(type === 'ok' ? {} : { error: type === 'info' ? 'timeout' : 'temporarily-unavailable' }),
     });
     if (type === 'info') thread.process += concurrency;

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { Op } from '../../harness/contract/event.ts';
 import { describeOperation, labelOf } from '../../reports/data/describe.ts';
 import { duration, percent, words } from '../../reports/data/format.ts';
-import { beginning, headline, legible, visible } from '../../reports/data/text.ts';
+import { truncated, headline, legible, visible } from '../../reports/data/text.ts';
 
 const parameters = { seed: 20260101, numRuns: 200 };
 
@@ -11,9 +11,9 @@ const unseen = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Cn}\p{Co}]/u;
 
 describe('visible text', () => {
   it('is truncated between characters, and has no count of the rest in diagrams', () => {
-    assert.equal(beginning('abc', 3), 'abc');
-    assert.equal(beginning('abcd', 3), 'abc…');
-    assert.equal(beginning('ab😀d', 3), 'ab…');
+    assert.equal(truncated('abc', 3), 'abc');
+    assert.equal(truncated('abcd', 3), 'abc…');
+    assert.equal(truncated('ab😀d', 3), 'ab…');
     assert.equal(visible('abcd', 3), 'abc… 1 more characters');
   });
 

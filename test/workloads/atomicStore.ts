@@ -182,10 +182,10 @@ export function runWorkload(
         if (prng.chance(0.5)) applied(action, data);
         return { afterMs: 50, type: 'info', error: 'timeout' };
       }
-      const answer: Applied = mistake(action, data, prng, process) ?? applied(action, data);
-      if (answer === 'refused') return { afterMs, type: 'fail' };
-      results.push(answer.result);
-      next = workload.following?.(invocation, results, service) ?? null;
+      const response: Applied = mistake(action, data, prng, process) ?? applied(action, data);
+      if (response === 'refused') return { afterMs, type: 'fail' };
+      results.push(response.result);
+      next = workload.nextAction?.(invocation, results, service) ?? null;
     }
     return { afterMs, type: 'ok', value: workload.completed(invocation, results.at(-1) ?? null, results) };
   };

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { operationsOf } from '../../harness/contract/event.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { runWorkload, type Mistake } from './atomicStore.ts';
-import { finders, judges, named, verdicts } from './finders.ts';
+import { detectedBy, checkersFor, named, verdicts } from './detection.ts';
 
 const deletion = named('deletion');
 
@@ -23,19 +23,19 @@ describe('workload deletion', () => {
   it('accepts a correct store, with or without crashes', () => {
     for (const crashRatio of [0, 0.01]) {
       const { history } = runWorkload(deletion, { durationMs: 500, crashRatio });
-      for (const [name, valid] of verdicts(judges(deletion), history)) assert.equal(valid, true, name);
+      for (const [name, valid] of verdicts(checkersFor(deletion), history)) assert.equal(valid, true, name);
     }
   });
 
   it('finds resurrected values', () => {
-    assert.deepEqual(finders(deletion, resurrecting), ['linearizable', 'strict-serializable']);
-    assert.deepEqual(finders(deletion, resurrecting, ['no-lost-writes']), ['no-lost-writes']);
+    assert.deepEqual(detectedBy(deletion, resurrecting), ['linearizable', 'strict-serializable']);
+    assert.deepEqual(detectedBy(deletion, resurrecting, ['no-lost-writes']), ['no-lost-writes']);
   });
 
   it('finds values that were never written', () => {
     const invented: Mistake = ({ kind }, _data, prng) =>
       kind === 'read' && prng.chance(0.01) ? { result: -1 } : null;
-    assert(finders(deletion, invented, ['no-lost-writes']).includes('only-written'));
+    assert(detectedBy(deletion, invented, ['no-lost-writes']).includes('only-written'));
   });
 
   it('writes unique values, deletes about as often, and finds a value in about half the reads', () => {

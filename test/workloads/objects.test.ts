@@ -10,7 +10,7 @@ import { specNamed } from '../../harness/specs/index.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { workloads } from '../../workloads/index.ts';
 import { applied, runWorkload, wholeHistory, type Mistake } from './atomicStore.ts';
-import { finders, judges, named, only, verdicts } from './finders.ts';
+import { detectedBy, checkersFor, named, only, verdicts } from './detection.ts';
 import type { Service } from '../../harness/contract/action.ts';
 
 for (const workload of workloads)
@@ -29,7 +29,7 @@ for (const workload of workloads)
       for (const crashRatio of [0, 0.02]) {
         const history = wholeHistory(runWorkload(workload, { crashRatio, durationMs: 1000 }));
         assert(history.length > 1000, `${history.length} events`);
-        for (const [name, valid] of verdicts([...judges(workload), stats], history))
+        for (const [name, valid] of verdicts([...checkersFor(workload), stats], history))
           assert.deepEqual([name, valid], [name, true], `crashes ${crashRatio}`);
       }
     });
@@ -42,7 +42,7 @@ for (const workload of workloads)
     });
 
     it('has at least one checker for a linearizable store', () => {
-      assert(judges(workload).length > 0);
+      assert(checkersFor(workload).length > 0);
     });
   });
 
@@ -52,8 +52,8 @@ describe('workload set', () => {
   it('finds elements that were lost', () => {
     const lost: Mistake = ({ kind }, _data, prng) =>
       kind === 'add' && prng.chance(0.02) ? { result: null } : null;
-    assert.deepEqual(finders(set, lost, ['no-lost-writes']), ['no-lost-writes', 'set-full']);
-    assert(finders(set, lost).includes('linearizable'));
+    assert.deepEqual(detectedBy(set, lost, ['no-lost-writes']), ['no-lost-writes', 'set-full']);
+    assert(detectedBy(set, lost).includes('linearizable'));
   });
 
   it('finds phantom and resurrected elements', () => {
@@ -61,10 +61,10 @@ describe('workload set', () => {
       action.kind === 'elements' && prng.chance(0.02)
         ? { result: [...((data.get(action.key) ?? []) as Json[]), 'nobody'] }
         : null;
-    assert(finders(set, invented, ['no-lost-writes']).includes('set-full'));
+    assert(detectedBy(set, invented, ['no-lost-writes']).includes('set-full'));
     const stubborn: Mistake = ({ kind }, _data, prng) =>
       kind === 'remove' && prng.chance(0.3) ? { result: null } : null;
-    assert(finders(set, stubborn).includes('linearizable'));
+    assert(detectedBy(set, stubborn).includes('linearizable'));
   });
 
   it('removes elements only if the service supports it, and never twice', () => {
@@ -92,8 +92,8 @@ describe('workload counter', () => {
       applied(action, data);
       return applied(action, data);
     };
-    for (const mistake of [lost, twice]) assert(finders(counter, mistake).includes('linearizable'));
-    assert(finders(counter, twice).includes('counter-bounds'));
+    for (const mistake of [lost, twice]) assert(detectedBy(counter, mistake).includes('linearizable'));
+    assert(detectedBy(counter, twice).includes('counter-bounds'));
   });
 
   it('uses a single counter if the service has no keys', () => {
@@ -115,9 +115,9 @@ describe('workload queue', () => {
       action.kind === 'dequeue' && prng.chance(0.02)
         ? { result: ((data.get(action.key) ?? []) as Json[])[0] ?? null }
         : null;
-    assert.deepEqual(finders(queue, lost, ['no-lost-writes']), ['no-lost-writes']);
-    assert.deepEqual(finders(queue, lost), ['no-lost-writes', 'total-queue']);
-    assert.deepEqual(finders(queue, twice), ['total-queue']);
+    assert.deepEqual(detectedBy(queue, lost, ['no-lost-writes']), ['no-lost-writes']);
+    assert.deepEqual(detectedBy(queue, lost), ['no-lost-writes', 'total-queue']);
+    assert.deepEqual(detectedBy(queue, twice), ['total-queue']);
   });
 
   it('finds reordered elements', () => {
@@ -127,7 +127,7 @@ describe('workload queue', () => {
       data.set(action.key, list.slice(0, -1));
       return { result: list.at(-1) ?? null };
     };
-    assert.deepEqual(finders(queue, last), ['total-queue']);
+    assert.deepEqual(detectedBy(queue, last), ['total-queue']);
   });
 
   it('drains every queue at the end', () => {
@@ -154,7 +154,7 @@ describe('workload bank', () => {
       return { result: Object.fromEntries([[first, before[first] ?? 0], ...rest]) as Json };
     };
     for (const mistake of [half, torn])
-      assert.deepEqual(finders(bank, mistake), ['bank', 'snapshot-isolation']);
+      assert.deepEqual(detectedBy(bank, mistake), ['bank', 'snapshot-isolation']);
   });
 
   it('finds accounts that are overdrawn', () => {
@@ -163,7 +163,7 @@ describe('workload bank', () => {
       applied({ kind: 'increment', key: action.from, amount: -action.amount }, data);
       return applied({ kind: 'increment', key: action.to, amount: action.amount }, data);
     };
-    assert.deepEqual(finders(bank, generous), ['bank', 'snapshot-isolation']);
+    assert.deepEqual(detectedBy(bank, generous), ['bank', 'snapshot-isolation']);
   });
 });
 
@@ -176,14 +176,14 @@ describe('workload lock', () => {
       data.delete(action.key);
       return applied(action, data);
     };
-    assert(finders(lock, careless, ['mutual-exclusion']).includes('mutual-exclusion'));
-    assert(finders(lock, careless).includes('linearizable'));
+    assert(detectedBy(lock, careless, ['mutual-exclusion']).includes('mutual-exclusion'));
+    assert(detectedBy(lock, careless).includes('linearizable'));
     const repeating: Mistake = (action, data, prng) => {
       const answer = action.kind === 'acquire' ? applied(action, data) : null;
       if (answer === null || answer === 'refused' || prng.chance(0.9)) return answer;
       return { result: Number(answer.result) - 1 };
     };
-    assert(finders(lock, repeating).includes('fencing-tokens'));
+    assert(detectedBy(lock, repeating).includes('fencing-tokens'));
   });
 
   it('accepts a service that issues no fencing tokens', () => {
@@ -192,7 +192,7 @@ describe('workload lock', () => {
       return answer === null || answer === 'refused' ? answer : { result: null };
     };
     const history = wholeHistory(runWorkload(lock, { mistake: plain }));
-    for (const [name, valid] of verdicts(judges(lock), history))
+    for (const [name, valid] of verdicts(checkersFor(lock), history))
       assert.deepEqual([name, valid], [name, true]);
   });
 });
@@ -203,14 +203,14 @@ describe('workload inventory', () => {
     kind === 'sell' && prng.chance(0.2) ? { result: true } : null;
 
   it('finds oversold stock', () => {
-    assert.deepEqual(finders(inventory, oblivious), ['never-oversold']);
-    assert.deepEqual(finders(inventory, oblivious, ['never-oversold']), ['never-oversold']);
+    assert.deepEqual(detectedBy(inventory, oblivious), ['never-oversold']);
+    assert.deepEqual(detectedBy(inventory, oblivious, ['never-oversold']), ['never-oversold']);
   });
 
   it('falls back on read-then-write without an atomic sale, and finds overselling from stale reads', () => {
     const service = only('read', 'write', 'stock');
     const right = wholeHistory(runWorkload(inventory, { service }));
-    for (const [name, valid] of verdicts([...judges(inventory), stats], right))
+    for (const [name, valid] of verdicts([...checkersFor(inventory), stats], right))
       assert.deepEqual([name, valid], [name, true]);
     const stale: Mistake = (action, data, prng) => {
       if (action.kind === 'write') data.set(`${action.key} before`, data.get(action.key) ?? null);
@@ -218,7 +218,7 @@ describe('workload inventory', () => {
       return { result: data.get(`${action.key} before`) ?? data.get(action.key) ?? null };
     };
     const oversold = wholeHistory(runWorkload(inventory, { service, mistake: stale }));
-    assert.deepEqual(verdicts(judges(inventory), oversold), [['never-oversold', false]]);
+    assert.deepEqual(verdicts(checkersFor(inventory), oversold), [['never-oversold', false]]);
   });
 
   it('records the product, quantity and region of every sale, and sells in several regions', () => {

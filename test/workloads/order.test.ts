@@ -4,7 +4,7 @@ import type { Op } from '../../harness/contract/event.ts';
 import type { Guarantee } from '../../nodes/kernel/model.ts';
 import type { Json } from '../../nodes/kernel/wire.ts';
 import { applied, runWorkload, type Mistake } from './atomicStore.ts';
-import { finders, named } from './finders.ts';
+import { detectedBy, named } from './detection.ts';
 
 describe('workload session', () => {
   const session = named('session');
@@ -25,7 +25,7 @@ describe('workload session', () => {
       const isOwn = data.get(`${action.key} writer`) === process;
       return prng.chance(isOwn ? 0.3 : 0.05) ? { result: data.get(`${action.key} before`) ?? null } : null;
     };
-    const found = finders(session, stale, claim);
+    const found = detectedBy(session, stale, claim);
     for (const level of ['monotonic-reads', 'read-your-writes']) assert(found.includes(level), found.join());
   });
 
@@ -42,7 +42,7 @@ describe('workload session', () => {
       data.set(`${action.key} late`, [action.value, 20]);
       return { result: null };
     };
-    assert(finders(session, delayed, claim).includes('monotonic-writes'));
+    assert(detectedBy(session, delayed, claim).includes('monotonic-writes'));
   });
 
   it('finds values that reappear after they were read and overwritten', () => {
@@ -58,8 +58,8 @@ describe('workload session', () => {
         data.set(`${action.key} old`, [data.get(action.key) ?? null, 10]);
       return null;
     };
-    assert(finders(session, returning, claim).includes('writes-follow-reads'));
-    assert(finders(session, returning, ['ccv']).includes('ccv'));
+    assert(detectedBy(session, returning, claim).includes('writes-follow-reads'));
+    assert(detectedBy(session, returning, ['ccv']).includes('ccv'));
   });
 
   it('moves between nodes, unless the claim covers only sticky sessions', () => {
@@ -100,7 +100,7 @@ describe('workload leader', () => {
   it('finds a term with two leaders', () => {
     const split: Mistake = ({ kind }, _data, prng) =>
       kind === 'leader' ? { result: { leader: prng.chance(0.01) ? 'n2' : 'n1', term: 4 } } : null;
-    assert.deepEqual(finders(named('leader'), split), ['leader-terms']);
+    assert.deepEqual(detectedBy(named('leader'), split), ['leader-terms']);
   });
 
   it('queries every node', () => {
@@ -130,7 +130,7 @@ describe('workload list-append', () => {
       return action.txn.every((micro) => (micro as Json[])[0] === 'r') ? applied(action, past) : null;
     };
     for (const mistake of [lost, stale])
-      assert.deepEqual(finders(listAppend, mistake), ['strict-serializable']);
+      assert.deepEqual(detectedBy(listAppend, mistake), ['strict-serializable']);
   });
 });
 
@@ -162,8 +162,8 @@ describe('workload rw-register', () => {
       };
     const lostUpdate = concurrent(() => true);
     const writeSkew = concurrent((written, before) => written.every((key) => !before.includes(key)));
-    assert.deepEqual(finders(rwRegister, lostUpdate, levels), [...levels]);
-    assert.deepEqual(finders(rwRegister, writeSkew, levels), ['serializable']);
+    assert.deepEqual(detectedBy(rwRegister, lostUpdate, levels), [...levels]);
+    assert.deepEqual(detectedBy(rwRegister, writeSkew, levels), ['serializable']);
   });
 });
 

@@ -9,9 +9,9 @@ type Outcome = Pick<TimedOperation, 'kind' | 'intendedNs' | 'endNs' | 'outcome'>
 /** Recovery is evaluated in windows of this length. */
 const windowNs = 250e6;
 /** The system has recovered when its success rate reaches this fraction of the rate before the failure. */
-const asBefore = 0.95;
+const recoveredFraction = 0.95;
 /** Allowed latency, as a multiple of the p99 before the failure: with a node down, requests go to other nodes. */
-const patience = 3;
+const latencyFactor = 3;
 
 export class Availability implements Pick<LoadObserver, 'onOperation' | 'onFailure'> {
   private readonly outcomes: Outcome[] = [];
@@ -35,19 +35,19 @@ export class Availability implements Pick<LoadObserver, 'onOperation' | 'onFailu
     const { failedNs, healedNs } = this;
     const before = this.outcomes.filter(({ endNs }) => endNs < failedNs);
     // Operations that start later may not complete in time even on a healthy system.
-    const untilNs = healedNs - patience * usualNs(before);
+    const untilNs = healedNs - latencyFactor * p99Ns(before);
     const during = this.outcomes
       .filter(({ intendedNs }) => intendedNs >= failedNs && intendedNs < untilNs)
       .map((outcome) => (outcome.endNs < healedNs ? outcome : ({ ...outcome, outcome: 'info' } as const)))
       .sort((a, b) => a.intendedNs - b.intendedNs);
-    const ofKind = (kind: Kind): number => shareOk(during.filter((outcome) => outcome.kind === kind));
-    const [usual, all] = [shareOk(before), shareOk(during)];
+    const ofKind = (kind: Kind): number => successRate(during.filter((outcome) => outcome.kind === kind));
+    const [baseline, all] = [successRate(before), successRate(during)];
     return {
       failure,
       // The offered rate is the same before and during the failure.
-      goodput: usual === 0 ? 0 : all / usual,
+      goodput: baseline === 0 ? 0 : all / baseline,
       available: { read: ofKind('read'), write: ofKind('write'), all },
-      recoveredMs: recoveredMs(during, failedNs, untilNs, asBefore * usual),
+      recoveredMs: recoveredMs(during, failedNs, untilNs, recoveredFraction * baseline),
     };
   }
 }
@@ -60,12 +60,12 @@ function recoveredMs(
   during: readonly Outcome[],
   fromNs: number,
   untilNs: number,
-  shareMin: number,
+  successRateMin: number,
 ): number | null {
   const between = (startNs: number, endNs: number): readonly Outcome[] =>
     during.filter(({ intendedNs }) => intendedNs >= startNs && intendedNs < endNs);
   let goodFromNs = untilNs;
-  while (goodFromNs > fromNs && shareOk(between(goodFromNs - windowNs, goodFromNs)) >= shareMin)
+  while (goodFromNs > fromNs && successRate(between(goodFromNs - windowNs, goodFromNs)) >= successRateMin)
     goodFromNs -= windowNs;
   if (goodFromNs === untilNs) return null;
   const lastBad = between(fromNs, goodFromNs).findLast(({ outcome }) => outcome !== 'ok');
@@ -73,13 +73,13 @@ function recoveredMs(
 }
 
 /** The p99 latency. */
-function usualNs(outcomes: readonly Outcome[]): number {
+function p99Ns(outcomes: readonly Outcome[]): number {
   const times = outcomes.map(({ intendedNs, endNs }) => endNs - intendedNs).sort((a, b) => a - b);
   return times[Math.floor(times.length * 0.99)] ?? 0;
 }
 
 /** 1 if there are no operations. */
-function shareOk(outcomes: readonly Outcome[]): number {
+function successRate(outcomes: readonly Outcome[]): number {
   return outcomes.length === 0
     ? 1
     : outcomes.filter(({ outcome }) => outcome === 'ok').length / outcomes.length;

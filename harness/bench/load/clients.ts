@@ -11,12 +11,12 @@ import { Client, type ClientResult } from '../../client/client.ts';
 import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op, Process } from '../../contract/event.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Timers } from '../../run/timers.ts';
 import type { Routes } from './routes.ts';
 
 /** A timer callback. */
-export type Alarm = (nowNs: number) => void;
+export type TimerCallback = (nowNs: number) => void;
 
 export interface LoadOperation {
   readonly action: Extract<Action, { readonly kind: 'read' | 'write' | 'call' }>;
@@ -30,7 +30,7 @@ export const writeOf = (key: string, value: number): LoadOperation => ({
 });
 
 /** Called when an operation completes. */
-export type OnEnd = (result: ClientResult, nowNs: number) => void;
+export type OnComplete = (result: ClientResult, nowNs: number) => void;
 
 export interface ClientsOptions {
   readonly nodes: readonly NodeId[];
@@ -39,7 +39,7 @@ export interface ClientsOptions {
   readonly profile: ApiProfile;
   readonly timeoutMs: number;
   readonly prng: Prng;
-  readonly timers: Timers<Alarm>;
+  readonly timers: Timers<TimerCallback>;
   readonly record: (op: Op) => void;
   /** Sends a request. Returns the id under which its outcome is reported. */
   readonly send: (node: NodeId, request: WireRequest, timeoutMs: number) => number;
@@ -48,10 +48,10 @@ export interface ClientsOptions {
 interface Session {
   readonly process: number;
   readonly client: Client;
-  readonly onTimer: Alarm;
+  readonly onTimer: TimerCallback;
   /** Retired after one operation. */
-  readonly isStranger: boolean;
-  current: (LoadOperation & { readonly asked: NodeId; readonly onEnd: OnEnd }) | null;
+  readonly isOneShot: boolean;
+  current: (LoadOperation & { readonly asked: NodeId; readonly onEnd: OnComplete }) | null;
 }
 
 export class Clients {
@@ -59,7 +59,7 @@ export class Clients {
   open = 0;
   private readonly options: ClientsOptions;
   private readonly choice: Prng;
-  private readonly free: Session[] = [];
+  private readonly idle: Session[] = [];
   private readonly senders = new Map<number, { readonly session: Session; readonly node: NodeId }>();
   private processCount = 0;
   private eventCount = 0;
@@ -69,12 +69,12 @@ export class Clients {
     this.choice = options.prng.fork('choice');
   }
 
-  /** Invokes an operation. With `isStranger`, a new client without session state performs it. */
-  begin({ action, isRead }: LoadOperation, nowNs: number, onEnd: OnEnd, isStranger = false): void {
+  /** Invokes an operation. With `isOneShot`, a new client without session state performs it. */
+  begin({ action, isRead }: LoadOperation, nowNs: number, onEnd: OnComplete, isOneShot = false): void {
     const { routes, timers } = this.options;
-    const session = (isStranger ? undefined : this.takeFree()) ?? this.newSession(isRead, nowNs, isStranger);
+    const session = (isOneShot ? undefined : this.takeIdle()) ?? this.newSession(isRead, nowNs, isOneShot);
     const { client, process } = session;
-    const route = this.stays(isRead) ? { node: client.entryNode(isRead) } : routes.choose(isRead, nowNs);
+    const route = this.isSticky(isRead) ? { node: client.entryNode(isRead) } : routes.choose(isRead, nowNs);
     const { node } = route;
     const value = action.kind === 'read' ? null : action.value;
     session.current = { action, isRead, asked: node, onEnd };
@@ -89,17 +89,17 @@ export class Clients {
     if (sender === undefined) return;
     this.senders.delete(id);
     this.options.routes.heard(sender.node, outcome, nowNs);
-    this.settle(sender.session, sender.session.client.onOutcome(id, outcome, nowNs), nowNs);
+    this.complete(sender.session, sender.session.client.onOutcome(id, outcome, nowNs), nowNs);
   }
 
   recordNemesis(f: string, value: Json, nowNs: number): void {
     this.record({ process: 'nemesis', type: 'info', f, value }, nowNs);
   }
 
-  private settle(session: Session, result: ClientResult | null, nowNs: number): void {
+  private complete(session: Session, result: ClientResult | null, nowNs: number): void {
     const { timers, routes, sessions } = this.options;
     timers.set(session.onTimer, session.client.timerNs);
-    const { current, process, isStranger } = session;
+    const { current, process, isOneShot } = session;
     if (result === null || current === null) return;
     const { action, isRead, asked, onEnd } = current;
     const { type, node } = result;
@@ -111,8 +111,8 @@ export class Clients {
     if (isOk) routes.answered(isRead, asked, node);
     session.current = null;
     this.open--;
-    const goesOn = isOk || (type === 'fail' && sessions === 'roaming');
-    if (goesOn && !isStranger) this.free.push(session);
+    const isReusable = isOk || (type === 'fail' && sessions === 'roaming');
+    if (isReusable && !isOneShot) this.idle.push(session);
     else timers.forget(session.onTimer);
     onEnd(result, nowNs);
   }
@@ -122,22 +122,22 @@ export class Clients {
   }
 
   /** Whether operations of this kind must go to the node of the client's session. */
-  private stays(isRead: boolean): boolean {
+  private isSticky(isRead: boolean): boolean {
     const { sessions } = this.options;
     return sessions === 'one-node' || (sessions === 'reads-at-one-node' && isRead);
   }
 
-  private takeFree(): Session | undefined {
-    const { free, choice } = this;
-    const last = free.pop();
-    if (last === undefined || free.length === 0) return last;
-    const at = choice.int(0, free.length + 1);
-    const session = free[at] ?? last;
-    if (session !== last) free[at] = last;
+  private takeIdle(): Session | undefined {
+    const { idle, choice } = this;
+    const last = idle.pop();
+    if (last === undefined || idle.length === 0) return last;
+    const at = choice.int(0, idle.length + 1);
+    const session = idle[at] ?? last;
+    if (session !== last) idle[at] = last;
     return session;
   }
 
-  private newSession(isRead: boolean, nowNs: number, isStranger: boolean): Session {
+  private newSession(isRead: boolean, nowNs: number, isOneShot: boolean): Session {
     const { nodes, routes, profile, timeoutMs, sessions, prng } = this.options;
     const process = this.processCount++;
     const send = (node: NodeId, request: WireRequest, attemptMs: number): number => {
@@ -157,8 +157,8 @@ export class Clients {
       prng: prng.fork(`client-${process}`),
       port: { send, count: () => undefined },
     });
-    const onTimer: Alarm = (dueNs) => this.settle(session, client.onTimer(dueNs), dueNs);
-    const session: Session = { process, client, onTimer, isStranger, current: null };
+    const onTimer: TimerCallback = (dueNs) => this.complete(session, client.onTimer(dueNs), dueNs);
+    const session: Session = { process, client, onTimer, isOneShot, current: null };
     return session;
   }
 }

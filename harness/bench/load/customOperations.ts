@@ -10,8 +10,8 @@ export function customOperations({ custom }: Pick<Workload, 'custom'>): NextOper
   if (custom === undefined) return undefined;
   const { spec, generate } = custom;
   const counts = new Map<string, number>();
-  return (drawn, prng) => {
-    const key = spec?.byKey === false ? 'k0' : drawn;
+  return (sampledKey, prng) => {
+    const key = spec?.byKey === false ? 'k0' : sampledKey;
     const index = counts.get(key) ?? 0;
     counts.set(key, index + 1);
     const { f, value } = generate(prng, index);

@@ -27,12 +27,12 @@ export function possibleFailures({
 }
 
 /**
- * A nemesis that injects a failure into the nodes `hit`. Start it with `advance(0, null)` and end it with `heal()`.
+ * A nemesis that injects a failure into the nodes `targets`. Start it with `advance(0, null)` and end it with `heal()`.
  */
 export function nemesisOf(
   failure: FailureResults['failure'],
   nodes: readonly NodeId[],
-  hit: readonly NodeId[],
+  targets: readonly NodeId[],
 ): Nemesis {
   const entry: ScheduleEntry = {
     id: 0,
@@ -41,14 +41,14 @@ export function nemesisOf(
     // Lasts until `heal()`.
     durationMs: Number.MAX_SAFE_INTEGER,
     // As on a real network, isolated nodes receive nothing, and messages in flight arrive late.
-    params: failure === 'minority-cut' ? { nodes: hit, mode: 'hold' } : { nodes: hit },
+    params: failure === 'minority-cut' ? { nodes: targets, mode: 'hold' } : { nodes: targets },
     seed: failure,
   };
-  return new Nemesis({ nodes, schedule: hit.length === 0 ? [] : [entry] });
+  return new Nemesis({ nodes, schedule: targets.length === 0 ? [] : [entry] });
 }
 
 /** Only `leader-killed` affects the leader, so that each failure measures one effect. */
-export function nodesHit(
+export function targetNodes(
   failure: FailureResults['failure'],
   nodes: readonly NodeId[],
   leader: NodeId | null,

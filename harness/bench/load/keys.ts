@@ -28,11 +28,11 @@ export class Keys {
   draw(): string {
     const { prng, names, sums } = this;
     if (this.choice === 'uniform') return prng.pick(names);
-    const drawn = prng.next() * (sums.at(-1) ?? 0);
+    const sample = prng.next() * (sums.at(-1) ?? 0);
     let [low, high] = [0, sums.length - 1];
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((sums[middle] ?? 0) <= drawn) low = middle + 1;
+      if ((sums[middle] ?? 0) <= sample) low = middle + 1;
       else high = middle;
     }
     return names[low] ?? '';

@@ -1,5 +1,5 @@
 /**
- * Runs a load against a cluster. A state machine without I/O (harness/contract/world.ts), so it is the same in
+ * Runs a load against a cluster. A state machine without I/O (harness/contract/runtime.ts), so it is the same in
  * virtual time and on real processes:
  *
  *   preload → warm-up → measured → ending → done
@@ -13,13 +13,13 @@ import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import type { Command, Report, Run } from '../../contract/world.ts';
+import type { Command, Report, Run } from '../../contract/runtime.ts';
 import type { Nemesis, NemesisStep } from '../../faults/nemesis.ts';
-import { WorldPort } from '../../run/worldPort.ts';
+import { RuntimePort } from '../../run/runtimePort.ts';
 import { Unresponsive } from '../unresponsive.ts';
-import { Clients, writeOf, type Alarm } from './clients.ts';
+import { Clients, writeOf, type TimerCallback } from './clients.ts';
 import type { NextOperation } from './customOperations.ts';
-import { nemesisOf, nodesHit } from './failures.ts';
+import { nemesisOf, targetNodes } from './failures.ts';
 import { Keys } from './keys.ts';
 import type { LoadObserver, LoadPlan, TimedOperation } from './loadPlan.ts';
 import { OfferedLoad } from './offeredLoad.ts';
@@ -44,7 +44,7 @@ export interface LoadOptions {
 }
 
 /** The number of concurrent writes during the preload. */
-const preloadWidth = 16;
+const preloadConcurrency = 16;
 const preloadTimeoutMs = 60_000;
 const steadinessWindowMs = 250;
 
@@ -52,8 +52,8 @@ export class LoadRun implements Run {
   private readonly options: LoadOptions;
   private readonly nodes: readonly NodeId[];
   private readonly prng: Prng;
-  private readonly world = new WorldPort<Alarm>();
-  private readonly timers = this.world.timers;
+  private readonly port = new RuntimePort<TimerCallback>();
+  private readonly timers = this.port.timers;
   private readonly routes: Routes;
   private readonly clients: Clients;
   private readonly load: OfferedLoad;
@@ -73,7 +73,7 @@ export class LoadRun implements Run {
     const prng = createPrng(options.seed).fork('load');
     const { nodes, fronts, ...roster } = rosterOf(model, options.options, options.nodes);
     const entrances = options.entrances ?? roster.entrances;
-    const { world, timers } = this;
+    const { port, timers } = this;
     const { keyPrefix = '' } = plan;
     const nextValue = (): number => ++this.lastValue;
     this.options = options;
@@ -90,8 +90,8 @@ export class LoadRun implements Run {
       timeoutMs: plan.timeoutMs,
       prng: prng.fork('clients'),
       timers,
-      record: (op) => world.record(op),
-      send: (node, request, timeoutMs) => world.send(node, request, timeoutMs),
+      record: (op) => port.record(op),
+      send: (node, request, timeoutMs) => port.send(node, request, timeoutMs),
     });
     this.clients = clients;
     const keys = new Keys(plan.keys, plan.keyChoice, prng.fork('keys'), keyPrefix);
@@ -115,26 +115,26 @@ export class LoadRun implements Run {
 
   on(report: Report, nowNs: number): readonly Command[] {
     if (this.phase === 'done') return [];
-    const { world, timers } = this;
-    world.advance(nowNs);
-    this.take(report);
-    for (let alarm = timers.takeDue(world.nowNs); alarm !== null; alarm = timers.takeDue(world.nowNs))
-      alarm(world.nowNs);
+    const { port, timers } = this;
+    port.advance(nowNs);
+    this.handle(report);
+    for (let callback = timers.takeDue(port.nowNs); callback !== null; callback = timers.takeDue(port.nowNs))
+      callback(port.nowNs);
     if (this.phase === 'ending') this.maybeFinish();
-    return world.take();
+    return port.take();
   }
 
-  private take(report: Report): void {
+  private handle(report: Report): void {
     switch (report.kind) {
       case 'start':
         return this.preload();
       case 'wake':
-        return this.world.woken();
+        return this.port.onWake();
       case 'outcome':
-        return this.clients.onOutcome(report.id, report.outcome, this.world.nowNs);
+        return this.clients.onOutcome(report.id, report.outcome, this.port.nowNs);
       case 'performed':
         if (report.id === this.performId && this.nemesis !== null)
-          this.follow(this.nemesis.performed(report.problems));
+          this.applyStep(this.nemesis.performed(report.problems));
         return;
       case 'damaged':
       case 'breakpoint-set':
@@ -149,9 +149,10 @@ export class LoadRun implements Run {
 
   /** Writes every key once. Unacknowledged writes are retried, because the service may still be starting. */
   private preload(): void {
-    this.timers.set(this.giveUp, this.world.inMs(preloadTimeoutMs));
+    this.timers.set(this.onPreloadTimeout, this.port.inMs(preloadTimeoutMs));
     if (this.unwritten.length === 0) return this.warmUp();
-    for (let width = Math.min(preloadWidth, this.unwritten.length); width > 0; width--) this.preloadNext();
+    for (let width = Math.min(preloadConcurrency, this.unwritten.length); width > 0; width--)
+      this.preloadNext();
   }
 
   private preloadNext(): void {
@@ -160,13 +161,13 @@ export class LoadRun implements Run {
       if (this.clients.open === 0) this.warmUp();
       return;
     }
-    this.clients.begin(writeOf(key, ++this.lastValue), this.world.nowNs, ({ type }) => {
+    this.clients.begin(writeOf(key, ++this.lastValue), this.port.nowNs, ({ type }) => {
       if (type !== 'ok') this.unwritten.push(key);
       if (this.phase === 'preload') this.preloadNext();
     });
   }
 
-  private readonly giveUp: Alarm = () => {
+  private readonly onPreloadTimeout: TimerCallback = () => {
     const { keys } = this.options.plan;
     const left = this.unwritten.length + this.clients.open;
     throw new Unresponsive(
@@ -177,25 +178,25 @@ export class LoadRun implements Run {
   private warmUp(): void {
     const { atLeastMs, atMostMs } = this.options.plan.warmUp;
     const { timers } = this;
-    const { nowNs } = this.world;
+    const { nowNs } = this.port;
     this.phase = 'warm-up';
-    timers.set(this.giveUp, null);
-    this.routes.forgive();
+    timers.set(this.onPreloadTimeout, null);
+    this.routes.clearBackoff();
     this.load.start(nowNs);
     timers.set(this.measure, nowNs + atMostMs * 1e6);
-    if (atLeastMs < atMostMs) this.lookWhetherSteady(nowNs + atLeastMs * 1e6);
+    if (atLeastMs < atMostMs) this.awaitSteadyState(nowNs + atLeastMs * 1e6);
   }
 
-  private lookWhetherSteady(notBeforeNs: number): void {
-    const endWindow: Alarm = (nowNs) => {
+  private awaitSteadyState(notBeforeNs: number): void {
+    const endWindow: TimerCallback = (nowNs) => {
       if (this.phase !== 'warm-up') return;
       if (this.steadiness.endWindow() && nowNs >= notBeforeNs) this.measure(nowNs);
       else this.timers.set(endWindow, nowNs + steadinessWindowMs * 1e6);
     };
-    this.timers.set(endWindow, this.world.inMs(steadinessWindowMs));
+    this.timers.set(endWindow, this.port.inMs(steadinessWindowMs));
   }
 
-  private readonly measure: Alarm = (nowNs) => {
+  private readonly measure: TimerCallback = (nowNs) => {
     const { plan, observer } = this.options;
     const { timers } = this;
     this.phase = 'measured';
@@ -204,48 +205,49 @@ export class LoadRun implements Run {
     this.probes?.start(nowNs);
     timers.set(this.measure, null);
     timers.set(this.end, nowNs + plan.lastsMs * 1e6);
-    if (plan.failure !== undefined) timers.set(this.fail, nowNs + plan.failure.atMs * 1e6);
+    if (plan.failure !== undefined) timers.set(this.injectFailure, nowNs + plan.failure.atMs * 1e6);
   };
 
-  private readonly fail: Alarm = (nowNs) => {
+  private readonly injectFailure: TimerCallback = (nowNs) => {
     const { plan, observer } = this.options;
     if (plan.failure === undefined || this.phase !== 'measured') return;
     const { failure, lastsMs } = plan.failure;
     const leader = this.options.leader ?? this.routes.leader;
-    const hit = nodesHit(failure, this.nodes, leader, this.prng.fork('failure'));
-    this.nemesis = nemesisOf(failure, this.nodes, hit);
-    if (failure === 'minority-cut') this.routes.cutOff = hit;
+    const targets = targetNodes(failure, this.nodes, leader, this.prng.fork('failure'));
+    this.nemesis = nemesisOf(failure, this.nodes, targets);
+    if (failure === 'minority-cut') this.routes.cutOff = targets;
     observer.onFailure?.('begin', nowNs);
-    this.follow(this.nemesis.advance(0, leader));
+    this.applyStep(this.nemesis.advance(0, leader));
     this.timers.set(this.heal, nowNs + lastsMs * 1e6);
   };
 
-  private readonly heal: Alarm = (nowNs) => {
+  private readonly heal: TimerCallback = (nowNs) => {
     if (this.nemesis === null || this.isHealing) return;
     this.isHealing = true;
     this.routes.cutOff = [];
     this.options.observer.onFailure?.('heal', nowNs);
-    this.follow(this.nemesis.heal());
+    this.applyStep(this.nemesis.heal());
   };
 
-  private follow({ events, actions }: NemesisStep): void {
-    for (const { f, value } of events) this.clients.recordNemesis(f, value, this.world.nowNs);
-    this.performId = actions.length === 0 ? null : this.world.perform(actions);
+  private applyStep({ events, actions }: NemesisStep): void {
+    for (const { f, value } of events) this.clients.recordNemesis(f, value, this.port.nowNs);
+    this.performId = actions.length === 0 ? null : this.port.perform(actions);
   }
 
   private readonly end = (): void => {
-    if (this.phase === 'measured') this.options.observer.onMeasured?.('end', this.world.nowNs);
+    if (this.phase === 'measured') this.options.observer.onMeasured?.('end', this.port.nowNs);
     this.phase = 'ending';
     this.load.stop();
     this.probes?.stop();
-    for (const alarm of [this.giveUp, this.measure, this.fail, this.end]) this.timers.set(alarm, null);
-    this.heal(this.world.nowNs);
+    for (const callback of [this.onPreloadTimeout, this.measure, this.injectFailure, this.end])
+      this.timers.set(callback, null);
+    this.heal(this.port.nowNs);
   };
 
   private maybeFinish(): void {
     if (this.clients.open > 0 || (this.probes?.waiting ?? 0) > 0 || this.nemesis?.healed === false) return;
     this.phase = 'done';
-    this.world.finish();
+    this.port.finish();
   }
 
   private onOperation(operation: Omit<TimedOperation, 'phase'>): void {

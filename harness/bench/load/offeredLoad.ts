@@ -2,7 +2,7 @@
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Timers } from '../../run/timers.ts';
 import { Arrivals } from './arrivals.ts';
-import { readOf, writeOf, type Alarm, type Clients } from './clients.ts';
+import { readOf, writeOf, type TimerCallback, type Clients } from './clients.ts';
 import type { NextOperation } from './customOperations.ts';
 import type { Keys } from './keys.ts';
 import type { LoadPlan, TimedOperation } from './loadPlan.ts';
@@ -11,7 +11,7 @@ export interface OfferedLoadOptions {
   readonly plan: Pick<LoadPlan, 'pace' | 'readShare'>;
   readonly keys: Keys;
   readonly clients: Clients;
-  readonly timers: Timers<Alarm>;
+  readonly timers: Timers<TimerCallback>;
   /** Returns a unique value to write. */
   readonly nextValue: () => number;
   readonly onOperation: (operation: Omit<TimedOperation, 'phase'>) => void;
@@ -23,7 +23,7 @@ export class OfferedLoad {
   private readonly options: OfferedLoadOptions;
   private readonly mix: Prng;
   private arrivals: Arrivals | null = null;
-  private isOn = false;
+  private isRunning = false;
 
   constructor(options: OfferedLoadOptions) {
     this.options = options;
@@ -33,10 +33,10 @@ export class OfferedLoad {
   start(nowNs: number): void {
     const { plan, timers, prng } = this.options;
     const { pace } = plan;
-    this.isOn = true;
+    this.isRunning = true;
     if (pace === null) return;
     if (pace.kind === 'closed') {
-      for (let left = pace.clients; left > 0; left--) this.askAgain(nowNs);
+      for (let left = pace.clients; left > 0; left--) this.invokeNext(nowNs);
       return;
     }
     this.arrivals = new Arrivals(pace.perSecond, nowNs, prng.fork('arrivals'));
@@ -45,24 +45,24 @@ export class OfferedLoad {
 
   /** Starts no more operations. */
   stop(): void {
-    this.isOn = false;
+    this.isRunning = false;
     this.options.timers.set(this.onArrival, null);
   }
 
-  private readonly onArrival: Alarm = (nowNs) => {
+  private readonly onArrival: TimerCallback = (nowNs) => {
     const { arrivals } = this;
     if (arrivals === null) return;
     const intendedNs = arrivals.nextNs;
     arrivals.advance();
     this.options.timers.set(this.onArrival, arrivals.nextNs);
-    this.begin(intendedNs, nowNs);
+    this.invoke(intendedNs, nowNs);
   };
 
-  private askAgain(nowNs: number): void {
-    if (this.isOn) this.begin(nowNs, nowNs, (endNs) => this.askAgain(endNs));
+  private invokeNext(nowNs: number): void {
+    if (this.isRunning) this.invoke(nowNs, nowNs, (endNs) => this.invokeNext(endNs));
   }
 
-  private begin(intendedNs: number, nowNs: number, then?: (nowNs: number) => void): void {
+  private invoke(intendedNs: number, nowNs: number, onComplete?: (nowNs: number) => void): void {
     const { plan, keys, clients, nextValue, onOperation, custom } = this.options;
     const key = keys.draw();
     const operation =
@@ -74,7 +74,7 @@ export class OfferedLoad {
     }
     clients.begin(operation, nowNs, ({ type }, endNs) => {
       onOperation({ kind, intendedNs, startNs: nowNs, endNs, outcome: type });
-      then?.(endNs);
+      onComplete?.(endNs);
     });
   }
 }

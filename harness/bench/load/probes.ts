@@ -6,14 +6,14 @@
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Timers } from '../../run/timers.ts';
 import { Arrivals } from './arrivals.ts';
-import { readOf, writeOf, type Alarm, type Clients } from './clients.ts';
+import { readOf, writeOf, type TimerCallback, type Clients } from './clients.ts';
 import type { Probe, ProbePlan } from './loadPlan.ts';
 
 export interface ProbesOptions {
   readonly plan: ProbePlan;
   readonly keyPrefix: string;
   readonly clients: Clients;
-  readonly timers: Timers<Alarm>;
+  readonly timers: Timers<TimerCallback>;
   /** Returns a unique value to write. */
   readonly nextValue: () => number;
   readonly onProbe: (probe: Probe) => void;
@@ -43,7 +43,7 @@ export class Probes {
     this.options.timers.set(this.onArrival, null);
   }
 
-  private readonly onArrival: Alarm = (nowNs) => {
+  private readonly onArrival: TimerCallback = (nowNs) => {
     const { arrivals } = this;
     if (arrivals === null) return;
     arrivals.advance();
@@ -63,7 +63,7 @@ export class Probes {
 
   private readLater(key: string, value: number, afterMs: number, ackNs: number): void {
     const { timers, clients, onProbe } = this.options;
-    const read: Alarm = (nowNs) => {
+    const read: TimerCallback = (nowNs) => {
       this.waiting--;
       const lateMs = (nowNs - ackNs) / 1e6 - afterMs;
       clients.begin(

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 
 export interface Route {
   readonly node: NodeId;
@@ -14,7 +14,7 @@ export interface Route {
 }
 
 /** How long to avoid a node that refused a connection. */
-const shunnedMs = 500;
+const backoffMs = 500;
 
 export class Routes {
   /** The node that accepted the last write, in a system with a leader. */
@@ -25,8 +25,8 @@ export class Routes {
   private readonly hasLeader: boolean;
   private readonly prng: Prng;
   /** A read has been redirected to the leader. */
-  private readsAreLed = false;
-  private readonly shunnedUntilNs = new Map<NodeId, number>();
+  private readsNeedLeader = false;
+  private readonly backoffUntilNs = new Map<NodeId, number>();
 
   constructor(nodes: readonly NodeId[], hasLeader: boolean, prng: Prng) {
     this.nodes = nodes;
@@ -35,38 +35,40 @@ export class Routes {
   }
 
   choose(isRead: boolean, nowNs: number): Route {
-    const leader = this.readsAreLed || !isRead ? this.leader : null;
+    const leader = this.readsNeedLeader || !isRead ? this.leader : null;
     if (this.cutOff.length === 0) return { node: leader ?? this.anyNode(nowNs) };
-    const beside = this.anyNode(nowNs);
-    return this.cutOff.includes(beside) ? { node: beside, isPinned: true } : { node: leader ?? beside };
+    const localNode = this.anyNode(nowNs);
+    return this.cutOff.includes(localNode)
+      ? { node: localNode, isPinned: true }
+      : { node: leader ?? localNode };
   }
 
   anyNode(nowNs: number): NodeId {
-    const { prng, nodes, shunnedUntilNs } = this;
-    if (shunnedUntilNs.size === 0) return prng.pick(nodes);
-    const open = nodes.filter((node) => (shunnedUntilNs.get(node) ?? 0) <= nowNs);
-    return prng.pick(open.length > 0 ? open : nodes);
+    const { prng, nodes, backoffUntilNs } = this;
+    if (backoffUntilNs.size === 0) return prng.pick(nodes);
+    const available = nodes.filter((node) => (backoffUntilNs.get(node) ?? 0) <= nowNs);
+    return prng.pick(available.length > 0 ? available : nodes);
   }
 
   /** Call when all nodes are up: those that refused connections were only starting. */
-  forgive(): void {
-    this.shunnedUntilNs.clear();
+  clearBackoff(): void {
+    this.backoffUntilNs.clear();
   }
 
   /** Records the outcome of an attempt at a node. */
   heard(node: NodeId, outcome: WireOutcome, nowNs: number): void {
     if (outcome.kind === 'answer') {
-      this.shunnedUntilNs.delete(node);
+      this.backoffUntilNs.delete(node);
       return;
     }
-    if (outcome.kind === 'refused') this.shunnedUntilNs.set(node, nowNs + shunnedMs * 1e6);
+    if (outcome.kind === 'refused') this.backoffUntilNs.set(node, nowNs + backoffMs * 1e6);
     if (this.leader === node) this.leader = null;
   }
 
-  /** Records that an operation first sent to `asked` succeeded at `by`. */
-  answered(isRead: boolean, asked: NodeId, by: NodeId): void {
+  /** Records that an operation first sent to `firstNode` succeeded at `servedBy`. */
+  answered(isRead: boolean, firstNode: NodeId, servedBy: NodeId): void {
     if (!this.hasLeader) return;
-    if (!isRead) this.leader = by;
-    else if (asked !== by) this.readsAreLed = true;
+    if (!isRead) this.leader = servedBy;
+    else if (firstNode !== servedBy) this.readsNeedLeader = true;
   }
 }

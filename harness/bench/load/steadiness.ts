@@ -20,16 +20,16 @@ export class Steadiness {
     this.latencies = [];
     counts.push(latencies.length);
     medians.push(latencies.sort((a, b) => a - b)[latencies.length >> 1] ?? 0);
-    return counts.length >= windows && [counts, medians].every((figures) => isFlat(figures.slice(-windows)));
+    return counts.length >= windows && [counts, medians].every((values) => isFlat(values.slice(-windows)));
   }
 }
 
 /** Uses the slope of the least-squares line. */
-function isFlat(figures: readonly number[]): boolean {
-  const middle = (figures.length - 1) / 2;
-  const mean = figures.reduce((sum, figure) => sum + figure, 0) / figures.length;
-  const covariance = figures.reduce((sum, figure, at) => sum + (at - middle) * figure, 0);
-  const variance = figures.reduce((sum, _, at) => sum + (at - middle) ** 2, 0);
-  const change = (covariance / variance) * (figures.length - 1);
+function isFlat(values: readonly number[]): boolean {
+  const middle = (values.length - 1) / 2;
+  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  const covariance = values.reduce((sum, value, at) => sum + (at - middle) * value, 0);
+  const variance = values.reduce((sum, _, at) => sum + (at - middle) ** 2, 0);
+  const change = (covariance / variance) * (values.length - 1);
   return mean > 0 && Math.abs(change) <= changeMax * mean;
 }

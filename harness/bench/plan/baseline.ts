@@ -25,7 +25,7 @@ export interface Regression {
 }
 
 /** The smallest relative increase in latency that counts as a regression. */
-const partMin = 0.05;
+const increaseMin = 0.05;
 
 type Planned = Pick<BenchResults, 'network'> & {
   readonly subjects: readonly SubjectResults['subject'][];
@@ -37,18 +37,18 @@ const modeNames = { sim: 'simulated runs', real: 'real processes' } as const;
 
 /** Throws UsageError if the earlier results have nothing to compare with the planned benchmark. */
 export function checkComparable(earlier: BenchResults, now: Planned, file: string): void {
-  const fail = (what: string, then: string, asked: string): never => {
+  const fail = (what: string, previous: string, planned: string): never => {
     throw new UsageError(
-      `${file} is not comparable with this benchmark: ${what} ${then}, not ${asked}. The baseline's command was\n  ${earlier.repro}`,
+      `${file} is not comparable with this benchmark: ${what} ${previous}, not ${planned}. The baseline's command was\n  ${earlier.repro}`,
     );
   };
   if (earlier.network.name !== now.network.name)
     fail('its network was', earlier.network.name, now.network.name);
-  const loads = new Set(earlier.subjects.flatMap(({ sim, real }) => [sim, real].flatMap(headlineOf)));
-  const [asked] = now.loads.map(loadName);
-  if (asked !== undefined && loads.size > 0 && !loads.has(asked))
-    fail('its load was', [...loads].join(', '), asked);
-  const inWords = (has: (mode: Mode) => boolean): string =>
+  const loads = new Set(earlier.subjects.flatMap(({ sim, real }) => [sim, real].flatMap(primaryLoadNames)));
+  const [planned] = now.loads.map(loadName);
+  if (planned !== undefined && loads.size > 0 && !loads.has(planned))
+    fail('its load was', [...loads].join(', '), planned);
+  const describeModes = (has: (mode: Mode) => boolean): string =>
     (['sim', 'real'] as const)
       .filter(has)
       .map((mode) => modeNames[mode])
@@ -56,19 +56,19 @@ export function checkComparable(earlier: BenchResults, now: Planned, file: strin
   const wasIn = (mode: Mode): boolean => earlier.subjects.some((subject) => subject[mode]);
   const isIn = (mode: Mode): boolean => now.modes[mode];
   if (!(['sim', 'real'] as const).some((mode) => wasIn(mode) && isIn(mode)))
-    fail('it measured', inWords(wasIn) || 'nothing', inWords(isIn));
+    fail('it measured', describeModes(wasIn) || 'nothing', describeModes(isIn));
   const compared = earlier.subjects.map(({ subject }) => subject);
   if (!now.subjects.some((subject) => compared.some((other) => isSame(other, subject))))
-    fail('it compared', someOf(compared), someOf(now.subjects));
+    fail('it compared', abbreviatedNames(compared), abbreviatedNames(now.subjects));
 }
 
 /** A shortened list of names. */
-function someOf(subjects: readonly SubjectResults['subject'][]): string {
+function abbreviatedNames(subjects: readonly SubjectResults['subject'][]): string {
   const names = subjects.map(({ name }) => name);
   return names.length > 4 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
 }
 
-const headlineOf = (measured: Measured | undefined): string[] =>
+const primaryLoadNames = (measured: Measured | undefined): string[] =>
   (measured?.loads.slice(0, 1) ?? []).map(loadName);
 
 function loadName({ readShare, keys }: Pick<LoadResults, 'readShare' | 'keys'>): string {
@@ -112,7 +112,7 @@ export function regressionsSince(earlier: BenchResults, now: BenchResults): read
     before ? [{ ...pair, before }] : [],
   );
   return [
-    ...pairs.flatMap(brokenSince),
+    ...pairs.flatMap(violatedSince),
     ...pairs.flatMap(failingSince),
     ...pairs.flatMap(stoppedSince),
     ...pairs.flatMap(stalerSince),
@@ -122,9 +122,9 @@ export function regressionsSince(earlier: BenchResults, now: BenchResults): read
 }
 
 /** One violation is enough; it needs no statistical test. */
-function brokenSince({ before, now, ...where }: Pair): Regression[] {
-  const kept = before.verdict.valid === true && now.verdict.valid === false;
-  return kept
+function violatedSince({ before, now, ...where }: Pair): Regression[] {
+  const isNewlyViolated = before.verdict.valid === true && now.verdict.valid === false;
+  return isNewlyViolated
     ? [{ ...where, found: `it now violates its guarantee: ${now.verdict.why ?? 'see the report'}` }]
     : [];
 }
@@ -159,25 +159,25 @@ function stalerSince({ before, now, ...where }: Pair): Regression[] {
   });
 }
 
-const figures = { p50: 0.5, p99: 0.99 } as const;
-type Figure = keyof typeof figures;
-const figureNames = Object.keys(figures) as Figure[];
+const quantiles = { p50: 0.5, p99: 0.99 } as const;
+type Metric = keyof typeof quantiles;
+const metricNames = Object.keys(quantiles) as Metric[];
 
-const isWorse = (before: number, now: number): boolean => now > before * (1 + partMin);
+const isWorse = (before: number, now: number): boolean => now > before * (1 + increaseMin);
 
-function slower({ subject, mode }: Pair, figure: Figure, before: number, now: number): Regression {
-  const found = `${figure} latency rose from ${duration(before * nsPerMs)} to ${duration(now * nsPerMs)}`;
+function slower({ subject, mode }: Pair, metric: Metric, before: number, now: number): Regression {
+  const found = `${metric} latency rose from ${duration(before * nsPerMs)} to ${duration(now * nsPerMs)}`;
   return { subject, mode, found };
 }
 
 /** In virtual time operations do not queue, so each is an independent sample. The confidence intervals must not overlap. */
 function slowerInSim(pair: Pair): Regression[] {
   const [before, now] = [pair.before, pair.now].map(({ loads: [load] }) => load?.all.response);
-  return figureNames.flatMap((figure) => {
-    const [was, is] = [before?.at[figure] ?? null, now?.at[figure] ?? null];
+  return metricNames.flatMap((metric) => {
+    const [was, is] = [before?.at[metric] ?? null, now?.at[metric] ?? null];
     if (!before || !now || was === null || is === null || !isWorse(was, is)) return [];
-    const isApart = intervalOf(now, figures[figure]).low > intervalOf(before, figures[figure]).high;
-    return isApart ? [slower(pair, figure, was, is)] : [];
+    const isDisjoint = intervalOf(now, quantiles[metric]).low > intervalOf(before, quantiles[metric]).high;
+    return isDisjoint ? [slower(pair, metric, was, is)] : [];
   });
 }
 
@@ -194,11 +194,11 @@ function intervalOf(
 /** On real processes the operations of a run are correlated, so the samples are whole runs, compared by a rank-sum test. */
 function slowerOnProcesses(pairs: readonly Pair[]): Regression[] {
   const tested = pairs.flatMap((pair) =>
-    figureNames.flatMap((figure) => {
-      const [was, is] = [runsOf(pair.before, figure), runsOf(pair.now, figure)];
+    metricNames.flatMap((metric) => {
+      const [was, is] = [runsOf(pair.before, metric), runsOf(pair.now, metric)];
       if (was.length === 0 || is.length === 0) return [];
       const [before, now] = [median(was), median(is)];
-      const regression = slower(pair, figure, before, now);
+      const regression = slower(pair, metric, before, now);
       return [{ regression, isRelevant: isWorse(before, now), p: rankSum(was, is) }];
     }),
   );
@@ -208,6 +208,6 @@ function slowerOnProcesses(pairs: readonly Pair[]): Regression[] {
   );
 }
 
-function runsOf({ loads: [load] }: Measured, figure: Figure): readonly number[] {
-  return (load?.runs ?? []).flatMap(({ all }) => all[figure] ?? []);
+function runsOf({ loads: [load] }: Measured, metric: Metric): readonly number[] {
+  return (load?.runs ?? []).flatMap(({ all }) => all[metric] ?? []);
 }

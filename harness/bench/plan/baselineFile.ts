@@ -11,7 +11,7 @@ import { systemOf, type BenchPlan } from './plan.ts';
 
 /** Throws UsageError if the file has nothing to compare with the current benchmark. */
 export function baselineFor(plan: BenchPlan, path: string, stored = readBaseline(path)): BenchResults {
-  const earlier = inTermsOf(plan, stored);
+  const earlier = matchSubjects(plan, stored);
   checkComparable(earlier, plan, path);
   return earlier;
 }
@@ -24,32 +24,32 @@ export function readBaseline(path: string): BenchResults {
     );
   };
   if (!existsSync(file)) fail('does not exist');
-  let read: unknown;
+  let parsed: unknown;
   try {
-    read = JSON.parse(readFileSync(file, 'utf8'));
+    parsed = JSON.parse(readFileSync(file, 'utf8'));
   } catch (error) {
     fail(error instanceof SyntaxError ? 'is not valid JSON' : `cannot be read: ${messageOf(error)}`);
   }
-  const [problem] = schemaProblems('bench', read);
+  const [problem] = schemaProblems('bench', parsed);
   if (problem !== undefined) fail(`is not a benchmark result: ${problem}`);
-  const results = read as BenchResults;
-  const damaged = damagedIn(results);
-  if (damaged !== undefined) fail(`is corrupt: cannot decode the latency histogram of ${damaged}`);
+  const results = parsed as BenchResults;
+  const corrupt = firstCorruptSubject(results);
+  if (corrupt !== undefined) fail(`is corrupt: cannot decode the latency histogram of ${corrupt}`);
   return results;
 }
 
 /** The first subject with a corrupt histogram. Checked now, so that the error does not come after minutes of measuring. */
-function damagedIn({ subjects }: BenchResults): string | undefined {
-  const isDamaged = (histogram: string): boolean =>
+function firstCorruptSubject({ subjects }: BenchResults): string | undefined {
+  const isCorrupt = (histogram: string): boolean =>
     orElse(() => LatencyHistogram.decode(histogram), null) === null;
   return subjects.find(({ sim, real }) =>
-    [sim, real].some((measured) => measured?.loads.some(({ all }) => isDamaged(all.response.histogram))),
+    [sim, real].some((measured) => measured?.loads.some(({ all }) => isCorrupt(all.response.histogram))),
   )?.subject.name;
 }
 
 /** Matches subjects by their effective options, so `quorum n=3 r=1 w=1` is the same as `quorum r=1 w=1`. */
-function inTermsOf(plan: BenchPlan, earlier: BenchResults): BenchResults {
-  const meaningOf = (subject: Subject): string | null => {
+function matchSubjects(plan: BenchPlan, earlier: BenchResults): BenchResults {
+  const identityOf = (subject: Subject): string | null => {
     try {
       const { options } = systemOf(plan, subject).config;
       return JSON.stringify([subject.model, subject.nodes, Object.entries(options).sort()]);
@@ -58,10 +58,10 @@ function inTermsOf(plan: BenchPlan, earlier: BenchResults): BenchResults {
       throw error;
     }
   };
-  const asked = new Map(plan.subjects.map((subject) => [meaningOf(subject), subject]));
+  const planned = new Map(plan.subjects.map((subject) => [identityOf(subject), subject]));
   const subjects = earlier.subjects.map((results) => {
-    const meaning = meaningOf(results.subject);
-    return { ...results, subject: (meaning !== null && asked.get(meaning)) || results.subject };
+    const identity = identityOf(results.subject);
+    return { ...results, subject: (identity !== null && planned.get(identity)) || results.subject };
   });
   return { ...earlier, subjects };
 }

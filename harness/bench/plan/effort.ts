@@ -10,7 +10,7 @@ export interface Effort {
     readonly runMs: number;
     readonly throughput: { readonly operations: number; readonly warmUpMs: number };
     /** Probes per delay and run. Runs are added until the standard error is below `errorMax`. */
-    readonly probes: { readonly readsOnce: number; readonly errorMax: number; readonly readsMax?: number };
+    readonly probes: { readonly readsPerRun: number; readonly errorMax: number; readonly readsMax?: number };
     /** Operations per second during a failure. */
     readonly failureRate: number;
     /** Runs with faults that check the claimed guarantee. */
@@ -44,7 +44,7 @@ export const longEffort: Effort = {
     runMs: 2500,
     throughput: { operations: 4000, warmUpMs: 300 },
     // 4,000 fresh reads in a row show 99.9 % with a confidence of 95 %.
-    probes: { readsOnce: 4000, errorMax: 0.006 },
+    probes: { readsPerRun: 4000, errorMax: 0.006 },
     failureRate: 500,
     seeds: 20,
   },
@@ -69,7 +69,7 @@ export const shortEffort: Effort = {
     latencyRuns: 1,
     runMs: 4400,
     throughput: { operations: 1000, warmUpMs: 20 },
-    probes: { readsOnce: 1200, errorMax: 0.015, readsMax: 6000 },
+    probes: { readsPerRun: 1200, errorMax: 0.015, readsMax: 6000 },
     failureRate: 200,
     seeds: 6,
   },

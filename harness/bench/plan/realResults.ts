@@ -26,15 +26,15 @@ const unchecked: BenchVerdict = {
 
 export function realResultsOf(parts: RealParts): Measured {
   const { loads, capacity, probed, prediction, failures, verdict } = parts;
-  const ofLoads = loads.flatMap(({ runs }) => runs.map((run) => run.verdict));
-  const [headline] = loads;
-  const versions = mergedVersions(headline?.runs.map((run) => run.versions) ?? []);
+  const loadVerdicts = loads.flatMap(({ runs }) => runs.map((run) => run.verdict));
+  const [primary] = loads;
+  const versions = mergedVersions(primary?.runs.map((run) => run.versions) ?? []);
   return {
     loads: loads.filter(({ runs }) => runs.length > 0).map(loadResultsOf),
     capacity,
     staleness: probed === null ? null : stalenessOf(probed, prediction, versions),
     failures: failures ?? [],
-    verdict: worstOf([verdict ?? unchecked, ...ofLoads]),
+    verdict: worstOf([verdict ?? unchecked, ...loadVerdicts]),
   };
 }
 

@@ -2,11 +2,11 @@
 import type { Recommendation, Subject, SubjectResults } from '../../contract/bench.ts';
 
 /** Up to this many subjects, all are measured: they need at most six pairwise comparisons. */
-const allOf = 4;
-const chosenOf = 3;
+const measureAllMax = 4;
+const shortlistLength = 3;
 
 export function shortlistSize(subjects: number): number {
-  return subjects <= allOf ? subjects : chosenOf;
+  return subjects <= measureAllMax ? subjects : shortlistLength;
 }
 
 /**
@@ -15,14 +15,14 @@ export function shortlistSize(subjects: number): number {
  */
 export function shortlistOf(
   results: readonly SubjectResults[],
-  answers: readonly Recommendation[],
+  recommendations: readonly Recommendation[],
 ): readonly Subject[] {
-  const answering = results.filter(({ sim }) => sim?.loads.length !== 0);
-  const count = shortlistSize(answering.length);
+  const responsive = results.filter(({ sim }) => sim?.loads.length !== 0);
+  const count = shortlistSize(responsive.length);
   const costOf = ({ sim }: SubjectResults): number => sim?.loads[0]?.all.response.meanMs ?? Infinity;
-  const byCost = [...answering].sort((a, b) => costOf(a) - costOf(b)).map(({ subject }) => subject.name);
+  const byCost = [...responsive].sort((a, b) => costOf(a) - costOf(b)).map(({ subject }) => subject.name);
   const [fastest = '', slowest = ''] = [byCost[0], byCost.at(-1)];
-  const names = new Set(answers.flatMap(({ subject }) => subject ?? []));
+  const names = new Set(recommendations.flatMap(({ subject }) => subject ?? []));
   for (const name of [fastest, slowest, ...byCost]) if (names.size < count) names.add(name);
   return results.flatMap(({ subject }) => (names.has(subject.name) ? [subject] : []));
 }

@@ -34,18 +34,18 @@ const nodesMax = 25;
 /** The value of each option chosen so far, as typed by the user. */
 type Choice = Readonly<Record<string, string>>;
 
-export function subjectsOf(asked: SubjectRequest): SubjectSelection {
-  const fixed = pairsOf(asked.set);
-  checkOptionNames(asked, Object.keys(fixed));
+export function subjectsOf(request: SubjectRequest): SubjectSelection {
+  const fixed = pairsOf(request.set);
+  checkOptionNames(request, Object.keys(fixed));
   // All compared models get the same default cluster size.
-  const nodesDefault = Math.min(...asked.models.map((model) => model.nodesDefault));
-  const rows = asked.models.flatMap((of) => {
-    const model = { ...of, nodesDefault };
+  const nodesDefault = Math.min(...request.models.map((model) => model.nodesDefault));
+  const rows = request.models.flatMap((base) => {
+    const model = { ...base, nodesDefault };
     const isOwn = (name: string): boolean => hasOption(model, name);
     const own = Object.fromEntries(Object.entries(fixed).filter(([name]) => isOwn(name)));
-    const sweeps = asked.sweeps.filter(({ option }) => option === 'nodes' || isOwn(option));
-    const rowsOfModel = combinations(model, own, sweeps, asked.nodes).map((swept) =>
-      subjectOf(asked, model, own, swept),
+    const sweeps = request.sweeps.filter(({ option }) => option === 'nodes' || isOwn(option));
+    const rowsOfModel = combinations(model, own, sweeps, request.nodes).map((swept) =>
+      subjectOf(request, model, own, swept),
     );
     // Remove duplicates: different values can be equivalent, since r=0 means a majority.
     return [...new Map(rowsOfModel.map((row) => [nameOf(row), row])).values()];
@@ -73,8 +73,8 @@ function pairsOf(set: readonly string[]): Choice {
     if (at <= 0) throw new UsageError(`--set '${pair}' is not of the form option=value`);
     return [pair.slice(0, at), pair.slice(at + 1)] as const;
   });
-  const twice = pairs.find(([name], at) => pairs.findIndex(([other]) => other === name) < at);
-  if (twice) throw new UsageError(`--set ${twice[0]} is given twice`);
+  const duplicate = pairs.find(([name], at) => pairs.findIndex(([other]) => other === name) < at);
+  if (duplicate) throw new UsageError(`--set ${duplicate[0]} is given twice`);
   return Object.fromEntries(pairs);
 }
 
@@ -124,7 +124,7 @@ function combinations(
 
 /** The values that range bounds can refer to: the options, resolved for the cluster size, and `nodes`. */
 function numbersOf(model: Model, given: Choice, nodes: number | null): OptionValues {
-  const { values, size } = typed(model, given, nodes);
+  const { values, size } = parseChoice(model, given, nodes);
   try {
     return { ...(model.sized?.(values, size) ?? values), nodes: size };
   } catch (error) {
@@ -134,12 +134,12 @@ function numbersOf(model: Model, given: Choice, nodes: number | null): OptionVal
 }
 
 /** Throws UsageError for a value that is never valid for its option. */
-function typed(
+function parseChoice(
   model: Model,
   { nodes: swept, ...given }: Choice,
-  asked: number | null,
+  requestedNodes: number | null,
 ): { readonly values: OptionValues; readonly size: number } {
-  const values = checked(model, given);
+  const values = validateChoice(model, given);
   if (
     swept !== undefined &&
     !(Number.isInteger(Number(swept)) && Number(swept) >= 1 && Number(swept) <= nodesMax)
@@ -148,12 +148,14 @@ function typed(
   // The cluster grows to fit the replication factor, unless its size is fixed.
   const size =
     swept === undefined
-      ? (asked ?? model.requiredNodes?.(values) ?? Math.max(model.nodesDefault, Number(values['n'] ?? 0)))
+      ? (requestedNodes ??
+        model.requiredNodes?.(values) ??
+        Math.max(model.nodesDefault, Number(values['n'] ?? 0)))
       : Number(swept);
   return { values, size };
 }
 
-function checked(model: Model, given: Choice): OptionValues {
+function validateChoice(model: Model, given: Choice): OptionValues {
   try {
     return checkOptions(model, given);
   } catch (error) {
@@ -166,7 +168,7 @@ type Row = { readonly subject: Subject } | { readonly name: string; readonly why
 const nameOf = (row: Row): string => ('subject' in row ? row.subject.name : row.name);
 
 function subjectOf({ nodes, whyNot }: SubjectRequest, model: Model, fixed: Choice, choice: Choice): Row {
-  const { values, size } = typed(model, { ...fixed, ...choice }, nodes);
+  const { values, size } = parseChoice(model, { ...fixed, ...choice }, nodes);
   const known = numbersOf(model, { ...fixed, ...choice }, nodes);
   const valueOf = (name: string): string | number => known[name] ?? '';
   const swept = Object.fromEntries(Object.keys(choice).map((name) => [name, valueOf(name)]));

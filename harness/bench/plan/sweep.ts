@@ -17,10 +17,12 @@ const valuesMax = 100;
 /** Throws UsageError for a syntax error, or an option that is swept twice. */
 export function parseSweeps(texts: readonly string[]): readonly Sweep[] {
   const sweeps = texts.map(parseSweep);
-  const twice = sweeps.find(({ option }, at) => sweeps.findIndex((other) => other.option === option) < at);
-  if (twice)
+  const duplicate = sweeps.find(
+    ({ option }, at) => sweeps.findIndex((other) => other.option === option) < at,
+  );
+  if (duplicate)
     throw new UsageError(
-      `--sweep ${twice.option} is given twice. List all values in one flag, such as --sweep ${twice.option}=1,3`,
+      `--sweep ${duplicate.option} is given twice. List all values in one flag, such as --sweep ${duplicate.option}=1,3`,
     );
   return sweeps;
 }

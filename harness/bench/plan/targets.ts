@@ -2,7 +2,7 @@
 import { models } from '../../../nodes/index.ts';
 import { choose } from '../../contract/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { flagWords } from '../../contract/flags.ts';
+import { flagArgs } from '../../contract/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
@@ -44,7 +44,7 @@ export function targetsOf(config: BenchConfig, loaded?: SystemUnderTest): readon
 export async function loadTarget(config: BenchConfig): Promise<SystemUnderTest | undefined> {
   const { system, submission } = config;
   if (system !== undefined) {
-    const [other] = flagWords(config, ['model', 'compare', 'submission', 'latency']);
+    const [other] = flagArgs(config, ['model', 'compare', 'submission', 'latency']);
     if (other !== undefined)
       throw new UsageError(
         `--system cannot be used with ${other}: Ordeal cannot add network delay to this system, so the results would not be comparable. Use --sweep to compare its own configurations`,

@@ -11,7 +11,7 @@ import { percentileAt } from '../statistics/percentiles.ts';
 export interface Threshold {
   /** As typed by the user. */
   readonly text: string;
-  readonly figure: Figure;
+  readonly figure: Metric;
   readonly comparison: Comparison;
   /** In milliseconds, operations per second, or as a fraction. */
   readonly bound: number;
@@ -20,7 +20,7 @@ export interface Threshold {
 const comparisons = ['>', '<', '>=', '<='] as const;
 type Comparison = (typeof comparisons)[number];
 
-export type Figure =
+export type Metric =
   | {
       readonly kind: 'latency';
       readonly of: 'read' | 'write' | 'all';
@@ -45,25 +45,25 @@ export interface ThresholdResults {
 }
 
 const examples = `'p99>50ms', 'read.p99>20ms', 'write.p50>5ms', 'throughput<1000', 'fresh@10ms<99.9%', 'errors>1%'`;
-const figureNames = ['p50', 'p90', 'p99', 'p99.9', 'mean', 'throughput', 'errors', 'fresh'];
+const metricNames = ['p50', 'p90', 'p99', 'p99.9', 'mean', 'throughput', 'errors', 'fresh'];
 /** The same delay as in the recommendations. */
-const freshDefault = 'fresh@10ms';
+const defaultFreshMetric = 'fresh@10ms';
 
 /** Parses a comma-separated list. Throws UsageError. */
-export function parseThresholds(typed: string): readonly Threshold[] {
-  return typed.split(/,\s*(?=[a-z])/i).map(parseThreshold);
+export function parseThresholds(input: string): readonly Threshold[] {
+  return input.split(/,\s*(?=[a-z])/i).map(parseThreshold);
 }
 
 /** Throws UsageError, with a caret at the position of the error. */
-export function parseThreshold(typed: string): Threshold {
-  const text = typed.toLowerCase().replaceAll('μ', 'µ').replaceAll('≥', '>=').replaceAll('≤', '<=');
+export function parseThreshold(input: string): Threshold {
+  const text = input.toLowerCase().replaceAll('μ', 'µ').replaceAll('≥', '>=').replaceAll('≤', '<=');
   const fail = (at: number, why: string): never => {
     throw new UsageError(`--fail-if: ${why}\n  ${text}\n  ${' '.repeat(at)}^\nExamples: ${examples}`);
   };
   const [whole, name = ''] = /^\s*(fresh\s*@\s*[\d.]+\s*m?s\b|(?:(?:read|write|all)s?\s+)?[\w.@]*)\s*/.exec(
     text,
   ) ?? [''];
-  const figure = figureOf(name) ?? fail(text.length - text.trimStart().length, unknownFigure(name));
+  const figure = parseMetric(name) ?? fail(text.length - text.trimStart().length, unknownMetric(name));
   if (figure.kind === 'fresh' && !probedAfterMs.includes(figure.afterMs))
     fail(
       0,
@@ -95,15 +95,15 @@ export function parseThreshold(typed: string): Threshold {
   // A fraction never exceeds 1, so `errors>1` would always pass. The user probably meant 1 %.
   if (isShare && (bound > 1 || (bound === 1 && comparison === '>')))
     fail(at, `${name} is a fraction and cannot exceed 1 (100%). For ${amount} percent, write ${amount}%`);
-  return { text: typed.trim(), figure, comparison, bound };
+  return { text: input.trim(), figure, comparison, bound };
 }
 
-function figureOf(name: string): Figure | null {
+function parseMetric(name: string): Metric | null {
   const [, afterText, unit = 'ms'] = /^fresh\s*@\s*(\d+(?:\.\d+)?)\s*(ms|s)?$/.exec(name) ?? [];
   if (afterText !== undefined)
     return { kind: 'fresh', afterMs: Number(afterText) * (unit === 's' ? 1000 : 1) };
   if (name === 'throughput' || name === 'errors') return { kind: name };
-  if (name === 'fresh') return figureOf(freshDefault);
+  if (name === 'fresh') return parseMetric(defaultFreshMetric);
   const [, of = 'all', which = ''] = /^(?:(read|write|all)s?(?:\.|\s+))?(.+)$/.exec(name) ?? [];
   const at = which === 'mean' ? which : percentileNamed(which);
   return at === null ? null : { kind: 'latency', of: of as 'read' | 'write' | 'all', at };
@@ -116,15 +116,15 @@ function percentileNamed(name: string): number | null {
   return percentile === undefined ? null : Number(percentile);
 }
 
-function unknownFigure(name: string): string {
-  if (name === '') return `expected a metric: ${figureNames.join(', ')}`;
-  if (name.startsWith('fresh')) return `add the delay after the write, as in ${freshDefault}`;
-  const nearest = closest(name.replace(/^(read|write|all)s?[.\s]+/, ''), figureNames);
-  return `unknown metric '${name}'. ${nearest === null ? `Metrics: ${figureNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
+function unknownMetric(name: string): string {
+  if (name === '') return `expected a metric: ${metricNames.join(', ')}`;
+  if (name.startsWith('fresh')) return `add the delay after the write, as in ${defaultFreshMetric}`;
+  const nearest = closest(name.replace(/^(read|write|all)s?[.\s]+/, ''), metricNames);
+  return `unknown metric '${name}'. ${nearest === null ? `Metrics: ${metricNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
 }
 
 /** Maps each unit to its power of ten. */
-function unitsOf({ kind }: Figure): Readonly<Record<string, number>> {
+function unitsOf({ kind }: Metric): Readonly<Record<string, number>> {
   if (kind === 'latency') return { '': 0, ms: 0, s: 3, us: -3, µs: -3 };
   return kind === 'throughput' ? { '': 0, '/s': 0, 'ops/s': 0 } : { '': 0, '%': -2 };
 }
@@ -151,7 +151,7 @@ export function checkThresholds(
           threshold: threshold.text,
           subject,
           mode,
-          found: described(threshold.figure, value),
+          found: describeValue(threshold.figure, value),
         })),
     ),
     unmeasured: found.flatMap(({ threshold, without }) =>
@@ -166,7 +166,7 @@ interface Value {
   readonly value: number;
 }
 
-function valuesIn(results: SubjectResults, figure: Figure): Value[] {
+function valuesIn(results: SubjectResults, figure: Metric): Value[] {
   return (['sim', 'real'] as const).flatMap((mode) => {
     const measured = results[mode];
     const value = measured === undefined ? null : valueOf(measured, figure);
@@ -175,7 +175,7 @@ function valuesIn(results: SubjectResults, figure: Figure): Value[] {
 }
 
 /** The metric under the primary load; null if it was not measured or there are too few samples. */
-export function valueOf({ loads: [load], capacity, staleness }: Measured, figure: Figure): number | null {
+export function valueOf({ loads: [load], capacity, staleness }: Measured, figure: Metric): number | null {
   switch (figure.kind) {
     case 'latency':
       return load ? latencyAt(load[figure.of].response, figure.at) : null;
@@ -207,7 +207,7 @@ function isMissed({ comparison, bound }: Threshold, value: number): boolean {
   }
 }
 
-function described(figure: Figure, value: number): string {
+function describeValue(figure: Metric, value: number): string {
   switch (figure.kind) {
     case 'latency': {
       const name = figure.at === 'mean' ? 'mean' : `p${figure.at}`;

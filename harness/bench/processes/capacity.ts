@@ -22,8 +22,8 @@ export interface CapacitySettings extends Clusters {
   readonly effort?: Effort;
 }
 
-/** Runs a closed loop on a running cluster, ignoring the first `uncountedMs`. */
-type Step = (clients: number, uncountedMs: number) => Promise<ClosedLoopResult>;
+/** Runs a closed loop on a running cluster, ignoring the first `unmeasuredMs`. */
+type Step = (clients: number, unmeasuredMs: number) => Promise<ClosedLoopResult>;
 
 const warmUpClients = 16;
 const clientsMax = 1024;
@@ -36,7 +36,7 @@ const flatSteps = 2;
 export async function capacityOf(system: System, settings: CapacitySettings): Promise<Capacity> {
   const { warmUpMs, settleMs, stepMs } = (settings.effort ?? longEffort).real.capacity;
   const isHttp = !hasOwnClient(system) && transportOf(system.config.options) === 'http';
-  const most = hasOwnClient(system) ? ownClientsMax : clientsMax;
+  const clientLimit = hasOwnClient(system) ? ownClientsMax : clientsMax;
   return withCluster(system, settings, settings.seed, async (fresh) => {
     const run = isHttp
       ? await withAutocannon(system, fresh, settings, stepMs)
@@ -45,7 +45,7 @@ export async function capacityOf(system: System, settings: CapacitySettings): Pr
     const steps: ClosedLoopResult[] = [];
     // With few clients, noise alone can look like the knee.
     const isDone = (clients: number): boolean => clients > warmUpClients && isPastKnee(steps);
-    for (let clients = 1; clients <= most && !isDone(clients); clients *= 2)
+    for (let clients = 1; clients <= clientLimit && !isDone(clients); clients *= 2)
       steps.push(await run(clients, settleMs));
     const { perSecond, clients } = bestOf(steps);
     return { perSecond, clients, steps };
@@ -60,8 +60,8 @@ async function withAutocannon(
 ): Promise<Step> {
   const { profile } = system;
   // An empty load still preloads its keys. Reads of missing keys would be cheaper than reads of values.
-  const nothing = { ...planOf(readShare), pace: null, warmUp: { atLeastMs: 0, atMostMs: 0 }, lastsMs: 0 };
-  await runLoad({ system, running, plan: nothing, seed, signal });
+  const preloadOnly = { ...planOf(readShare), pace: null, warmUp: { atLeastMs: 0, atMostMs: 0 }, lastsMs: 0 };
+  await runLoad({ system, running, plan: preloadOnly, seed, signal });
   const keys = Array.from({ length: keyCount }, (_, at) => `k${at + 1}`);
   const prng = createPrng(seed).fork('capacity');
   const urls = entrances.map((node) => running.cluster.url(node));
@@ -70,8 +70,8 @@ async function withAutocannon(
     const key = prng.pick(keys);
     return prng.chance(readShare) ? { kind: 'read', key } : { kind: 'write', key, value: ++written };
   };
-  return (clients, uncountedMs) =>
-    runClosedLoop({ urls, profile, clients, draw, signal, warmUpMs: uncountedMs, countedMs: stepMs });
+  return (clients, unmeasuredMs) =>
+    runClosedLoop({ urls, profile, clients, draw, signal, warmUpMs: unmeasuredMs, measuredMs: stepMs });
 }
 
 /** For other protocols: autocannon supports only HTTP/1.1. */
@@ -81,8 +81,8 @@ function withOwnClients(
   { seed, signal, readShare }: CapacitySettings,
   stepMs: number,
 ): Step {
-  return async (clients, uncountedMs) => {
-    const warmUp = { atLeastMs: uncountedMs, atMostMs: uncountedMs };
+  return async (clients, unmeasuredMs) => {
+    const warmUp = { atLeastMs: unmeasuredMs, atMostMs: unmeasuredMs };
     const pace = { kind: 'closed', clients } as const;
     const plan = { ...planOf(readShare), pace, warmUp, lastsMs: stepMs };
     const { times } = await runLoad({ system, running, plan, seed, signal });
@@ -104,6 +104,6 @@ export function isPastKnee(steps: readonly ClosedLoopResult[]): boolean {
 }
 
 function bestOf(steps: readonly ClosedLoopResult[]): Pick<Capacity, 'perSecond' | 'clients'> {
-  const nothing = { perSecond: 0, clients: 0 };
-  return steps.reduce((best, step) => (step.perSecond > best.perSecond ? step : best), nothing);
+  const zero = { perSecond: 0, clients: 0 };
+  return steps.reduce((best, step) => (step.perSecond > best.perSecond ? step : best), zero);
 }

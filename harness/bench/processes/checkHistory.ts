@@ -6,7 +6,7 @@ import type { Op } from '../../contract/event.ts';
 import type { Results } from '../../contract/results.ts';
 import { worst } from '../../contract/verdict.ts';
 import { faultReports } from '../../faults/faultReports.ts';
-import { judge } from '../../run/judgeRun.ts';
+import { checkRun } from '../../run/checkRun.ts';
 import { claimsLinearizable, ifClaimed, verdictBy } from '../verdicts.ts';
 import type { System } from '../system.ts';
 
@@ -66,6 +66,15 @@ function checkAgainst(
 ): Results {
   const claim = model.claim(config.options);
   const faults = faultReports(history, config);
-  const against = level === null ? config : { ...config, guarantee: level };
-  return judge({ history, config: against, claim, workload, budget, faults, model, isBrief: true });
+  const effectiveConfig = level === null ? config : { ...config, guarantee: level };
+  return checkRun({
+    history,
+    config: effectiveConfig,
+    claim,
+    workload,
+    budget,
+    faults,
+    model,
+    isBrief: true,
+  });
 }

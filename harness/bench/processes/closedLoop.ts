@@ -21,7 +21,7 @@ export interface ClosedLoop {
   readonly clients: number;
   /** Not measured: time to open connections and warm up the code. */
   readonly warmUpMs: number;
-  readonly countedMs: number;
+  readonly measuredMs: number;
   /** Generates the next request. */
   readonly draw: () => Action;
   readonly signal: AbortSignal;
@@ -33,14 +33,14 @@ export type ClosedLoopResult = Capacity['steps'][number];
 const timeoutSeconds = 2;
 
 export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult> {
-  const { urls, clients, warmUpMs, countedMs, signal } = loop;
+  const { urls, clients, warmUpMs, measuredMs, signal } = loop;
   const latencies = new LatencyHistogram();
   let errors = 0;
   // Autocannon passes the body of a response to one callback, and its duration to another immediately afterwards.
   let isOk = false;
   const startMs = performance.now() + warmUpMs;
-  const endMs = startMs + countedMs;
-  const isCounted = (): boolean => {
+  const endMs = startMs + measuredMs;
+  const isMeasuring = (): boolean => {
     const nowMs = performance.now();
     return nowMs >= startMs && nowMs < endMs;
   };
@@ -51,7 +51,7 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
         // round-robin.
         url: urls as unknown as string,
         connections: clients,
-        duration: (warmUpMs + countedMs) / 1000,
+        duration: (warmUpMs + measuredMs) / 1000,
         sampleInt: 50,
         timeout: timeoutSeconds,
         requests: [requestsOf(loop, (succeeded) => (isOk = succeeded))],
@@ -66,18 +66,18 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
     const stop = (): void => instance.stop();
     signal.addEventListener('abort', stop);
     instance.on('response', (_client, _status, _bytes, ms) => {
-      if (!isCounted()) return;
+      if (!isMeasuring()) return;
       if (isOk) latencies.record(ms);
       else errors++;
     });
     instance.on('reqError', () => {
-      if (isCounted()) errors++;
+      if (isMeasuring()) errors++;
     });
   });
   await finished;
   return {
     clients,
-    perSecond: (latencies.count * 1000) / countedMs,
+    perSecond: (latencies.count * 1000) / measuredMs,
     ...percentilesAt(latencies, ['p50', 'p99']),
     errors,
   };
@@ -105,9 +105,9 @@ function requestsOf(
     },
     onResponse: (status: number, text: string, context: object) => {
       const { key, action } = context as { readonly key: string; readonly action: Action };
-      const answer = outcomeOf({ status, body: text }, '');
-      const isOk = attemptOutcome(profile, action, answer).kind === 'ok';
-      if (isOk && answer.kind === 'answer' && answer.body !== undefined) contexts.learn(key, answer.body);
+      const outcome = outcomeOf({ status, body: text }, '');
+      const isOk = attemptOutcome(profile, action, outcome).kind === 'ok';
+      if (isOk && outcome.kind === 'answer' && outcome.body !== undefined) contexts.learn(key, outcome.body);
       onResult(isOk);
     },
   };

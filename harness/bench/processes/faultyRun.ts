@@ -6,25 +6,25 @@ import { deadlineMsOf } from '../../engine/execute.ts';
 import { Runner } from '../../run/runner.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
 import { checkFaultyRun } from './checkHistory.ts';
-import { unfinished, withFreshCluster, type Workspace } from './freshCluster.ts';
+import { unfinishedError, withFreshCluster, type Workspace } from './freshCluster.ts';
 import type { System } from '../system.ts';
 
 const checkBudgetMs = 20_000;
 
 /** Uses the system's own run configuration, so `repro` reproduces the run. */
-export async function verdictOf(system: System, place: Workspace): Promise<BenchVerdict> {
+export async function verdictOf(system: System, workspace: Workspace): Promise<BenchVerdict> {
   const { target, model, config, workload, profile } = system;
   const history: Op[] = [];
-  await withFreshCluster(system, place, config.seed, async ({ running }) => {
+  await withFreshCluster(system, workspace, config.seed, async ({ running }) => {
     const { interrupted } = await driveRun({
       run: new Runner({ config, workload, model, profile, ...target.runnerOptions?.(config) }),
       cluster: running.cluster,
       client: await running.connect(),
       record: (op) => history.push(op),
       deadlineMs: deadlineMsOf(system),
-      signal: place.signal,
+      signal: workspace.signal,
     });
-    if (interrupted) throw unfinished(place.signal, 'a run with faults');
+    if (interrupted) throw unfinishedError(workspace.signal, 'a run with faults');
   });
   return checkFaultyRun(
     system,

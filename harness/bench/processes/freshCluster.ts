@@ -30,7 +30,7 @@ export interface FreshCluster {
 }
 
 /** The error for a run that ended early, because it was aborted or it hung. */
-export function unfinished({ aborted }: AbortSignal, what: string): HarnessError {
+export function unfinishedError({ aborted }: AbortSignal, what: string): HarnessError {
   return aborted ? new Interrupted(`${what} was interrupted`) : new HarnessError(`${what} timed out`);
 }
 
@@ -51,7 +51,7 @@ export async function withFreshCluster<T>(
   const entrances = target.runnerOptions?.(config).entrances ?? roster.entrances;
   const settings = { ...config, seed, latency: network.name, concurrency: ownClientsMax };
   return withTemporaryFolder(resolve(parent, 'bench-cluster-'), async (folder) => {
-    const running = withLastingClients(await target.start(settings, { folder, signal }));
+    const running = withPersistentClients(await target.start(settings, { folder, signal }));
     try {
       const leader = model.leaderless ? null : await waitForLeader(system, running, roster.nodes, signal);
       const isDirect = leader === null || roster.fronts.length > 0;
@@ -71,7 +71,7 @@ export async function withFreshCluster<T>(
 }
 
 /** Clients close with the cluster, not with each run: closing a database's only client also stops its failover. */
-function withLastingClients(running: RunningSystem): RunningSystem {
+function withPersistentClients(running: RunningSystem): RunningSystem {
   const clients = new Set<NodeClient>();
   return {
     cluster: running.cluster,
@@ -103,11 +103,11 @@ export async function waitForLeader(
       for (const node of nodes) {
         if (signal.aborted) throw new Interrupted('interrupted before a leader was elected');
         const outcome = await client.send(running.cluster.endpoint(node), profile.leader, 1000);
-        const isAnswered = outcome.kind === 'answer' && outcome.status === 200;
+        const isOk = outcome.kind === 'answer' && outcome.status === 200;
         const { leader } = (outcome.kind === 'answer' ? outcome.body : {}) as { leader?: NodeId | null };
         if (leader) return leader;
         // If the status has no `leader` field, the system will never report a leader.
-        if (leader === undefined && isAnswered && hasOwnClient({ profile })) return null;
+        if (leader === undefined && isOk && hasOwnClient({ profile })) return null;
       }
       await sleep(pollMs);
     }

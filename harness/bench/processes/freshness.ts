@@ -1,9 +1,9 @@
 /** Measures staleness on real processes. Only probes run, with no other load, so that messages do not queue. */
 import { probedAfterMs, type LoadPlan } from '../load/loadPlan.ts';
-import type { Surroundings } from '../staleness/predictSystem.ts';
+import type { MachineLatencies } from '../staleness/predictSystem.ts';
 import { standardError, type Probed } from '../staleness/results.ts';
 import { runLoad } from './runLoad.ts';
-import { surroundingsDuring } from './surroundings.ts';
+import { sampleLatenciesDuring } from './machineLatencies.ts';
 import type { FreshCluster } from './freshCluster.ts';
 import { withCluster, type Clusters } from './warmClusters.ts';
 import type { System } from '../system.ts';
@@ -21,10 +21,10 @@ export interface FreshnessSettings extends Clusters {
 export interface Freshness {
   readonly probed: readonly Probed[];
   /** Disk and client latencies, which the prediction needs in addition to the network's. */
-  readonly surroundings: Surroundings;
+  readonly surroundings: MachineLatencies;
 }
 
-const lastsDefaultMs = 5000;
+const defaultDurationMs = 5000;
 const passesMax = 6;
 
 export async function freshnessOf(system: System, settings: FreshnessSettings): Promise<Freshness> {
@@ -32,7 +32,7 @@ export async function freshnessOf(system: System, settings: FreshnessSettings): 
     const client = await cluster.running.connect();
     try {
       const probing = probe(system, cluster, settings);
-      const surroundings = await surroundingsDuring(probing, cluster, client);
+      const surroundings = await sampleLatenciesDuring(probing, cluster, client);
       return { probed: await probing, surroundings };
     } finally {
       client.close();
@@ -44,10 +44,10 @@ export async function freshnessOf(system: System, settings: FreshnessSettings): 
 async function probe(
   system: System,
   { running, nextKeyPrefix }: FreshCluster,
-  { seed, signal, perSecond, lastsMs = lastsDefaultMs, errorMax = Infinity }: FreshnessSettings,
+  { seed, signal, perSecond, lastsMs = defaultDurationMs, errorMax = Infinity }: FreshnessSettings,
 ): Promise<readonly Probed[]> {
   const counts = probedAfterMs.map((afterMs) => ({ afterMs, reads: 0, fresh: 0, lateMs: 0 }));
-  for (let pass = 0, open = counts; pass < passesMax && open.length > 0; pass++) {
+  for (let pass = 0, imprecise = counts; pass < passesMax && imprecise.length > 0; pass++) {
     const plan: LoadPlan = {
       keys: 10,
       keyPrefix: nextKeyPrefix(),
@@ -56,16 +56,16 @@ async function probe(
       pace: null,
       warmUp: { atLeastMs: 0, atMostMs: 0 },
       lastsMs,
-      probes: { perSecond: perSecond / 2, afterMs: open.map(({ afterMs }) => afterMs) },
+      probes: { perSecond: perSecond / 2, afterMs: imprecise.map(({ afterMs }) => afterMs) },
       timeoutMs: 2000,
     };
     const { probes } = await runLoad({ system, running, plan, seed: seed + pass, signal });
-    for (const [at, count] of open.entries()) {
+    for (const [at, count] of imprecise.entries()) {
       count.reads += probes[at]?.reads ?? 0;
       count.lateMs = probes[at]?.lateMs ?? 0;
       count.fresh += probes[at]?.fresh ?? 0;
     }
-    open = counts.filter((count) => standardError(count) >= errorMax);
+    imprecise = counts.filter((count) => standardError(count) >= errorMax);
   }
   return counts;
 }

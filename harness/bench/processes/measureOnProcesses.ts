@@ -25,7 +25,7 @@ import type { PhaseResults } from '../results.ts';
 import type { BenchSteps } from '../steps.ts';
 
 /** A subject's measurements so far. */
-interface Parts {
+interface SubjectState {
   readonly system: System;
   capacity: Capacity | null;
   /** If set, the subject's remaining measurements are skipped. */
@@ -47,8 +47,8 @@ export async function measureOnProcesses(
   steps: BenchSteps,
   workspace: Workspace,
 ): Promise<PhaseResults> {
-  const all = subjects.map((subject): Parts => {
-    const nothing = {
+  const all = subjects.map((subject): SubjectState => {
+    const unmeasured = {
       capacity: null,
       unresponsive: null,
       freshness: null,
@@ -57,31 +57,34 @@ export async function measureOnProcesses(
     };
     const system = systemOf(plan, subject);
     const undelayed = { system: withoutDelay(system), runs: [] };
-    return { system, runs: plan.loads.map(() => []), undelayed, ...nothing };
+    return { system, runs: plan.loads.map(() => []), undelayed, ...unmeasured };
   });
   let pace = paceOf([]);
   let error: Error | null = null;
   try {
     // Once is enough: such subjects are the same program with different options.
-    const untried = all.find(({ system }) => system.target.preflight !== undefined)?.system;
-    if (untried !== undefined && steps.stored(`capacity ${untried.subject.name}`) === undefined) {
-      steps.start(`${untried.subject.name}: checking that it responds`);
-      await preflight(untried, workspace);
+    const needsPreflight = all.find(({ system }) => system.target.preflight !== undefined)?.system;
+    if (
+      needsPreflight !== undefined &&
+      steps.stored(`capacity ${needsPreflight.subject.name}`) === undefined
+    ) {
+      steps.start(`${needsPreflight.subject.name}: checking that it responds`);
+      await preflight(needsPreflight, workspace);
     }
-    const reuses = all.every(({ system }) => sharesMachine(plan, system));
-    const clusters = { ...workspace, warm: reuses ? new WarmClusters(workspace) : undefined };
-    const responsive = (): Parts[] => all.filter(({ unresponsive }) => unresponsive === null);
+    const reusesClusters = all.every(({ system }) => sharesMachine(plan, system));
+    const clusters = { ...workspace, warm: reusesClusters ? new WarmClusters(workspace) : undefined };
+    const responsive = (): SubjectState[] => all.filter(({ unresponsive }) => unresponsive === null);
     try {
       await measureCapacities(plan, all, steps, clusters);
       if (responsive().length === 0 && all[0]?.unresponsive) throw all[0].unresponsive;
       const capacities = responsive().map(({ capacity }) => capacity?.perSecond ?? 0);
       pace = paceOf(capacities, plan.effort.real.rateMax);
       await measureLoads(plan, responsive(), pace.perSecond, steps, clusters);
-      for (const parts of responsive()) await measureFreshness(plan, parts, pace.perSecond, steps, clusters);
+      for (const state of responsive()) await measureFreshness(plan, state, pace.perSecond, steps, clusters);
     } finally {
       await clusters.warm?.close();
     }
-    for (const parts of responsive()) await measureFaults(plan, parts, pace.perSecond, steps, workspace);
+    for (const state of responsive()) await measureFaults(plan, state, pace.perSecond, steps, workspace);
   } catch (thrown) {
     // Ctrl-C reaches every process in the terminal, so errors after it are spurious.
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
@@ -91,46 +94,46 @@ export async function measureOnProcesses(
 
 function resultsOf(
   plan: BenchPlan,
-  all: readonly Parts[],
+  all: readonly SubjectState[],
   pace: ReturnType<typeof paceOf>,
 ): PhaseResults['measured'] {
   const loaded = all.filter(({ runs: [first] }) => first !== undefined && first.length > 0);
-  const silent = all.flatMap(({ system, unresponsive }) =>
+  const unresponsiveResults = all.flatMap(({ system, unresponsive }) =>
     unresponsive && loaded.length > 0 ? [[system.subject.name, emptyResults(unresponsive)] as const] : [],
   );
-  const measured = loaded.map(({ system, runs, freshness, undelayed, ...parts }) => {
+  const measured = loaded.map(({ system, runs, freshness, undelayed, ...state }) => {
     const loads = plan.loads.map((load, at) => ({ load: { ...load, ...pace }, runs: runs[at] ?? [] }));
     const probed = freshness?.probed ?? null;
     const prediction = freshness && predictSystem(system, freshness.surroundings);
-    const results = realResultsOf({ ...parts, loads, probed, prediction });
+    const results = realResultsOf({ ...state, loads, probed, prediction });
     const overhead = undelayed.runs.length > 0 && { overhead: overheadOf(undelayed.runs) };
     return [system.subject.name, { ...results, ...overhead }] as const;
   });
-  return new Map([...silent, ...measured]);
+  return new Map([...unresponsiveResults, ...measured]);
 }
 
 async function measureCapacities(
   { config: { seed }, loads: [load], effort }: BenchPlan,
-  all: readonly Parts[],
+  all: readonly SubjectState[],
   steps: BenchSteps,
   clusters: Clusters,
 ): Promise<void> {
-  for (const parts of all) {
-    const { name } = parts.system.subject;
+  for (const state of all) {
+    const { name } = state.system.subject;
     try {
-      parts.capacity = await steps.run(`capacity ${name}`, `${name}: measuring maximum throughput`, () =>
-        capacityOf(parts.system, { ...clusters, seed, effort, readShare: load?.readShare ?? 0.5 }),
+      state.capacity = await steps.run(`capacity ${name}`, `${name}: measuring maximum throughput`, () =>
+        capacityOf(state.system, { ...clusters, seed, effort, readShare: load?.readShare ?? 0.5 }),
       );
     } catch (error) {
       if (!(error instanceof Unresponsive)) throw error;
-      parts.unresponsive = error;
+      state.unresponsive = error;
     }
   }
 }
 
 async function measureLoads(
   { config: { seed }, loads, pairs, effort, modes }: BenchPlan,
-  all: readonly Parts[],
+  all: readonly SubjectState[],
   perSecond: number,
   steps: BenchSteps,
   clusters: Clusters,
@@ -146,12 +149,14 @@ async function measureLoads(
           // All subjects of a block get the same requests.
           seed: seed + block,
           block,
-          ...(steps.areLate && { repeatsMax: 0 }),
+          ...(steps.isBehindSchedule && { repeatsMax: 0 }),
         });
       for (const { system, runs, undelayed } of prng.fork(`${block}/${at}`).shuffle(all)) {
         const { name } = system.subject;
-        const doing = `${name}: measuring latency at ${perSecond} ops/s, round ${block + 1} of ${pairs}`;
-        runs[at]?.push(await steps.run(`run ${name}, load ${at}, block ${block}`, doing, () => run(system)));
+        const description = `${name}: measuring latency at ${perSecond} ops/s, round ${block + 1} of ${pairs}`;
+        runs[at]?.push(
+          await steps.run(`run ${name}, load ${at}, block ${block}`, description, () => run(system)),
+        );
         // Directly after the run that it is compared with, because the machine's speed drifts.
         if (!modes.sim || at > 0 || !effort.real.overheadRounds.includes(block)) continue;
         const step = `overhead ${name}, block ${block}` as const;
@@ -165,40 +170,40 @@ async function measureLoads(
 
 async function measureFreshness(
   { config: { seed }, loads: [load], effort }: BenchPlan,
-  parts: Parts,
+  state: SubjectState,
   perSecond: number,
   steps: BenchSteps,
   clusters: Clusters,
 ): Promise<void> {
-  const { name } = parts.system.subject;
+  const { name } = state.system.subject;
   const { rateFactor, ...probes } = effort.real.probes;
   // Probes need reads and writes.
   if (load === undefined || load.isCustom) return;
-  parts.freshness = await steps.run(`freshness ${name}`, `${name}: measuring staleness`, () =>
-    freshnessOf(parts.system, { ...clusters, ...probes, seed, perSecond: perSecond * rateFactor }),
+  state.freshness = await steps.run(`freshness ${name}`, `${name}: measuring staleness`, () =>
+    freshnessOf(state.system, { ...clusters, ...probes, seed, perSecond: perSecond * rateFactor }),
   );
 }
 
 /** These measurements are insensitive to machine noise, so they need no interleaving. */
 async function measureFaults(
   plan: BenchPlan,
-  parts: Parts,
+  state: SubjectState,
   perSecond: number,
   steps: BenchSteps,
   workspace: Workspace,
 ): Promise<void> {
-  const { system } = parts;
+  const { system } = state;
   const { name } = system.subject;
   const { seed } = plan.config;
   const [load] = plan.loads;
   if (load === undefined) return;
   const availability = async (): Promise<void> => {
-    parts.failures = await steps.run(`failures ${name}`, `${name}: measuring availability`, () =>
+    state.failures = await steps.run(`failures ${name}`, `${name}: measuring availability`, () =>
       failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
     );
   };
   const guarantee = async (): Promise<void> => {
-    parts.verdict = await steps.run(`verdict ${name}`, `${name}: checking its guarantee under faults`, () =>
+    state.verdict = await steps.run(`verdict ${name}`, `${name}: checking its guarantee under faults`, () =>
       verdictOf(system, workspace),
     );
   };

@@ -12,7 +12,7 @@ import { median } from '../statistics/median.ts';
 import { MachineWatch, type MachineState } from '../../runtime/process/machineWatch.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
 import type { System } from '../system.ts';
-import { unfinished } from './freshCluster.ts';
+import { unfinishedError } from './freshCluster.ts';
 
 export interface LoadOnCluster {
   readonly system: System;
@@ -85,8 +85,8 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
     record: (op) => history.push(op),
     deadlineMs: plan.warmUp.atMostMs + plan.lastsMs + graceMs,
     signal,
-    isPunctual: true,
+    usesPreciseTimer: true,
   });
-  if (interrupted || machine === null) throw unfinished(signal, 'a load run');
+  if (interrupted || machine === null) throw unfinishedError(signal, 'a load run');
   return { times, lag, probes: probes.map(probedOf), machine, history };
 }

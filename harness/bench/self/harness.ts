@@ -96,21 +96,21 @@ async function runRounds(settings: RoundsSettings): Promise<readonly HarnessRoun
       const leader = await waitForLeader(settings, running, cluster.nodes, signal, electionMs);
       if (leader === null) throw new HarnessError('the cluster does not report its leader');
       const before = await syncsOf(cluster, client, leader);
-      const driven = await drive({
+      const harnessResult = await runHarness({
         ...settings,
         cluster,
         historyFile: join(folder, `round-${number}.jsonl`),
       });
       const syncs = (await syncsOf(cluster, client, leader)) - before;
-      const fired = await fire(cluster.url(leader), config);
-      if (fired.refused > 0) {
+      const autocannonResult = await runAutocannon(cluster.url(leader), config);
+      if (autocannonResult.refused > 0) {
         if (number < settings.rounds + disturbedMax) continue;
-        throw new HarnessError(`autocannon got ${fired.refused} non-2xx responses from ${leader}`);
+        throw new HarnessError(`autocannon got ${autocannonResult.refused} non-2xx responses from ${leader}`);
       }
       const round = {
-        harnessPerSecond: driven.perSecond,
-        autocannonPerSecond: fired.perSecond,
-        writesPerFsync: driven.writes / Math.max(1, syncs),
+        harnessPerSecond: harnessResult.perSecond,
+        autocannonPerSecond: autocannonResult.perSecond,
+        writesPerFsync: harnessResult.writes / Math.max(1, syncs),
       };
       settings.onRound(round);
       rounds.push(round);
@@ -130,7 +130,7 @@ async function syncsOf(cluster: RunningCluster, client: HttpClient, node: NodeId
 }
 
 /** One round of the harness: an unthrottled run without faults, with its history recorded as usual. */
-async function drive(
+async function runHarness(
   settings: RoundsSettings & { readonly cluster: RunningCluster; readonly historyFile: string },
 ): Promise<{ readonly perSecond: number; readonly writes: number }> {
   const { cluster, config, historyFile } = settings;
@@ -158,19 +158,19 @@ async function drive(
 }
 
 /** One round of autocannon against the leader, to which the harness's clients are redirected too. */
-async function fire(
+async function runAutocannon(
   url: string,
   config: RunConfig,
 ): Promise<{ readonly perSecond: number; readonly refused: number }> {
   const prng = createPrng(config.seed).fork('autocannon');
   const headers = { 'content-type': 'application/json' };
-  const draw = (request: autocannon.Request): autocannon.Request => {
+  const randomRequest = (request: autocannon.Request): autocannon.Request => {
     const key = keyOf(prng.int(0, 1_000_000));
     if (prng.chance(0.5)) return { ...request, method: 'GET', path: `/get/${key}`, body: '' };
     const body = JSON.stringify({ key, value: valueOf(prng.int(0, 1_000_000)) });
     return { ...request, method: 'POST', path: '/put', headers, body };
   };
-  const load = { url, connections: config.concurrency, requests: [{ setupRequest: draw }] };
+  const load = { url, connections: config.concurrency, requests: [{ setupRequest: randomRequest }] };
   await autocannon({ ...load, duration: warmUpSeconds });
   const duration = config.timeLimitSeconds - warmUpSeconds;
   const result = await autocannon({ ...load, duration });

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { HarnessError } from '../../contract/exit.ts';
-import type { CarriedMessage } from '../../contract/carriedMessage.ts';
+import type { MessageRecord } from '../../contract/messageRecord.ts';
 import { runPaths } from '../../run/runFolder.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { dialects } from '../../targets/maelstrom/dialects.ts';
@@ -30,14 +30,14 @@ export interface Throughput {
   readonly cpuUsPerMessage: number;
 }
 
-export interface Exactness {
+export interface DelayAccuracy {
   readonly messages: number;
   /** The delivery delay beyond the configured latency, in milliseconds. */
   readonly lateMs: { readonly median: number; readonly p99: number; readonly max: number };
 }
 
 /** The output of `--json`; see benchMaelstrom.schema.json. The targets are for an idle machine. */
-export interface MaelstromBenchSummary extends Throughput, Exactness {
+export interface MaelstromBenchSummary extends Throughput, DelayAccuracy {
   readonly nodes: number;
   readonly latencyMs: number;
   readonly messagesPerSecondAim: number;
@@ -56,10 +56,10 @@ export async function benchMaelstrom(
   const throughput = await withTemporaryFolder('ordeal-bench-', (folder) =>
     measureThroughput({ ...settings, folder }),
   );
-  const exactness = await withTemporaryFolder('ordeal-bench-', (folder) =>
-    measureExactness({ ...settings, folder }),
+  const accuracy = await withTemporaryFolder('ordeal-bench-', (folder) =>
+    measureDelayAccuracy({ ...settings, folder }),
   );
-  return { nodes, latencyMs, ...throughput, ...exactness, messagesPerSecondAim: 20_000, lateMsAim: 5 };
+  return { nodes, latencyMs, ...throughput, ...accuracy, messagesPerSecondAim: 20_000, lateMsAim: 5 };
 }
 
 /** Every node echoes requests as fast as they arrive. */
@@ -67,33 +67,33 @@ async function measureThroughput(settings: MaelstromBenchSettings): Promise<Thro
   return withNodes('echo', settings, undefined, async ({ cluster, client }) => {
     client.begin(process.hrtime.bigint());
     let answered = 0;
-    let isOver = false;
-    const ask = async (host: string): Promise<void> => {
-      while (!isOver) {
+    let isDone = false;
+    const echoLoop = async (host: string): Promise<void> => {
+      while (!isDone) {
         const request = { method: 'POST', path: '/echo', body: { value: answered } } as const;
         const { kind } = await client.send({ host, port: 0 }, request, timeoutMs);
         if (kind !== 'answer') throw new HarnessError(`${host} did not respond (${kind})`);
         answered += 1;
       }
     };
-    const asking = cluster.nodes.flatMap((node) =>
-      Array.from({ length: settings.requests }, () => ask(node)),
+    const loops = cluster.nodes.flatMap((node) =>
+      Array.from({ length: settings.requests }, () => echoLoop(node)),
     );
     await sleep(warmUpMs);
     const before = { answered, atMs: performance.now(), cpuMs: await cpuMsOf(client) };
-    await Promise.race([sleep(settings.seconds * 1000), Promise.all(asking)]);
+    await Promise.race([sleep(settings.seconds * 1000), Promise.all(loops)]);
     const seconds = (performance.now() - before.atMs) / 1000;
     // Each echo is a request and a response.
     const messages = 2 * (answered - before.answered);
     const cpuMs = (await cpuMsOf(client)) - before.cpuMs;
-    isOver = true;
-    await Promise.all(asking);
+    isDone = true;
+    await Promise.all(loops);
     return { messagesPerSecond: messages / seconds, cpuUsPerMessage: (cpuMs * 1000) / messages };
   });
 }
 
 /** Every broadcast goes to all other nodes, over a network with constant latency. */
-async function measureExactness(settings: MaelstromBenchSettings): Promise<Exactness> {
+async function measureDelayAccuracy(settings: MaelstromBenchSettings): Promise<DelayAccuracy> {
   const { latencyMs, rate, seconds, folder } = settings;
   await withNodes('broadcast', settings, `${latencyMs}ms`, async ({ cluster, client }) => {
     client.begin(process.hrtime.bigint());
@@ -110,7 +110,7 @@ async function measureExactness(settings: MaelstromBenchSettings): Promise<Exact
   const late = readFileSync(runPaths(folder).messages, 'utf8')
     .trimEnd()
     .split('\n')
-    .map((line) => JSON.parse(line) as CarriedMessage)
+    .map((line) => JSON.parse(line) as MessageRecord)
     .filter(({ from, to }) => from.startsWith('n') && to.startsWith('n'))
     .map(({ timeNs, sentNs }) => (timeNs - sentNs) / 1e6 - latencyMs)
     .sort((one, other) => one - other);

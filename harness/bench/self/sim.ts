@@ -37,19 +37,19 @@ export interface SimBenchSummary {
 const seedsPerMinuteAim = 4000;
 
 /** A fixed workload keeps results comparable over time; a single job makes them independent of the core count. */
-const work = '--model raft --nodes 5 --time-limit 8 --seed 1 --jobs 1 --json'.split(' ');
+const referenceFlags = '--model raft --nodes 5 --time-limit 8 --seed 1 --jobs 1 --json'.split(' ');
 
 /** Simulated and real runs of a program get the same load. */
-const programWork = '--rate 30 --time-limit 20 --seed 1 --json'.split(' ');
+const programFlags = '--rate 30 --time-limit 20 --seed 1 --json'.split(' ');
 /** Simulated seeds per real run. */
-export const speedUpAim = 100;
+export const speedUpTarget = 100;
 
 /** Throws HarnessError if a seed of the reference model fails. A user's program may have violations. */
 export async function benchSim(settings: SimBenchSettings): Promise<SimBenchSummary> {
   const { sim, program, seeds, signal, onRound } = settings;
   const rounds: SimRound[] = [];
   const realMs: number[] = [];
-  const ownFlags = program ? [...programWork, '--no-shrink', ...program.flags] : work;
+  const ownFlags = program ? [...programFlags, '--no-shrink', ...program.flags] : referenceFlags;
   while (rounds.length < settings.rounds) {
     const command = [...sim, '--seeds', String(seeds), ...ownFlags];
     const { code, stdout, stderr, wallMs, cpuMs } = await timedProcess(command, signal);
@@ -58,7 +58,7 @@ export async function benchSim(settings: SimBenchSettings): Promise<SimBenchSumm
     const { operations } = JSON.parse(stdout) as { readonly operations: number };
     rounds.push({ wallMs, cpuMs, operations });
     onRound(summaryOf(seeds, rounds.slice(-1)));
-    if (program) realMs.push(await realRunMs([...program.jepsen, ...programWork], program.flags, signal));
+    if (program) realMs.push(await realRunMs([...program.jepsen, ...programFlags], program.flags, signal));
   }
   return { ...summaryOf(seeds, rounds), ...(program && { realRunsPerMinute: 60_000 / median(realMs) }) };
 }

@@ -9,7 +9,7 @@ export interface Times {
   readonly cpuMs: number;
 }
 
-export interface Ended extends Times {
+export interface TimedResult extends Times {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -23,7 +23,7 @@ const timed = '"$@"; code=$?; times >&2; exit $code';
 const timesOutput = /(\d+m[\d.]+s\s+){4}$/;
 
 /** `command` is a program and its arguments. Throws UsageError without bash. */
-export function timedProcess(command: readonly string[], signal: AbortSignal): Promise<Ended> {
+export function timedProcess(command: readonly string[], signal: AbortSignal): Promise<TimedResult> {
   const options = { signal, maxBuffer: 1 << 28, env: { ...process.env, LC_ALL: 'C' } };
   const startedMs = performance.now();
   return new Promise((resolve, reject) => {

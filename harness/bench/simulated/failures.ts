@@ -7,7 +7,7 @@ import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulate
 
 const atMs = 1000;
 /** Longer than an election. */
-const failsMs = 3000;
+const outageMs = 3000;
 
 export function failuresOf(
   system: SimulatedSystem,
@@ -25,8 +25,8 @@ export function failureOf(
 ): FailureResults {
   const availability = new Availability();
   const plan = {
-    ...loadOf(mix, { kind: 'open', perSecond: effort.sim.failureRate, openMax: 10_000 }, atMs + failsMs),
-    failure: { failure, atMs, lastsMs: failsMs },
+    ...loadOf(mix, { kind: 'open', perSecond: effort.sim.failureRate, openMax: 10_000 }, atMs + outageMs),
+    failure: { failure, atMs, lastsMs: outageMs },
   };
   simulateLoad(system, plan, failure, availability);
   return availability.results(failure);

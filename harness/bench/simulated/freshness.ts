@@ -7,11 +7,11 @@ import { predictSystem } from '../staleness/predictSystem.ts';
 import { freshnessFrom, nearlyAll, standardError, type Probed } from '../staleness/results.ts';
 import { clientUs, simulateLoad, syncUs, type SimulatedSystem } from './simulateLoad.ts';
 
-export interface Probing {
+export interface ProbeSettings {
   /** Delays between the acknowledgement of a write and the start of its read. */
   readonly afterMs: readonly number[];
   /** Reads per delay and run. */
-  readonly readsOnce: number;
+  readonly readsPerRun: number;
   /** Runs are added until the standard error of each share is below this. */
   readonly errorMax: number;
   /**
@@ -28,31 +28,36 @@ type Count = { -readonly [Name in keyof Probed]: Probed[Name] };
 
 export function freshnessOf(
   system: SimulatedSystem,
-  { afterMs, readsOnce, errorMax, readsMax = 0 }: Probing,
+  { afterMs, readsPerRun, errorMax, readsMax = 0 }: ProbeSettings,
 ): Pick<Staleness, 'fresh' | 'freshAfterMs'> {
   const counts = afterMs.map((time): Count => ({ afterMs: time, reads: 0, fresh: 0 }));
   const prediction = predictSystem({ ...system, target: { isSimulatable: true } }, { disk, client });
-  for (let run = 0, vague = counts; vague.length > 0; run++) {
-    probe(system, vague, readsOnce, `probes/${run}`);
-    vague = counts.filter((count) => {
+  for (let run = 0, imprecise = counts; imprecise.length > 0; run++) {
+    probe(system, imprecise, readsPerRun, `probes/${run}`);
+    imprecise = counts.filter((count) => {
       const { afterMs: time, fresh, reads } = count;
-      const isDisputed =
+      const contradictsPrediction =
         reads < readsMax && fresh / reads >= nearlyAll && (prediction?.freshAt(time) ?? 1) < nearlyAll;
-      return isDisputed || standardError(count) >= errorMax;
+      return contradictsPrediction || standardError(count) >= errorMax;
     });
   }
   return freshnessFrom(counts, prediction);
 }
 
 /** Adds a run's probes to the counts. */
-function probe(system: SimulatedSystem, counts: readonly Count[], readsOnce: number, purpose: string): void {
+function probe(
+  system: SimulatedSystem,
+  counts: readonly Count[],
+  readsPerRun: number,
+  purpose: string,
+): void {
   const plan = {
     keys: 16,
     keyChoice: 'uniform',
     readShare: 0,
     pace: null,
     warmUp: { atLeastMs: 250, atMostMs: 250 },
-    lastsMs: (counts.length * readsOnce * 1000) / perSecond,
+    lastsMs: (counts.length * readsPerRun * 1000) / perSecond,
     probes: { perSecond, afterMs: counts.map((count) => count.afterMs) },
     timeoutMs: 10_000,
   } as const;

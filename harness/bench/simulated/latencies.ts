@@ -9,12 +9,12 @@ import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulate
 /** Nothing queues in virtual time, so the rate matters little. */
 const perSecond = 1000;
 /** Reads, and writes, across all runs: slightly more than a p99 needs, because the actual count is random. */
-const ofEachKind = 2200;
+const samplesPerKind = 2200;
 
 /** The length of a run, chosen so that the rarer kind of operation also has enough samples for a p99. */
-export function lastingMs({ readShare }: Pick<Mix, 'readShare'>, { sim } = longEffort): number {
+export function runDurationMs({ readShare }: Pick<Mix, 'readShare'>, { sim } = longEffort): number {
   const rarerPerSecond = perSecond * Math.min(readShare, 1 - readShare);
-  return Math.max(sim.runMs, Math.ceil((1000 * ofEachKind) / sim.latencyRuns / rarerPerSecond));
+  return Math.max(sim.runMs, Math.ceil((1000 * samplesPerKind) / sim.latencyRuns / rarerPerSecond));
 }
 
 /** Every run has a fresh cluster; all reads are added to `versions`. */
@@ -24,7 +24,7 @@ export function latenciesOf(
   versions: VersionsBehind,
   effort = longEffort,
 ): LoadResults {
-  const lastsMs = lastingMs(mix, effort);
+  const lastsMs = runDurationMs(mix, effort);
   const plan = loadOf(mix, { kind: 'open', perSecond, openMax: 10_000 }, lastsMs);
   const runs = Array.from({ length: effort.sim.latencyRuns }, (_, block) => {
     const times = new RunTimes();

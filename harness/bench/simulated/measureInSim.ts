@@ -18,27 +18,27 @@ import { verdictOf } from './verdict.ts';
 /** The first of `mixes` is the primary load. For the others, only latency is measured. */
 export function measureInSim(system: ReferenceSystem, mixes: readonly Mix[], effort = longEffort): Measured {
   try {
-    return measuredWith(system, mixes, effort);
+    return measureAll(system, mixes, effort);
   } catch (error) {
     if (error instanceof Unresponsive) return emptyResults(error);
     throw error;
   }
 }
 
-function measuredWith(system: ReferenceSystem, mixes: readonly Mix[], effort: Effort): Measured {
-  const [headline, ...others] = mixes;
-  if (headline === undefined) throw new RangeError('there is no load to measure');
+function measureAll(system: ReferenceSystem, mixes: readonly Mix[], effort: Effort): Measured {
+  const [primary, ...others] = mixes;
+  if (primary === undefined) throw new RangeError('there is no load to measure');
   const versions = new VersionsBehind();
-  const first = latenciesOf(system, headline, versions, effort);
+  const first = latenciesOf(system, primary, versions, effort);
   return {
     loads: [first, ...others.map((mix) => latenciesOf(system, mix, new VersionsBehind(), effort))],
-    capacity: throughputOf(system, headline, first, effort),
+    capacity: throughputOf(system, primary, first, effort),
     staleness: {
       ...freshnessOf(system, { afterMs: probedAfterMs, ...effort.sim.probes }),
       versions: versions.shares,
       excluded: versions.excluded,
     },
-    failures: failuresOf(system, headline, effort),
+    failures: failuresOf(system, primary, effort),
     verdict: verdictOf(system, effort),
   };
 }

@@ -31,7 +31,7 @@ export const syncUs = 50;
 /** The one-way latency between a client and any node, in the same data center. */
 export const clientUs = 100;
 
-function placeWith(network: NetworkLatency): Personality {
+function personalityFor(network: NetworkLatency): Personality {
   return {
     network: {
       latency: { minUs: 1, meanUs: 0, tailRatio: 0 },
@@ -66,11 +66,11 @@ export function simulateLoad(
     options,
     bug: null,
     nodes: rosterOf(model, options, nodes).nodes,
-    personality: placeWith(network),
+    personality: personalityFor(network),
     run: new LoadRun({ model, options, nodes, profile, plan, seed, observer }),
     prng: createPrng(seed).fork('world'),
     limitMs: plan.warmUp.atMostMs + plan.lastsMs + graceMs,
-    isUnwatched: true,
+    isUnmonitored: true,
   });
   if (failure !== null) throw new Error(`${model.name} failed under load: ${failure.explanation}`);
   return history;

@@ -7,18 +7,18 @@ import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulate
 
 const clients = 16;
 
-/** `known` holds the open-loop latencies, from which the length of the run is estimated. */
+/** `openLoop` holds the open-loop latencies, from which the length of the run is estimated. */
 export function throughputOf(
   system: SimulatedSystem,
   mix: Mix,
-  known: LoadResults,
+  openLoop: LoadResults,
   effort = longEffort,
 ): Capacity {
   const { operations, warmUpMs } = effort.sim.throughput;
-  const meanMs = known.all.service.meanMs ?? 1;
+  const meanMs = openLoop.all.service.meanMs ?? 1;
   const lastsMs = Math.ceil((operations * meanMs) / clients);
   const times = new OperationTimes();
-  const lastsNs = lastsMs * 1e6;
+  const durationNs = lastsMs * 1e6;
   let startNs = Infinity;
   simulateLoad(system, loadOf(mix, { kind: 'closed', clients }, lastsMs, warmUpMs), 'throughput', {
     onMeasured: (what, nowNs) => {
@@ -26,7 +26,7 @@ export function throughputOf(
     },
     onOperation: (operation) => {
       // Operations in flight at the start make up for those still in flight at the end.
-      if (operation.endNs >= startNs && operation.endNs < startNs + lastsNs) times.add(operation);
+      if (operation.endNs >= startNs && operation.endNs < startNs + durationNs) times.add(operation);
     },
   });
   const { count, errors } = times.times();

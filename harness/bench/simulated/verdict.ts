@@ -12,12 +12,12 @@ const timeLimitSeconds = 8;
 export function verdictOf(system: ReferenceSystem, effort = longEffort): BenchVerdict {
   // The search for a violation of an unclaimed level stops at the first one, so it can always afford all seeds.
   return verdictBy(system, (level) =>
-    judged(system, level, (level === null ? effort : longEffort).sim.seeds),
+    checkSeeds(system, level, (level === null ? effort : longEffort).sim.seeds),
   );
 }
 
 /** Stops at the first violation. */
-function judged(
+function checkSeeds(
   { subject, model, workload, config }: ReferenceSystem,
   guarantee: Guarantee | null,
   seeds: number,
@@ -44,15 +44,15 @@ function judged(
     set: Object.entries(subject.options).map(([name, value]) => `${name}=${value}`),
     ...(guarantee !== null && { guarantee }),
   };
-  const open: Trial[] = [];
+  const inconclusive: Trial[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     const trial = runTrial(campaign, seed);
     if (trial.kind !== null)
       return { valid: false, runs: seed, why: trial.explanation, repro: simReproLine(flags, trial) };
-    if (trial.unknown !== null || trial.vacuous) open.push(trial);
+    if (trial.unknown !== null || trial.vacuous) inconclusive.push(trial);
   }
-  const undecided = open.find(({ unknown }) => unknown !== null);
-  if (undecided === undefined && open.length < seeds) return { valid: true, runs: seeds };
-  const why = undecided?.unknown ?? 'in every run, at least one kind of operation never succeeded';
+  const firstUnknown = inconclusive.find(({ unknown }) => unknown !== null);
+  if (firstUnknown === undefined && inconclusive.length < seeds) return { valid: true, runs: seeds };
+  const why = firstUnknown?.unknown ?? 'in every run, at least one kind of operation never succeeded';
   return { valid: 'unknown', runs: seeds, why };
 }

@@ -6,7 +6,7 @@
  */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Distribution } from '../../contract/latency.ts';
-import { drawUs } from '../../latency/draw.ts';
+import { sampleUs } from '../../latency/sample.ts';
 import { Exchange } from './exchange.ts';
 import { Prediction } from './prediction.ts';
 import { type Cluster, Replicas } from './replicas.ts';
@@ -25,9 +25,9 @@ export function predict(system: QuorumSystem, trials: number, prng: Prng): Predi
   const { n, r, w, timestamps, readRepair, client } = system;
   const replicas = new Replicas(system, prng);
   const [query, write, read] = [new Exchange(n), new Exchange(n), new Exchange(n)];
-  const clientUs = (): number => (client === undefined ? 0 : drawUs(client, prng));
+  const clientUs = (): number => (client === undefined ? 0 : sampleUs(client, prng));
   // With synchronous repair, a read returns once w replicas have its value. No replica is assumed to lag.
-  const answers = readRepair === 'sync' ? Math.max(r, w) : r;
+  const responses = readRepair === 'sync' ? Math.max(r, w) : r;
   return new Prediction(trials, () => {
     replicas.change();
     const [writer, reader] = [replicas.coordinator(), replicas.coordinator()];
@@ -42,7 +42,7 @@ export function predict(system: QuorumSystem, trials: number, prng: Prng): Predi
       // The write keeps propagating while the acknowledgement travels to the client and the read travels back.
       visibleUs: visibleUs(write, read, system) - fromWriter - toReader,
       writeUs: clientUs() + queriedUs + replicas.storeUs() + write.untilUs(w) + fromWriter,
-      readUs: toReader + read.untilUs(answers) + clientUs(),
+      readUs: toReader + read.untilUs(responses) + clientUs(),
     };
   });
 }

@@ -10,7 +10,7 @@ import { predict, type QuorumSystem } from './predict.ts';
 const trials = 100_000;
 
 /** The latencies other than the network's. */
-export type Surroundings = Required<Pick<QuorumSystem, 'disk' | 'client'>>;
+export type MachineLatencies = Required<Pick<QuorumSystem, 'disk' | 'client'>>;
 
 export interface PredictedSystem {
   readonly target: Pick<SystemUnderTest, 'isSimulatable'>;
@@ -22,12 +22,12 @@ export interface PredictedSystem {
 /** Null unless the system is the reference quorum store: the prediction models its protocol exactly. */
 export function predictSystem(
   { target, model, network, config }: PredictedSystem,
-  surroundings: Surroundings,
+  machineLatencies: MachineLatencies,
 ): Prediction | null {
   if (model.name !== 'quorum' || target.isSimulatable !== true) return null;
   const { nodes, options } = config;
   const { timestamps, readRepair } = options as Pick<QuorumSystem, 'timestamps' | 'readRepair'>;
-  const system = { nodes, network, timestamps, readRepair, ...surroundings, ...quorumsOf(options) };
+  const system = { nodes, network, timestamps, readRepair, ...machineLatencies, ...quorumsOf(options) };
   // Overlapping quorums are fresh in every trial.
   return predict(system, system.r + system.w > system.n ? 1 : trials, createPrng('prediction'));
 }

@@ -19,12 +19,12 @@ export class Prediction {
   private readonly readUs: Float64Array;
   private readonly writeUs: Float64Array;
 
-  constructor(trials: number, attempt: () => Trial) {
+  constructor(trials: number, runTrial: () => Trial) {
     this.visibleUs = new Float64Array(trials);
     this.readUs = new Float64Array(trials);
     this.writeUs = new Float64Array(trials);
     for (let at = 0; at < trials; at++) {
-      const { visibleUs, readUs, writeUs } = attempt();
+      const { visibleUs, readUs, writeUs } = runTrial();
       this.visibleUs[at] = visibleUs;
       this.readUs[at] = readUs;
       this.writeUs[at] = writeUs;

@@ -2,7 +2,7 @@
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Distribution, Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
-import { drawUs } from '../../latency/draw.ts';
+import { sampleUs } from '../../latency/sample.ts';
 import { legsBetween } from '../../latency/networks.ts';
 import type { Exchange } from './exchange.ts';
 
@@ -34,9 +34,9 @@ export class Replicas {
   /** Moves to another key: picks new replicas, in random order. */
   change(): void {
     const { nodes, prng } = this;
-    for (let place = 0; place < this.cluster.n; place++) {
-      const other = prng.int(place, nodes.length);
-      [nodes[place], nodes[other]] = [nodes[other] ?? 0, nodes[place] ?? 0];
+    for (let index = 0; index < this.cluster.n; index++) {
+      const other = prng.int(index, nodes.length);
+      [nodes[index], nodes[other]] = [nodes[other] ?? 0, nodes[index] ?? 0];
     }
   }
 
@@ -46,20 +46,22 @@ export class Replicas {
   }
 
   /** Sends a message to all replicas. The coordinator's message to itself takes no time. */
-  ask({ thereUs, backUs }: Exchange, coordinator: number, leg: Leg): void {
+  ask({ requestUs, responseUs }: Exchange, coordinator: number, leg: Leg): void {
     const { legs, nodes, prng } = this;
-    for (let replica = 0; replica < thereUs.length; replica++) {
+    for (let replica = 0; replica < requestUs.length; replica++) {
       const node = nodes[replica] ?? 0;
-      const [there, back] = [legs[coordinator]?.[node], legs[node]?.[coordinator]];
-      const isFar = node !== coordinator && there !== undefined && back !== undefined;
-      thereUs[replica] = isFar ? drawUs(there[leg], prng) : 0;
-      backUs[replica] = isFar ? drawUs(back.other, prng) + (leg === 'write' ? this.storeUs() : 0) : 0;
+      const [outbound, inbound] = [legs[coordinator]?.[node], legs[node]?.[coordinator]];
+      const isRemote = node !== coordinator && outbound !== undefined && inbound !== undefined;
+      requestUs[replica] = isRemote ? sampleUs(outbound[leg], prng) : 0;
+      responseUs[replica] = isRemote
+        ? sampleUs(inbound.other, prng) + (leg === 'write' ? this.storeUs() : 0)
+        : 0;
     }
   }
 
   /** The time until a node can acknowledge a write as durable. */
   storeUs(): number {
     const { disk } = this.cluster;
-    return disk === undefined ? 0 : drawUs(disk, this.prng);
+    return disk === undefined ? 0 : sampleUs(disk, this.prng);
   }
 }

@@ -7,7 +7,7 @@
 import type { Staleness } from '../../contract/bench.ts';
 import { accessesOf, initialId, noValue } from '../../checkers/accesses.ts';
 import { clockOf } from '../../checkers/staleness/clock.ts';
-import { measureReads, unjudgedReads } from '../../checkers/staleness/reads.ts';
+import { measureReads, unmatchedReads } from '../../checkers/staleness/reads.ts';
 import { versionsByKey } from '../../checkers/staleness/versions.ts';
 import { noWriter, Writers } from '../../checkers/writers.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -31,7 +31,7 @@ export class VersionsBehind {
     const initial = initialId(history, register, undefined);
     const clock = clockOf(history.events);
     for (const [key, versions] of versionsByKey(accesses, initial)) {
-      this.excluded += unjudgedReads(key, versions);
+      this.excluded += unmatchedReads(key, versions);
       measureReads(key, versions, clock, (read, { lag }) => {
         const writer = writers.firstOf(key.key, seen[read] ?? noValue);
         if (writer !== noWriter && end[writer] === never) this.excluded++;

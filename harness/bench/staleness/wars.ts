@@ -7,7 +7,7 @@
  */
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Distribution, Legs } from '../../contract/latency.ts';
-import { drawUs } from '../../latency/draw.ts';
+import { sampleUs } from '../../latency/sample.ts';
 import { Exchange } from './exchange.ts';
 import { Prediction } from './prediction.ts';
 
@@ -26,15 +26,15 @@ export interface Quorums {
  */
 export function wars(quorums: Quorums, legs: Legs, trials: number, prng: Prng): Prediction {
   const [write, read] = [new Exchange(quorums.n), new Exchange(quorums.n)];
-  const draw = (travelsUs: Float64Array, distribution: Distribution): void => {
-    for (let replica = 0; replica < travelsUs.length; replica++)
-      travelsUs[replica] = drawUs(distribution, prng);
+  const sample = (latenciesUs: Float64Array, distribution: Distribution): void => {
+    for (let replica = 0; replica < latenciesUs.length; replica++)
+      latenciesUs[replica] = sampleUs(distribution, prng);
   };
   return new Prediction(trials, () => {
-    draw(write.thereUs, legs.write);
-    draw(write.backUs, legs.other);
-    draw(read.thereUs, legs.other);
-    draw(read.backUs, legs.other);
+    sample(write.requestUs, legs.write);
+    sample(write.responseUs, legs.other);
+    sample(read.requestUs, legs.other);
+    sample(read.responseUs, legs.other);
     write.arrange();
     read.arrange();
     return {
@@ -52,7 +52,7 @@ export function wars(quorums: Quorums, legs: Legs, trials: number, prng: Prng): 
 export function visibleUs(write: Exchange, read: Exchange, { r, w }: Pick<Quorums, 'r' | 'w'>): number {
   let soonestUs = Infinity;
   for (const replica of read.order.subarray(0, r)) {
-    const afterWriteUs = (write.thereUs[replica] ?? 0) - (read.thereUs[replica] ?? 0);
+    const afterWriteUs = (write.requestUs[replica] ?? 0) - (read.requestUs[replica] ?? 0);
     soonestUs = Math.min(soonestUs, afterWriteUs);
   }
   return soonestUs - write.untilUs(w);

@@ -27,13 +27,13 @@ export function comparisonsOf(subjects: readonly Compared[]): Comparison[] {
   const tested = candidatesOf(subjects).flatMap(([a, b, figure]) => {
     const differencesUs = pairedDifferences(a, b, figure);
     if (differencesUs.length < pairsMin) return [];
-    const middle = median(differencesUs);
+    const medianUs = median(differencesUs);
     const { p, low, high } = signFlips(differencesUs);
     const found = {
-      differenceMs: middle / usPerMs,
+      differenceMs: medianUs / usPerMs,
       // With very skewed differences, the median could lie outside the interval.
-      low: Math.min(low, middle) / usPerMs,
-      high: Math.max(high, middle) / usPerMs,
+      low: Math.min(low, medianUs) / usPerMs,
+      high: Math.max(high, medianUs) / usPerMs,
     };
     return [{ a: a.name, b: b.name, figure, ...found, pairs: differencesUs.length, p }];
   });
@@ -52,8 +52,8 @@ export function comparisonsOf(subjects: readonly Compared[]): Comparison[] {
 function candidatesOf(subjects: readonly Compared[]): readonly Candidate[] {
   const all = subjects.flatMap((a, at) => subjects.slice(at + 1).map((b) => [a, b] as const));
   const withFirst = all.filter(([a]) => a === subjects[0]);
-  const by = (pairs: typeof all, figures: readonly Comparison['figure'][]): Candidate[] =>
-    pairs.flatMap(([a, b]) => figures.map((figure) => [a, b, figure] as const));
+  const by = (pairs: typeof all, metrics: readonly Comparison['figure'][]): Candidate[] =>
+    pairs.flatMap(([a, b]) => metrics.map((figure) => [a, b, figure] as const));
   const choices = [by(all, ['p50', 'p99']), by(all, ['p50']), by(withFirst, ['p50'])];
   return (
     choices.find(({ length }) => length <= comparisonsMax) ?? by(withFirst, ['p50']).slice(0, comparisonsMax)

@@ -8,11 +8,11 @@ export function isotonic(points: readonly { readonly value: number; readonly wei
     let pool = { value, weight, length: 1 };
     for (let last = pools.at(-1); last && last.value >= pool.value; last = pools.at(-1)) {
       pools.pop();
-      const together = last.weight + pool.weight;
+      const totalWeight = last.weight + pool.weight;
       const sum = last.value * last.weight + pool.value * pool.weight;
       pool = {
-        value: together === 0 ? pool.value : sum / together,
-        weight: together,
+        value: totalWeight === 0 ? pool.value : sum / totalWeight,
+        weight: totalWeight,
         length: last.length + pool.length,
       };
     }

@@ -27,13 +27,13 @@ export function percentilesAt<Name extends PercentileName>(
   histogram: LatencyHistogram,
   names: readonly Name[],
 ): Record<Name, number | null> {
-  const at = (name: Name): number | null => carried(histogram, above[name], 1000);
+  const at = (name: Name): number | null => supportedPercentile(histogram, above[name], 1000);
   return Object.fromEntries(names.map((name) => [name, at(name)])) as Record<Name, number | null>;
 }
 
 /** An arbitrary percentile, with up to three decimals. */
 export function percentileAt(histogram: LatencyHistogram, percent: number): number | null {
-  return carried(histogram, Math.round((100 - percent) * 1000), 100_000);
+  return supportedPercentile(histogram, Math.round((100 - percent) * 1000), 100_000);
 }
 
 /** Percentages of the remaining tail, evenly spaced on a logarithmic axis: 0 %, 10 % … 88 %, then 90 % … 98.8 % */
@@ -44,7 +44,7 @@ function curveOf(histogram: LatencyHistogram): Percentiles['curve'] {
   const curve: [number, number][] = [];
   for (let whole = 100; ; whole *= 10) {
     for (const step of steps) {
-      if (!isCarried(histogram, step, whole)) return curve;
+      if (!hasEnoughSamples(histogram, step, whole)) return curve;
       const at = percentile(step, whole);
       curve.push([at, histogram.msAt(at)]);
     }
@@ -53,14 +53,14 @@ function curveOf(histogram: LatencyHistogram): Percentiles['curve'] {
 
 // Uses integers, because 200 · (1 − 0.9) is less than 20 in floating point.
 
-function isCarried({ count }: LatencyHistogram, aboveIt: number, of: number): boolean {
-  return count * aboveIt >= aboveMin * of;
+function hasEnoughSamples({ count }: LatencyHistogram, tail: number, total: number): boolean {
+  return count * tail >= aboveMin * total;
 }
 
-function carried(histogram: LatencyHistogram, aboveIt: number, of: number): number | null {
-  return isCarried(histogram, aboveIt, of) ? histogram.msAt(percentile(aboveIt, of)) : null;
+function supportedPercentile(histogram: LatencyHistogram, tail: number, total: number): number | null {
+  return hasEnoughSamples(histogram, tail, total) ? histogram.msAt(percentile(tail, total)) : null;
 }
 
-function percentile(aboveIt: number, of: number): number {
-  return ((of - aboveIt) * 100) / of;
+function percentile(tail: number, total: number): number {
+  return ((total - tail) * 100) / total;
 }

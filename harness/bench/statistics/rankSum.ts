@@ -22,10 +22,10 @@ export function rankSum(a: readonly number[], b: readonly number[]): number {
     }
   }
   const middle = b.length * (all.length + 1);
-  const far = Math.abs(b.reduce((sum, value) => sum + rankOf(value), 0) - middle);
+  const distance = Math.abs(b.reduce((sum, value) => sum + rankOf(value), 0) - middle);
   const splits = ways[b.length] ?? new Float64Array();
   const outside = splits.reduce(
-    (count, found, sum) => (Math.abs(sum - middle) >= far ? count + found : count),
+    (count, found, sum) => (Math.abs(sum - middle) >= distance ? count + found : count),
     0,
   );
   return outside / splits.reduce((count, found) => count + found, 0);

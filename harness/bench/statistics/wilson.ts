@@ -4,11 +4,12 @@ export function wilson(successes: number, trials: number): { readonly low: numbe
   const z = 1.959963984540054;
   const square = z * z;
   const share = successes / trials;
-  const shrunk = 1 + square / trials;
-  const middle = (share + square / (2 * trials)) / shrunk;
-  const half = (z * Math.sqrt((share * (1 - share)) / trials + square / (4 * trials * trials))) / shrunk;
+  const denominator = 1 + square / trials;
+  const middle = (share + square / (2 * trials)) / denominator;
+  const halfWidth =
+    (z * Math.sqrt((share * (1 - share)) / trials + square / (4 * trials * trials))) / denominator;
   return {
-    low: successes === 0 ? 0 : Math.max(0, middle - half),
-    high: successes === trials ? 1 : Math.min(1, middle + half),
+    low: successes === 0 ? 0 : Math.max(0, middle - halfWidth),
+    high: successes === trials ? 1 : Math.min(1, middle + halfWidth),
   };
 }

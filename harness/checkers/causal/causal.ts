@@ -8,7 +8,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { groupBy } from '../graph/groups.ts';
-import { budgetUsedUp, checkReadsFrom } from '../undecided.ts';
+import { budgetUsedUp, checkReadsFrom } from '../conclude.ts';
 import { readsFromOf, type ReadsFrom } from '../readsFrom.ts';
 import { causalDependencies, pramDependencies } from './dependencies.ts';
 import {
@@ -75,8 +75,8 @@ function causalAnomalies(
       : sharedFindingsOf(readsFrom, budget);
   if (!findings) return budgetUsedUp;
   if (findings.isCyclic) return explainCyclicOrder(findings);
-  const wrong = [...explainInitialReads(findings), ...explainOverwritten(findings)];
-  if (wrong.length > 0 || level === 'cc') return byLastEvent(wrong);
+  const violations = [...explainInitialReads(findings), ...explainOverwritten(findings)];
+  if (violations.length > 0 || level === 'cc') return byLastEvent(violations);
   return level === 'ccv' ? convergenceAnomalies(findings) : memoryAnomalies(findings, budget);
 }
 

@@ -28,9 +28,9 @@ const widthMin = 16;
 
 /** Splits the sessions into blocks whose clocks are computed together. Only sessions that write need a column. */
 export function blocksOf(readsFrom: ReadsFrom, width: number = widthFor(readsFrom)): Int32Array[] {
-  const writing = writingSessions(readsFrom);
+  const writers = writingSessions(readsFrom);
   const blocks: Int32Array[] = [];
-  for (let at = 0; at < writing.length; at += width) blocks.push(writing.subarray(at, at + width));
+  for (let at = 0; at < writers.length; at += width) blocks.push(writers.subarray(at, at + width));
   return blocks;
 }
 
@@ -68,8 +68,8 @@ export function clocksOf(
   const column = new Int32Array(readsFrom.sessionCount).fill(none);
   for (let at = 0; at < width; at++) column[sessions[at] ?? 0] = at;
   // Nothing before the first operation of these sessions can depend on them.
-  const isOfBlock = (id: number): boolean => column[readsFrom.session[id] ?? 0] !== none;
-  for (let from = Math.max(0, sequence.findIndex(isOfBlock)); from < sequence.length; from += stepsPerSpend) {
+  const isInBlock = (id: number): boolean => column[readsFrom.session[id] ?? 0] !== none;
+  for (let from = Math.max(0, sequence.findIndex(isInBlock)); from < sequence.length; from += stepsPerSpend) {
     fillRows(readsFrom, sequence.subarray(from, from + stepsPerSpend), column, width, known);
     if (!budget.spend(stepsPerSpend)) return undefined;
   }

@@ -44,8 +44,8 @@ export function explainOverwritten({ readsFrom, readers, overwritten }: Findings
     const read = overwritten.because.at(edge) ?? 0;
     const explainer = new Explainer(readsFrom);
     const overwriting = operationsOnPath(earlier, shortestPath(graph, earlier, later) ?? [], later);
-    const knowing = operationsOnPath(later, shortestPath(graph, later, read) ?? [], read);
-    const explanation = `${explainer.chain([...overwriting, ...knowing])}, although ${explainer.value(later)} had overwritten it`;
+    const toRead = operationsOnPath(later, shortestPath(graph, later, read) ?? [], read);
+    const explanation = `${explainer.chain([...overwriting, ...toRead])}, although ${explainer.value(later)} had overwritten it`;
     return explainer.anomaly('WriteCORead', explanation, read);
   });
 }
@@ -83,18 +83,18 @@ function conflictSentence(
   return `${explainer.chain(operationsOnPath(from, path, read))}, so ${explainer.assignment(from)} precedes ${explainer.assignment(to)}`;
 }
 
-/** Splits a cycle at the hops that satisfy `isMeant`. Returns each such hop with the path that leads to it. */
+/** Splits a cycle at the hops that satisfy `isSplit`. Returns each such hop with the path that leads to it. */
 export function partsBetween(
   cycle: Path,
-  isMeant: (hop: Hop) => boolean,
+  isSplit: (hop: Hop) => boolean,
 ): { readonly hop: Hop; readonly start: number; readonly path: Path }[] {
-  const first = cycle.findIndex(isMeant);
-  const turned = [...cycle.slice(first + 1), ...cycle.slice(0, first + 1)];
+  const first = cycle.findIndex(isSplit);
+  const rotated = [...cycle.slice(first + 1), ...cycle.slice(0, first + 1)];
   const parts: { hop: Hop; start: number; path: Path }[] = [];
   let start = cycle[first]?.to ?? none;
   let path: Hop[] = [];
-  for (const hop of turned) {
-    if (!isMeant(hop)) path.push(hop);
+  for (const hop of rotated) {
+    if (!isSplit(hop)) path.push(hop);
     else {
       parts.push({ hop, start, path });
       start = hop.to;
@@ -120,32 +120,32 @@ function cycleOfSessions(readsFrom: ReadsFrom, { reached }: Order, edges: Edges 
   let at = 0;
   while (at < sessionCount && (reached[at] ?? 0) === (sessionStart[at + 1] ?? 0)) at++;
   if (at === sessionCount) return [];
-  const awaited = edges && unreachedEdges(readsFrom, reached, edges);
+  const blockingEdges = edges && unreachedEdges(readsFrom, reached, edges);
   const hops: Hop[] = [];
-  const place = new Map<number, number>();
-  while (!place.has(at)) {
-    place.set(at, hops.length);
+  const hopIndex = new Map<number, number>();
+  while (!hopIndex.has(at)) {
+    hopIndex.set(at, hops.length);
     const id = reached[at] ?? 0;
     const source = readsFrom.from[id] ?? none;
     const isSourceMissing = source >= 0 && source >= (reached[session[source] ?? 0] ?? 0);
-    const edge = isSourceMissing ? none : (awaited?.get(id) ?? none);
+    const edge = isSourceMissing ? none : (blockingEdges?.get(id) ?? none);
     const from = isSourceMissing ? source : (edges?.before.at(edge) ?? source);
     hops.push({ from, to: id, edge });
     at = session[from] ?? 0;
   }
-  return hops.slice(place.get(at));
+  return hops.slice(hopIndex.get(at));
 }
 
 /** Maps the first unordered operation of each session to an incoming edge from another unordered operation. */
 function unreachedEdges({ session }: ReadsFrom, reached: Int32Array, edges: Edges): Map<number, number> {
-  const awaited = new Map<number, number>();
+  const blockingEdges = new Map<number, number>();
   for (let edge = 0; edge < edges.length; edge++) {
     const before = edges.before.at(edge) ?? 0;
     const after = edges.after.at(edge) ?? 0;
     if (after === reached[session[after] ?? 0] && before >= (reached[session[before] ?? 0] ?? 0))
-      awaited.set(after, edge);
+      blockingEdges.set(after, edge);
   }
-  return awaited;
+  return blockingEdges;
 }
 
 /** The first `explainedMax` edges, with at most one per read. */

@@ -47,8 +47,10 @@ export function explainView({ readsFrom, readers, view, countsOthersReads }: Vie
   const paths = parts.map(
     ({ hop, start, path }) => `but ${explainer.chain(operationsOnPath(start, path, hop.from))}`,
   );
-  const whose = `no order of these writes explains what process ${explainer.process(edges.because.at(0) ?? 0)} read`;
-  return [explainer.anomaly('CyclicHB', `${[...steps, ...paths].join('; ')}: ${whose}`, contradiction.write)];
+  const conclusion = `no order of these writes explains what process ${explainer.process(edges.because.at(0) ?? 0)} read`;
+  return [
+    explainer.anomaly('CyclicHB', `${[...steps, ...paths].join('; ')}: ${conclusion}`, contradiction.write),
+  ];
 }
 
 /** The shortest cycle through an edge into `write`. */
@@ -76,17 +78,17 @@ function stepsFor(graph: CausalGraph, explainer: Explainer, path: Path): string[
     const from = graph.edges?.before.at(edge) ?? 0;
     const read = graph.edges?.because.at(edge) ?? 0;
     // An edge is derived only from earlier edges.
-    const knowing = shortestPath({ ...graph, edgesMax: edge }, from, read) ?? [];
-    needed.set(edge, knowing);
-    open.push(...edgesIn(knowing));
+    const premises = shortestPath({ ...graph, edgesMax: edge }, from, read) ?? [];
+    needed.set(edge, premises);
+    open.push(...edgesIn(premises));
   }
   return [...needed]
     .sort(([a], [b]) => a - b)
-    .map(([edge, knowing]) => {
+    .map(([edge, premises]) => {
       const from = graph.edges?.before.at(edge) ?? 0;
       const to = graph.edges?.after.at(edge) ?? 0;
       const read = graph.edges?.because.at(edge) ?? 0;
-      return `${pathSentence(explainer, from, knowing, read)}, so it saw ${explainer.assignment(from)} before ${explainer.assignment(to)}`;
+      return `${pathSentence(explainer, from, premises, read)}, so it saw ${explainer.assignment(from)} before ${explainer.assignment(to)}`;
     });
 }
 

@@ -72,9 +72,9 @@ export class Explainer {
   }
 
   /** Creates an anomaly from the operations mentioned so far. */
-  anomaly(kind: string, explanation: string, about: number = none): Anomaly {
+  anomaly(kind: string, explanation: string, subject: number = none): Anomaly {
     const { history, row } = this.readsFrom;
-    return anomalyOfRows(history, kind, [...this.rows], explanation, row[about] ?? none);
+    return anomalyOfRows(history, kind, [...this.rows], explanation, row[subject] ?? none);
   }
 
   private operation(id: number): Operation {

@@ -18,9 +18,9 @@ import { blocksOf, clocksOf, type Clocks } from './clocks.ts';
 import { Edges } from '../graph/edges.ts';
 import { KeyWrites } from './keyWrites.ts';
 import { orderOf, type Order } from './order.ts';
-import { OverwritingSearch, type Overwriting } from './overwritten.ts';
+import { ConflictSearch, type WriteConflicts } from './overwritten.ts';
 
-export interface Findings extends Overwriting {
+export interface Findings extends WriteConflicts {
   readonly readsFrom: ReadsFrom;
   /** The readers of each write. */
   readonly readers: Groups;
@@ -38,14 +38,14 @@ export interface Findings extends Overwriting {
 }
 
 /** Caches the findings of each history, without clocks, because several levels need them. */
-const found = new WeakMap<ReadsFrom, Findings>();
+const cache = new WeakMap<ReadsFrom, Findings>();
 
 /** A cached `findingsOf`. Cached results have no clocks. */
 export function sharedFindingsOf(readsFrom: ReadsFrom, budget: Budget): Findings | undefined {
-  const known = found.get(readsFrom);
-  if (known) return known;
+  const cached = cache.get(readsFrom);
+  if (cached) return cached;
   const findings = findingsOf(readsFrom, budget);
-  if (findings) found.set(readsFrom, { ...findings, clocks: undefined });
+  if (findings) cache.set(readsFrom, { ...findings, clocks: undefined });
   return findings;
 }
 
@@ -58,7 +58,7 @@ export function findingsOf(readsFrom: ReadsFrom, budget: Budget, width?: number)
   if (!order) return undefined;
   const readers = groupBy(readsFrom.from, readsFrom.length);
   const keyWrites = new KeyWrites(readsFrom);
-  const search = new OverwritingSearch(readsFrom, keyWrites, readers);
+  const search = new ConflictSearch(readsFrom, keyWrites, readers);
   const blocks = blocksOf(readsFrom, width);
   let clocks: Clocks | undefined;
   for (const sessions of blocks) {
@@ -68,15 +68,15 @@ export function findingsOf(readsFrom: ReadsFrom, budget: Budget, width?: number)
   const { conflicts, initial } = search;
   const conflictOrder = conflicts.length === 0 ? order : orderOf(readsFrom, conflicts, budget);
   if (!conflictOrder) return undefined;
-  const whole = blocks.length <= 1 ? clocks : undefined;
+  const allClocks = blocks.length <= 1 ? clocks : undefined;
   const isConvergent = conflictOrder.sequence.length === readsFrom.length;
   const overwritten = isConvergent
     ? new Edges()
-    : overwrittenAmong(readsFrom, { conflicts, conflictOrder, order, blocks, clocks: whole }, budget);
+    : overwrittenAmong(readsFrom, { conflicts, conflictOrder, order, blocks, clocks: allClocks }, budget);
   if (!overwritten) return undefined;
   const isCyclic = order.sequence.length < readsFrom.length;
   const orders = { order, isCyclic, conflictOrder, isConvergent };
-  return { readsFrom, readers, keyWrites, ...orders, conflicts, initial, overwritten, clocks: whole };
+  return { readsFrom, readers, keyWrites, ...orders, conflicts, initial, overwritten, clocks: allClocks };
 }
 
 interface Suspects {

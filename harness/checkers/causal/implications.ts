@@ -118,12 +118,13 @@ export class Implications {
     let at = 0;
     for (let column = 0; column < width; column++) {
       this.first[column] = at;
-      for (; at < this.writes.length && this.isOf(at, columns[column] ?? 0); at++) this.joinAt(at, column);
+      for (; at < this.writes.length && this.isInSession(at, columns[column] ?? 0); at++)
+        this.joinAt(at, column);
       this.end[column] = at;
     }
   }
 
-  private isOf(at: number, session: number): boolean {
+  private isInSession(at: number, session: number): boolean {
     return this.session[this.writes[at] ?? 0] === session;
   }
 

@@ -23,17 +23,17 @@ export interface Order {
 
 /** Sorts all operations that can be ordered. Returns undefined if the budget runs out. O(operations + edges). */
 export function orderOf(readsFrom: ReadsFrom, edges: Edges | undefined, budget: Budget): Order | undefined {
-  const ordering = new Ordering(readsFrom, edges);
+  const sort = new TopologicalSort(readsFrom, edges);
   const { byStart, session } = readsFrom;
   for (let at = 0; at < byStart.length; at++) {
     const id = byStart[at] ?? 0;
-    ordering.advance(session[id] ?? 0, at);
+    sort.advance(session[id] ?? 0, at);
     if (at % stepsPerSpend === 0 && !budget.spend(stepsPerSpend)) return undefined;
   }
-  return { sequence: ordering.sequence.subarray(0, ordering.length), reached: ordering.reached };
+  return { sequence: sort.sequence.subarray(0, sort.length), reached: sort.reached };
 }
 
-class Ordering {
+class TopologicalSort {
   length = 0;
   readonly sequence: Int32Array;
   readonly reached: Int32Array;

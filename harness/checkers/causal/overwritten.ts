@@ -12,14 +12,14 @@ import { Edges } from '../graph/edges.ts';
 import type { KeyWrites } from './keyWrites.ts';
 import { stepsPerSpend } from './order.ts';
 
-export interface Overwriting {
+export interface WriteConflicts {
   /** Edges from w2 to w1, labelled with the read. Edges that the clocks already imply are omitted. */
   readonly conflicts: Edges;
   /** Self-loops on writes, each labelled with a read of the initial value that depends on the write. */
   readonly initial: Edges;
 }
 
-export class OverwritingSearch implements Overwriting {
+export class ConflictSearch implements WriteConflicts {
   readonly conflicts = new Edges();
   readonly initial = new Edges();
   private readonly readsFrom: ReadsFrom;

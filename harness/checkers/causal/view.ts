@@ -112,15 +112,15 @@ class Saturation {
       }
       for (let at = 0; at < this.reads.length && !this.contradiction; at++) {
         if (!budget.spend(1 + (this.width >>> 3))) return false;
-        this.see(at);
-        if (!this.contradiction) this.require(at);
+        this.computeSeen(at);
+        if (!this.contradiction) this.orderSeenWrites(at);
       }
     } while (this.hasChanged && !this.contradiction);
     return true;
   }
 
   /** Computes what a read has seen: the previous read's row, its own dependencies, and their implications. */
-  private see(at: number): void {
+  private computeSeen(at: number): void {
     const { width } = this;
     const id = this.reads[at] ?? 0;
     const row = this.seen.subarray(at * width, (at + 1) * width);
@@ -140,12 +140,12 @@ class Saturation {
   }
 
   /** Orders every other write of the key that a read has seen before the write that it read from. */
-  private require(at: number): void {
+  private orderSeenWrites(at: number): void {
     const { readsFrom, keyWrites } = this.input;
     const id = this.reads[at] ?? 0;
     const write = readsFrom.from[id] ?? none;
     const key = readsFrom.key[id] ?? 0;
-    if (write !== fromInitial) this.gatherPast(write);
+    if (write !== fromInitial) this.loadPast(write);
     else this.past.fill(0);
     let before = write === fromInitial ? undefined : this.implications.of(write);
     for (let column = 0; column < this.width; column++) {
@@ -166,15 +166,15 @@ class Saturation {
   }
 
   private imply(earlier: number, later: number): void {
-    this.gatherPast(earlier);
+    this.loadPast(earlier);
     this.implications.add(later, this.past);
     // Restore `past`, which the caller expects to hold the dependencies of `later`.
-    this.gatherPast(later);
+    this.loadPast(later);
     this.hasChanged = true;
   }
 
   /** Fills `past` with a write and its dependencies. */
-  private gatherPast(write: number): void {
+  private loadPast(write: number): void {
     const { readsFrom, dependencies, columnOf } = this.input;
     this.past.fill(0);
     if (readsFrom.session[write] !== this.session) {

@@ -30,8 +30,8 @@ export function arrayOf(numbers: readonly number[]): Int32Array<ArrayBuffer> {
 }
 
 /** Copies the numbers into a new array of the given length, padded with zeros. */
-export function lengthened(numbers: Int32Array, length: number): Int32Array<ArrayBuffer> {
-  const longer = zeros(length);
-  longer.set(numbers.length > length ? numbers.subarray(0, length) : numbers);
-  return longer;
+export function resized(numbers: Int32Array, length: number): Int32Array<ArrayBuffer> {
+  const copy = zeros(length);
+  copy.set(numbers.length > length ? numbers.subarray(0, length) : numbers);
+  return copy;
 }

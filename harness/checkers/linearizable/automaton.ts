@@ -8,8 +8,8 @@ import type { Names, Values } from '../../history/columns/interner.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
 import { CodeTable } from './codeTable.ts';
 import { PairMap } from './pairMap.ts';
-import { SpecFault } from './specFault.ts';
-import { lengthened, zeros } from '../graph/arrays.ts';
+import { SpecError } from './specError.ts';
+import { resized, zeros } from '../graph/arrays.ts';
 
 /** Returned instead of a state when the operation cannot produce its output. */
 export const inconsistent = -1;
@@ -68,7 +68,7 @@ export class Automaton {
   private readonly codes = new CodeTable();
   private readonly steps = new PairMap();
   /** Number of codes whose columns are filled in. */
-  private described = 0;
+  private filledCount = 0;
 
   constructor(spec: SequentialSpec, tables: Tables, allowance: MemoryAllowance, initial: Json | undefined) {
     this.spec = spec;
@@ -78,7 +78,7 @@ export class Automaton {
     try {
       this.initial = this.numberOf(initial === undefined ? spec.init() : spec.init(initial));
     } catch (error) {
-      throw new SpecFault(spec, undefined, error);
+      throw new SpecError(spec, undefined, error);
     }
   }
 
@@ -94,7 +94,7 @@ export class Automaton {
   codeOf(f: number, input: number, output: number): number {
     const code = this.codes.numberOf(f, input, output);
     if (code === this.needs.length) this.grow();
-    if (code === this.described) this.describeNext();
+    if (code === this.filledCount) this.fillNextCode();
     return code;
   }
 
@@ -124,7 +124,7 @@ export class Automaton {
     const known = this.paths[state];
     if (known !== undefined) return known;
     const path = this.spec.pathOf?.(this.states[state]) ?? '';
-    this.take(path.length);
+    this.charge(path.length);
     this.paths[state] = path;
     return path;
   }
@@ -145,7 +145,7 @@ export class Automaton {
   }
 
   /** The code of the same operation with an unknown output. */
-  forgetting(code: number): number {
+  withUnknownOutput(code: number): number {
     return this.codeOf(this.codes.first(code), this.codes.second(code), unknownOutput);
   }
 
@@ -155,7 +155,7 @@ export class Automaton {
     const { input, output } = this.operation(code);
     const next = this.computeStep(state, input, output);
     this.steps.add(state, code, next);
-    this.take(wordsPerStep);
+    this.charge(wordsPerStep);
     return next;
   }
 
@@ -164,28 +164,28 @@ export class Automaton {
       const after = this.spec.step(this.states[state], input, output);
       return after === 'inconsistent' ? inconsistent : this.numberOf(after);
     } catch (error) {
-      throw new SpecFault(this.spec, input, error);
+      throw new SpecError(this.spec, input, error);
     }
   }
 
-  private describeNext(): void {
-    const code = this.described++;
+  private fillNextCode(): void {
+    const code = this.filledCount++;
     const { input, output } = this.operation(code);
     this.needs[code] = none;
     this.avoids[code] = none;
     this.leaves[code] = grown;
-    this.take(wordsPerCode);
+    this.charge(wordsPerCode);
     const isObserver = this.spec.observers.includes(input.f);
     this.observes[code] = isObserver ? 1 : 0;
     if (!this.spec.footprint) return;
     try {
-      const print = this.spec.footprint(input, output);
-      if ('needs' in print) this.needs[code] = this.numberOf(print.needs);
-      if ('avoids' in print) this.avoids[code] = this.numberOf(print.avoids);
-      if ('leaves' in print) this.leaves[code] = this.numberOf(print.leaves);
-      else if (!print.grows) this.leaves[code] = unchanged;
+      const footprint = this.spec.footprint(input, output);
+      if ('needs' in footprint) this.needs[code] = this.numberOf(footprint.needs);
+      if ('avoids' in footprint) this.avoids[code] = this.numberOf(footprint.avoids);
+      if ('leaves' in footprint) this.leaves[code] = this.numberOf(footprint.leaves);
+      else if (!footprint.grows) this.leaves[code] = unchanged;
     } catch (error) {
-      throw new SpecFault(this.spec, input, error);
+      throw new SpecError(this.spec, input, error);
     }
     this.grows ||= this.leaves[code] === grown;
     this.observes[code] = isObserver || this.leaves[code] === unchanged ? 1 : 0;
@@ -193,15 +193,15 @@ export class Automaton {
 
   private grow(): void {
     const length = 2 * this.needs.length;
-    this.needs = lengthened(this.needs, length);
-    this.avoids = lengthened(this.avoids, length);
-    this.leaves = lengthened(this.leaves, length);
+    this.needs = resized(this.needs, length);
+    this.avoids = resized(this.avoids, length);
+    this.leaves = resized(this.leaves, length);
     const observes = new Uint8Array(length);
     observes.set(this.observes);
     this.observes = observes;
   }
 
-  private take(words: number): void {
+  private charge(words: number): void {
     this.words += words;
     this.allowance.wordsLeft -= words;
   }
@@ -212,7 +212,7 @@ export class Automaton {
     const known = this.stateOfName.get(name);
     if (known !== undefined) return known;
     this.stateOfName.set(name, this.states.length);
-    this.take(wordsPerState + name.length);
+    this.charge(wordsPerState + name.length);
     this.names.push(name);
     return this.states.push(state) - 1;
   }

@@ -1,5 +1,5 @@
 /** Numbers integer triples from 0 in insertion order. Uses open addressing with a load factor of at most 1/2. */
-import { lengthened, zeros } from '../graph/arrays.ts';
+import { resized, zeros } from '../graph/arrays.ts';
 
 export class CodeTable {
   size = 0;
@@ -34,7 +34,7 @@ export class CodeTable {
 
   private add(slot: number, first: number, second: number, third: number): number {
     const number = this.size++;
-    if (3 * number === this.triples.length) this.triples = lengthened(this.triples, 6 * number);
+    if (3 * number === this.triples.length) this.triples = resized(this.triples, 6 * number);
     this.triples[3 * number] = first;
     this.triples[3 * number + 1] = second;
     this.triples[3 * number + 2] = third;

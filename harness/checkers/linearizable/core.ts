@@ -43,17 +43,17 @@ const keptGrowth = 4;
 export function coreOf(automaton: Automaton, problem: Problem, blocked: number, effort: Effort): number[] {
   if (effort.isCutShort) return [blocked];
   const cut = cutAfter(problem, problem.end[blocked] as number);
-  const relaxing = new Relaxing(automaton, cut, blocked, effort);
-  const others = Array.from({ length: relaxing.problem.length }, (_, place) => place).filter(
+  const relaxer = new Relaxer(automaton, cut, blocked, effort);
+  const others = Array.from({ length: relaxer.problem.length }, (_, place) => place).filter(
     (place) => place !== blocked,
   );
-  const last = relaxing.lastOf(others);
+  const last = relaxer.lastOf(others);
   if (!last) return [blocked];
   let kept = last;
   for (let size = Math.ceil(kept.length / 2); size >= 1; size = nextSize(size)) {
-    for (let from = 0; from < kept.length && relaxing.nodesLeft > 0;) {
+    for (let from = 0; from < kept.length && relaxer.nodesLeft > 0;) {
       const without = [...kept.slice(0, from), ...kept.slice(from + size)];
-      if (relaxing.isViolated(without)) kept = without;
+      if (relaxer.isViolated(without)) kept = without;
       else from += size;
     }
   }
@@ -63,7 +63,7 @@ export function coreOf(automaton: Automaton, problem: Problem, blocked: number, 
 const nextSize = (size: number): number => (size === 1 ? 0 : Math.ceil(size / 2));
 
 /** Checks variants of a problem in which all but some operations are relaxed. */
-class Relaxing {
+class Relaxer {
   readonly problem: Problem;
   nodesLeft: number;
   private readonly automaton: Automaton;
@@ -114,10 +114,10 @@ class Relaxing {
     let count = 0;
     for (let place = 0; place < length; place++) {
       const isKept = this.isKept[place] === 1;
-      const own = code[place] as number;
-      if (!isKept && this.automaton.isObserver(own)) continue;
+      const opCode = code[place] as number;
+      if (!isKept && this.automaton.isObserver(opCode)) continue;
       rows[count] = row[place] as number;
-      codes[count] = isKept ? own : this.automaton.forgetting(own);
+      codes[count] = isKept ? opCode : this.automaton.withUnknownOutput(opCode);
       starts[count] = start[place] as number;
       ends[count++] = isKept ? (end[place] as number) : never;
     }

@@ -9,7 +9,7 @@ import { failOutcome, okOutcome, openOutcome, type Operations } from '../../hist
 import type { Effort } from './effort.ts';
 import type { Decision, Part, SpecialCase } from './fast/specialCase.ts';
 
-export type Refused = Extract<Decision, { readonly valid: false }>;
+export type Refuted = Extract<Decision, { readonly valid: false }>;
 
 /** Total rows to process, about one second's work. Beyond this limit, a later violation may be reported. */
 const rowsMax = 4_000_000;
@@ -20,35 +20,40 @@ const nodesFor = (rows: number): number => Math.ceil(rows / 4);
  * Returns the special case's proof for the shortest prefix that it rejects. Falls back to `refusal`, its proof for
  * the whole history, if the effort runs out.
  */
-export function earliestRefusal(special: SpecialCase, part: Part, refusal: Refused, effort: Effort): Refused {
-  if (!effort.spend(nodesFor(part.rows.length))) return refusal;
-  const beside = rowsBeside(part);
-  const own = { ...part, history: part.history.restrictedTo(beside) };
-  const earliest = refusedFirst(special, own, effort);
-  if (!earliest) return refusal;
+export function earliestRefutation(
+  special: SpecialCase,
+  part: Part,
+  fallback: Refuted,
+  effort: Effort,
+): Refuted {
+  if (!effort.spend(nodesFor(part.rows.length))) return fallback;
+  const keyRows = rowsOfKey(part);
+  const keyPart = { ...part, history: part.history.restrictedTo(keyRows) };
+  const earliest = firstRefutedPrefix(special, keyPart, effort);
+  if (!earliest) return fallback;
   // Later operations add nothing to the proof, but can improve the message, e.g. "not written until later".
-  const whole = special.decide(partAt(own, earliest.event));
+  const whole = special.decide(partAt(keyPart, earliest.event));
   const { rows, sentence } = whole?.valid === false ? whole : earliest.refusal;
-  return { valid: false, rows: rows.map((row) => beside[row] ?? 0), sentence };
+  return { valid: false, rows: rows.map((row) => keyRows[row] ?? 0), sentence };
 }
 
 /** Binary search over completions. Returns undefined if no rejected prefix is found within the limits. */
-function refusedFirst(
+function firstRefutedPrefix(
   special: SpecialCase,
   part: Part,
   effort: Effort,
-): { readonly event: number; readonly refusal: Refused } | undefined {
+): { readonly event: number; readonly refusal: Refuted } | undefined {
   const ends = completionsOf(part.history.operations);
-  let earliest: ReturnType<typeof refusedFirst>;
+  let earliest: ReturnType<typeof firstRefutedPrefix>;
   let rowsLeft = rowsMax;
   // Invariant: prefixes that end at completion `high` or later are rejected, and those before `low` were not.
   for (let low = 0, high = ends.length; low < high && rowsLeft > 0;) {
     const middle = (low + high) >>> 1;
     const event = ends[middle] ?? 0;
-    const begun = partAt({ ...part, history: begunBy(part.history, event) }, event);
-    if (!effort.spend(nodesFor(begun.rows.length))) break;
-    const decision = special.decide(begun);
-    rowsLeft -= begun.history.operations.length;
+    const prefix = partAt({ ...part, history: startedBy(part.history, event) }, event);
+    if (!effort.spend(nodesFor(prefix.rows.length))) break;
+    const decision = special.decide(prefix);
+    rowsLeft -= prefix.history.operations.length;
     if (decision?.valid === false) {
       earliest = { event, refusal: decision };
       high = middle;
@@ -58,12 +63,12 @@ function refusedFirst(
 }
 
 /** All rows with the part's key, including failed operations, which a proof may mention. */
-function rowsBeside({ history: { operations }, spec, rows }: Part): Int32Array {
+function rowsOfKey({ history: { operations }, spec, rows }: Part): Int32Array {
   const key = operations.key[rows[0] ?? 0];
-  const beside: number[] = [];
+  const keyRows: number[] = [];
   for (let row = 0; row < operations.length; row++)
-    if (!spec.byKey || operations.key[row] === key) beside.push(row);
-  return Int32Array.from(beside);
+    if (!spec.byKey || operations.key[row] === key) keyRows.push(row);
+  return Int32Array.from(keyRows);
 }
 
 function completionsOf({ length, outcome, end }: Operations): Int32Array {
@@ -73,7 +78,7 @@ function completionsOf({ length, outcome, end }: Operations): Int32Array {
   return ends.subarray(0, count).sort();
 }
 
-function begunBy(history: History, event: number): History {
+function startedBy(history: History, event: number): History {
   const { start, length } = history.operations;
   const rows = new Int32Array(length);
   let count = 0;
@@ -87,7 +92,7 @@ function begunBy(history: History, event: number): History {
  */
 function partAt(part: Part, event: number): Part {
   const { spec } = part;
-  const answered = part.history.operations.output;
+  const finalOutput = part.history.operations.output;
   const history = part.history.at(event);
   const { length, outcome, f } = history.operations;
   const observes = Array.from({ length: history.events.fNames.size }, (_, id) =>
@@ -97,9 +102,9 @@ function partAt(part: Part, event: number): Part {
   const rows = new Int32Array(length);
   let count = 0;
   for (let row = 0; row < length; row++) {
-    const own = f[row] ?? 0;
+    const fId = f[row] ?? 0;
     if (outcome[row] === failOutcome) continue;
-    if (outcome[row] === openOutcome && (observes[own] || (own === cas && answered[row] === falseId)))
+    if (outcome[row] === openOutcome && (observes[fId] || (fId === cas && finalOutput[row] === falseId)))
       continue;
     rows[count++] = row;
   }

@@ -9,9 +9,9 @@ import type { Budget } from '../checker.ts';
 /** Nodes that a full explanation may use even if the budget is exhausted: less than a tenth of a second. */
 const freeNodes = 65_536;
 /** The same for a brief explanation, of which there may be many. */
-const freeNodesInBrief = 4_096;
+const freeNodesBrief = 4_096;
 /** The fraction of the remaining budget that one explanation may use. */
-export const explanationPart = 1 / 8;
+export const explanationShare = 1 / 8;
 
 export class Effort {
   /** Whether the effort ran out, so that some work was skipped. */
@@ -19,9 +19,9 @@ export class Effort {
   private readonly budget: Budget;
   private freeLeft: number;
 
-  constructor(budget: Budget, isInFull: boolean) {
-    this.freeLeft = isInFull ? freeNodes : freeNodesInBrief;
-    this.budget = shareOf(budget, explanationPart);
+  constructor(budget: Budget, isDetailed: boolean) {
+    this.freeLeft = isDetailed ? freeNodes : freeNodesBrief;
+    this.budget = shareOf(budget, explanationShare);
   }
 
   /** Charges `nodes` search nodes. Returns false once the effort is exhausted. */

@@ -14,7 +14,7 @@ import type { Values } from '../../specs/spec.ts';
 import { inconsistent, type Automaton } from './automaton.ts';
 import { coreOf } from './core.ts';
 import type { Effort } from './effort.ts';
-import { describeOutcome, listed, describeWithAnswer } from '../describe.ts';
+import { describeOutcome, listed, describeWithResponse } from '../describe.ts';
 import type { Furthest } from './furthest.ts';
 import type { Order } from './order.ts';
 import type { Problem } from './problem.ts';
@@ -36,7 +36,7 @@ export interface Violation {
   readonly automaton: Automaton;
   readonly furthest: Furthest;
   /** Whether to search for the conflicting operations, which takes a few milliseconds. */
-  readonly isInFull: boolean;
+  readonly isDetailed: boolean;
   readonly effort: Effort;
 }
 
@@ -62,7 +62,7 @@ const prefixMax = 1_000;
 export function explain(violation: Violation): Anomaly {
   const { problem, automaton, furthest, effort } = violation;
   const { blocked } = furthest;
-  const core = violation.isInFull ? coreOf(automaton, problem, blocked, effort) : [blocked];
+  const core = violation.isDetailed ? coreOf(automaton, problem, blocked, effort) : [blocked];
   const reason = reasonByValue(violation, core) ?? reasonByStates(violation, core);
   // If values repeat, the core may contain every write of the value that was read, which is too long to be useful.
   const proof = core.length > listedMax ? [blocked] : core;
@@ -119,9 +119,9 @@ function reasonByValue(violation: Violation, core: readonly number[]): Reason | 
   const isInitial = automaton.nameOf(automaton.initial) === spec.nameOf(spec.init(seen));
   const inTime = writers.filter((place) => startOf(problem, place) < endOf(problem, blocked));
   if (inTime.length === 0 && !isInitial) return neverWritten(violation, seen, writers[0]);
-  const replacing = replacingOf(violation, core, seen, inTime, values);
-  if (replacing === undefined) return undefined;
-  return replaced(violation, replacing, values[problem.code[replacing] as number] ?? {}, seen, inTime);
+  const overwriter = overwriterOf(violation, core, seen, inTime, values);
+  if (overwriter === undefined) return undefined;
+  return overwritten(violation, overwriter, values[problem.code[overwriter] as number] ?? {}, seen, inTime);
 }
 
 const startOf = ({ start }: Problem, place: number): number => start[place] as number;
@@ -160,7 +160,7 @@ function neverWritten(
  * The last operation with a different value that started after all writers of `seen` had completed, and completed
  * before `blocked` started.
  */
-function replacingOf(
+function overwriterOf(
   { problem, furthest }: Violation,
   core: readonly number[],
   seen: Json,
@@ -173,30 +173,30 @@ function replacingOf(
     .filter((place) => startOf(problem, place) > lastWrite)
     .filter((place) => {
       const value = values[problem.code[place] as number];
-      const had = value?.left ?? value?.seen;
-      return had !== undefined && !sameValue(had, seen);
+      const held = value?.left ?? value?.seen;
+      return held !== undefined && !sameValue(held, seen);
     })
     .sort((a, b) => endOf(problem, b) - endOf(problem, a))[0];
 }
 
 /** Explains a stale value: it had been overwritten for good before the operation started. */
-function replaced(
+function overwritten(
   violation: Violation,
-  replacing: number,
+  overwriter: number,
   { seen: saw, left }: Values,
   seen: Json,
   writers: readonly number[],
 ): Reason {
-  const operation = operationAt(violation, replacing);
-  const known = explainKnown(operation, left ?? saw ?? null, left === undefined, blockedOf(violation));
-  const rows = [...writers.slice(-writersMax), replacing].map(
+  const operation = operationAt(violation, overwriter);
+  const known = explainKnown(operation, left ?? saw ?? null, left === undefined, blockedF(violation));
+  const rows = [...writers.slice(-writersMax), overwriter].map(
     (place) => violation.problem.row[place] as number,
   );
-  const isInversion = left === undefined && violation.automaton.spec.observers.includes(blockedOf(violation));
+  const isInversion = left === undefined && violation.automaton.spec.observers.includes(blockedF(violation));
   return { sentence: `${known}, and ${explainNotAgain(seen)}${isInversion ? newOldInversion : ''}`, rows };
 }
 
-function blockedOf(violation: Violation): string {
+function blockedF(violation: Violation): string {
   return operationAt(violation, violation.furthest.blocked).invocation.f;
 }
 
@@ -221,7 +221,7 @@ function reasonByStates(violation: Violation, core: readonly number[]): Reason {
 function describeAll(violation: Violation, places: readonly number[]): string {
   if (places.length > describedMax) return `${places.length} other operations taken together`;
   return listed(
-    places.map((place) => describeWithAnswer(operationAt(violation, place), 'returning')),
+    places.map((place) => describeWithResponse(operationAt(violation, place), 'returning')),
     'and',
   );
 }

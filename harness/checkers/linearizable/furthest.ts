@@ -38,15 +38,15 @@ const nodesForStates = ({ nodes, problem }: Search): number =>
  */
 export function furthestOf(refuted: Search, effort: Effort): Furthest {
   const { automaton, problem, window } = refuted;
-  const number = refuted.hasLeftOut ? soughtAfter(refuted, effort) : refuted.farthest;
-  const before = attempt(automaton, problem, nodesMax, effort, { limit: number, isInTime: true });
+  const number = refuted.hasPruned ? firstUnreachable(refuted, effort) : refuted.farthest;
+  const before = attempt(automaton, problem, nodesMax, effort, { limit: number, inCompletionOrder: true });
   const order =
     before?.status === 'linearizable'
       ? orderOf(before, number)
       : { length: 0, place: new Int32Array(0), state: new Int32Array(0) };
   const around = attempt(automaton, problem, nodesForStates(refuted), effort, {
     limit: number + 1,
-    isHasty: false,
+    prunes: false,
   });
   // An unfinished search has not visited all states.
   const possible = around?.status === 'not-linearizable' ? statesAround(around, number) : new Set<number>();
@@ -58,7 +58,7 @@ export function furthestOf(refuted: Search, effort: Effort): Furthest {
  * cut costs as much as the whole problem. So cuts are tried from the search's farthest point, in doubling strides,
  * until one fails.
  */
-function soughtAfter({ automaton, problem, farthest, window, nodes }: Search, effort: Effort): number {
+function firstUnreachable({ automaton, problem, farthest, window, nodes }: Search, effort: Effort): number {
   // Invariant: the cut before completion `low` is linearizable, and the cut that includes `high` is not.
   let low = farthest;
   let high = window.count - 1;
@@ -71,7 +71,7 @@ function soughtAfter({ automaton, problem, farthest, window, nodes }: Search, ef
     nodesLeft -= cut.nodes;
     if (cut.status !== 'not-linearizable') low = last + 1;
     else {
-      if (!cut.hasLeftOut) return cut.farthest;
+      if (!cut.hasPruned) return cut.farthest;
       low = Math.max(low, cut.farthest);
       high = last;
       stride = 1 / 2;

@@ -12,7 +12,7 @@ import { partitioned } from '../../history/partitioned.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { specialCases } from './fast/index.ts';
 import { registers } from './fast/registers.ts';
 import type { Decision, SpecialCase } from './fast/specialCase.ts';
@@ -84,7 +84,7 @@ class Check {
         continue;
       }
       const rows = parts.rowsOf(part);
-      this.begin(part, rows);
+      this.decidePart(part, rows);
       operations += rows.length;
       if (operations < operationsPerSpend) continue;
       operations = 0;
@@ -95,7 +95,7 @@ class Check {
   }
 
   /** Decides a part with a special case if one applies, and otherwise starts a search. */
-  private begin(part: number, rows: Int32Array): void {
+  private decidePart(part: number, rows: Int32Array): void {
     const { history, spec, initial } = this;
     const data = { history, spec, rows, initial };
     for (const special of specialCases) {
@@ -165,12 +165,12 @@ class Check {
     const { undecided } = this.tasks;
     const [first] = undecided;
     if (!first) return undefined;
-    const keys = undecided.slice(0, namedMax + 1).flatMap(({ part }) => this.keyOf(part) ?? []);
+    const keys = undecided.slice(0, listedMax + 1).flatMap(({ part }) => this.keyOf(part) ?? []);
     if (keys.length === 0) return first.reason;
-    const some = keys.slice(0, namedMax).join(', ') + (keys.length > namedMax ? ' …' : '');
+    const some = keys.slice(0, listedMax).join(', ') + (keys.length > listedMax ? ' …' : '');
     return `${first.reason}; no result for ${counted(undecided.length, 'key')}: ${some}`;
   }
 }
 
 /** Maximum number of unknown keys to list. */
-const namedMax = 5;
+const listedMax = 5;

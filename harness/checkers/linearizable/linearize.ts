@@ -10,13 +10,13 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { atMost } from '../budget.ts';
 import type { Budget } from '../checker.ts';
 import { attempt } from './attempt.ts';
-import { Effort, explanationPart } from './effort.ts';
+import { Effort, explanationShare } from './effort.ts';
 import { furthestOf } from './furthest.ts';
 import { orderOf, type Order } from './order.ts';
 import { partsOf } from './parts.ts';
 import type { Search } from './search.ts';
 import { searchOf } from './searchOf.ts';
-import { SpecFault } from './specFault.ts';
+import { SpecError } from './specError.ts';
 
 /**
  * Limits on search nodes and memory words: a base per key, an amount per operation, and a pool shared by all keys.
@@ -48,7 +48,7 @@ export function linearize(
         ...longestOrder(search, limit(nodeLimits), limit(wordLimits), budget),
       });
     } catch (error) {
-      if (!(error instanceof SpecFault)) throw error;
+      if (!(error instanceof SpecError)) throw error;
     }
   }
   return found;
@@ -68,7 +68,7 @@ function longestOrder(search: Search, nodesMax: number, wordsMax: number, budget
   if (search.status === 'linearizable') return { valid: true, ...described(orderOf(search, window.count)) };
 
   automaton.allowance.wordsLeft = wordsMax;
-  const effort = (): Effort => new Effort(atMost((2 * nodesMax) / explanationPart, budget), false);
+  const effort = (): Effort => new Effort(atMost((2 * nodesMax) / explanationShare, budget), false);
   const isRefuted = search.status === 'not-linearizable';
   if (isRefuted) {
     const { blocked, order, possible } = furthestOf(search, effort());

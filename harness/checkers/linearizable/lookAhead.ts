@@ -21,17 +21,17 @@ const producersMax = 64;
  */
 const easyMin = 4_096;
 const easyPerOperation = 2;
-/** A trial has `looksPerTrial` look-aheads. It pays off if at least one in `looksPerFind` prunes. */
-const looksPerTrial = 1_024;
-const looksPerFind = 16;
+/** A trial has `checksPerTrial` look-aheads. It pays off if at least one in `checksPerPrune` prunes. */
+const checksPerTrial = 1_024;
+const checksPerPrune = 16;
 
 export class LookAhead {
   /** Configurations to skip before the next trial (`wait`), and after an unsuccessful trial (`pause`). */
   private wait: number;
   private pause: number;
   private readonly easy: number;
-  private looks = 0;
-  private finds = 0;
+  private checks = 0;
+  private prunes = 0;
   private readonly automaton: Automaton;
   private readonly window: Window;
   private readonly reach: Reach;
@@ -47,32 +47,32 @@ export class LookAhead {
     this.limit = limit;
     this.easy = Math.max(easyMin, easyPerOperation * window.count);
     this.pause = this.easy;
-    this.wait = reach.isTelling ? 0 : this.easy;
+    this.wait = reach.paysOffEarly ? 0 : this.easy;
   }
 
   /** Whether the configuration is known to be a dead end. Looks ahead only if that has paid off recently. */
-  seesNoHope(number: number, state: number): boolean {
+  shouldPrune(number: number, state: number): boolean {
     if (this.wait > 0) {
       this.wait--;
       return false;
     }
-    const isHopeless = this.isHopeless(number, state);
-    if (isHopeless) this.finds++;
-    if (++this.looks === looksPerTrial) this.finishTrial();
-    return isHopeless;
+    const isDeadEnd = this.isDeadEnd(number, state);
+    if (isDeadEnd) this.prunes++;
+    if (++this.checks === checksPerTrial) this.finishTrial();
+    return isDeadEnd;
   }
 
   private finishTrial(): void {
-    if (this.finds * looksPerFind < this.looks) {
+    if (this.prunes * checksPerPrune < this.checks) {
       this.pause *= 2;
       this.wait = this.pause;
     } else this.pause = this.easy;
-    this.looks = 0;
-    this.finds = 0;
+    this.checks = 0;
+    this.prunes = 0;
   }
 
   /** Whether an upcoming operation needs a state that is no longer obtainable. */
-  private isHopeless(number: number, state: number): boolean {
+  private isDeadEnd(number: number, state: number): boolean {
     const { nextNeeding, targets } = this.reach;
     const { code } = this.window;
     let needing = nextNeeding[number] as number;
@@ -84,29 +84,29 @@ export class LookAhead {
       if (this.hasTakenEffect(needing, number)) continue;
       seen++;
       const target = this.automaton.needs[code[needing] as number] as number;
-      if (!targets.leadsTo(state, target) && !this.canBeMade(target, needing, number)) return true;
+      if (!targets.leadsTo(state, target) && !this.canProduce(target, needing, number)) return true;
     }
     return false;
   }
 
-  private canBeMade(target: number, needing: number, number: number): boolean {
+  private canProduce(target: number, needing: number, number: number): boolean {
     const { producers } = this.reach;
     const end = this.window.end[needing] as number;
     for (
-      let made = producers.nearest[target] as number;
-      made !== none;
-      made = producers.farther[made] as number
+      let produced = producers.nearest[target] as number;
+      produced !== none;
+      produced = producers.farther[produced] as number
     )
-      if (this.isMadeInTime(made, end, number) || this.isMadeByOpen(made, end)) return true;
+      if (this.isProducedInTime(produced, end, number) || this.isProducedByOpen(produced, end)) return true;
     return false;
   }
 
-  /** Whether a pending mandatory operation that leaves state `made` starts before `end`. */
-  private isMadeInTime(made: number, end: number, number: number): boolean {
+  /** Whether a pending mandatory operation that leaves state `produced` starts before `end`. */
+  private isProducedInTime(produced: number, end: number, number: number): boolean {
     const { numbersAt, numbers } = this.reach.producers;
     const { start } = this.window;
-    const to = numbersAt[made + 1] as number;
-    const from = this.firstFrom(number, numbersAt[made] as number, to);
+    const to = numbersAt[produced + 1] as number;
+    const from = this.firstFrom(number, numbersAt[produced] as number, to);
     for (let at = from; at < to; at++) {
       if (at - from === producersMax) return true;
       const producer = numbers[at] as number;
@@ -115,10 +115,10 @@ export class LookAhead {
     return false;
   }
 
-  private isMadeByOpen(made: number, end: number): boolean {
+  private isProducedByOpen(produced: number, end: number): boolean {
     const { producers, groups } = this.reach;
-    const from = producers.groupsAt[made] as number;
-    const to = producers.groupsAt[made + 1] as number;
+    const from = producers.groupsAt[produced] as number;
+    const to = producers.groupsAt[produced + 1] as number;
     for (let at = from; at < to; at++) {
       if (at - from === producersMax) return true;
       const group = producers.groups[at] as number;

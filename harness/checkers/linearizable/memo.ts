@@ -7,7 +7,7 @@
  *   fewer subsumes the other. A configuration counts as visited if a stored one subsumes it.
  */
 import type { MemoryAllowance } from './automaton.ts';
-import { lengthened, zeros } from '../graph/arrays.ts';
+import { resized, zeros } from '../graph/arrays.ts';
 
 /**
  * Entry layout: the next entry with the same key but different counts (or -1), the hash, the completion number and
@@ -20,7 +20,7 @@ export const stateWord = 3;
 export const maskWord = 4;
 
 /** Returned by `add` for a configuration that was already visited. */
-export const known = -1;
+export const alreadyVisited = -1;
 
 /** Bounds on the initial capacity, which is a power of two. */
 const entriesMin = 32;
@@ -51,7 +51,7 @@ export class Memo {
     allowance.wordsLeft -= this.arena.length + this.table.length;
   }
 
-  /** Adds a configuration, with its mask and counts in `current`. Returns the entry, or `known` if it is subsumed. */
+  /** Adds a configuration, with its mask and counts in `current`. Returns the entry, or `alreadyVisited` if it is subsumed. */
   add(number: number, state: number, current: Int32Array): number {
     const { table } = this;
     const hash = this.hash(number, state, current);
@@ -63,9 +63,9 @@ export class Memo {
       head = table[slot] as number;
     }
     if (head !== -1) {
-      if (this.guards.length === 0) return known;
+      if (this.guards.length === 0) return alreadyVisited;
       for (let entry = head; entry !== -1; entry = this.arena[entry + nextWord] as number)
-        if (this.usesAtMost(entry, current)) return known;
+        if (this.usesAtMost(entry, current)) return alreadyVisited;
     }
     const entry = this.store(head, hash, number, state, current);
     table[slot] = entry;
@@ -116,7 +116,7 @@ export class Memo {
     this.used += this.entryWords;
     if (this.used > this.arena.length) {
       this.allowance.wordsLeft -= this.arena.length;
-      this.arena = lengthened(this.arena, 2 * this.arena.length);
+      this.arena = resized(this.arena, 2 * this.arena.length);
     }
     const { arena } = this;
     arena[entry + nextWord] = next;

@@ -6,7 +6,7 @@
  * it. Subtracting two words with the guard bits set compares all their fields at once.
  */
 import { never } from '../../history/columns/operations.ts';
-import { arrayOf, lengthened, zeros } from '../graph/arrays.ts';
+import { arrayOf, resized, zeros } from '../graph/arrays.ts';
 import type { Problem } from './problem.ts';
 
 export class OpenGroups {
@@ -71,7 +71,7 @@ export class OpenGroups {
   }
 
   private fill(problem: Problem, groupOf: ReadonlyMap<number, number>): void {
-    const next = lengthened(this.startsAt, this.count);
+    const next = resized(this.startsAt, this.count);
     for (let at = 0; at < problem.length; at++) {
       if (problem.end[at] !== never) continue;
       const group = groupOf.get(problem.code[at] as number) ?? -1;

@@ -74,11 +74,11 @@ class Replay {
     const to = flightAt[this.number + 1] as number;
     for (let at = flightAt[this.number] as number; at < to; at++) {
       const operation = inFlight[at] as number;
-      const own = code[operation] as number;
-      if (automaton.observes[own] === 0 || this.hasHappened[operation] === 1) continue;
-      if (automaton.step(this.state, own) !== this.state) continue;
+      const opCode = code[operation] as number;
+      if (automaton.observes[opCode] === 0 || this.hasHappened[operation] === 1) continue;
+      if (automaton.step(this.state, opCode) !== this.state) continue;
       this.hasHappened[operation] = 1;
-      this.append(own, place[operation] as number);
+      this.append(opCode, place[operation] as number);
     }
   }
 

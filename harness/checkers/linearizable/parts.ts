@@ -48,15 +48,15 @@ export function partsOf(history: History, spec: SequentialSpec): Parts {
   const partOf = zeros(keyNames.size + 1).fill(noPart);
   const ofRow = zeros(length);
   const keys: number[] = [];
-  let counted = 0;
+  let relevantCount = 0;
   for (let row = 0; row < length; row++) {
     const id = spec.byKey ? (key[row] as number) : noName;
     let part = partOf[id - noName] as number;
     if (part === noPart) part = partOf[id - noName] = keys.push(id) - 1;
-    const counts =
+    const isRelevant =
       outcome[row] === okOutcome || (outcome[row] !== failOutcome && observes[f[row] as number] === 0);
-    ofRow[row] = counts ? part : noPart;
-    if (counts) counted++;
+    ofRow[row] = isRelevant ? part : noPart;
+    if (isRelevant) relevantCount++;
   }
-  return new Parts(keys, ofRow, counted);
+  return new Parts(keys, ofRow, relevantCount);
 }

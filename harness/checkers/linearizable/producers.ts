@@ -30,20 +30,20 @@ export class Producers {
     [this.groupsAt, this.groups] = byState(open.code, open.count, automaton, states);
     this.nearest = zeros(states).fill(none);
     this.farther = zeros(states).fill(none);
-    const made: number[] = [];
+    const produced: number[] = [];
     for (let state = 0; state < states; state++)
       if (
         this.numbersAt[state + 1] !== this.numbersAt[state] ||
         this.groupsAt[state + 1] !== this.groupsAt[state]
       )
-        made.push(state);
-    if (targets.grows) this.nest(made, states, targets);
-    else for (const state of made) this.nearest[state] = state;
+        produced.push(state);
+    if (targets.grows) this.nest(produced, states, targets);
+    else for (const state of produced) this.nearest[state] = state;
   }
 
   /** The target ranges of the states are nested or disjoint, so a sweep can keep the enclosing ranges on a stack. */
-  private nest(made: readonly number[], states: number, targets: Targets): void {
-    const ranges = made.map((state) => {
+  private nest(produced: readonly number[], states: number, targets: Targets): void {
+    const ranges = produced.map((state) => {
       const [low, high] = targets.rangeOf(state);
       return { state, low, high };
     });
@@ -53,16 +53,16 @@ export class Producers {
       const place = targets.placeOf(state);
       if (place !== none) stateAt[place] = state;
     }
-    const around: { state: number; high: number }[] = [];
+    const enclosing: { state: number; high: number }[] = [];
     let next = 0;
     for (const [place, target] of stateAt.entries()) {
-      while (around.length > 0 && (around.at(-1)?.high ?? 0) <= place) around.pop();
+      while (enclosing.length > 0 && (enclosing.at(-1)?.high ?? 0) <= place) enclosing.pop();
       for (let range = ranges[next]; range && range.low <= place; range = ranges[++next]) {
         if (range.high <= place) continue;
-        this.farther[range.state] = around.at(-1)?.state ?? none;
-        around.push(range);
+        this.farther[range.state] = enclosing.at(-1)?.state ?? none;
+        enclosing.push(range);
       }
-      this.nearest[target] = around.at(-1)?.state ?? none;
+      this.nearest[target] = enclosing.at(-1)?.state ?? none;
     }
   }
 }

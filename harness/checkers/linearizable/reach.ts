@@ -12,11 +12,11 @@ import { dead, grown, none, unchanged, type Automaton } from './automaton.ts';
 import { OpenGroups } from './openGroups.ts';
 import type { Problem } from './problem.ts';
 import { Producers } from './producers.ts';
-import { nobody, Targets } from './targets.ts';
+import { noDependent, Targets } from './targets.ts';
 import type { Window } from './window.ts';
 
-const unmet = 2;
-const nothingAsked = new Int32Array(0);
+const unseen = 2;
+const noTargets = new Int32Array(0);
 /**
  * Maximum depth to follow a chain of open operations that depend on each other. The rest are assumed to be useful.
  */
@@ -32,19 +32,19 @@ export class Reach {
   /** Whether any mandatory operation avoids a state. If so, even a state that no operation needs can be useful. */
   readonly hasAvoiding: boolean;
   /** Whether look-ahead pays off from the start: most needed states are needed by few operations, or lists grow. */
-  readonly isTelling: boolean;
+  readonly paysOffEarly: boolean;
   /** Whether look-ahead can prune at all. It cannot if states grow and the spec has no `pathOf`. */
-  readonly canTell: boolean;
+  readonly canPrune: boolean;
   private readonly window: Window;
   private readonly automaton: Automaton;
-  private knownProducers: Producers | undefined;
+  private cachedProducers: Producers | undefined;
 
   constructor(problem: Problem, window: Window, automaton: Automaton) {
     const { grows, needs, avoids, stateCount } = automaton;
     const { count, code } = window;
     this.window = window;
     this.automaton = automaton;
-    const targets = new Targets(automaton, grows ? askedBy(problem, automaton) : nothingAsked, grows);
+    const targets = new Targets(automaton, grows ? targetStatesOf(problem, automaton) : noTargets, grows);
     this.targets = targets;
     const nextNeeding = zeros(count + 1);
     nextNeeding[count] = count;
@@ -53,9 +53,9 @@ export class Reach {
     let needing = 0;
     let hasAvoiding = false;
     for (let number = count - 1; number >= 0; number--) {
-      const own = code[number] as number;
-      const needed = needs[own] as number;
-      const avoided = avoids[own] as number;
+      const opCode = code[number] as number;
+      const needed = needs[opCode] as number;
+      const avoided = avoids[opCode] as number;
       nextNeeding[number] = needed === none ? (nextNeeding[number + 1] as number) : number;
       if (needed !== none) {
         needing++;
@@ -70,20 +70,20 @@ export class Reach {
     }
     this.nextNeeding = nextNeeding;
     this.hasAvoiding = hasAvoiding;
-    this.canTell = needing > 0 && (!grows || automaton.spec.pathOf !== undefined);
-    this.isTelling = this.canTell && (grows || distinct * 4 > needing);
+    this.canPrune = needing > 0 && (!grows || automaton.spec.pathOf !== undefined);
+    this.paysOffEarly = this.canPrune && (grows || distinct * 4 > needing);
     const isUseful = hasAvoiding ? undefined : this.usefulCodes(problem);
     this.groups = new OpenGroups(
       problem,
-      (own) => automaton.leaves[own] !== unchanged && isUseful?.[own] !== 0,
+      (opCode) => automaton.leaves[opCode] !== unchanged && isUseful?.[opCode] !== 0,
     );
-    if (hasAvoiding) askForOpen(this.groups, automaton, targets, count);
+    if (hasAvoiding) addOpenTargets(this.groups, automaton, targets, count);
   }
 
   /** The producers of the target states. Computed lazily, because many searches never need them. */
   get producers(): Producers {
     const { window, groups, automaton, targets } = this;
-    return (this.knownProducers ??= new Producers(window, groups, automaton, targets));
+    return (this.cachedProducers ??= new Producers(window, groups, automaton, targets));
   }
 
   /**
@@ -92,25 +92,26 @@ export class Reach {
    */
   private usefulCodes({ length, end, code, start }: Problem): Uint8Array {
     const { window, automaton } = this;
-    const isUseful = new Uint8Array(automaton.codeCount).fill(unmet);
+    const isUseful = new Uint8Array(automaton.codeCount).fill(unseen);
     const first: number[] = [];
     for (let at = 0; at < length; at++) {
-      const own = code[at] as number;
-      if (end[at] !== never || isUseful[own] !== unmet) continue;
-      isUseful[own] = 0;
+      const opCode = code[at] as number;
+      if (end[at] !== never || isUseful[opCode] !== unseen) continue;
+      isUseful[opCode] = 0;
       first.push(at);
     }
     for (let before = -1, useful = 0, pass = 0; useful > before; pass++) {
       before = useful;
       for (const at of first) {
-        const own = code[at] as number;
-        if (isUseful[own] === 1) continue;
-        const last = pass === passesMax ? window.count : this.lastAskedAfter(automaton.leaves[own] as number);
+        const opCode = code[at] as number;
+        if (isUseful[opCode] === 1) continue;
+        const last =
+          pass === passesMax ? window.count : this.lastDependentOf(automaton.leaves[opCode] as number);
         if (last !== window.count && (last < 0 || (window.end[last] as number) < (start[at] as number)))
           continue;
-        isUseful[own] = 1;
+        isUseful[opCode] = 1;
         useful++;
-        const needed = automaton.needs[own] as number;
+        const needed = automaton.needs[opCode] as number;
         if (needed !== none) this.targets.ask(needed, window.count);
       }
     }
@@ -118,31 +119,31 @@ export class Reach {
   }
 
   /** The last operation that depends on state `left`, or the operation count if that cannot be determined. */
-  private lastAskedAfter(left: number): number {
+  private lastDependentOf(left: number): number {
     if (left === grown) return this.window.count;
-    return left === unchanged ? nobody : this.targets.lastAsked(left);
+    return left === unchanged ? noDependent : this.targets.lastDependent(left);
   }
 
   /** Returns the state, or `dead` if no operation from `number` on depends on a state that it leads to. */
   collapsed(state: number, number: number): number {
-    return state !== dead && this.targets.lastAsked(state) < number ? dead : state;
+    return state !== dead && this.targets.lastDependent(state) < number ? dead : state;
   }
 }
 
 /** The states that any operation needs or avoids. */
-function askedBy({ code, length }: Problem, { needs, avoids }: Automaton): Int32Array {
-  const asked = zeros(2 * length);
+function targetStatesOf({ code, length }: Problem, { needs, avoids }: Automaton): Int32Array {
+  const states = zeros(2 * length);
   let count = 0;
   for (let at = 0; at < length; at++) {
     const needed = needs[code[at] as number] as number;
     const avoided = avoids[code[at] as number] as number;
-    if (needed !== none) asked[count++] = needed;
-    if (avoided !== none) asked[count++] = avoided;
+    if (needed !== none) states[count++] = needed;
+    if (avoided !== none) states[count++] = avoided;
   }
-  return asked.subarray(0, count);
+  return states.subarray(0, count);
 }
 
-function askForOpen(
+function addOpenTargets(
   { count, code }: OpenGroups,
   { needs }: Automaton,
   targets: Targets,

@@ -20,9 +20,9 @@
  * 6. A configuration is skipped if an operation needs a state that cannot be produced in time (lookAhead.ts).
  */
 import { dead, inconsistent, none, unchanged, type Automaton, type MemoryAllowance } from './automaton.ts';
-import { lengthened, zeros } from '../graph/arrays.ts';
+import { resized, zeros } from '../graph/arrays.ts';
 import { LookAhead } from './lookAhead.ts';
-import { known, maskWord, Memo, numberWord, stateWord } from './memo.ts';
+import { alreadyVisited, maskWord, Memo, numberWord, stateWord } from './memo.ts';
 import { OpenGroups } from './openGroups.ts';
 import type { Problem } from './problem.ts';
 import { Reach } from './reach.ts';
@@ -34,9 +34,9 @@ export interface SearchOptions {
   /** Number of completions to reach. Operations that complete later are optional. */
   readonly limit?: number;
   /** If false, states are not merged and look-ahead is off, so the search visits every reachable state. */
-  readonly isHasty?: boolean;
+  readonly prunes?: boolean;
   /** Tries candidates in completion order, so that an order shown to the user follows real time where possible. */
-  readonly isInTime?: boolean;
+  readonly inCompletionOrder?: boolean;
   /**
    * Assumes nothing about the history before this event: any state is possible, and any in-flight operation may have
    * taken effect. Requires an automaton whose states are all known. `choices` then does not give an order.
@@ -47,7 +47,7 @@ export interface SearchOptions {
 }
 
 /** A step yields after skipping this many groups of open operations, and the next step resumes there. */
-const passedOverMax = 4_096;
+const skippedMax = 4_096;
 /** Frame layout: a memo entry, the cursor over its candidates, and the last candidate taken. */
 const frameWords = 3;
 
@@ -58,7 +58,7 @@ export class Search {
   /** The highest completion number awaited so far. All earlier completions were reached. */
   farthest = 0;
   /** Whether look-ahead pruned a configuration. If so, completions beyond `farthest` may be reachable. */
-  hasLeftOut = false;
+  hasPruned = false;
   readonly problem: Problem;
   readonly window: Window;
   readonly groups: OpenGroups;
@@ -81,7 +81,7 @@ export class Search {
   private readonly seen: Int32Array;
   private generation = 0;
   /** Number of groups of open operations examined in this step. */
-  private passedOver = 0;
+  private skipped = 0;
 
   constructor(
     automaton: Automaton,
@@ -95,23 +95,23 @@ export class Search {
     this.window = new Window(problem, allowance);
     const { window } = this;
     this.limit = Math.min(options.limit ?? window.count, window.count);
-    const isHasty = options.isHasty ?? true;
-    this.isNeedFirst = isHasty && options.isInTime !== true;
+    const isHasty = options.prunes ?? true;
+    this.isNeedFirst = isHasty && options.inCompletionOrder !== true;
     if (isHasty && automaton.hasFootprints && allowance.wordsLeft >= 0)
       this.reach = new Reach(problem, window, automaton);
     this.groups =
       this.reach?.groups ?? new OpenGroups(problem, (code) => automaton.leaves[code] !== unchanged);
     this.memo = new Memo(window.slotWords, this.groups.guards, allowance, window.count);
     this.current = zeros(window.slotWords + this.groups.words);
-    if (this.reach?.canTell)
+    if (this.reach?.canPrune)
       this.lookAhead = new LookAhead(automaton, window, this.reach, this.current, this.limit);
     this.seen = zeros(automaton.codeCount);
     this.state = automaton.initial;
     if (this.limit === 0) this.status = 'linearizable';
     else if (allowance.wordsLeft < 0 || this.groups.count > (options.groupsMax ?? Infinity))
       this.status = 'out-of-memory';
-    else if (options.since === undefined) this.arrive();
-    else this.arriveFromAnywhere(options.since);
+    else if (options.since === undefined) this.visit();
+    else this.visitAllStarts(options.since);
   }
 
   /**
@@ -135,10 +135,10 @@ export class Search {
   run(nodesMax: number): number {
     let nodes = 0;
     while (nodes < nodesMax && this.status === 'searching') {
-      this.passedOver = 0;
-      if (this.choose()) this.arrive();
+      this.skipped = 0;
+      if (this.choose()) this.visit();
       if (this.allowance.wordsLeft < 0 && this.status === 'searching') this.status = 'out-of-memory';
-      nodes += 1 + (this.passedOver >>> 6);
+      nodes += 1 + (this.skipped >>> 6);
     }
     this.nodes += nodes;
     return nodes;
@@ -147,7 +147,7 @@ export class Search {
   /** Ends the search, because the completion `farthest` was proved unreachable by other means. */
   refute(): void {
     this.status = 'not-linearizable';
-    this.hasLeftOut = false;
+    this.hasPruned = false;
   }
 
   /** The candidates taken: the number of a mandatory operation, or the bitwise complement of a group of open ones. */
@@ -168,41 +168,41 @@ export class Search {
    * Starts from every configuration that is possible after event `since`. In-flight observers count as applied and no
    * open operation counts as used, which subsumes all other choices.
    */
-  private arriveFromAnywhere(since: number): void {
+  private visitAllStarts(since: number): void {
     const { flightAt, inFlight, start, slot, code } = this.window;
     const observed = zeros(this.current.length);
-    const perhaps: number[] = [];
+    const optionalBits: number[] = [];
     for (let at = 0; at < (flightAt[1] as number); at++) {
       const operation = inFlight[at] as number;
       if ((start[operation] as number) > since) continue;
       const bit = slot[operation] as number;
-      if (this.automaton.observes[code[operation] as number] === 0) perhaps.push(bit);
+      if (this.automaton.observes[code[operation] as number] === 0) optionalBits.push(bit);
       else observed[bit >>> 5] = (observed[bit >>> 5] as number) | (1 << (bit & 31));
     }
     for (let state = dead + 1; state < this.automaton.stateCount; state++)
-      for (let chosen = 0; chosen < 2 ** perhaps.length && this.status === 'searching'; chosen++) {
+      for (let chosen = 0; chosen < 2 ** optionalBits.length && this.status === 'searching'; chosen++) {
         this.number = 0;
         this.state = state;
         this.current.set(observed);
-        for (const [at, bit] of perhaps.entries())
+        for (const [at, bit] of optionalBits.entries())
           if ((chosen & (1 << at)) !== 0)
             this.current[bit >>> 5] = (this.current[bit >>> 5] as number) | (1 << (bit & 31));
-        this.arrive();
+        this.visit();
       }
   }
 
   /** Applies forced steps, then pushes the configuration unless it was already visited or is a dead end. */
-  private arrive(): void {
+  private visit(): void {
     this.settle();
     if (this.status !== 'searching') return;
     if (this.number > this.farthest) this.farthest = this.number;
     if (this.reach) this.state = this.reach.collapsed(this.state, this.number);
-    if (this.lookAhead?.seesNoHope(this.number, this.state)) {
-      this.hasLeftOut = true;
+    if (this.lookAhead?.shouldPrune(this.number, this.state)) {
+      this.hasPruned = true;
       return;
     }
     const entry = this.memo.add(this.number, this.state, this.current);
-    if (entry !== known) this.push(entry);
+    if (entry !== alreadyVisited) this.push(entry);
   }
 
   /** Applies rule 1, and advances past the completions of operations that have taken effect. */
@@ -235,12 +235,12 @@ export class Search {
     const to = flightAt[this.number + 1] as number;
     for (let at = flightAt[this.number] as number; at < to; at++) {
       const operation = inFlight[at] as number;
-      const own = code[operation] as number;
-      if (observes[own] === 0) continue;
+      const opCode = code[operation] as number;
+      if (observes[opCode] === 0) continue;
       const bit = slot[operation] as number;
       const word = current[bit >>> 5] as number;
       if ((word & (1 << (bit & 31))) !== 0) continue;
-      if (automaton.step(state, own) === state) current[bit >>> 5] = word | (1 << (bit & 31));
+      if (automaton.step(state, opCode) === state) current[bit >>> 5] = word | (1 << (bit & 31));
     }
   }
 
@@ -249,7 +249,7 @@ export class Search {
     while (this.depth > 0) {
       const frame = frameWords * (this.depth - 1);
       if (this.chooseInFlight(frame) || this.chooseOpen(frame)) return true;
-      if (this.allowance.wordsLeft < 0 || this.passedOver > passedOverMax) return false;
+      if (this.allowance.wordsLeft < 0 || this.skipped > skippedMax) return false;
       this.depth--;
     }
     this.status = 'not-linearizable';
@@ -274,17 +274,18 @@ export class Search {
       const generation = ++this.generation;
       for (let at = 0; at < count; at++) {
         const operation = inFlight[from + at] as number;
-        const own = code[operation] as number;
-        if ((this.isNeedFirst && needs[own] !== none) !== isNeeding || seen[own] === generation) continue;
+        const opCode = code[operation] as number;
+        if ((this.isNeedFirst && needs[opCode] !== none) !== isNeeding || seen[opCode] === generation)
+          continue;
         const bit = slot[operation] as number;
         if (((arena[entry + maskWord + (bit >>> 5)] as number) & (1 << (bit & 31))) !== 0) continue;
-        seen[own] = generation;
+        seen[opCode] = generation;
         if (tried + at < resume) continue;
-        const next = automaton.step(state, own);
+        const next = automaton.step(state, opCode);
         if (next === inconsistent) continue;
         this.stack[frame + 1] = tried + at + 1;
         this.stack[frame + 2] = operation;
-        this.leave(entry, number, next);
+        this.load(entry, number, next);
         this.current[bit >>> 5] = (this.current[bit >>> 5] as number) | (1 << (bit & 31));
         return true;
       }
@@ -306,7 +307,7 @@ export class Search {
     for (let group = (this.stack[frame + 1] as number) - count; group < groups.count; group++) {
       const first = groups.startsAt[group] as number;
       if ((groups.starts[first] as number) > end) break;
-      if (++this.passedOver > passedOverMax) {
+      if (++this.skipped > skippedMax) {
         this.stack[frame + 1] = count + group;
         return false;
       }
@@ -319,7 +320,7 @@ export class Search {
       if (reach && !reach.hasAvoiding && reach.collapsed(next, number) === dead) continue;
       this.stack[frame + 1] = count + group + 1;
       this.stack[frame + 2] = ~group;
-      this.leave(entry, number, next);
+      this.load(entry, number, next);
       const word = this.window.slotWords + (groups.word[group] as number);
       this.current[word] = (this.current[word] as number) + (1 << (groups.shift[group] as number));
       return true;
@@ -328,7 +329,7 @@ export class Search {
   }
 
   /** Loads the configuration of an entry, with `next` as its state. */
-  private leave(entry: number, number: number, next: number): void {
+  private load(entry: number, number: number, next: number): void {
     const { arena } = this.memo;
     const { current } = this;
     for (let word = 0; word < current.length; word++)
@@ -341,7 +342,7 @@ export class Search {
     const frame = frameWords * this.depth++;
     if (frame === this.stack.length) {
       this.allowance.wordsLeft -= frame;
-      this.stack = lengthened(this.stack, 2 * frame);
+      this.stack = resized(this.stack, 2 * frame);
     }
     this.stack[frame] = entry;
     this.stack[frame + 1] = 0;

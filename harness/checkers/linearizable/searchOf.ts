@@ -8,7 +8,7 @@ import { Search } from './search.ts';
 
 /**
  * Creates a search for an order of `rows` (sorted by start) that the spec allows from the state `initial`. Throws
- * SpecFault if the spec throws.
+ * SpecError if the spec throws.
  */
 export function searchOf(
   history: History,

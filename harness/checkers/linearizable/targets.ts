@@ -8,12 +8,12 @@
  */
 import { firstWhere } from '../../history/columns/sorted.ts';
 import { dead, none, type Automaton } from './automaton.ts';
-import { lengthened, zeros } from '../graph/arrays.ts';
+import { resized, zeros } from '../graph/arrays.ts';
 
 /** No operation depends on the state. */
-export const nobody = -1;
-const notYetFound = -2;
-const nothing = new Int32Array(0);
+export const noDependent = -1;
+const notComputed = -2;
+const empty = new Int32Array(0);
 
 export class Targets {
   /** Whether any operation extends the current state. */
@@ -32,21 +32,21 @@ export class Targets {
   private readonly maxima: Int32Array;
   private readonly leaves: number;
   /** Per state, the range of targets that it leads to. Computed lazily. */
-  private low = nothing;
-  private high = nothing;
+  private low = empty;
+  private high = empty;
 
   /**
-   * `asked` lists the target states, possibly with duplicates, and is used only if states grow. O(n log n) in its
+   * `targetStates` lists the target states, possibly with duplicates, and is used only if states grow. O(n log n) in its
    * length.
    */
-  constructor(automaton: Automaton, asked: Int32Array, grows: boolean) {
+  constructor(automaton: Automaton, targetStates: Int32Array, grows: boolean) {
     this.automaton = automaton;
     this.grows = grows;
     this.stateCount = automaton.stateCount;
-    this.place = grows ? zeros(this.stateCount).fill(none) : nothing;
-    if (grows) this.sort(asked);
+    this.place = grows ? zeros(this.stateCount).fill(none) : empty;
+    if (grows) this.sort(targetStates);
     this.leaves = grows ? this.paths.length : this.stateCount;
-    this.maxima = zeros(grows ? 2 * this.leaves : this.leaves).fill(nobody);
+    this.maxima = zeros(grows ? 2 * this.leaves : this.leaves).fill(noDependent);
   }
 
   /** Records that operation `number` depends on the state. */
@@ -59,12 +59,12 @@ export class Targets {
       this.maxima[at] = Math.max(this.maxima[at] as number, number);
   }
 
-  /** The number of the last operation that depends on a state that this one leads to, or `nobody`. */
-  lastAsked(state: number): number {
-    if (state === dead) return nobody;
-    if (!this.grows) return this.maxima[state] ?? nobody;
+  /** The number of the last operation that depends on a state that this one leads to, or `noDependent`. */
+  lastDependent(state: number): number {
+    if (state === dead) return noDependent;
+    if (!this.grows) return this.maxima[state] ?? noDependent;
     this.find(state);
-    let last = nobody;
+    let last = noDependent;
     let low = (this.low[state] as number) + this.leaves;
     let high = (this.high[state] as number) + this.leaves;
     for (; low < high; low >>= 1, high >>= 1) {
@@ -93,8 +93,8 @@ export class Targets {
     return this.place[target] as number;
   }
 
-  private sort(asked: Int32Array): void {
-    const states = [...new Set(asked)];
+  private sort(targetStates: Int32Array): void {
+    const states = [...new Set(targetStates)];
     const sorted = states.map((state) => ({ state, path: this.automaton.pathOf(state) }));
     sorted.sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
     for (const [place, { state }] of sorted.entries()) this.place[state] = place;
@@ -105,10 +105,10 @@ export class Targets {
     if (state >= this.low.length) {
       const known = this.low.length;
       const length = Math.max(2 * known, state + 1);
-      this.low = lengthened(this.low, length).fill(notYetFound, known);
-      this.high = lengthened(this.high, length);
+      this.low = resized(this.low, length).fill(notComputed, known);
+      this.high = resized(this.high, length);
     }
-    if (this.low[state] !== notYetFound) return;
+    if (this.low[state] !== notComputed) return;
     if (!this.automaton.spec.pathOf) {
       // Without paths, assume that every state leads to every target.
       this.low[state] = 0;

@@ -4,11 +4,11 @@
  * restarts on its next turn. Slices grow so fast that little work is lost.
  */
 import type { Budget } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import type { MemoryAllowance } from './automaton.ts';
-import { Impasse } from './impasse.ts';
+import { StallDetector } from './stallDetector.ts';
 import type { Search } from './search.ts';
-import { SpecFault } from './specFault.ts';
+import { SpecError } from './specError.ts';
 
 /** The size of the first slice, and the growth factor per round. */
 const firstSliceNodes = 1_000;
@@ -16,20 +16,20 @@ const sliceGrowth = 8;
 /** Maximum number of nodes between budget checks, so that a deadline is noticed. */
 const nodesPerSpend = 1_024;
 
-/** Once more than half of the memory is in use, searches that hold less than 1 / `hogShare` of it are restarted. */
-const hogShare = 8;
+/** Once more than half of the memory is in use, searches that hold less than 1 / `largeSearchDivisor` of it are restarted. */
+const largeSearchDivisor = 8;
 
 /** A part to be searched. */
 export interface Task {
   readonly part: number;
-  /** Sets up the search. May throw SpecFault. */
+  /** Sets up the search. May throw SpecError. */
   readonly begin: (allowance: MemoryAllowance) => Search;
 }
 
 interface Running extends Task {
   /** Undefined before the first turn, and after the search was discarded to free memory. */
   search?: Search | undefined;
-  impasse?: Impasse | undefined;
+  stallDetector?: StallDetector | undefined;
   /** The memory available during a slice, and the words taken so far. */
   readonly allowance: MemoryAllowance;
   taken: number;
@@ -78,28 +78,28 @@ export class Tasks {
 
   private advance(task: Running, slice: number): void {
     task.allowance.wordsLeft = this.wordsLeft;
-    const fault = this.runSlice(task, slice);
+    const specError = this.runSlice(task, slice);
     task.taken += this.wordsLeft - task.allowance.wordsLeft;
     this.wordsLeft = task.allowance.wordsLeft;
-    if (fault === undefined) this.settle(task);
-    else this.giveUp(task, fault);
+    if (specError === undefined) this.settle(task);
+    else this.giveUp(task, specError);
   }
 
   /** Runs until the slice, the search or the budget ends. Returns the error message if the spec throws. */
   private runSlice(task: Running, slice: number): string | undefined {
     try {
       const search = (task.search ??= task.begin(task.allowance));
-      const impasse = (task.impasse ??= new Impasse(search));
+      const stallDetector = (task.stallDetector ??= new StallDetector(search));
       for (let done = 0; done < slice && !this.isOver && search.status === 'searching';) {
         let nodes = search.run(Math.min(nodesPerSpend, slice - done));
-        if (search.status === 'searching') nodes += impasse.look();
+        if (search.status === 'searching') nodes += stallDetector.look();
         done += nodes;
         this.nodes += nodes;
         this.isOver = !this.budget.spend(nodes);
       }
       return undefined;
     } catch (error) {
-      if (error instanceof SpecFault) return error.message;
+      if (error instanceof SpecError) return error.message;
       throw error;
     }
   }
@@ -123,7 +123,8 @@ export class Tasks {
         else this.postpone(task);
         return;
       case 'searching':
-        if (this.wordsLeft < this.wordsMax / 2 && task.taken < this.wordsMax / hogShare) this.close(task);
+        if (this.wordsLeft < this.wordsMax / 2 && task.taken < this.wordsMax / largeSearchDivisor)
+          this.close(task);
         this.postpone(task);
     }
   }
@@ -143,6 +144,6 @@ export class Tasks {
     this.wordsLeft += task.taken;
     task.taken = 0;
     task.search = undefined;
-    task.impasse = undefined;
+    task.stallDetector = undefined;
   }
 }

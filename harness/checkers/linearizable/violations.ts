@@ -10,13 +10,13 @@ import type { Budget } from '../checker.ts';
 import { eventsOfRows } from '../explain.ts';
 import type { Part, SpecialCase } from './fast/specialCase.ts';
 import { explanationWordsMax } from './attempt.ts';
-import { earliestRefusal, type Refused } from './earliest.ts';
+import { earliestRefutation, type Refuted } from './earliest.ts';
 import { Effort } from './effort.ts';
 import { caveat, explain, prefixOf } from './explain.ts';
 import { furthestOf } from './furthest.ts';
 import type { Search } from './search.ts';
 import { searchOf } from './searchOf.ts';
-import { SpecFault } from './specFault.ts';
+import { SpecError } from './specError.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
 /** Number of violated keys to explain in full. */
@@ -59,16 +59,16 @@ export class Violations {
       return;
     }
     const { automaton, problem, window, farthest } = refuted;
-    const isInFull = this.located.length < explainedMax;
+    const isDetailed = this.located.length < explainedMax;
     const anomaly = lazyAnomaly(key, () => {
       automaton.allowance.wordsLeft = explanationWordsMax;
-      const effort = new Effort(this.budget, isInFull);
+      const effort = new Effort(this.budget, isDetailed);
       try {
         const furthest = furthestOf(refuted, effort);
-        return explain({ history, key, problem, automaton, furthest, isInFull, effort });
+        return explain({ history, key, problem, automaton, furthest, isDetailed, effort });
       } catch (error) {
         // Explaining visits states that the search pruned, and the spec may throw on them.
-        if (!(error instanceof SpecFault)) throw error;
+        if (!(error instanceof SpecError)) throw error;
         return unlocatedAnomaly(key, refuted, `; no explanation is available because ${error.message}`);
       }
     });
@@ -76,22 +76,22 @@ export class Violations {
   }
 
   /** Adds a key that a special case refuted. */
-  addDecided(key: string | undefined, special: SpecialCase, part: Part, refusal: Refused): void {
+  addDecided(key: string | undefined, special: SpecialCase, part: Part, refutation: Refuted): void {
     const isInFull = this.located.length < explainedMax;
     const anomaly = lazyAnomaly(key, () => {
       const effort = new Effort(this.budget, isInFull);
-      const chosen = isInFull ? earliestRefusal(special, part, refusal, effort) : refusal;
+      const chosen = isInFull ? earliestRefutation(special, part, refutation, effort) : refutation;
       return this.decidedAnomaly(key, part, chosen, effort);
     });
     if (this.located.length >= locatedMax) this.unlocated.push(anomaly);
-    else this.located.push({ at: eventsOfRows(this.history, refusal.rows).at(-1) ?? 0, anomaly });
+    else this.located.push({ at: eventsOfRows(this.history, refutation.rows).at(-1) ?? 0, anomaly });
   }
 
   /** Converts a special case's proof to an anomaly. */
   private decidedAnomaly(
     key: string | undefined,
     part: Part,
-    { rows, sentence }: Refused,
+    { rows, sentence }: Refuted,
     effort: Effort,
   ): Anomaly {
     return {

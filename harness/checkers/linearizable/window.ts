@@ -7,7 +7,7 @@
  */
 import { never } from '../../history/columns/operations.ts';
 import type { MemoryAllowance } from './automaton.ts';
-import { lengthened, zeros } from '../graph/arrays.ts';
+import { resized, zeros } from '../graph/arrays.ts';
 import type { Problem } from './problem.ts';
 
 /** Expected number of in-flight operations per completion. The list grows if there are more. */
@@ -73,7 +73,7 @@ export class Window {
     let listed = 0;
     for (let number = 0, before = 0; number < count; number++) {
       const from = listed;
-      let inFlight = this.roomFor(2 * from - before, allowance);
+      let inFlight = this.reserve(2 * from - before, allowance);
       if (allowance.wordsLeft < 0) return;
       for (let at = before + 1; at < from; at++) inFlight[listed++] = inFlight[at] as number;
       const to = end[number] as number;
@@ -81,7 +81,7 @@ export class Window {
         const started = numberAt[next] as number;
         if (started === optional) continue;
         slot[started] = free.pop() ?? slots++;
-        inFlight = this.roomFor(listed + 1, allowance);
+        inFlight = this.reserve(listed + 1, allowance);
         insert(inFlight, from, listed++, started);
         // These n operations complete one at a time, so their lists alone would take n² / 2 words.
         if ((listed - from) * (listed - from) > 2 * allowance.wordsLeft) {
@@ -98,12 +98,12 @@ export class Window {
   }
 
   /** Grows `inFlight` to at least `length`, unless that would exceed the allowance. */
-  private roomFor(length: number, allowance: MemoryAllowance): Int32Array {
+  private reserve(length: number, allowance: MemoryAllowance): Int32Array {
     const known = this.inFlight.length;
     if (length <= known) return this.inFlight;
     const longer = Math.max(2 * known, length);
     allowance.wordsLeft -= longer - known;
-    if (allowance.wordsLeft >= 0) this.inFlight = lengthened(this.inFlight, longer);
+    if (allowance.wordsLeft >= 0) this.inFlight = resized(this.inFlight, longer);
     return this.inFlight;
   }
 }

@@ -11,9 +11,9 @@ import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
 import { Digraph } from '../graph/cycles.ts';
 import { Edges } from '../graph/edges.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { findingOfCycle, reasons } from './cycles.ts';
-import { act, element, strangeness, type Finding } from './finding.ts';
+import { act, element, corruptReadOf, type Finding } from './finding.ts';
 import { none, type Lists } from './lists.ts';
 import { ordersOf } from './orders.ts';
 
@@ -26,8 +26,8 @@ const clockEntriesMax = 1 << 26;
  */
 export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefined | string {
   const orders = ordersOf(lists);
-  const strange = strangeness(lists, orders);
-  if (strange) return strange;
+  const corrupt = corruptReadOf(lists, orders);
+  if (corrupt) return corrupt;
   const causality = causalityOf(lists);
   const co = new Digraph(causality, lists.length);
   if (co.unordered.length > 0) return findingOfCycle(lists, co, 'CyclicCO');
@@ -53,9 +53,9 @@ function causalityOf({ length, session, next, elements }: Lists): Edges {
     const after = next[node] ?? none;
     if (after !== none) graph.add(node, after, reasons.session);
     for (const seen of elements[node] ?? []) {
-      const name = seen * length + (session[node] ?? 0);
-      if (known.has(name)) continue;
-      known.add(name);
+      const pair = seen * length + (session[node] ?? 0);
+      if (known.has(pair)) continue;
+      known.add(pair);
       graph.add(seen, node, reasons.saw);
     }
   }
@@ -99,11 +99,11 @@ function firstIncomplete(lists: Lists, clocks: Int32Array): Finding | undefined 
     for (const [other, own] of appends[key[node] ?? 0] ?? []) {
       const known = clocks[node * sessionCount + other] ?? 0;
       const past = firstNotBelow(own.positions, known + 1);
-      let shown = 0;
-      for (const append of seen) if (session[append] === other) shown++;
-      if (shown === past) continue;
-      const shows = new Set(seen);
-      const missing = own.nodes.slice(0, past).find((append) => !shows.has(append)) ?? none;
+      let seenCount = 0;
+      for (const append of seen) if (session[append] === other) seenCount++;
+      if (seenCount === past) continue;
+      const present = new Set(seen);
+      const missing = own.nodes.slice(0, past).find((append) => !present.has(append)) ?? none;
       return {
         kind: 'WriteCORead',
         nodes: [missing, node],
@@ -126,12 +126,12 @@ function appendsBySession(lists: Lists, clocks: Int32Array): Map<number, Appends
   const appends: Map<number, Appends>[] = Array.from({ length: keyCount }, () => new Map<number, Appends>());
   for (let node = 0; node < length; node++) {
     if (elements[node]) continue;
-    const by = session[node] ?? 0;
+    const sessionId = session[node] ?? 0;
     const ofKey = appends[key[node] ?? 0];
-    const own = ofKey?.get(by) ?? { nodes: [], positions: [] };
-    ofKey?.set(by, own);
+    const own = ofKey?.get(sessionId) ?? { nodes: [], positions: [] };
+    ofKey?.set(sessionId, own);
     own.nodes.push(node);
-    own.positions.push(clocks[node * sessionCount + by] ?? 0);
+    own.positions.push(clocks[node * sessionCount + sessionId] ?? 0);
   }
   return appends;
 }

@@ -39,27 +39,27 @@ export function element({ history, row }: Lists, node: number): string {
 /**
  * Reports a read that contains a garbage or duplicate element, if there is one. No order of appends can explain it.
  */
-export function strangeness(lists: Lists, { strange }: Orders): Finding | undefined {
+export function corruptReadOf(lists: Lists, { strange }: Orders): Finding | undefined {
   if (strange === undefined) return undefined;
   const appends = lists.elements[strange] ?? new Int32Array(0);
-  const shown = lists.history.operation(lists.row[strange] ?? 0).completion?.value as readonly Json[];
-  const elementAt = (place: number): string => describeValue(shown[place] ?? null);
+  const list = lists.history.operation(lists.row[strange] ?? 0).completion?.value as readonly Json[];
+  const elementAt = (index: number): string => describeValue(list[index] ?? null);
   const read = act(lists, strange);
-  const invented = appends.indexOf(none);
-  if (invented >= 0) {
-    const sentence = `${read}, but ${garbageRead('appended', elementAt(invented))}`;
+  const garbageAt = appends.indexOf(none);
+  if (garbageAt >= 0) {
+    const sentence = `${read}, but ${garbageRead('appended', elementAt(garbageAt))}`;
     return { kind: 'garbage-read', nodes: [strange], sentence };
   }
-  const twice = appends.findIndex((append, place) => appends.indexOf(append) < place);
+  const duplicateAt = appends.findIndex((append, index) => appends.indexOf(append) < index);
   return {
     kind: 'duplicate-elements',
     nodes: [strange],
-    sentence: `${read}, which contains ${elementAt(twice)} twice`,
+    sentence: `${read}, which contains ${elementAt(duplicateAt)} twice`,
   };
 }
 
 /** Reports two reads of which neither is a prefix of the other, if there are any. */
-export function incompatibility(lists: Lists, { incompatible }: Orders): Finding | undefined {
+export function incompatibleReadsOf(lists: Lists, { incompatible }: Orders): Finding | undefined {
   if (incompatible === undefined) return undefined;
   const [a, b] = incompatible;
   return {

@@ -8,7 +8,7 @@ import { anomalyOf, type Finding } from './finding.ts';
 import { listsOf, type Lists } from './lists.ts';
 import { refuteSequential } from './sequential.ts';
 import { refuteSession } from './sessions.ts';
-import { undecided, type Verdict } from '../../contract/verdict.ts';
+import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 
 export type ListLevel = 'sequential' | 'ccv' | SessionLevel;
 
@@ -36,10 +36,10 @@ export function listLevel(level: ListLevel): Checker {
 
 function check(level: ListLevel, history: History, budget: Budget): Verdict {
   const lists = listsOf(history, budget);
-  if (typeof lists === 'string') return undecided(lists);
+  if (typeof lists === 'string') return unknownVerdict(lists);
   const stats = { operations: lists.length, keys: lists.keyCount, sessions: lists.sessionCount };
   const found = refute(level, lists, budget);
-  if (typeof found === 'string') return undecided(found);
+  if (typeof found === 'string') return unknownVerdict(found);
   return { valid: found === undefined, anomalies: found ? [anomalyOf(lists, found)] : [], stats };
 }
 

@@ -11,7 +11,7 @@ import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { Budget } from '../checker.ts';
 import { sessionNumbers } from '../sessionNumbers.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 
 /** No node, no key, or an element that was never appended. */
 export const none = -1;
@@ -38,43 +38,43 @@ export interface Lists {
  */
 export function listsOf(history: History, budget: Budget): Lists | string {
   const { length, outcome } = history.operations;
-  const names = new ElementNames(history);
-  const appends = appendsOf(history, names);
+  const ids = new ElementIds(history);
+  const appends = appendsOf(history, ids);
   if (typeof appends === 'string') return appends;
   const shown: (Int32Array | undefined)[] = [];
   const wasRead = new Uint8Array(length);
-  const reader = new Reader(history, names, appends);
+  const resolver = new ReadResolver(history, ids, appends);
   for (let row = 0; row < length; row++) {
-    const rows = reader.shown(row);
+    const rows = resolver.shown(row);
     if (rows === null) return 'a read returned something other than a list';
     shown.push(rows);
     if (!budget.spend(1 + (rows?.length ?? 0))) return budgetUsedUp;
     for (const append of rows ?? []) if (append !== none) wasRead[append] = 1;
   }
-  const counts = (row: number): boolean => {
+  const isRelevant = (row: number): boolean => {
     if (nameOf(history, row) === 'read') return shown[row] !== undefined;
     return outcome[row] === okOutcome || (outcome[row] !== failOutcome && wasRead[row] === 1);
   };
-  return columnsOf(history, Int32Array.from({ length }, (_, row) => row).filter(counts), shown);
+  return columnsOf(history, Int32Array.from({ length }, (_, row) => row).filter(isRelevant), shown);
 }
 
 /** Maps each (key, element) name to the row that appended it. Returns a reason if the history is unsuitable. */
-function appendsOf(history: History, names: ElementNames): Map<number, number> | string {
+function appendsOf(history: History, ids: ElementIds): Map<number, number> | string {
   const { length, key, input } = history.operations;
   const appends = new Map<number, number>();
   for (let row = 0; row < length; row++) {
     const f = nameOf(history, row);
     if (f === 'read') continue;
     if (f !== 'append') return `a list has no operation '${f}'`;
-    const name = names.of(key[row] ?? 0, input[row] ?? 0);
-    if (appends.has(name)) return 'this check needs unique elements, but one was appended twice';
-    appends.set(name, row);
+    const id = ids.of(key[row] ?? 0, input[row] ?? 0);
+    if (appends.has(id)) return 'this check needs unique elements, but one was appended twice';
+    appends.set(id, row);
   }
   return appends;
 }
 
 /** Assigns a number to each pair of a key and a value in the history. */
-class ElementNames {
+class ElementIds {
   private readonly valueCount: number;
 
   constructor({ events }: History) {
@@ -91,15 +91,15 @@ class ElementNames {
  * Maps the elements of each read to the rows that appended them. Identical reads share one array, so memory is linear
  * in the input.
  */
-class Reader {
+class ReadResolver {
   private readonly history: History;
-  private readonly names: ElementNames;
+  private readonly ids: ElementIds;
   private readonly appends: ReadonlyMap<number, number>;
   private readonly known = new Map<number, Int32Array>();
 
-  constructor(history: History, names: ElementNames, appends: ReadonlyMap<number, number>) {
+  constructor(history: History, ids: ElementIds, appends: ReadonlyMap<number, number>) {
     this.history = history;
-    this.names = names;
+    this.ids = ids;
     this.appends = appends;
   }
 
@@ -107,23 +107,23 @@ class Reader {
   shown(row: number): Int32Array | undefined | null {
     const { outcome, key, output } = this.history.operations;
     if (nameOf(this.history, row) !== 'read' || outcome[row] !== okOutcome) return undefined;
-    const name = this.names.of(key[row] ?? 0, output[row] ?? 0);
-    const known = this.known.get(name);
+    const id = this.ids.of(key[row] ?? 0, output[row] ?? 0);
+    const known = this.known.get(id);
     if (known) return known;
     const { values } = this.history.events;
     const list = values.get(output[row] ?? 0) ?? [];
     if (!Array.isArray(list)) return null;
     const rows = Int32Array.from(list as readonly Json[], (element) => {
-      return this.appends.get(this.names.of(key[row] ?? 0, values.idOf(element))) ?? none;
+      return this.appends.get(this.ids.of(key[row] ?? 0, values.idOf(element))) ?? none;
     });
-    this.known.set(name, rows);
+    this.known.set(id, rows);
     return rows;
   }
 }
 
 function columnsOf(history: History, row: Int32Array, shown: readonly (Int32Array | undefined)[]): Lists {
   const keys = new Numbers();
-  const key = row.map((of) => keys.ordinalOf(history.operations.key[of] ?? 0));
+  const key = row.map((opRow) => keys.ordinalOf(history.operations.key[opRow] ?? 0));
   const { session, count: sessionCount } = sessionNumbers(history, row);
   const next = new Int32Array(row.length).fill(none);
   const last = new Int32Array(sessionCount).fill(none);
@@ -136,8 +136,8 @@ function columnsOf(history: History, row: Int32Array, shown: readonly (Int32Arra
     nodeOf[row[node] ?? 0] = node;
   }
   const nodes = new Map<Int32Array, Int32Array>();
-  const elements = Array.from(row, (of) => {
-    const rows = shown[of];
+  const elements = Array.from(row, (opRow) => {
+    const rows = shown[opRow];
     const known = rows && (nodes.get(rows) ?? rows.map((append) => nodeOf[append] ?? none));
     if (rows && known) nodes.set(rows, known);
     return known;

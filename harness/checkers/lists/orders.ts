@@ -33,8 +33,8 @@ export function ordersOf(lists: Lists): Orders {
   for (const [node, elements] of lists.elements.entries()) {
     if (!elements) continue;
     const key = lists.key[node] ?? 0;
-    if (isStrange(elements)) strange ??= node;
-    else if (!isBeginning(elements, longest[key])) {
+    if (isCorrupt(elements)) strange ??= node;
+    else if (!isPrefix(elements, longest[key])) {
       incompatible ??= [reader[key] ?? none, node];
       distinct.push(elements);
     }
@@ -42,10 +42,10 @@ export function ordersOf(lists: Lists): Orders {
   return { longest, reader, strange, incompatible, distinct };
 }
 
-function isStrange(elements: Int32Array): boolean {
+function isCorrupt(elements: Int32Array): boolean {
   return elements.includes(none) || new Set(elements).size < elements.length;
 }
 
-function isBeginning(elements: Int32Array, whole: Int32Array | undefined): boolean {
+function isPrefix(elements: Int32Array, whole: Int32Array | undefined): boolean {
   return elements.every((element, at) => element === whole?.[at]);
 }

@@ -8,7 +8,7 @@
  */
 import { Digraph } from '../graph/cycles.ts';
 import { Edges } from '../graph/edges.ts';
-import { type Finding, incompatibility, strangeness } from './finding.ts';
+import { type Finding, incompatibleReadsOf, corruptReadOf } from './finding.ts';
 import { findingOfCycle, reasons } from './cycles.ts';
 import { none, type Lists } from './lists.ts';
 import { ordersOf, type Orders } from './orders.ts';
@@ -16,14 +16,14 @@ import { ordersOf, type Orders } from './orders.ts';
 /** A violation of sequential consistency, if there is one. O(elements read). */
 export function refuteSequential(lists: Lists): Finding | undefined {
   const orders = ordersOf(lists);
-  const impossible = strangeness(lists, orders) ?? incompatibility(lists, orders);
-  if (impossible) return impossible;
-  const graph = new Digraph(precedence(lists, orders), lists.length + lists.keyCount);
+  const finding = corruptReadOf(lists, orders) ?? incompatibleReadsOf(lists, orders);
+  if (finding) return finding;
+  const graph = new Digraph(precedenceGraph(lists, orders), lists.length + lists.keyCount);
   return graph.unordered.length === 0 ? undefined : findingOfCycle(lists, graph, 'CyclicOrder');
 }
 
 /** The precedence graph. Each key has an auxiliary node between its longest reads and its unread appends. */
-function precedence(lists: Lists, { longest }: Orders): Edges {
+function precedenceGraph(lists: Lists, { longest }: Orders): Edges {
   const { length, next, key, elements } = lists;
   const graph = new Edges();
   const wasRead = new Uint8Array(length);
@@ -36,13 +36,13 @@ function precedence(lists: Lists, { longest }: Orders): Edges {
     const after = next[node] ?? none;
     if (after !== none) graph.add(node, after, reasons.session);
     const seen = elements[node];
-    const all = length + (key[node] ?? 0);
+    const auxiliary = length + (key[node] ?? 0);
     if (seen) {
       const order = longest[key[node] ?? 0];
       const last = seen.at(-1);
       if (last !== undefined) graph.add(last, node, reasons.saw);
-      graph.add(node, order?.[seen.length] ?? all, reasons.missed);
-    } else if (wasRead[node] === 0) graph.add(all, node, reasons.missed);
+      graph.add(node, order?.[seen.length] ?? auxiliary, reasons.missed);
+    } else if (wasRead[node] === 0) graph.add(auxiliary, node, reasons.missed);
   }
   return graph;
 }

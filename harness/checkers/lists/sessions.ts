@@ -11,7 +11,7 @@
  */
 import type { Budget } from '../checker.ts';
 import type { SessionLevel } from '../sessions/sessionGuarantee.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { act, action, element, type Finding } from './finding.ts';
 import type { Lists } from './lists.ts';
 import { ordersOf } from './orders.ts';
@@ -44,9 +44,9 @@ function pastOf({ length, key, keyCount, session, elements }: Lists): Past {
   const appendedCount = new Int32Array(length);
   const seenCount = new Int32Array(length);
   for (let node = 0; node < length; node++) {
-    const name = (session[node] ?? 0) * keyCount + (key[node] ?? 0);
-    const past = own.get(name) ?? { appended: [], seen: [], known: new Set<number>() };
-    own.set(name, past);
+    const slot = (session[node] ?? 0) * keyCount + (key[node] ?? 0);
+    const past = own.get(slot) ?? { appended: [], seen: [], known: new Set<number>() };
+    own.set(slot, past);
     appended.push(past.appended);
     seen.push(past.seen);
     appendedCount[node] = past.appended.length;
@@ -69,16 +69,16 @@ function refuteOwn(
   past: Past,
   budget: Budget,
 ): Finding | undefined | string {
-  const isOfWrites = level === 'read-your-writes';
-  const [due, count] = isOfWrites ? [past.appended, past.appendedCount] : [past.seen, past.seenCount];
+  const isAboutWrites = level === 'read-your-writes';
+  const [required, count] = isAboutWrites ? [past.appended, past.appendedCount] : [past.seen, past.seenCount];
   for (const [node, shown] of lists.elements.entries()) {
     if (!shown) continue;
-    const expected = due[node] ?? [];
+    const expected = required[node] ?? [];
     const expectedCount = count[node] ?? 0;
     if (!budget.spend(shown.length + expectedCount)) return budgetUsedUp;
     const missing = firstMissing(expected, expectedCount, shown);
     if (missing === undefined) continue;
-    const before = isOfWrites ? missing : earlierRead(lists, missing, node);
+    const before = isAboutWrites ? missing : earlierRead(lists, missing, node);
     const without = `${action(lists, node)}, which is missing ${element(lists, missing)}`;
     return { kind: level, nodes: [before, node], sentence: `${act(lists, before)}, and then ${without}` };
   }
@@ -87,18 +87,18 @@ function refuteOwn(
 
 function firstMissing(expected: readonly number[], count: number, shown: Int32Array): number | undefined {
   if (count === 0) return undefined;
-  const shows = new Set(shown);
+  const present = new Set(shown);
   for (let at = 0; at < count; at++) {
     const one = expected[at];
-    if (one !== undefined && !shows.has(one)) return one;
+    if (one !== undefined && !present.has(one)) return one;
   }
   return undefined;
 }
 
 /** The first read in the session of `read` that contained `append`. */
 function earlierRead({ session, elements }: Lists, append: number, read: number): number {
-  const by = session[read];
-  const earlier = elements.findIndex((shown, node) => session[node] === by && shown?.includes(append));
+  const sessionId = session[read];
+  const earlier = elements.findIndex((shown, node) => session[node] === sessionId && shown?.includes(append));
   return Math.max(0, earlier);
 }
 
@@ -109,22 +109,22 @@ function refuteOrder(
   past: Past,
   budget: Budget,
 ): Finding | undefined | string {
-  const isOfWrites = level === 'monotonic-writes';
-  const [due, count] = isOfWrites ? [past.appended, past.appendedCount] : [past.seen, past.seenCount];
+  const isAboutWrites = level === 'monotonic-writes';
+  const [required, count] = isAboutWrites ? [past.appended, past.appendedCount] : [past.seen, past.seenCount];
   /** The position of each element in the current read, or -1. */
   const position = new Int32Array(lists.length).fill(-1);
-  for (const [read, shown] of readsToProbe(lists)) {
+  for (const [read, shown] of readsToCheck(lists)) {
     for (let at = shown.length - 1; at >= 0; at--) if ((shown[at] ?? -1) >= 0) position[shown[at] ?? 0] = at;
     for (const later of shown) {
       if (later < 0) continue;
       const expectedCount = count[later] ?? 0;
       if (!budget.spend(1 + expectedCount)) return budgetUsedUp;
-      const expected = due[later] ?? [];
+      const expected = required[later] ?? [];
       for (let at = 0; at < expectedCount; at++) {
         const earlier = expected[at] ?? 0;
-        const stands = position[earlier] ?? -1;
-        if (stands < 0 || stands > (position[later] ?? 0))
-          return disorder(level, lists, { read, earlier, later, isShown: stands >= 0 });
+        const earlierAt = position[earlier] ?? -1;
+        if (earlierAt < 0 || earlierAt > (position[later] ?? 0))
+          return orderViolation(level, lists, { read, earlier, later, isShown: earlierAt >= 0 });
       }
     }
     for (const one of shown) if (one >= 0) position[one] = -1;
@@ -133,7 +133,7 @@ function refuteOrder(
 }
 
 /** The reads that need checking. If all reads are prefixes of the longest, the longest of each key is enough. */
-function readsToProbe(lists: Lists): (readonly [number, Int32Array])[] {
+function readsToCheck(lists: Lists): (readonly [number, Int32Array])[] {
   const { longest, reader, strange, incompatible } = ordersOf(lists);
   if (strange === undefined && incompatible === undefined)
     return longest.flatMap((shown, key) =>
@@ -142,17 +142,17 @@ function readsToProbe(lists: Lists): (readonly [number, Int32Array])[] {
   return [...lists.elements.entries()].flatMap(([node, shown]) => (shown ? [[node, shown] as const] : []));
 }
 
-interface Disorder {
+interface OrderViolation {
   readonly read: number;
   readonly earlier: number;
   readonly later: number;
   readonly isShown: boolean;
 }
 
-function disorder(
+function orderViolation(
   level: 'monotonic-writes' | 'writes-follow-reads',
   lists: Lists,
-  { read, earlier, later, isShown }: Disorder,
+  { read, earlier, later, isShown }: OrderViolation,
 ): Finding {
   const how = isShown ? 'comes later' : 'is missing';
   const shows = `but ${act(lists, read)}, in which ${element(lists, earlier)} ${how}`;

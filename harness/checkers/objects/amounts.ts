@@ -2,13 +2,13 @@
  * Prefix sums of amounts over the events of a history, used to bound how much had been added or removed by a given
  * index.
  */
-import { Growing } from '../../history/columns/growing.ts';
+import { GrowableArray } from '../../history/columns/growing.ts';
 import { firstWhere } from '../../history/columns/sorted.ts';
 
 /** Amounts keyed by the index of the event from which they count. They must be added in ascending index order. */
 export class Amounts {
-  private readonly indices = new Growing(Int32Array, 8);
-  private readonly sums = new Growing(Float64Array, 8);
+  private readonly indices = new GrowableArray(Int32Array, 8);
+  private readonly sums = new GrowableArray(Float64Array, 8);
 
   /** The sum of all amounts. Exact while it is a safe integer. */
   get total(): number {

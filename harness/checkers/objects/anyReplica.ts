@@ -3,7 +3,7 @@
  * is right for a linearizable store but not for replicas that may lag. A violation therefore counts only if it
  * remains when every operation is assigned to its own replica.
  */
-import { undecided } from '../../contract/verdict.ts';
+import { unknownVerdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import { Names, noName } from '../../history/columns/interner.ts';
 import type { Checker } from '../checker.ts';
@@ -15,10 +15,10 @@ export function anyReplica(checker: Checker): Checker {
     check: (history, budget) => {
       const verdict = checker.check(history, budget);
       if (verdict.valid !== false || history.events.nodeNames.size > 0) return verdict;
-      const apart = checker.check(withReplicas(history), budget);
-      if (apart.valid === false) return verdict;
+      const perReplica = checker.check(withReplicas(history), budget);
+      if (perReplica.valid === false) return verdict;
       const [anomaly] = verdict.anomalies;
-      return undecided(
+      return unknownVerdict(
         `the history does not record which node served each operation, and replication lag could explain this: ${anomaly?.explanation ?? ''}`,
       );
     },

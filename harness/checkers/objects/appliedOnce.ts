@@ -8,8 +8,8 @@ import { failOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
-import { budgetUsedUp } from '../undecided.ts';
-import { answersOf, described } from './answers.ts';
+import { budgetUsedUp } from '../conclude.ts';
+import { readGroupsOf, describeBriefly } from './responses.ts';
 import { Elements } from './elements.ts';
 import type { Findings } from './findings.ts';
 import { elementsRead } from './listReads.ts';
@@ -23,7 +23,7 @@ export function appliedOnce(spec: SequentialSpec, options: { readonly initial?: 
     (history, findings, budget) => {
       for (const rows of rowsByKey(history, spec))
         if (!checkList(history, rows, budget, options.initial ?? null, findings))
-          findings.leaveOpen(budgetUsedUp);
+          findings.markUnknown(budgetUsedUp);
       return { appliedTwice: findings.count('applied-twice') };
     },
   );
@@ -52,8 +52,8 @@ function checkList(
       allow(events.values.get(operations.input[row] ?? 0));
 
   const reported = new Set<number>();
-  for (const { id: answer, firstRow } of answersOf(history, rows, false).reverse()) {
-    const list = elementsRead(events.values.get(answer));
+  for (const { id: responseId, firstRow } of readGroupsOf(history, rows, false).reverse()) {
+    const list = elementsRead(events.values.get(responseId));
     if (!budget.spend(list.length + 1)) return false;
     const fresh = tooOften(list, elements, allowed).filter((id) => !reported.has(id));
     for (const id of fresh) reported.add(id);
@@ -86,7 +86,7 @@ function report(
     'applied-twice',
     [row],
     (read) =>
-      `${read} contains ${described(elements.get(first))} more than ${times === 1 ? 'once' : `${times} times`}, ` +
+      `${read} contains ${describeBriefly(elements.get(first))} more than ${times === 1 ? 'once' : `${times} times`}, ` +
       `but only ${times === 1 ? 'one operation' : `${times} operations`} appended it${more}`,
   );
 }

@@ -9,8 +9,8 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { bank as bankSpec } from '../../specs/bank.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { describeOperation } from '../describe.ts';
-import { budgetUsedUp } from '../undecided.ts';
-import { answersOf, described, type Answer } from './answers.ts';
+import { budgetUsedUp } from '../conclude.ts';
+import { readGroupsOf, describeBriefly, type ReadGroup } from './responses.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
@@ -33,7 +33,7 @@ export function bank(options: BankOptions = {}): Checker {
 }
 
 /** The invariants that every read must satisfy. */
-interface Books {
+interface Invariants {
   readonly total: number;
   /** The read that established the total, if there are no initial balances. */
   readonly from?: number;
@@ -46,33 +46,33 @@ function check(history: History, findings: Findings, budget: Budget, options: Ba
   const [rows = new Int32Array()] = rowsByKey(history, bankSpec);
 
   const opened = options.initial === undefined ? openedIn(history, rows) : undefined;
-  let books = booksOf(history, rows, options.initial ?? opened?.balances);
+  let invariants = invariantsOf(history, rows, options.initial ?? opened?.balances);
   /** Until the opening is acknowledged, a read may find that the accounts do not exist yet. */
-  const isEarly = ({ lastRow }: Answer, balances: Balances): boolean =>
+  const isEarly = ({ lastRow }: ReadGroup, balances: Balances): boolean =>
     opened !== undefined &&
     ((history.operations.start[lastRow] ?? 0) < opened.since
       ? balances.some(([, balance]) => balance === null) || balances.every(([, balance]) => balance === 0)
       : options.reads === 'past' && balances.every(([, balance]) => balance === null));
   // Earliest first, because the first read may establish the total.
-  const answers = answersOf(history, rows, false).sort((a, b) => a.firstRow - b.firstRow);
-  for (const answer of answers) {
-    const balances = balancesIn(values.get(answer.id));
+  const groups = readGroupsOf(history, rows, false).sort((a, b) => a.firstRow - b.firstRow);
+  for (const group of groups) {
+    const balances = balancesIn(values.get(group.id));
     if (!budget.spend(balances?.length ?? 0)) return budgetUsedUp;
     if (!balances)
-      findings.leaveOpen(
-        `${describeOperation(history.operation(answer.firstRow))} returned ${described(values.get(answer.id))}, but this check needs integer balances`,
+      findings.markUnknown(
+        `${describeOperation(history.operation(group.firstRow))} returned ${describeBriefly(values.get(group.id))}, but this check needs integer balances`,
       );
-    else if (!isEarly(answer, balances)) {
+    else if (!isEarly(group, balances)) {
       const total = totalOf(balances);
-      books ??= { total, from: answer.firstRow };
+      invariants ??= { total, from: group.firstRow };
       // Report the first read with this response, or the last if the first might predate the opening of the accounts.
-      const told = opened === undefined ? answer : { ...answer, firstRow: answer.lastRow };
-      report(findings, books, told, balances, total, options);
+      const reported = opened === undefined ? group : { ...group, firstRow: group.lastRow };
+      report(findings, invariants, reported, balances, total, options);
     }
   }
-  if (answers.length === 0) findings.leaveOpen('nothing to check: no balances were read');
+  if (groups.length === 0) findings.markUnknown('nothing to check: no balances were read');
   return {
-    answers: answers.length,
+    answers: groups.length,
     wrongTotal: findings.count('wrong-total'),
     nilBalance: findings.count('nil-balance'),
     unexpectedAccount: findings.count('unexpected-account'),
@@ -103,20 +103,20 @@ function openedIn({ operations, events }: History, rows: Int32Array): Opened | u
 type Balances = readonly (readonly [account: string, balance: number | null])[];
 
 /** The balances in a response, or undefined if it has none or they cannot be summed exactly. */
-function balancesIn(answer: Json): Balances | undefined {
-  if (typeof answer !== 'object' || answer === null) return undefined;
+function balancesIn(response: Json): Balances | undefined {
+  if (typeof response !== 'object' || response === null) return undefined;
   // In a list, the index is the account.
-  const balances = Object.entries(answer as Readonly<Record<string, Json>>);
-  const isWhole = balances.every(([, balance]) => balance === null || Number.isSafeInteger(balance));
+  const balances = Object.entries(response as Readonly<Record<string, Json>>);
+  const areIntegers = balances.every(([, balance]) => balance === null || Number.isSafeInteger(balance));
   const sum = balances.reduce((total, [, balance]) => total + Math.abs(Number(balance)), 0);
-  return isWhole && Number.isSafeInteger(sum) ? (balances as unknown as Balances) : undefined;
+  return areIntegers && Number.isSafeInteger(sum) ? (balances as unknown as Balances) : undefined;
 }
 
 const totalOf = (balances: Balances): number =>
   balances.reduce((sum, [, balance]) => sum + (balance ?? 0), 0);
 
 /** The expected total and accounts, from the initial balances and the accounts named in transfers. */
-function booksOf(history: History, rows: Int32Array, initial: Json | undefined): Books | undefined {
+function invariantsOf(history: History, rows: Int32Array, initial: Json | undefined): Invariants | undefined {
   const balances = initial === undefined ? undefined : balancesIn(initial);
   if (!balances) return undefined;
   const { operations, events } = history;
@@ -124,8 +124,8 @@ function booksOf(history: History, rows: Int32Array, initial: Json | undefined):
   const transfer = events.fNames.find('transfer');
   for (const row of rows) {
     if (operations.f[row] !== transfer) continue;
-    const asked = events.values.get(operations.input[row] ?? 0) as Readonly<Record<string, Json>> | null;
-    for (const account of [asked?.['from'], asked?.['to']])
+    const request = events.values.get(operations.input[row] ?? 0) as Readonly<Record<string, Json>> | null;
+    for (const account of [request?.['from'], request?.['to']])
       if (typeof account === 'string' || typeof account === 'number') accounts.add(String(account));
   }
   return { total: totalOf(balances), accounts };
@@ -133,17 +133,17 @@ function booksOf(history: History, rows: Int32Array, initial: Json | undefined):
 
 function report(
   findings: Findings,
-  books: Books,
-  { firstRow }: Answer,
+  invariants: Invariants,
+  { firstRow }: ReadGroup,
   balances: Balances,
   total: number,
   { overdraft }: BankOptions,
 ): void {
   for (const [account, balance] of balances) {
-    const name = described(account);
+    const name = describeBriefly(account);
     if (balance === null)
       findings.add('nil-balance', [firstRow], (read) => `${read} returned no balance for account ${name}`);
-    else if (balance !== 0 && books.accounts?.has(account) === false)
+    else if (balance !== 0 && invariants.accounts?.has(account) === false)
       findings.add(
         'unexpected-account',
         [firstRow],
@@ -156,18 +156,18 @@ function report(
         (read) => `${read} returned a balance of ${balance} for account ${name}, which must not be overdrawn`,
       );
   }
-  if (total === books.total || balances.some(([, balance]) => balance === null)) return;
-  if (books.from === undefined)
+  if (total === invariants.total || balances.some(([, balance]) => balance === null)) return;
+  if (invariants.from === undefined)
     findings.add(
       'wrong-total',
       [firstRow],
-      (read) => `${read} returned a total of ${total}, but the initial total was ${books.total}`,
+      (read) => `${read} returned a total of ${total}, but the initial total was ${invariants.total}`,
     );
   else
     findings.add(
       'wrong-total',
-      [firstRow, books.from],
+      [firstRow, invariants.from],
       (read, first) =>
-        `${read} returned a total of ${total}, but ${first} returned a total of ${books.total}`,
+        `${read} returned a total of ${total}, but ${first} returned a total of ${invariants.total}`,
     );
 }

@@ -12,7 +12,7 @@ import { fieldsOf, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import type { NemesisEvent } from '../../contract/event.ts';
 import { nemesisProcess } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
-import type { AnswerNames } from './answerNames.ts';
+import type { ResponseNames } from './responseNames.ts';
 
 /** Two successive reads that differ, and how often the response changed after the grace period. */
 export interface Alternating {
@@ -42,7 +42,7 @@ export function hasSingleProxy(history: History): boolean {
 }
 
 /** Whether a client's successive writes may reach different replicas, which then take them for concurrent. */
-export function mayScatterWrites(history: History): boolean {
+export function mayWriteToAnyReplica(history: History): boolean {
   return proxiesIn(history)['leaderless'] === true;
 }
 
@@ -60,7 +60,7 @@ function proxiesIn(history: History): JsonObject {
 /** `reads` are the final reads of one key, in invocation order. Each update with an unknown outcome may explain one change. */
 export function compareBehindProxy(
   { operations: { start, end } }: History,
-  names: AnswerNames,
+  names: ResponseNames,
   reads: readonly number[],
   openUpdates: number,
 ): Outcome {

@@ -26,7 +26,7 @@ class Flow {
 
 export class StockBounds {
   private readonly initial: number;
-  private readonly asked = new Flow();
+  private readonly attempted = new Flow();
   private readonly acknowledged = new Flow();
   private readonly acknowledgedAt = new Map<number, Flow>();
 
@@ -34,7 +34,7 @@ export class StockBounds {
   constructor(history: History, { initial, moves, amounts }: Stock) {
     const { operations } = history;
     this.initial = initial;
-    moves.forEach((row, at) => this.asked.add(operations.start[row] ?? 0, amounts[at] ?? 0));
+    moves.forEach((row, at) => this.attempted.add(operations.start[row] ?? 0, amounts[at] ?? 0));
     for (const at of inOrderOfEnd(operations, moves)) {
       const row = moves[at] ?? 0;
       if (operations.outcome[row] !== okOutcome) break;
@@ -58,15 +58,15 @@ export class StockBounds {
   }
 
   /** Bounds for a read that completes at `end`, on a replica that may lack any update. */
-  ofSome(end: number): Bounds {
+  atAnyReplica(end: number): Bounds {
     return this.within(none, end, end);
   }
 
   private within(acknowledged: Flow, start: number, end: number): Bounds {
-    const { initial, asked } = this;
+    const { initial, attempted } = this;
     return {
-      least: initial + acknowledged.added.before(start) - asked.taken.before(end),
-      most: initial + asked.added.before(end) - acknowledged.taken.before(start),
+      least: initial + acknowledged.added.before(start) - attempted.taken.before(end),
+      most: initial + attempted.added.before(end) - acknowledged.taken.before(start),
     };
   }
 

@@ -7,11 +7,11 @@ import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import { offsetOf, type Offset } from '../../specs/offsets.ts';
 import type { Budget } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import type { Findings } from './findings.ts';
 import { nodeOf } from './rows.ts';
 
-interface Told {
+interface OffsetOp {
   readonly row: number;
   readonly offset: Offset;
 }
@@ -26,28 +26,28 @@ export function reportCommitted(
   const { operations, events } = history;
   const { f, outcome, input, output, start, end } = operations;
   const [commit, committed] = [events.fNames.find('commit'), events.fNames.find('committed')];
-  const commits: Told[] = [];
-  const answers: Told[] = [];
+  const commits: OffsetOp[] = [];
+  const responses: OffsetOp[] = [];
   for (const row of rows) {
-    const asked = offsetOf(events.values.get(input[row] ?? 0));
-    if (f[row] === commit && outcome[row] !== failOutcome && asked !== undefined)
-      commits.push({ row, offset: asked });
+    const requested = offsetOf(events.values.get(input[row] ?? 0));
+    if (f[row] === commit && outcome[row] !== failOutcome && requested !== undefined)
+      commits.push({ row, offset: requested });
     // Without a committed offset, consumers start at 0.
     if (f[row] === committed && outcome[row] === okOutcome)
-      answers.push({ row, offset: offsetOf(events.values.get(output[row] ?? 0)) ?? 0 });
+      responses.push({ row, offset: offsetOf(events.values.get(output[row] ?? 0)) ?? 0 });
   }
-  const ended = answers.toSorted((one, other) => (end[one.row] ?? 0) - (end[other.row] ?? 0));
+  const ended = responses.toSorted((one, other) => (end[one.row] ?? 0) - (end[other.row] ?? 0));
   /** Per node: the latest-invoked query among those that have completed. */
-  const last = new Map<number, Told>();
+  const last = new Map<number, OffsetOp>();
   let next = 0;
-  for (const { row, offset } of answers) {
+  for (const { row, offset } of responses) {
     for (let one = ended[next]; one && (end[one.row] ?? 0) < (start[row] ?? 0); one = ended[++next]) {
       const node = nodeOf(history, one.row);
       if ((last.get(node)?.row ?? -1) < one.row) last.set(node, one);
     }
     const before = last.get(nodeOf(history, row));
     if (before === undefined || offset >= before.offset) continue;
-    if (!budget.spend(commits.length)) return findings.leaveOpen(budgetUsedUp);
+    if (!budget.spend(commits.length)) return findings.markUnknown(budgetUsedUp);
     // Without an acknowledged commit of the earlier offset, the log may have returned it merely as a fallback.
     const since = commits.find(
       (one) => one.offset === before.offset && (end[one.row] ?? 0) < (start[row] ?? 0),

@@ -16,15 +16,15 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { listed } from '../describe.ts';
 import { appendTo } from '../graph/groups.ts';
-import { budgetUsedUp } from '../undecided.ts';
-import { AnswerNames } from './answerNames.ts';
-import { contrasted } from './answers.ts';
+import { budgetUsedUp } from '../conclude.ts';
+import { ResponseNames } from './responseNames.ts';
+import { describeDifference } from './responses.ts';
 import { compareBehindProxy, hasSingleProxy, type Alternating } from './behindProxy.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { markedFinal, quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
-import { goneNodes, silenceReason } from './silence.ts';
+import { downNodes, silenceReason } from './silence.ts';
 
 export interface ConvergenceOptions {
   /** The number of unchanged rounds after which disagreement counts as permanent. */
@@ -49,9 +49,9 @@ function check(
   spec: SequentialSpec,
   rounds: number,
 ): Stats | string {
-  const gone = goneNodes(history);
-  if (gone.length > 0) findings.leaveOpen(silenceReason(gone));
-  const names = new AnswerNames(history, spec);
+  const gone = downNodes(history);
+  if (gone.length > 0) findings.markUnknown(silenceReason(gone));
+  const names = new ResponseNames(history, spec);
   const isProxied = hasSingleProxy(history);
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
@@ -72,12 +72,12 @@ function check(
       if (outcome.kind === 'agreed') stats.agreed++;
       else if (outcome.kind === 'undecided') {
         stats.undecided++;
-        findings.leaveOpen(outcome.reason);
+        findings.markUnknown(outcome.reason);
       } else report(history, findings, outcome);
     }
   }
   if (stats.compared === 0)
-    findings.leaveOpen(
+    findings.markUnknown(
       'nothing to compare: no key was read at two nodes after its last update and the last fault',
     );
   return { ...stats, diverged: findings.count('diverged') };
@@ -98,24 +98,29 @@ type Outcome =
   | { readonly kind: 'diverged'; readonly reads: readonly [number, number]; readonly rounds: number }
   | Alternating;
 
-interface Setting {
+interface Thresholds {
   readonly nodes: number;
   readonly openUpdates: number;
   readonly rounds: number;
 }
 
-function compare(history: History, names: AnswerNames, reads: readonly number[], setting: Setting): Outcome {
+function compare(
+  history: History,
+  names: ResponseNames,
+  reads: readonly number[],
+  thresholds: Thresholds,
+): Outcome {
   const lastRow = new Map(reads.map((row) => [nodeOf(history, row), row]));
   const [first = 0, ...others] = lastRow.values();
   const differing = others.find((row) => names.of(row) !== names.of(first));
   if (differing === undefined) return { kind: 'agreed' };
   const rounds = quietRounds(history, names, reads, lastRow);
-  if (rounds >= setting.rounds && rounds > setting.openUpdates)
+  if (rounds >= thresholds.rounds && rounds > thresholds.openUpdates)
     return { kind: 'diverged', reads: [first, differing], rounds };
-  return { kind: 'undecided', reason: undecidedReason(history, names, [first, differing], rounds, setting) };
+  return { kind: 'undecided', reason: unknownReason(history, names, [first, differing], rounds, thresholds) };
 }
 
-function compareMarked(names: AnswerNames, reads: readonly number[], openUpdates: number): Outcome {
+function compareMarked(names: ResponseNames, reads: readonly number[], openUpdates: number): Outcome {
   const [first = 0] = reads;
   const differing = reads.find((row) => names.of(row) !== names.of(first));
   if (differing === undefined) return { kind: 'agreed' };
@@ -129,7 +134,7 @@ function compareMarked(names: AnswerNames, reads: readonly number[], openUpdates
 /** The number of consecutive final rounds in which every node returned its last value. */
 function quietRounds(
   history: History,
-  names: AnswerNames,
+  names: ResponseNames,
   reads: readonly number[],
   lastRow: ReadonlyMap<number, number>,
 ): number {
@@ -141,37 +146,37 @@ function quietRounds(
     .filter((row) => (start[row] ?? 0) > changed)
     .sort((a, b) => (end[a] ?? 0) - (end[b] ?? 0));
   let rounds = 0;
-  let begun = changed;
-  const answered = new Set<number>();
+  let roundStart = changed;
+  const responded = new Set<number>();
   for (const row of quiet) {
     // A read that started in an earlier round may have seen that round's state.
-    if ((start[row] ?? 0) <= begun) continue;
-    answered.add(nodeOf(history, row));
-    if (answered.size < lastRow.size) continue;
+    if ((start[row] ?? 0) <= roundStart) continue;
+    responded.add(nodeOf(history, row));
+    if (responded.size < lastRow.size) continue;
     rounds++;
-    answered.clear();
-    begun = end[row] ?? 0;
+    responded.clear();
+    roundStart = end[row] ?? 0;
   }
   return rounds;
 }
 
 /** `k3 at n1 and n2`. */
-function placeOf(history: History, reads: readonly number[]): string {
+function describeLocation(history: History, reads: readonly number[]): string {
   const { events, operations } = history;
   const key = operations.key[reads[0] ?? 0] ?? -1;
   const nodes = reads.map((row) => events.nodeNames.get(nodeOf(history, row)));
   return `${key < 0 ? 'nodes' : events.keyNames.get(key)}${key < 0 ? '' : ' at'} ${listed(nodes, 'and')}`;
 }
 
-function undecidedReason(
+function unknownReason(
   history: History,
-  names: AnswerNames,
+  names: ResponseNames,
   reads: readonly [number, number],
   rounds: number,
-  { openUpdates }: Setting,
+  { openUpdates }: Thresholds,
 ): string {
-  const [one, other] = contrasted(names.answer(reads[0]), names.answer(reads[1]));
-  const what = `${placeOf(history, reads)}: the final reads returned ${one} and ${other}`;
+  const [one, other] = describeDifference(names.answer(reads[0]), names.answer(reads[1]));
+  const what = `${describeLocation(history, reads)}: the final reads returned ${one} and ${other}`;
   if (rounds >= roundsDefault && rounds <= openUpdates)
     return `${what}, but ${openUpdates} updates with unknown outcomes could explain the difference`;
   return rounds === 0
@@ -187,7 +192,7 @@ function report(
   const { reads } = outcome;
   findings.add('diverged', reads, (one, other) => {
     const [first = null, second = null] = reads.map((row) => history.operation(row).completion?.value);
-    const [a, b] = contrasted(first, second);
+    const [a, b] = describeDifference(first, second);
     const proof =
       outcome.kind === 'alternating'
         ? `the proxy's response changed ${outcome.changes} times after the replicas should have converged`

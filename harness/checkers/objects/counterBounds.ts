@@ -38,7 +38,7 @@ export function counterBounds(spec: SequentialSpec, options: CounterOptions = {}
       reads += stock.reads.length;
       checkStock(history, stock, scope, findings);
     }
-    if (reads === 0) findings.leaveOpen('nothing to check: nothing was read');
+    if (reads === 0) findings.markUnknown('nothing to check: nothing was read');
     return { reads, outOfBounds: findings.count('out-of-bounds') };
   });
 }
@@ -56,12 +56,12 @@ function checkStock(history: History, stock: Stock, scope: 'replica' | 'global',
     findings.add(
       'out-of-bounds',
       [row],
-      (read) => `${read} returned ${value}, ${why(value, allowed, place)}`,
+      (read) => `${read} returned ${value}, ${explainBound(value, allowed, place)}`,
     );
   });
 }
 
-function why(value: number, { least, most }: Bounds, place: string): string {
+function explainBound(value: number, { least, most }: Bounds, place: string): string {
   return value < least
     ? `but the counter was at least ${least}, given the increments acknowledged${place} before the read, even if every attempted decrement took effect`
     : `but the counter was at most ${most}, given the decrements acknowledged${place} before the read, even if every attempted increment took effect`;

@@ -3,15 +3,15 @@ import type { Anomaly } from '../../contract/verdict.ts';
 import { describeValue, sameValue } from '../../specs/describe.ts';
 import type { Checker } from '../checker.ts';
 import { describeOperation, indicesOf } from '../describe.ts';
-import { conclude } from '../undecided.ts';
+import { conclude } from '../conclude.ts';
 
 export function echoes(): Checker {
   return {
     name: 'echoes',
     meaning: 'every response equals its request',
     check: (history) => {
-      const answered = [...history.pairs()].filter(({ completion }) => completion?.type === 'ok');
-      const anomalies = answered
+      const succeeded = [...history.pairs()].filter(({ completion }) => completion?.type === 'ok');
+      const anomalies = succeeded
         .filter(({ invocation, completion }) => !sameValue(invocation.value, completion?.value ?? null))
         .map((operation): Anomaly => ({
           kind: 'other-echo',
@@ -20,8 +20,8 @@ export function echoes(): Checker {
         }));
       return conclude(
         anomalies,
-        { answered: answered.length },
-        answered.length > 0 ? undefined : 'nothing to check: no request succeeded',
+        { answered: succeeded.length },
+        succeeded.length > 0 ? undefined : 'nothing to check: no request succeeded',
       );
     },
   };

@@ -29,8 +29,8 @@ export class Elements {
       return this.idOfSmall(value);
     const isComposite = typeof value === 'object' && value !== null;
     return isComposite
-      ? number(this.composite, nameOfValue(value), value, this.values)
-      : number(this.numbers, value, value, this.values);
+      ? intern(this.composite, nameOfValue(value), value, this.values)
+      : intern(this.numbers, value, value, this.values);
   }
 
   /** The number of occurrences of each element in a list, by id. */
@@ -61,7 +61,7 @@ export class Elements {
   }
 }
 
-function number<K>(ids: Map<K, number>, name: K, value: Json, values: Json[]): number {
+function intern<K>(ids: Map<K, number>, name: K, value: Json, values: Json[]): number {
   const known = ids.get(name);
   if (known !== undefined) return known;
   ids.set(name, values.length);

@@ -16,7 +16,7 @@ export function checkTokens(history: History, least = -Infinity): Verdict {
   const findings = new Findings(history);
   let tokens = 0;
   for (const rows of rowsByKey(history, fencedLock)) tokens += checkLock(history, rows, findings, least);
-  if (tokens === 0) findings.leaveOpen('nothing to check: no acquire returned a fencing token');
+  if (tokens === 0) findings.markUnknown('nothing to check: no acquire returned a fencing token');
   return findings.verdict({
     tokens,
     regressions: findings.count('token-regression'),

@@ -6,7 +6,7 @@ import type { History } from '../../history/columns/history.ts';
 import { describeOperation } from '../describe.ts';
 import type { Anomaly, Verdict } from '../../contract/verdict.ts';
 import { anomalyOfRows } from '../explain.ts';
-import { conclude } from '../undecided.ts';
+import { conclude } from '../conclude.ts';
 
 /** Maximum number of anomalies explained per kind. The rest are only counted. */
 const explainedMax = 16;
@@ -19,7 +19,7 @@ export class Findings {
   private readonly history: History;
   private readonly anomalies: Anomaly[] = [];
   private readonly counts = new Map<string, number>();
-  private undecided: string | undefined;
+  private unknownReason: string | undefined;
 
   constructor(history: History) {
     this.history = history;
@@ -58,15 +58,15 @@ export class Findings {
   }
 
   /** Marks the result as unknown. Only the first reason is reported. */
-  leaveOpen(reason: string): void {
-    this.undecided ??= reason;
+  markUnknown(reason: string): void {
+    this.unknownReason ??= reason;
   }
 
   /** False takes precedence over unknown, and unknown over true. */
   verdict(stats: Readonly<Record<string, number>>): Verdict {
-    return conclude(this.anomalies, stats, this.undecided);
+    return conclude(this.anomalies, stats, this.unknownReason);
   }
 }
 
 /** The number of keys checked against final reads, or the reason the history cannot be checked. */
-export type Judged = number | string;
+export type KeysChecked = number | string;

@@ -47,11 +47,11 @@ export interface ObjectOptions {
   readonly mayRollBack?: boolean;
 }
 
-type Makers = readonly ((spec: SequentialSpec, options: ObjectOptions) => Checker)[];
+type Factories = readonly ((spec: SequentialSpec, options: ObjectOptions) => Checker)[];
 
-const unordered: Makers[number] = (spec, options) => totalQueue(spec, { ...options, isOrdered: false });
+const unordered: Factories[number] = (spec, options) => totalQueue(spec, { ...options, isOrdered: false });
 
-const makersOf: Readonly<Record<string, Makers>> = {
+const factoriesBySpec: Readonly<Record<string, Factories>> = {
   register: [onlyWritten],
   'cas-register': [onlyWritten],
   'versioned-register': [versions],
@@ -82,7 +82,7 @@ const makersOf: Readonly<Record<string, Makers>> = {
  * none.
  */
 export function objectCheckers(spec: SequentialSpec, options: ObjectOptions = {}): readonly Checker[] {
-  const makers = Object.hasOwn(makersOf, spec.name) ? (makersOf[spec.name] ?? []) : [];
-  if (options.isOneCopy ?? true) return makers.map((make) => make(spec, options));
-  return makers.filter((make) => make !== writeOrder).map((make) => anyReplica(make(spec, options)));
+  const factories = Object.hasOwn(factoriesBySpec, spec.name) ? (factoriesBySpec[spec.name] ?? []) : [];
+  if (options.isOneCopy ?? true) return factories.map((make) => make(spec, options));
+  return factories.filter((make) => make !== writeOrder).map((make) => anyReplica(make(spec, options)));
 }

@@ -1,10 +1,10 @@
 /** Latency quantiles for a verdict's stats. */
-import { Growing } from '../../history/columns/growing.ts';
+import { GrowableArray } from '../../history/columns/growing.ts';
 
 const quantiles = [0.5, 0.95, 0.99, 1];
 
 export class Latencies {
-  private readonly ms = new Growing(Float64Array);
+  private readonly ms = new GrowableArray(Float64Array);
 
   /** Adds the span between two times in nanoseconds. Timestamps are advisory, so a negative span counts as zero. */
   add(fromNs: number, toNs: number): void {

@@ -3,7 +3,7 @@ import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
-import { leader as leaderSpec, sightingOf } from '../../specs/leader.ts';
+import { leader as leaderSpec, observationOf } from '../../specs/leader.ts';
 import type { Checker } from '../checker.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
@@ -14,7 +14,7 @@ export function leaderTerms(): Checker {
   return objectChecker({ name: 'leader-terms', meaning: 'no term has two leaders' }, (history, findings) => {
     let terms = 0;
     for (const rows of rowsByKey(history, leaderSpec)) terms += checkGroup(history, rows, findings);
-    if (terms === 0) findings.leaveOpen('nothing to check: no response named a leader');
+    if (terms === 0) findings.markUnknown('nothing to check: no response named a leader');
     return { terms, violated: findings.count('two-leaders') };
   });
 }
@@ -27,15 +27,15 @@ function checkGroup(history: History, rows: Int32Array, findings: Findings): num
   /** Per term: the first row that returned its leader. */
   const firstRow = new Map<number, number>();
   const leaderAt = (row: number): number => {
-    const sighting = sightingOf(values.get(operations.output[row] ?? 0));
-    return sighting ? values.idOf(sighting.leader) : nullId;
+    const observation = observationOf(values.get(operations.output[row] ?? 0));
+    return observation ? values.idOf(observation.leader) : nullId;
   };
   const contradicted = new Set<number>();
   for (const row of rows) {
     if (operations.f[row] !== f || operations.outcome[row] !== okOutcome) continue;
-    const sighting = sightingOf(values.get(operations.output[row] ?? 0));
-    if (!sighting) continue;
-    const term = values.idOf(sighting.term);
+    const observation = observationOf(values.get(operations.output[row] ?? 0));
+    if (!observation) continue;
+    const term = values.idOf(observation.term);
     const first = firstRow.get(term);
     if (first === undefined) firstRow.set(term, row);
     else if (leaderAt(first) !== leaderAt(row) && !contradicted.has(term)) {
@@ -45,7 +45,7 @@ function checkGroup(history: History, rows: Int32Array, findings: Findings): num
         'two-leaders',
         [first, row],
         (earlier, later) =>
-          `term ${describeValue(sighting.term)} has two leaders: ${earlier} returned ${one}, and ${later} returned ${other}`,
+          `term ${describeValue(observation.term)} has two leaders: ${earlier} returned ${one}, and ${later} returned ${other}`,
       );
     }
   }

@@ -11,7 +11,7 @@ import { describeValue } from '../../specs/describe.ts';
 import { log as logSpec } from '../../specs/log.ts';
 import type { Offset } from '../../specs/offsets.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { reportCommitted } from './committedOffsets.ts';
 import type { Findings } from './findings.ts';
 import { ascending, logOf, positionOf, type Log, type Poll } from './logs.ts';
@@ -32,39 +32,39 @@ function check(history: History, findings: Findings, budget: Budget): Stats | st
     const listed = log.polls.reduce((sum, { page }) => sum + page.length, 0);
     if (!budget.spend(listed)) return budgetUsedUp;
     shown += listed;
-    const places = placesOf(history, log, findings);
-    messages += places.size;
+    const entries = entriesOf(history, log, findings);
+    messages += entries.size;
     reportUnsent(history, log, findings);
     reportSends(history, log, findings);
-    reportPolls(history, log, places, findings);
+    reportPolls(history, log, entries, findings);
     reportCommitted(history, rows, budget, findings);
   }
-  if (shown === 0) findings.leaveOpen('nothing to check: no poll returned a message');
+  if (shown === 0) findings.markUnknown('nothing to check: no poll returned a message');
   return { messages, shown };
 }
 
 /** The message at an offset, and the first operation that showed it there. */
-interface Place {
+interface Entry {
   readonly message: number;
   readonly row: number;
 }
 
 /** The known contents of a log. Reports offsets with several messages, and messages with several offsets. */
-function placesOf(history: History, { sends, polls }: Log, findings: Findings): ReadonlyMap<Offset, Place> {
+function entriesOf(history: History, { sends, polls }: Log, findings: Findings): ReadonlyMap<Offset, Entry> {
   const { values } = history.events;
-  const places = new Map<Offset, Place>();
+  const entries = new Map<Offset, Entry>();
   const offsetsOf = new Map<number, Map<Offset, number>>();
   const times = new Map<number, number>();
   for (const { message } of sends) times.set(message, (times.get(message) ?? 0) + 1);
-  const learn = (offset: Offset, message: number, row: number): void => {
+  const record = (offset: Offset, message: number, row: number): void => {
     const known = offsetsOf.get(message) ?? new Map<Offset, number>();
     if (known.has(offset)) return;
     const name = describeValue(values.get(message));
-    const place = places.get(offset);
-    if (place === undefined) places.set(offset, { message, row });
+    const entry = entries.get(offset);
+    if (entry === undefined) entries.set(offset, { message, row });
     else
-      findings.add('inconsistent-offsets', [place.row, row], (one, other) => {
-        const before = describeValue(values.get(place.message));
+      findings.add('inconsistent-offsets', [entry.row, row], (one, other) => {
+        const before = describeValue(values.get(entry.message));
         return `offset ${offset} holds two messages: ${before} according to ${one}, and ${name} according to ${other}`;
       });
     const [first] = known;
@@ -77,9 +77,9 @@ function placesOf(history: History, { sends, polls }: Log, findings: Findings): 
       );
     offsetsOf.set(message, known.set(offset, row));
   };
-  for (const { row, message, offset } of sends) if (offset !== null) learn(offset, message, row);
-  for (const { row, page } of polls) for (const [offset, message] of page) learn(offset, message, row);
-  return places;
+  for (const { row, message, offset } of sends) if (offset !== null) record(offset, message, row);
+  for (const { row, page } of polls) for (const [offset, message] of page) record(offset, message, row);
+  return entries;
 }
 
 /** Reports, once each, polled messages that had not been sent by the time the poll completed. */
@@ -88,19 +88,19 @@ function reportUnsent(history: History, { sends, failed, polls }: Log, findings:
   const { start, end } = operations;
   const sentAt = new Map<number, number>();
   for (const { row, message } of sends) if (!sentAt.has(message)) sentAt.set(message, start[row] ?? 0);
-  const told = new Set<number>();
+  const reported = new Set<number>();
   for (const { row, page } of polls)
     for (const [, message] of page) {
-      if ((sentAt.get(message) ?? Infinity) < (end[row] ?? 0) || told.has(message)) continue;
-      told.add(message);
+      if ((sentAt.get(message) ?? Infinity) < (end[row] ?? 0) || reported.has(message)) continue;
+      reported.add(message);
       const name = describeValue(events.values.get(message));
-      const refused = failed.get(message);
-      if (refused === undefined)
+      const failedSend = failed.get(message);
+      if (failedSend === undefined)
         findings.add('invented-value', [row], (poll) => `${poll} returned ${name}, which had not been sent`);
       else
         findings.add(
           'aborted-read',
-          [row, refused],
+          [row, failedSend],
           (poll, send) => `${poll} returned ${name}, but ${send} failed`,
         );
     }
@@ -128,10 +128,10 @@ function reportSends(history: History, { sends }: Log, findings: Findings): void
 function reportPolls(
   history: History,
   log: Log,
-  places: ReadonlyMap<Offset, Place>,
+  entries: ReadonlyMap<Offset, Entry>,
   findings: Findings,
 ): void {
-  const offsets = [...places.keys()].sort(ascending);
+  const offsets = [...entries.keys()].sort(ascending);
   const seen = new Set(log.polls.flatMap(({ page }) => page.map(([offset]) => offset)));
   for (const poll of log.polls) {
     const { row, from, page } = poll;
@@ -153,7 +153,7 @@ function reportPolls(
     const start = positionOf(offsets, from ?? first[0]);
     // Every offset in the page is known, so comparing counts is enough to detect a gap.
     if (positionOf(offsets, page.at(-1)?.[0] ?? 0) - start + 1 === page.length) continue;
-    reportSkipped(history, poll, offsets.slice(start), places, seen, findings);
+    reportSkipped(history, poll, offsets.slice(start), entries, seen, findings);
   }
 }
 
@@ -162,19 +162,19 @@ function reportSkipped(
   { operations, events }: History,
   { row, page }: Poll,
   offsets: readonly Offset[],
-  places: ReadonlyMap<Offset, Place>,
+  entries: ReadonlyMap<Offset, Entry>,
   seen: ReadonlySet<Offset>,
   findings: Findings,
 ): void {
   const at = offsets.findIndex((offset, position) => page[position]?.[0] !== offset);
   const [skipped, shown] = [offsets[at], page[at]?.[0]];
-  const place = skipped === undefined ? undefined : places.get(skipped);
-  if (skipped === undefined || place === undefined) return;
+  const entry = skipped === undefined ? undefined : entries.get(skipped);
+  if (skipped === undefined || entry === undefined) return;
   const { outcome, end, start } = operations;
-  const isKnown = outcome[place.row] === okOutcome && (end[place.row] ?? 0) < (start[row] ?? 0);
+  const isKnown = outcome[entry.row] === okOutcome && (end[entry.row] ?? 0) < (start[row] ?? 0);
   const kind = isKnown && !seen.has(skipped) ? 'lost-write' : 'poll-skip';
-  const message = describeValue(events.values.get(place.message));
-  findings.add(kind, [row, place.row], (poll, source) => {
+  const message = describeValue(events.values.get(entry.message));
+  findings.add(kind, [row, entry.row], (poll, source) => {
     const ending = kind === 'lost-write' ? '; no poll ever returned it' : '';
     return `${poll} returned offset ${shown} but skipped offset ${skipped}, which holds ${message} according to ${source}${ending}`;
   });

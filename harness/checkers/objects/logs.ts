@@ -40,22 +40,22 @@ export function logOf(history: History, rows: Int32Array): Log | string {
   const sends: Send[] = [];
   const failed = new Map<number, number>();
   const polls: Poll[] = [];
-  const strange = (row: number, expected: string): string => {
-    const answer = describeValue(values.get(output[row] ?? 0));
-    return `${describeOperation(history.operation(row))} returned ${answer}, which is not ${expected}`;
+  const malformed = (row: number, expected: string): string => {
+    const response = describeValue(values.get(output[row] ?? 0));
+    return `${describeOperation(history.operation(row))} returned ${response}, which is not ${expected}`;
   };
   for (const row of rows) {
     const message = input[row] ?? 0;
     const isOk = outcome[row] === okOutcome;
     if (f[row] === send && outcome[row] === failOutcome) failed.set(message, row);
     else if (f[row] === send) {
-      const answer = isOk ? values.get(output[row] ?? 0) : null;
-      const offset = answer === null ? null : offsetOf(answer);
-      if (offset === undefined) return strange(row, 'an offset');
+      const response = isOk ? values.get(output[row] ?? 0) : null;
+      const offset = response === null ? null : offsetOf(response);
+      if (offset === undefined) return malformed(row, 'an offset');
       sends.push({ row, message, offset });
     } else if (f[row] === poll && isOk) {
       const page = pageOf(values.get(output[row] ?? 0));
-      if (page === undefined) return strange(row, 'a list of [offset, message]');
+      if (page === undefined) return malformed(row, 'a list of [offset, message]');
       const from = offsetOf(values.get(input[row] ?? 0)) ?? null;
       polls.push({ row, from, page: page.map(([offset, seen]) => [offset, values.idOf(seen)]) });
     }

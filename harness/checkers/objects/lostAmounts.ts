@@ -4,7 +4,7 @@ import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { StockBounds } from './bounds.ts';
-import type { Findings, Judged } from './findings.ts';
+import type { Findings, KeysChecked } from './findings.ts';
 import { lastPerNode, lastChangeBy, markedFinal } from './quiescence.ts';
 import { Silence, silenceReason } from './silence.ts';
 import { stocksOf, type Stock } from './stocks.ts';
@@ -16,17 +16,17 @@ export function findLostAmounts(
   spec: SequentialSpec,
   initial: Json | undefined,
   findings: Findings,
-): Judged {
+): KeysChecked {
   const stocks = stocksOf(history, spec, initial);
   if (typeof stocks === 'string') return stocks;
   const silence = new Silence(history, spec);
-  let judged = 0;
-  for (const stock of stocks) if (judgeStock(history, stock, findings, silence)) judged++;
-  return judged;
+  let checked = 0;
+  for (const stock of stocks) if (checkStock(history, stock, findings, silence)) checked++;
+  return checked;
 }
 
 /** Returns whether there was a final read. */
-function judgeStock(history: History, stock: Stock, findings: Findings, silence: Silence): boolean {
+function checkStock(history: History, stock: Stock, findings: Findings, silence: Silence): boolean {
   const { start, end } = history.operations;
   const lastChange = lastChangeBy(history, stock.moves);
   const seenAt = new Map(stock.reads.map((row, at) => [row, stock.seen[at] ?? 0]));
@@ -55,10 +55,10 @@ function judgeStock(history: History, stock: Stock, findings: Findings, silence:
   else if (last.every(isWrong)) {
     const silent = silence.about(first);
     const mayLag = (row: number): boolean => {
-      const lagging = bounds.ofSome(end[row] ?? 0);
+      const lagging = bounds.atAnyReplica(end[row] ?? 0);
       return isIn(row, [lagging.least, lagging.most]);
     };
-    if (silent.length > 0 && last.some(mayLag)) findings.leaveOpen(silenceReason(silent));
+    if (silent.length > 0 && last.some(mayLag)) findings.markUnknown(silenceReason(silent));
     else report(first);
   }
   return true;

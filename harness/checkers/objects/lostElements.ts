@@ -24,7 +24,7 @@ export function reportLost(history: History, queue: QueueRows, findings: Finding
     if (before - open > (proof?.lost ?? 0)) proof = { empty, lost: before - open, missing: before, open };
   }
   if (proof) report(findings, missing.slice(0, proof.missing), proof);
-  else if (missing.length > before) findings.leaveOpen(undecidedReason(missing.length - before));
+  else if (missing.length > before) findings.markUnknown(unknownReason(missing.length - before));
   return { missing: missing.length, lost: proof?.lost ?? 0 };
 }
 
@@ -44,7 +44,7 @@ interface Proof extends Lost {
   readonly open: number;
 }
 
-const undecidedReason = (count: number): string =>
+const unknownReason = (count: number): string =>
   `${counted(count, 'enqueued element')} may still be in the queue: drain it at the end, until a dequeue finds it empty`;
 
 /** An element that was never dequeued: its enqueue (undefined for an initial element), and when that completed. */
@@ -82,14 +82,14 @@ function report(findings: Findings, missing: readonly Missing[], { empty, open, 
         (enqueue, found) =>
           `${enqueue} was acknowledged and its element was never dequeued, but later ${found} found the queue empty`,
       );
-  const isToldOneByOne = open === 0 && rows.length === missing.length;
-  if (isToldOneByOne) return;
+  const isReportedIndividually = open === 0 && rows.length === missing.length;
+  if (isReportedIndividually) return;
   const shown = open === 0 ? [] : rows.slice(0, shownMax);
-  const excuse = open === 0 ? '' : `; dequeues with unknown outcomes account for at most ${open}`;
+  const caveat = open === 0 ? '' : `; dequeues with unknown outcomes account for at most ${open}`;
   findings.add('lost', [empty, ...shown], (found, ...enqueues) => {
     const names = shown.length > 0 ? ` (${listed(enqueues, 'and')})` : '';
     const count = open === 0 ? lost - rows.length : missing.length;
-    return `${found} found the queue empty, but ${counted(count, 'earlier element')}${names} ${count === 1 ? 'was' : 'were'} never dequeued${excuse}`;
+    return `${found} found the queue empty, but ${counted(count, 'earlier element')}${names} ${count === 1 ? 'was' : 'were'} never dequeued${caveat}`;
   });
 }
 

@@ -3,12 +3,12 @@ import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
-import { described, listAnswered, notAList } from './answers.ts';
+import { budgetUsedUp } from '../conclude.ts';
+import { describeBriefly, asList, notAList } from './responses.ts';
 import { Elements } from './elements.ts';
-import type { Findings, Judged } from './findings.ts';
+import type { Findings, KeysChecked } from './findings.ts';
 import { lastWholeReads, markedFinal, quiescenceOf } from './quiescence.ts';
-import { judgeEachKey } from './rows.ts';
+import { checkEachKey } from './rows.ts';
 import { silenceReason, silentNodes } from './silence.ts';
 
 /** Per spec: the operation that adds an element. */
@@ -29,12 +29,12 @@ export function findLostMembers(
   budget: Budget,
   spec: SequentialSpec,
   findings: Findings,
-): Judged {
-  return judgeEachKey(history, spec, (rows) => judgeKey(history, rows, budget, spec, findings));
+): KeysChecked {
+  return checkEachKey(history, spec, (rows) => checkKey(history, rows, budget, spec, findings));
 }
 
 /** Returns whether there was a final read, or the reason the key cannot be checked. */
-function judgeKey(
+function checkKey(
   history: History,
   rows: Int32Array,
   budget: Budget,
@@ -69,28 +69,28 @@ function reportMissing(
   /** Per element: its highest count in any of the reads. */
   const shown: number[] = [];
   for (const row of last) {
-    const list = listAnswered(events.values.get(operations.output[row] ?? 0));
+    const list = asList(events.values.get(operations.output[row] ?? 0));
     if (!list) return notAList(history, row);
     if (!budget.spend(list.length)) return budgetUsedUp;
     for (const [id, count] of elements.countsIn(list)) shown[id] = Math.max(shown[id] ?? 0, count);
   }
-  const missing = unshown(history, rows, spec, elements, shown);
+  const missing = missingAdditions(history, rows, spec, elements, shown);
   const silent = missing.length === 0 ? [] : findSilent();
   if (silent.length > 0) {
-    findings.leaveOpen(silenceReason(silent));
+    findings.markUnknown(silenceReason(silent));
     return true;
   }
   for (const row of missing)
     findings.add('lost-write', [row, first, ...rest], (added, final, ...others) => {
       const all = others.length === 0 ? '' : `, and so are the final reads at all other nodes`;
-      const name = described(events.values.get(operations.input[row] ?? 0));
+      const name = describeBriefly(events.values.get(operations.input[row] ?? 0));
       return `${added} was acknowledged, but after the last update, ${final} is missing ${name}${all}`;
     });
   return true;
 }
 
 /** The acknowledged additions that the reads miss. In a list, each addition needs its own occurrence. */
-function unshown(
+function missingAdditions(
   { operations, events }: History,
   rows: Int32Array,
   spec: SequentialSpec,

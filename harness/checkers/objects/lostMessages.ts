@@ -9,11 +9,11 @@ import type { Offset } from '../../specs/offsets.ts';
 import { describeValue } from '../../specs/describe.ts';
 import type { Budget } from '../checker.ts';
 import { describeOperation } from '../describe.ts';
-import { budgetUsedUp } from '../undecided.ts';
-import type { Findings, Judged } from './findings.ts';
+import { budgetUsedUp } from '../conclude.ts';
+import type { Findings, KeysChecked } from './findings.ts';
 import { ascending, logOf, positionOf, type Poll, type Send } from './logs.ts';
 import { isMarkedFinal, quiescenceOf } from './quiescence.ts';
-import { judgeEachKey, nodeOf } from './rows.ts';
+import { checkEachKey, nodeOf } from './rows.ts';
 import { silenceReason, silentNodes } from './silence.ts';
 
 /** Checks every log. O(n log n) in operations and polled messages. */
@@ -22,11 +22,11 @@ export function findLostMessages(
   budget: Budget,
   spec: SequentialSpec,
   findings: Findings,
-): Judged {
-  return judgeEachKey(history, spec, (rows) => judgeLog(history, rows, budget, spec, findings));
+): KeysChecked {
+  return checkEachKey(history, spec, (rows) => checkLog(history, rows, budget, spec, findings));
 }
 
-function judgeLog(
+function checkLog(
   history: History,
   rows: Int32Array,
   budget: Budget,
@@ -45,27 +45,27 @@ function judgeLog(
   const seen = messagesIn(log.polls);
   const left = messagesIn(final);
   const missing = log.sends
-    .filter((send): send is Placed => send.offset !== null && !left.has(send.message))
+    .filter((send): send is SendWithOffset => send.offset !== null && !left.has(send.message))
     .sort((one, other) => ascending(one.offset, other.offset));
   const offsets = missing.map(({ offset }) => offset);
   const nodes = new Set(final.map(({ row }) => replicaOf(row)));
-  const told = [...nodes].map((node) =>
-    tellersOf(
+  const coverage = [...nodes].map((node) =>
+    coveringPolls(
       final.filter(({ row }) => replicaOf(row) === node),
       offsets,
     ),
   );
   const silent = missing.length === 0 || marked.length > 0 ? [] : silentNodes(history, rows, spec);
   missing.forEach((send, at) => {
-    const tellers = told.map((of) => of[at]).filter((poll) => poll !== undefined);
+    const covering = coverage.map((of) => of[at]).filter((poll) => poll !== undefined);
     const name = describeValue(history.events.values.get(send.message));
-    const [first, ...rest] = tellers.map(({ row }) => row);
-    if (first === undefined || tellers.length < told.length) {
-      if (tellers.length > 0 || !seen.has(send.message))
-        findings.leaveOpen(
+    const [first, ...rest] = covering.map(({ row }) => row);
+    if (first === undefined || covering.length < coverage.length) {
+      if (covering.length > 0 || !seen.has(send.message))
+        findings.markUnknown(
           `${describeOperation(history.operation(send.row))} was acknowledged, but the final polls did not reach its offset ${send.offset}: keep polling until there are no new messages`,
         );
-    } else if (silent.length > 0) findings.leaveOpen(silenceReason(silent));
+    } else if (silent.length > 0) findings.markUnknown(silenceReason(silent));
     else
       findings.add('lost-write', [send.row, first, ...rest], (sent, poll, ...others) => {
         const all = others.length === 0 ? '' : ', and so are the final polls at all other nodes';
@@ -75,14 +75,14 @@ function judgeLog(
   return final.length > 0;
 }
 
-type Placed = Send & { readonly offset: Offset };
+type SendWithOffset = Send & { readonly offset: Offset };
 
 const messagesIn = (polls: readonly Poll[]): ReadonlySet<number> =>
   new Set(polls.flatMap(({ page }) => page.map(([, message]) => message)));
 
 /** Per position in `offsets` (ascending): the last poll that covers it, if any. */
-function tellersOf(polls: readonly Poll[], offsets: readonly Offset[]): readonly (Poll | undefined)[] {
-  const tellers = offsets.map((): Poll | undefined => undefined);
+function coveringPolls(polls: readonly Poll[], offsets: readonly Offset[]): readonly (Poll | undefined)[] {
+  const covering = offsets.map((): Poll | undefined => undefined);
   /** Union-find links that lead to the next uncovered position. */
   const next = Int32Array.from({ length: offsets.length + 1 }, (_, at) => at);
   const free = (from: number): number => {
@@ -99,9 +99,9 @@ function tellersOf(polls: readonly Poll[], offsets: readonly Offset[]): readonly
       (offsets[at] ?? Infinity) <= last && at < offsets.length;
       at = free(at)
     ) {
-      tellers[at] = poll;
+      covering[at] = poll;
       next[at] = at + 1;
     }
   }
-  return tellers;
+  return covering;
 }

@@ -22,10 +22,10 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, readAccess, updateAccess, writeAccess, type Accesses } from '../accesses.ts';
 import type { Budget } from '../checker.ts';
 import { groupBy, membersOfGroup } from '../graph/groups.ts';
-import { budgetUsedUp, notAccesses } from '../undecided.ts';
-import { siblingsIn } from './answerNames.ts';
-import type { Findings, Judged } from './findings.ts';
-import { Knowledge } from './knowledge.ts';
+import { budgetUsedUp, notAccesses } from '../conclude.ts';
+import { siblingsIn } from './responseNames.ts';
+import type { Findings, KeysChecked } from './findings.ts';
+import { Causality } from './causality.ts';
 import { lastChangeBy } from './quiescence.ts';
 import { nodeOf } from './rows.ts';
 import { Silence, silenceReason } from './silence.ts';
@@ -46,17 +46,24 @@ export function findLostValues(
   initial: Json | undefined,
   findings: Findings,
   caveats: Caveats,
-): Judged {
+): KeysChecked {
   const accesses = accessesOf(history, spec);
   if (!accesses) return notAccesses;
   const silence = new Silence(history, spec);
-  const finder = new Finder(history, accesses, initialId(history, spec, initial), budget, findings, silence);
+  const finder = new LostWriteFinder(
+    history,
+    accesses,
+    initialId(history, spec, initial),
+    budget,
+    findings,
+    silence,
+  );
   const byKey = groupBy(accesses.key, accesses.keyCount);
-  let judged = 0;
+  let checked = 0;
   for (let key = 0; key < accesses.keyCount; key++)
-    if (finder.judge([...membersOfGroup(byKey, key)])) judged++;
+    if (finder.judge([...membersOfGroup(byKey, key)])) checked++;
   Object.assign(caveats, finder.caveats);
-  return finder.ranOut ? budgetUsedUp : judged;
+  return finder.ranOut ? budgetUsedUp : checked;
 }
 
 /** The search stops after this many keys with a lost write. */
@@ -67,7 +74,7 @@ export function lostIn(findings: Findings): number {
   return findings.count('lost-write') + findings.count('resurrected');
 }
 
-class Finder {
+class LostWriteFinder {
   ranOut = false;
   readonly caveats: Caveats = {};
   private readonly history: History;
@@ -76,7 +83,7 @@ class Finder {
   private readonly budget: Budget;
   private readonly findings: Findings;
   private readonly silence: Silence;
-  private knowledge: Knowledge | undefined;
+  private causality: Causality | undefined;
 
   constructor(
     history: History,
@@ -97,10 +104,10 @@ class Finder {
   /**
    * Returns whether the key had a final read. Skips the check after `lostMax` losses, since each may need a search.
    */
-  judge(own: readonly number[]): boolean {
+  judge(keyAccesses: readonly number[]): boolean {
     const { kind, end } = this.accesses;
-    const updates = own.filter((at) => kind[at] === writeAccess || kind[at] === updateAccess);
-    const last = this.lastReads(own, updates);
+    const updates = keyAccesses.filter((at) => kind[at] === writeAccess || kind[at] === updateAccess);
+    const last = this.lastReads(keyAccesses, updates);
     if (last.length === 0) return false;
     if (this.ranOut || lostIn(this.findings) >= lostMax) return true;
     if (!this.budget.spend(last.length * updates.length)) {
@@ -108,15 +115,15 @@ class Finder {
       return true;
     }
     const acknowledged = updates.filter((at) => end[at] !== never);
-    const verdicts = last.map((read) => this.faultOf(read, updates, acknowledged));
-    verdicts.forEach((fault, at) => {
-      if (fault?.kind === 'never-written') this.reportNeverWritten(last[at] ?? 0);
+    const violations = last.map((read) => this.violationOf(read, updates, acknowledged));
+    violations.forEach((violation, at) => {
+      if (violation?.kind === 'never-written') this.reportNeverWritten(last[at] ?? 0);
     });
-    const lost = verdicts.findIndex((fault) => fault?.kind === 'lost-write');
-    const [fault] = verdicts.slice(lost);
-    if (lost !== -1 && fault && verdicts.every((other) => other !== undefined)) {
-      this.reportLost(last[lost] ?? 0, fault);
-      if (this.isStillServed(fault.replacing ?? 0, own, last)) this.note('stillServed');
+    const lost = violations.findIndex((violation) => violation?.kind === 'lost-write');
+    const [violation] = violations.slice(lost);
+    if (lost !== -1 && violation && violations.every((other) => other !== undefined)) {
+      this.reportLost(last[lost] ?? 0, violation);
+      if (this.isStillServed(violation.replacing ?? 0, keyAccesses, last)) this.note('stillServed');
     } else if (last.every((read) => this.isSuperseded(read, updates))) this.note('reordered');
     return true;
   }
@@ -125,10 +132,12 @@ class Finder {
     this.caveats[caveat] = (this.caveats[caveat] ?? 0) + 1;
   }
 
-  private isStillServed(write: number, own: readonly number[], final: readonly number[]): boolean {
+  private isStillServed(write: number, keyAccesses: readonly number[], final: readonly number[]): boolean {
     const { kind, row, seen, left } = this.accesses;
     const nodeAt = (at: number): number => nodeOf(this.history, row[at] ?? 0);
-    const lastReads = new Map(own.filter((at) => kind[at] === readAccess).map((at) => [nodeAt(at), at]));
+    const lastReads = new Map(
+      keyAccesses.filter((at) => kind[at] === readAccess).map((at) => [nodeAt(at), at]),
+    );
     for (const read of final) lastReads.delete(nodeAt(read));
     return [...lastReads.values()].some((read) => seen[read] === left[write]);
   }
@@ -142,37 +151,37 @@ class Finder {
   }
 
   /** The last final read at each node. */
-  private lastReads(own: readonly number[], updates: readonly number[]): number[] {
+  private lastReads(keyAccesses: readonly number[], updates: readonly number[]): number[] {
     const { kind, row, start } = this.accesses;
     const lastChange = lastChangeBy(
       this.history,
       updates.map((at) => row[at] ?? 0),
     );
-    const reads = own.filter((at) => kind[at] === readAccess && (start[at] ?? 0) > lastChange);
+    const reads = keyAccesses.filter((at) => kind[at] === readAccess && (start[at] ?? 0) > lastChange);
     return [...new Map(reads.map((at) => [nodeOf(this.history, row[at] ?? 0), at])).values()];
   }
 
   /** The anomaly in a final read, or undefined if the read is allowed. */
-  private faultOf(
+  private violationOf(
     read: number,
     updates: readonly number[],
     acknowledged: readonly number[],
-  ): Fault | undefined {
-    const answer = this.accesses.seen[read] ?? 0;
-    const isWritten = updates.some((at) => this.accesses.left[at] === answer);
-    const siblings = isWritten ? [] : (siblingsIn(this.history.events.values.get(answer)) ?? []);
-    if (siblings.length === 0) return this.faultOfValue(answer, updates, acknowledged);
+  ): Violation | undefined {
+    const response = this.accesses.seen[read] ?? 0;
+    const isWritten = updates.some((at) => this.accesses.left[at] === response);
+    const siblings = isWritten ? [] : (siblingsIn(this.history.events.values.get(response)) ?? []);
+    if (siblings.length === 0) return this.violationOfValue(response, updates, acknowledged);
     const ids = siblings.map((value) => this.history.events.values.idOf(value));
-    const faults = ids.map((id) => this.faultOfValue(id, updates, acknowledged));
-    const invented = faults.find((fault) => fault?.kind === 'never-written');
-    return invented ?? (faults.includes(undefined) ? undefined : faults[0]);
+    const violations = ids.map((id) => this.violationOfValue(id, updates, acknowledged));
+    const invented = violations.find((violation) => violation?.kind === 'never-written');
+    return invented ?? (violations.includes(undefined) ? undefined : violations[0]);
   }
 
-  private faultOfValue(
+  private violationOfValue(
     value: number,
     updates: readonly number[],
     acknowledged: readonly number[],
-  ): Fault | undefined {
+  ): Violation | undefined {
     const { left, start, end } = this.accesses;
     const writers = updates.filter((at) => left[at] === value);
     const isInitial = value === this.initial;
@@ -181,17 +190,17 @@ class Finder {
     const later = acknowledged.filter((at) => left[at] !== value && (start[at] ?? 0) > settled);
     if (later.length === 0) return undefined;
     if (writers.length === 0) return { kind: 'lost-write', writers, replacing: later.at(-1) ?? 0 };
-    const knowing = this.thatKnowsOf(writers, later);
-    return knowing === undefined ? undefined : { kind: 'lost-write', writers, replacing: knowing };
+    const successor = this.causalSuccessor(writers, later);
+    return successor === undefined ? undefined : { kind: 'lost-write', writers, replacing: successor };
   }
 
   /** One of the `later` writes that causally follows all `writers`. */
-  private thatKnowsOf(writers: readonly number[], later: readonly number[]): number | undefined {
-    this.knowledge ??= new Knowledge(this.history, this.accesses, this.initial);
+  private causalSuccessor(writers: readonly number[], later: readonly number[]): number | undefined {
+    this.causality ??= new Causality(this.history, this.accesses, this.initial);
     let left = later;
     for (const [done, writer] of writers.entries()) {
       const isLast = done === writers.length - 1;
-      const reached = this.knowledge.reachedFrom(writer, left, isLast, this.budget);
+      const reached = this.causality.reachedFrom(writer, left, isLast, this.budget);
       if (!reached) this.ranOut = true;
       if (!reached || reached.length === 0) return undefined;
       left = reached;
@@ -209,10 +218,10 @@ class Finder {
     );
   }
 
-  private reportLost(read: number, { writers, replacing = 0 }: Fault): void {
+  private reportLost(read: number, { writers, replacing = 0 }: Violation): void {
     const { row, seen, left } = this.accesses;
     const silent = this.silence.about(row[read] ?? 0);
-    if (silent.length > 0) return this.findings.leaveOpen(silenceReason(silent));
+    if (silent.length > 0) return this.findings.markUnknown(silenceReason(silent));
     const value = describeValue(this.history.events.values.get(seen[read] ?? 0));
     const writer = writers.at(-1);
     const rows = [
@@ -220,17 +229,17 @@ class Finder {
       row[replacing] ?? 0,
       ...(writer === undefined ? [] : [row[writer] ?? 0]),
     ] as const;
-    const isBack = writer !== undefined && left[replacing] === nullId;
-    this.findings.add(isBack ? 'resurrected' : 'lost-write', rows, (final, write, ...[replaced]) => {
-      const answer = `after the last update, ${final} returned ${value}`;
+    const isResurrected = writer !== undefined && left[replacing] === nullId;
+    this.findings.add(isResurrected ? 'resurrected' : 'lost-write', rows, (final, write, ...[replaced]) => {
+      const head = `after the last update, ${final} returned ${value}`;
       return replaced === undefined
-        ? `${answer}, the initial value, but ${write} was acknowledged`
-        : `${answer}, but ${write} was acknowledged and had overwritten ${replaced}`;
+        ? `${head}, the initial value, but ${write} was acknowledged`
+        : `${head}, but ${write} was acknowledged and had overwritten ${replaced}`;
     });
   }
 }
 
-interface Fault {
+interface Violation {
   readonly kind: 'never-written' | 'lost-write';
   /** The writes of the value that was read. */
   readonly writers: readonly number[];

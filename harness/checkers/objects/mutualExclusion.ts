@@ -16,12 +16,12 @@ import { ownerIn, ownerLock, reentrantLock } from '../../specs/ownerLock.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { reference } from '../describe.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { checkTokens } from './fencingTokens.ts';
 import { Findings } from './findings.ts';
 import { Releases } from './releases.ts';
 import { rowsByKey, unsupportedOperation } from './rows.ts';
-import { type Verdict, undecided } from '../../contract/verdict.ts';
+import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 
 /** Locks that are held until they are explicitly released. */
 const heldLocks: readonly string[] = [lock.name, ownerLock.name, reentrantLock.name];
@@ -43,30 +43,30 @@ export function mutualExclusion(
 
 function check(history: History, budget: Budget, spec: SequentialSpec, initial: Json): Verdict {
   const isFenced = spec.name === fencedLock.name;
-  if (!isFenced && !heldLocks.includes(spec.name)) return undecided(`${spec.name} histories have no locks`);
+  if (!isFenced && !heldLocks.includes(spec.name))
+    return unknownVerdict(`${spec.name} histories have no locks`);
   const unsupported = unsupportedOperation(history, spec);
-  if (unsupported !== undefined) return undecided(unsupported);
-  if (!budget.spend(history.operations.length)) return undecided(budgetUsedUp);
+  if (unsupported !== undefined) return unknownVerdict(unsupported);
+  if (!budget.spend(history.operations.length)) return unknownVerdict(budgetUsedUp);
   if (isFenced) return checkTokens(history);
   const holders = checkHolders(history, spec, initial);
   // Clients that receive tokens rely on them, so check tokens even if mutual exclusion holds.
-  const tokens =
-    spec.name !== reentrantLock.name && namesTokens(history) ? checkTokens(history, 1) : undefined;
+  const tokens = spec.name !== reentrantLock.name && hasTokens(history) ? checkTokens(history, 1) : undefined;
   return holders.valid !== false && tokens?.valid === false ? tokens : holders;
 }
 
 /** Whether some response has an explicit fencing token field. A bare number could mean anything. */
-function namesTokens({ operations, events: { values } }: History): boolean {
+function hasTokens({ operations, events: { values } }: History): boolean {
   return operations.output.some((output) => {
-    const answer = values.get(output);
-    return typeof answer === 'object' && tokenOf(answer) !== undefined;
+    const response = values.get(output);
+    return typeof response === 'object' && tokenOf(response) !== undefined;
   });
 }
 
 function checkHolders(history: History, spec: SequentialSpec, initial: Json): Verdict {
   const findings = new Findings(history);
   const first = history.events.values.idOf(initial);
-  const owners = spec.name === lock.name ? history.operations.input : ownersAnswered(history);
+  const owners = spec.name === lock.name ? history.operations.input : ownersReturned(history);
   const stats = { acquired: 0, held: 0 };
   for (const rows of rowsByKey(history, spec)) {
     const acquired = acquisitions(history, rows);
@@ -75,7 +75,7 @@ function checkHolders(history: History, spec: SequentialSpec, initial: Json): Ve
     stats.held += holds.length;
     reportOverlaps(history, holds, findings);
   }
-  if (stats.acquired === 0) findings.leaveOpen('nothing to check: no lock was acquired');
+  if (stats.acquired === 0) findings.markUnknown('nothing to check: no lock was acquired');
   return findings.verdict({ ...stats, overlapping: findings.count('two-holders') });
 }
 
@@ -103,13 +103,13 @@ function acquisitions({ operations, events }: History, rows: Int32Array): number
 }
 
 /** The owner of an operation that does not specify one. */
-const anybody = -1;
+const anyOwner = -1;
 
-/** Per row: the id of the owner in the response, or `anybody`. */
-function ownersAnswered({ operations, events: { values } }: History): Int32Array {
+/** Per row: the id of the owner in the response, or `anyOwner`. */
+function ownersReturned({ operations, events: { values } }: History): Int32Array {
   return operations.output.map((output) => {
     const owner = ownerIn(values.get(output));
-    return owner === undefined ? anybody : values.idOf(owner);
+    return owner === undefined ? anyOwner : values.idOf(owner);
   });
 }
 
@@ -135,11 +135,11 @@ function holdsOf(
     ...(first === nullId ? [] : [initialHold]),
     ...acquired.map((row) => {
       const owner = owners[row] ?? 0;
-      const begun = start[row] ?? 0;
+      const startedAt = start[row] ?? 0;
       const to = Math.min(
-        byOwner.firstAfter(owner, begun),
-        byOwner.firstAfter(anybody, begun),
-        byProcess.firstAfter(process[row] ?? 0, begun),
+        byOwner.firstAfter(owner, startedAt),
+        byOwner.firstAfter(anyOwner, startedAt),
+        byProcess.firstAfter(process[row] ?? 0, startedAt),
       );
       return { row, owner, from: end[row] ?? 0, to };
     }),

@@ -10,7 +10,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
 import { Amounts } from './amounts.ts';
-import { described } from './answers.ts';
+import { describeBriefly } from './responses.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { inOrderOfEnd } from './rows.ts';
@@ -31,7 +31,7 @@ export function neverOversold(spec: SequentialSpec, options: StockOptions = {}):
       if (typeof stocks === 'string') return stocks;
       const stats = { stocks: stocks.length, sold: 0 };
       for (const stock of stocks) stats.sold += checkStock(history, stock, findings);
-      if (stocks.length === 0) findings.leaveOpen('nothing to check: nothing was sold');
+      if (stocks.length === 0) findings.markUnknown('nothing to check: nothing was sold');
       return { ...stats, oversold: findings.count('oversold'), negative: findings.count('negative-stock') };
     },
   );
@@ -61,7 +61,7 @@ function checkStock(history: History, stock: Stock, findings: Findings): number 
       'oversold',
       [row],
       (sale) =>
-        `when ${sale} was acknowledged, ${counted(sold, 'unit')}${of(stock)} had been sold, but at most ${available} had been stocked`,
+        `when ${sale} was acknowledged, ${counted(sold, 'unit')}${productSuffix(stock)} had been sold, but at most ${available} had been stocked`,
     );
   }
   const below = stock.seen.findIndex((units) => units < Math.min(0, initial));
@@ -69,12 +69,12 @@ function checkStock(history: History, stock: Stock, findings: Findings): number 
     findings.add(
       'negative-stock',
       [stock.reads[below] ?? 0],
-      (read) => `${read} returned ${stock.seen[below] ?? 0}, a negative stock${of(stock)}`,
+      (read) => `${read} returned ${stock.seen[below] ?? 0}, a negative stock${productSuffix(stock)}`,
     );
   return sold;
 }
 
 /** ` of product 7`, or empty if the key identifies the product. */
-function of({ shelf }: Stock): string {
-  return shelf === '' ? '' : ` of product ${described(JSON.parse(shelf) as Json)}`;
+function productSuffix({ shelf }: Stock): string {
+  return shelf === '' ? '' : ` of product ${describeBriefly(JSON.parse(shelf) as Json)}`;
 }

@@ -14,17 +14,17 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { log as logSpec } from '../../specs/log.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
-import { Findings, type Judged } from './findings.ts';
+import { budgetUsedUp } from '../conclude.ts';
+import { Findings, type KeysChecked } from './findings.ts';
 import { findLostAmounts } from './lostAmounts.ts';
 import { findLostMembers, holdsMembers } from './lostMembers.ts';
 import { findLostMessages } from './lostMessages.ts';
 import { findLostValues, lostIn, type Caveats } from './lostValues.ts';
 import { hasStocks } from './stocks.ts';
-import { goneNodes, silenceReason } from './silence.ts';
+import { downNodes, silenceReason } from './silence.ts';
 import { isQueue, queueChecker } from './totalQueue.ts';
 import { reportUnread } from './unreadKeys.ts';
-import { type Verdict, undecided } from '../../contract/verdict.ts';
+import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 
 export interface LostOptions {
   /** The state of every key before the first operation. */
@@ -54,11 +54,11 @@ export function forSingleCopy(checker: Checker): Checker {
       const verdict = checker.check(history, budget);
       const { lost, stillServed, reordered, neverWritten } = verdict.stats;
       if (verdict.valid === true && reordered !== undefined)
-        return undecided(
+        return unknownVerdict(
           'an acknowledged write was overwritten by an older one, which may be reordering rather than data loss',
         );
       if (verdict.valid === false && stillServed === lost && neverWritten === 0)
-        return undecided(
+        return unknownVerdict(
           'a final read missed an acknowledged write, but another node may still have that write',
         );
       return verdict;
@@ -68,18 +68,18 @@ export function forSingleCopy(checker: Checker): Checker {
 
 function check(history: History, budget: Budget, spec: SequentialSpec, options: LostOptions): Verdict {
   if (isQueue(spec)) return checkQueue(history, budget, spec, options);
-  if (!budget.spend(history.operations.length)) return undecided(budgetUsedUp);
+  if (!budget.spend(history.operations.length)) return unknownVerdict(budgetUsedUp);
   const findings = new Findings(history);
   const caveats: Caveats = {};
-  const judged = find(history, budget, spec, options, findings, caveats);
+  const checked = find(history, budget, spec, options, findings, caveats);
   const unread = reportUnread(history, spec, findings);
-  if (typeof judged === 'string') findings.leaveOpen(judged);
-  else if (judged === 0)
-    findings.leaveOpen(
+  if (typeof checked === 'string') findings.markUnknown(checked);
+  else if (checked === 0)
+    findings.markUnknown(
       'nothing to check: no key was read after its last update and the end of the last fault',
     );
   return findings.verdict({
-    judged: typeof judged === 'number' ? judged : 0,
+    judged: typeof checked === 'number' ? checked : 0,
     lost: lostIn(findings),
     neverWritten: findings.count('never-written'),
     unread,
@@ -94,7 +94,7 @@ function find(
   { initial }: LostOptions,
   findings: Findings,
   caveats: Caveats,
-): Judged {
+): KeysChecked {
   if (hasStocks(spec)) return findLostAmounts(history, spec, initial, findings);
   if (spec.name === logSpec.name) return findLostMessages(history, budget, spec, findings);
   if (holdsMembers(spec)) return findLostMembers(history, budget, spec, findings);
@@ -104,7 +104,7 @@ function find(
 /** A queue element is lost if it was acknowledged, never dequeued, and absent when the queue was found empty. */
 function checkQueue(history: History, budget: Budget, spec: SequentialSpec, options: LostOptions): Verdict {
   const { anomalies, ...verdict } = queueChecker(spec, options).check(history, budget);
-  const gone = anomalies.length === 0 ? [] : goneNodes(history);
-  if (gone.length > 0) return undecided(silenceReason(gone));
+  const gone = anomalies.length === 0 ? [] : downNodes(history);
+  if (gone.length > 0) return unknownVerdict(silenceReason(gone));
   return { ...verdict, anomalies: anomalies.map((anomaly) => ({ ...anomaly, kind: 'lost-write' })) };
 }

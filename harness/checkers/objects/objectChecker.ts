@@ -1,9 +1,9 @@
 /** Setup and verdict handling shared by the object checkers. */
-import { undecided, type Verdict } from '../../contract/verdict.ts';
+import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker, Budget } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { Findings } from './findings.ts';
 import { unsupportedOperation } from './rows.ts';
 
@@ -27,11 +27,11 @@ export function objectChecker(
     meaning,
     check(history, budget) {
       const unsupported = requires && unsupportedOperation(history, requires);
-      if (unsupported !== undefined) return undecided(unsupported);
-      if (!budget.spend(history.operations.length)) return undecided(budgetUsedUp);
+      if (unsupported !== undefined) return unknownVerdict(unsupported);
+      if (!budget.spend(history.operations.length)) return unknownVerdict(budgetUsedUp);
       const findings = new Findings(history);
       const stats = find(history, findings, budget);
-      return typeof stats === 'string' ? undecided(stats) : findings.verdict(stats);
+      return typeof stats === 'string' ? unknownVerdict(stats) : findings.verdict(stats);
     },
   };
 }

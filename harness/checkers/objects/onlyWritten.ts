@@ -11,10 +11,10 @@ import { append } from '../../specs/kv.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, mismatchAccess, noValue, updateAccess, type Accesses } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp, notAccesses } from '../undecided.ts';
+import { budgetUsedUp, notAccesses } from '../conclude.ts';
 import { Writers } from '../writers.ts';
-import { siblingIds } from './answerNames.ts';
-import { answersOf, described } from './answers.ts';
+import { siblingIds } from './responseNames.ts';
+import { readGroupsOf, describeBriefly } from './responses.ts';
 import { Elements } from './elements.ts';
 import type { Findings } from './findings.ts';
 import { elementsRead } from './listReads.ts';
@@ -39,7 +39,8 @@ export function onlyWritten(spec: SequentialSpec, options: OnlyWrittenOptions = 
     (history, findings, budget) => {
       if (isList) {
         for (const rows of rowsByKey(history, spec))
-          if (!checkList(history, rows, budget, initial ?? null, findings)) findings.leaveOpen(budgetUsedUp);
+          if (!checkList(history, rows, budget, initial ?? null, findings))
+            findings.markUnknown(budgetUsedUp);
       } else {
         const accesses = accessesOf(history, spec);
         if (!accesses) return notAccesses;
@@ -93,7 +94,7 @@ function checkList(
   }
 
   const reported = new Set<number>();
-  for (const { id: answer, firstRow } of answersOf(history, rows, false).reverse()) {
+  for (const { id: answer, firstRow } of readGroupsOf(history, rows, false).reverse()) {
     const list = elementsRead(events.values.get(answer));
     if (!budget.spend(list.length + 1)) return false;
     for (const element of list) {
@@ -108,7 +109,7 @@ function checkList(
 
 function report(history: History, findings: Findings, read: number, value: number): void {
   const { words, rows } = explainUnwritten(history, read, value);
-  const shown = described(history.events.values.get(value));
+  const shown = describeBriefly(history.events.values.get(value));
   findings.add(
     rows.length === 0 ? 'invented-value' : 'aborted-read',
     [read, ...rows],

@@ -1,11 +1,11 @@
 /** FIFO violations: of two elements enqueued in sequence, the later one was certainly dequeued first. */
 import type { History } from '../../history/columns/history.ts';
-import { described } from './answers.ts';
+import { describeBriefly } from './responses.ts';
 import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
 /** An element that was enqueued once and dequeued once. */
-interface Passage {
+interface Delivery {
   readonly enqueue: number;
   readonly dequeue: number;
 }
@@ -16,24 +16,24 @@ interface Passage {
  */
 export function reportOvertaking(history: History, queue: QueueRows, findings: Findings): void {
   const { start, end, input } = history.operations;
-  const passages = passagesOf(history, queue);
-  const byEnd = [...passages].sort((a, b) => (end[a.enqueue] ?? 0) - (end[b.enqueue] ?? 0));
+  const deliveries = deliveriesOf(history, queue);
+  const byEnd = [...deliveries].sort((a, b) => (end[a.enqueue] ?? 0) - (end[b.enqueue] ?? 0));
   let next = 0;
-  let last: Passage | undefined;
+  let last: Delivery | undefined;
   // Passages are in invocation order, like rows.
-  for (const passage of passages) {
+  for (const delivery of deliveries) {
     for (; next < byEnd.length; next++) {
       const earlier = byEnd[next];
-      if (!earlier || (end[earlier.enqueue] ?? 0) >= (start[passage.enqueue] ?? 0)) break;
+      if (!earlier || (end[earlier.enqueue] ?? 0) >= (start[delivery.enqueue] ?? 0)) break;
       if (!last || (start[earlier.dequeue] ?? 0) > (start[last.dequeue] ?? 0)) last = earlier;
     }
-    if (!last || (start[last.dequeue] ?? 0) <= (end[passage.dequeue] ?? 0)) continue;
-    const [first, second] = [last, passage].map(({ enqueue }) =>
-      described(history.events.values.get(input[enqueue] ?? 0)),
+    if (!last || (start[last.dequeue] ?? 0) <= (end[delivery.dequeue] ?? 0)) continue;
+    const [first, second] = [last, delivery].map(({ enqueue }) =>
+      describeBriefly(history.events.values.get(input[enqueue] ?? 0)),
     );
     findings.add(
       'overtaking',
-      [last.enqueue, passage.enqueue, passage.dequeue, last.dequeue],
+      [last.enqueue, delivery.enqueue, delivery.dequeue, last.dequeue],
       (enqueued, after, dequeued, later) =>
         `${enqueued} was acknowledged before ${after} started, but ${second} was dequeued before ${first}: ${dequeued} completed before ${later} started`,
     );
@@ -41,7 +41,7 @@ export function reportOvertaking(history: History, queue: QueueRows, findings: F
 }
 
 /** The elements that were enqueued once and dequeued once, ordered by the start of the enqueue. */
-function passagesOf({ operations }: History, queue: QueueRows): Passage[] {
+function deliveriesOf({ operations }: History, queue: QueueRows): Delivery[] {
   const { input, output, end, start } = operations;
   const once = (rows: readonly number[], column: Int32Array): Map<number, number> => {
     const rowOf = new Map<number, number>();

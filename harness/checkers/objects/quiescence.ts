@@ -12,7 +12,7 @@ export interface Quiescence {
   /** The successful reads that started in this phase, as rows of `history.operations` in invocation order. */
   readonly finalReads: readonly number[];
   /** The reads that started in this phase and failed or got no response. */
-  readonly refusedReads: readonly number[];
+  readonly failedReads: readonly number[];
   /** The number of updates with an unknown outcome, which may still change the key. */
   readonly openUpdates: number;
 }
@@ -36,7 +36,7 @@ export function quiescenceOf(history: History, rows: Int32Array, spec: Sequentia
   const last = reads.filter((row) => (start[row] ?? 0) > lastChange);
   return {
     finalReads: last.filter((row) => outcome[row] === okOutcome),
-    refusedReads: last.filter((row) => outcome[row] !== okOutcome),
+    failedReads: last.filter((row) => outcome[row] !== okOutcome),
     openUpdates,
   };
 }

@@ -5,7 +5,7 @@ import { Numbers } from '../../history/columns/numbers.ts';
 import { noEvent, type Operations } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { groupBy, membersOfGroup } from '../graph/groups.ts';
-import type { Judged } from './findings.ts';
+import type { KeysChecked } from './findings.ts';
 
 /** No row. */
 export const noRow = -1;
@@ -34,8 +34,8 @@ export function idsOf({ events: { fNames } }: History, operations: readonly stri
  */
 export function nodeOf({ operations, events }: History, row: number): number {
   const completion = operations.completion[row] ?? noEvent;
-  const answered = completion === noEvent ? noName : (events.node[completion] ?? noName);
-  return answered === noName ? (events.node[operations.start[row] ?? 0] ?? noName) : answered;
+  const responder = completion === noEvent ? noName : (events.node[completion] ?? noName);
+  return responder === noName ? (events.node[operations.start[row] ?? 0] ?? noName) : responder;
 }
 
 /** A reason for `unknown` if the history has an operation that the spec lacks. */
@@ -71,21 +71,21 @@ export interface QueueRows {
 }
 
 /**
- * Calls `judge` on the rows of each key and returns the number of keys checked. `judge` returns whether the key had
+ * Calls `checkKey` on the rows of each key and returns the number of keys checked. `checkKey` returns whether the key had
  * anything to check, or a reason that makes the result unknown for the whole history.
  */
-export function judgeEachKey(
+export function checkEachKey(
   history: History,
   spec: SequentialSpec,
-  judge: (rows: Int32Array) => boolean | string,
-): Judged {
+  checkKey: (rows: Int32Array) => boolean | string,
+): KeysChecked {
   const unsupported = unsupportedOperation(history, spec);
   if (unsupported !== undefined) return unsupported;
-  let judged = 0;
+  let checked = 0;
   for (const rows of rowsByKey(history, spec)) {
-    const outcome = judge(rows);
+    const outcome = checkKey(rows);
     if (typeof outcome === 'string') return outcome;
-    if (outcome) judged++;
+    if (outcome) checked++;
   }
-  return judged;
+  return checked;
 }

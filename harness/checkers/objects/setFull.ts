@@ -15,13 +15,13 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
-import { elementFates } from './elementFates.ts';
+import { traceElements } from './traceElements.ts';
 import type { Findings } from './findings.ts';
 import { Latencies } from './latencies.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 import { reportElements, type SetRules, type Tally } from './setReport.ts';
-import type { Fates } from './fates.ts';
+import type { ElementFacts } from './elementFacts.ts';
 
 export interface SetOptions extends SetRules {
   /** The elements before the first operation. */
@@ -54,13 +54,13 @@ function check(
     lostLatencies: new Latencies(),
   };
   for (const rows of rowsByKey(history, spec)) {
-    const fates: Fates | string = elementFates(history, rows, spec, budget, options.initial ?? null);
-    if (typeof fates === 'string') findings.leaveOpen(fates);
-    else reportElements(history, fates, findings, tally, options);
+    const facts: ElementFacts | string = traceElements(history, rows, spec, budget, options.initial ?? null);
+    if (typeof facts === 'string') findings.markUnknown(facts);
+    else reportElements(history, facts, findings, tally, options);
   }
-  if (tally.missing > 0) findings.leaveOpen(missingReason(tally.missing));
+  if (tally.missing > 0) findings.markUnknown(missingReason(tally.missing));
   if (tally.stable + tally.removed === 0)
-    findings.leaveOpen('nothing to check: no read returned an added element');
+    findings.markUnknown('nothing to check: no read returned an added element');
   return {
     attempts: tally.attempts,
     stable: tally.stable,

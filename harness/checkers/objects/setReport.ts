@@ -2,12 +2,12 @@
 import { garbageRead } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
-import { described } from './answers.ts';
+import { describeBriefly } from './responses.ts';
 import { isMarkedFinal } from './quiescence.ts';
 import { noRow } from './rows.ts';
 import type { Findings } from './findings.ts';
 import type { Latencies } from './latencies.ts';
-import type { Fates } from './fates.ts';
+import type { ElementFacts } from './elementFacts.ts';
 
 export interface SetRules {
   /** Whether a read must contain every element that was known before it started. */
@@ -34,52 +34,57 @@ export interface Tally {
 /** Checks every element. For a linearizable set, the last read is decisive. O(elements). */
 export function reportElements(
   history: History,
-  fates: Fates,
+  facts: ElementFacts,
   findings: Findings,
   tally: Tally,
   rules: SetRules,
 ): void {
-  for (let id = fates.elements.size - 1; id >= fates.length; id--)
-    reportPhantom(fates, findings, fates.strangers[id - fates.length] ?? 0, id);
-  for (let id = 0; id < fates.length; id++) {
-    const twice = fates.listedTwiceRow[id] ?? noRow;
-    if (twice !== noRow) reportTwice(fates, findings, twice, id);
-    if (reportUnadded(history, fates, findings, id) || fates.adds[id] === 0) continue;
+  for (let id = facts.elements.size - 1; id >= facts.length; id--)
+    reportPhantom(facts, findings, facts.strangers[id - facts.length] ?? 0, id);
+  for (let id = 0; id < facts.length; id++) {
+    const twice = facts.listedTwiceRow[id] ?? noRow;
+    if (twice !== noRow) reportTwice(facts, findings, twice, id);
+    if (reportUnadded(history, facts, findings, id) || facts.adds[id] === 0) continue;
     tally.attempts++;
-    if (fates.removeRow[id] !== noRow) {
+    if (facts.removeRow[id] !== noRow) {
       tally.removed++;
-      reportResurrected(history, fates, findings, id, rules.linearizable === true);
-    } else reportKept(history, fates, findings, tally, id, rules);
+      reportResurrected(history, facts, findings, id, rules.linearizable === true);
+    } else reportKept(history, facts, findings, tally, id, rules);
   }
 }
 
-const nameOf = ({ elements }: Fates, id: number): string => described(elements.get(id));
+const nameOf = ({ elements }: ElementFacts, id: number): string => describeBriefly(elements.get(id));
 
-function reportTwice(fates: Fates, findings: Findings, row: number, id: number): void {
-  findings.add('duplicate', [row], (read) => `${read} contains ${nameOf(fates, id)} more than once`);
+function reportTwice(facts: ElementFacts, findings: Findings, row: number, id: number): void {
+  findings.add('duplicate', [row], (read) => `${read} contains ${nameOf(facts, id)} more than once`);
 }
 
-function reportPhantom(fates: Fates, findings: Findings, row: number, id: number): void {
+function reportPhantom(facts: ElementFacts, findings: Findings, row: number, id: number): void {
   findings.add(
     'phantom',
     [row],
-    (read) => `${read} saw ${nameOf(fates, id)}, but ${garbageRead('added', nameOf(fates, id))}`,
+    (read) => `${read} saw ${nameOf(facts, id)}, but ${garbageRead('added', nameOf(facts, id))}`,
   );
 }
 
 /** Reports an element that was read before it can have been added. Returns whether it was. */
-function reportUnadded({ operations }: History, fates: Fates, findings: Findings, id: number): boolean {
-  const shown = fates.firstShownRow[id] ?? noRow;
+function reportUnadded(
+  { operations }: History,
+  facts: ElementFacts,
+  findings: Findings,
+  id: number,
+): boolean {
+  const shown = facts.firstSeenRow[id] ?? noRow;
   const shownAt = operations.end[shown] ?? never;
-  if (shown === noRow || shownAt >= (fates.addedFrom[id] ?? never)) return false;
-  const failed = fates.failedRow[id] ?? noRow;
+  if (shown === noRow || shownAt >= (facts.addedFrom[id] ?? never)) return false;
+  const failed = facts.failedRow[id] ?? noRow;
   if (failed === noRow || (operations.start[failed] ?? never) > shownAt)
-    reportPhantom(fates, findings, shown, id);
+    reportPhantom(facts, findings, shown, id);
   else
     findings.add(
       'aborted-read',
       [shown, failed],
-      (read, add) => `${read} saw ${nameOf(fates, id)}, but ${add} failed`,
+      (read, add) => `${read} saw ${nameOf(facts, id)}, but ${add} failed`,
     );
   return true;
 }
@@ -87,23 +92,23 @@ function reportUnadded({ operations }: History, fates: Fates, findings: Findings
 /** Reports an element that was added once and certainly removed, but is still in the last read. */
 function reportResurrected(
   { operations }: History,
-  fates: Fates,
+  facts: ElementFacts,
   findings: Findings,
   id: number,
   isLinearizable: boolean,
 ): void {
-  const removed = fates.removedRow[id] ?? noRow;
-  const shown = fates.lastShownRow[id] ?? noRow;
-  if (removed === noRow || shown === noRow || fates.adds[id] !== 1) return;
+  const removed = facts.removedRow[id] ?? noRow;
+  const shown = facts.lastSeenRow[id] ?? noRow;
+  if (removed === noRow || shown === noRow || facts.adds[id] !== 1) return;
   const isAfter = (operations.start[shown] ?? 0) > (operations.end[removed] ?? never);
   const isShownByAll =
-    fates.lastFinalRows.length > 0 && fates.shownFinally[id] === fates.lastFinalRows.length;
-  if (!isAfter || (fates.lastMissedRow[id] ?? noRow) > shown || !(isLinearizable || isShownByAll)) return;
+    facts.lastFinalRows.length > 0 && facts.finalReadCount[id] === facts.lastFinalRows.length;
+  if (!isAfter || (facts.lastMissedRow[id] ?? noRow) > shown || !(isLinearizable || isShownByAll)) return;
   findings.add(
     'resurrected',
     [removed, shown],
     (remove, read) =>
-      `${remove} removed ${nameOf(fates, id)}, which was added only once, ` +
+      `${remove} removed ${nameOf(facts, id)}, which was added only once, ` +
       `but ${read} and all later reads contain it`,
   );
 }
@@ -111,18 +116,18 @@ function reportResurrected(
 /** Classifies an element that was never removed: stable, lost, missing, or not yet read. */
 function reportKept(
   history: History,
-  fates: Fates,
+  facts: ElementFacts,
   findings: Findings,
   tally: Tally,
   id: number,
   { linearizable: isLinearizable = false, mayRollBack = false }: SetRules,
 ): void {
   const { operations, events } = history;
-  const shown = fates.lastShownRow[id] ?? noRow;
-  const missed = fates.lastMissedRow[id] ?? noRow;
+  const shown = facts.lastSeenRow[id] ?? noRow;
+  const missed = facts.lastMissedRow[id] ?? noRow;
   const knownAt = Math.min(
-    fates.ackedAt[id] ?? never,
-    operations.end[fates.firstShownRow[id] ?? noRow] ?? never,
+    facts.ackedAt[id] ?? never,
+    operations.end[facts.firstSeenRow[id] ?? noRow] ?? never,
   );
   const timeOf = (index: number): number => events.timeNs[Math.max(0, index)] ?? 0;
   const missedAt = missed === noRow ? -1 : (operations.start[missed] ?? 0);
@@ -132,44 +137,44 @@ function reportKept(
     tally.stableLatencies.add(timeOf(knownAt), timeOf(isMissedKnown ? missedAt : knownAt));
     if (!isMissedKnown) return;
     tally.stale++;
-    if (isLinearizable) reportMissed('stale', fates, findings, id, knownAt);
-  } else if (!isMissedKnown || (mayRollBack && fates.ackedAt[id] === never)) tally.neverRead++;
+    if (isLinearizable) reportMissed('stale', facts, findings, id, knownAt);
+  } else if (!isMissedKnown || (mayRollBack && facts.ackedAt[id] === never)) tally.neverRead++;
   else if (
     isLinearizable ||
-    (fates.lastFinalRows.length > 0 && fates.shownFinally[id] === 0) ||
+    (facts.lastFinalRows.length > 0 && facts.finalReadCount[id] === 0) ||
     isMarkedFinal(history, missed)
   ) {
     tally.lostLatencies.add(timeOf(knownAt), shown === noRow ? 0 : timeOf(operations.start[shown] ?? 0));
-    reportMissed('lost', fates, findings, id, knownAt);
+    reportMissed('lost', facts, findings, id, knownAt);
   } else tally.missing++;
 }
 
 /** Reports a read that misses an element that was known before it started. */
 function reportMissed(
   kind: 'lost' | 'stale',
-  fates: Fates,
+  facts: ElementFacts,
   findings: Findings,
   id: number,
   knownAt: number,
 ): void {
-  const missed = fates.lastMissedRow[id] ?? noRow;
-  const first = fates.firstShownRow[id] ?? noRow;
-  const name = nameOf(fates, id);
+  const missed = facts.lastMissedRow[id] ?? noRow;
+  const first = facts.firstSeenRow[id] ?? noRow;
+  const name = nameOf(facts, id);
   const end = kind === 'lost' ? ', and no later read contains it' : '';
   if (knownAt === -1) {
     findings.add(kind, [missed], (read) => `${name} was in the initial set, but ${read} is missing it${end}`);
     return;
   }
-  if (fates.ackedAt[id] === knownAt)
+  if (facts.ackedAt[id] === knownAt)
     findings.add(
       kind,
-      [missed, fates.ackedRow[id] ?? noRow],
+      [missed, facts.ackedRow[id] ?? noRow],
       (read, add) => `${add} was acknowledged, but ${read} is missing ${name}${end}`,
     );
   else
     findings.add(
       kind,
-      [missed, fates.addRow[id] ?? noRow, first],
+      [missed, facts.addRow[id] ?? noRow, first],
       (read, add, earlier) =>
         `${earlier} contained ${name}, added by ${add}, but the later ${read} is missing it${end}`,
     );

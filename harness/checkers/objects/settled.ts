@@ -5,7 +5,7 @@
 import type { History } from '../../history/columns/history.ts';
 import { noEvent } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { AnswerNames } from './answerNames.ts';
+import { ResponseNames } from './responseNames.ts';
 import { lastPerNode, quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
 
@@ -16,7 +16,7 @@ import { nodeOf, rowsByKey } from './rows.ts';
 export function settledNs(history: History, spec: SequentialSpec): number | null {
   const healed = healedAt(history);
   if (healed === null) return null;
-  const names = new AnswerNames(history, spec);
+  const names = new ResponseNames(history, spec);
   let latest: number | null = null;
   for (const rows of rowsByKey(history, spec)) {
     const { finalReads } = quiescenceOf(history, rows, spec);
@@ -31,7 +31,12 @@ export function settledNs(history: History, spec: SequentialSpec): number | null
 }
 
 /** The earliest time by which every node has returned the agreed value and no later read returns another. */
-function agreementOf(history: History, names: AnswerNames, reads: readonly number[], agreed: number): number {
+function agreementOf(
+  history: History,
+  names: ResponseNames,
+  reads: readonly number[],
+  agreed: number,
+): number {
   const { completion } = history.operations;
   const inOrder = [...reads].sort((a, b) => (completion[a] ?? 0) - (completion[b] ?? 0));
   const lastOther = inOrder.findLastIndex((row) => names.of(row) !== names.of(agreed));

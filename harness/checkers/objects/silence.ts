@@ -36,36 +36,36 @@ export class Silence {
  * O(rows).
  */
 export function silentNodes(history: History, rows: Int32Array, spec: SequentialSpec): readonly string[] {
-  const { finalReads, refusedReads } = quiescenceOf(history, rows, spec);
+  const { finalReads, failedReads } = quiescenceOf(history, rows, spec);
   const nodesOf = (reads: readonly number[]): string[] =>
     [...new Set(reads.map((row) => nodeOf(history, row)))].flatMap((id) =>
       id === noName ? [] : [history.events.nodeNames.get(id)],
     );
-  const answered = new Set(nodesOf(finalReads));
-  const silent = new Set([...nodesOf(refusedReads), ...goneNodes(history)]);
-  return [...silent].filter((node) => !answered.has(node)).sort();
+  const responded = new Set(nodesOf(finalReads));
+  const silent = new Set([...nodesOf(failedReads), ...downNodes(history)]);
+  return [...silent].filter((node) => !responded.has(node)).sort();
 }
 
 /** The nodes that, according to nemesis events, exited or never responded after the last heal. */
-export function goneNodes(history: History): readonly string[] {
+export function downNodes(history: History): readonly string[] {
   const { process } = history.events;
-  const gone: (Json | undefined)[] = [];
+  const down: (Json | undefined)[] = [];
   for (let index = history.lastNemesisEvent; index >= 0; index--) {
     if (process[index] !== nemesisProcess) continue;
     const { f, value } = history.op(index);
     if (f === 'heal') break;
     const { node, nodes } = fieldsOf(value);
-    if (f === 'node-exited') gone.push(node);
-    if (f === 'no-answer' && Array.isArray(nodes)) gone.push(...(nodes as readonly Json[]));
+    if (f === 'node-exited') down.push(node);
+    if (f === 'no-answer' && Array.isArray(nodes)) down.push(...(nodes as readonly Json[]));
   }
-  const names = [...new Set(gone)].filter((node) => typeof node === 'string').sort();
+  const names = [...new Set(down)].filter((node) => typeof node === 'string').sort();
   return names.length === 0
     ? []
-    : names.filter((node) => !answersAfter(history, history.lastNemesisEvent, node));
+    : names.filter((node) => !respondsAfter(history, history.lastNemesisEvent, node));
 }
 
 /** Whether a node responded after this event, as a slow-starting node might. */
-function answersAfter({ events }: History, event: number, name: string): boolean {
+function respondsAfter({ events }: History, event: number, name: string): boolean {
   const id = events.nodeNames.find(name);
   if (id === noName) return false;
   return events.node.some((node, index) => index > event && node === id && events.type[index] === okType);

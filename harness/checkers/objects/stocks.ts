@@ -11,7 +11,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { lotOf, unitsRead } from '../../specs/inventory.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { describeOperation } from '../describe.ts';
-import { described } from './answers.ts';
+import { describeBriefly } from './responses.ts';
 import { rowsByKey, unsupportedOperation } from './rows.ts';
 
 /** A stock and its operations. Rows refer to `history.operations` and are in invocation order. */
@@ -30,10 +30,10 @@ export interface Stock {
 }
 
 /** A mutable stock under construction. */
-type Growing<T> = { -readonly [name in keyof T]: T[name] extends readonly (infer E)[] ? E[] : T[name] };
+type Mutable<T> = { -readonly [name in keyof T]: T[name] extends readonly (infer E)[] ? E[] : T[name] };
 
 /** The stock that one operation accesses, and its effect. The amount of a read is 0. */
-interface Deed {
+interface StockAccess {
   readonly shelf: string;
   readonly amount: number;
   readonly isRead: boolean;
@@ -49,28 +49,28 @@ export function stocksOf(history: History, spec: SequentialSpec, initial?: Json)
   const unsupported = unsupportedOperation(history, spec);
   if (unsupported !== undefined) return unsupported;
   const { operations, events } = history;
-  const stocks: Growing<Stock>[] = [];
+  const stocks: Mutable<Stock>[] = [];
   let moved = 0;
   for (const rows of rowsByKey(history, spec)) {
-    const ofShelf = new Map<string, Growing<Stock>>();
+    const ofShelf = new Map<string, Mutable<Stock>>();
     for (const row of rows) {
       if (operations.outcome[row] === failOutcome) continue;
       const f = events.fNames.get(operations.f[row] ?? 0);
-      const deed = deedOf(spec, f, events.values.get(operations.input[row] ?? 0));
-      if (!deed) return `the amount of ${describeOperation(history.operation(row))} is not an integer`;
-      const stock = ofShelf.get(deed.shelf) ?? emptyStock(spec, deed.shelf, initial);
+      const access = accessOf(spec, f, events.values.get(operations.input[row] ?? 0));
+      if (!access) return `the amount of ${describeOperation(history.operation(row))} is not an integer`;
+      const stock = ofShelf.get(access.shelf) ?? emptyStock(spec, access.shelf, initial);
       if (typeof stock === 'string') return stock;
-      ofShelf.set(deed.shelf, stock);
-      if (!deed.isRead) {
-        if (isRefused(spec, history, row)) continue;
-        moved += Math.abs(deed.amount);
+      ofShelf.set(access.shelf, stock);
+      if (!access.isRead) {
+        if (isRejected(spec, history, row)) continue;
+        moved += Math.abs(access.amount);
         stock.moves.push(row);
-        stock.amounts.push(deed.amount);
+        stock.amounts.push(access.amount);
       } else if (operations.outcome[row] === okOutcome) {
-        const answer = events.values.get(operations.output[row] ?? 0);
-        const seen = seenBy(spec, answer);
+        const response = events.values.get(operations.output[row] ?? 0);
+        const seen = seenBy(spec, response);
         if (seen === undefined)
-          return `${describeOperation(history.operation(row))} returned ${described(answer)}, which is not a number`;
+          return `${describeOperation(history.operation(row))} returned ${describeBriefly(response)}, which is not a number`;
         stock.reads.push(row);
         stock.seen.push(seen);
       }
@@ -80,7 +80,7 @@ export function stocksOf(history: History, spec: SequentialSpec, initial?: Json)
   return Number.isSafeInteger(moved) ? stocks : 'the amounts are too large to sum exactly';
 }
 
-function deedOf({ name }: SequentialSpec, f: string, value: Json): Deed | undefined {
+function accessOf({ name }: SequentialSpec, f: string, value: Json): StockAccess | undefined {
   if (name === 'inventory') {
     const lot = lotOf(value);
     if (!lot) return undefined;
@@ -92,19 +92,19 @@ function deedOf({ name }: SequentialSpec, f: string, value: Json): Deed | undefi
   return Number.isSafeInteger(value) ? { shelf: '', amount: value as number, isRead: false } : undefined;
 }
 
-function seenBy({ name }: SequentialSpec, answer: Json): number | undefined {
-  if (name === 'inventory') return unitsRead(answer);
-  if (answer === null) return 0;
-  return typeof answer === 'number' ? answer : undefined;
+function seenBy({ name }: SequentialSpec, response: Json): number | undefined {
+  if (name === 'inventory') return unitsRead(response);
+  if (response === null) return 0;
+  return typeof response === 'number' ? response : undefined;
 }
 
 /** A sale or bounded-counter update that returned false found too little stock and changed nothing. */
-function isRefused({ name }: SequentialSpec, { operations, events }: History, row: number): boolean {
+function isRejected({ name }: SequentialSpec, { operations, events }: History, row: number): boolean {
   if (operations.outcome[row] !== okOutcome || operations.output[row] !== falseId) return false;
   return name === 'bounded-counter' || operations.f[row] === events.fNames.find('sell');
 }
 
-function emptyStock(spec: SequentialSpec, shelf: string, initial?: Json): Growing<Stock> | string {
+function emptyStock(spec: SequentialSpec, shelf: string, initial?: Json): Mutable<Stock> | string {
   const state = spec.init(initial);
   const units = state instanceof Map ? ((state as ReadonlyMap<string, number>).get(shelf) ?? 0) : state;
   return Number.isSafeInteger(units)

@@ -18,7 +18,7 @@ import { queue as queueSpec } from '../../specs/queue.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { atLeastOnceQueue, unorderedQueue } from '../../specs/unorderedQueue.ts';
 import type { Checker } from '../checker.ts';
-import { listAnswered } from './answers.ts';
+import { asList } from './responses.ts';
 import type { Findings } from './findings.ts';
 import { reportLost } from './lostElements.ts';
 import { objectChecker } from './objectChecker.ts';
@@ -54,7 +54,7 @@ export function queueChecker(
   const meaning = 'every enqueued element is dequeued, and nothing else is';
   return objectChecker({ name: 'total-queue', meaning, requires: spec }, (history, findings) => {
     const { values } = history.events;
-    const initial = (listAnswered(options.initial ?? null) ?? []).map((element) => values.idOf(element));
+    const initial = (asList(options.initial ?? null) ?? []).map((element) => values.idOf(element));
     // `missing` counts acknowledged elements that were never dequeued, `lost` those of them that are provably lost.
     const stats = { enqueued: 0, dequeued: 0, openDequeues: 0, missing: 0, lost: 0 };
     for (const rows of rowsByKey(history, spec)) {
@@ -65,7 +65,7 @@ export function queueChecker(
       const holdsNull =
         initial.includes(nullId) || queue.enqueues.some((row) => history.operations.input[row] === nullId);
       if (holdsNull) {
-        findings.leaveOpen(
+        findings.markUnknown(
           'null was enqueued, and a dequeue of null cannot be distinguished from an empty queue',
         );
         continue;
@@ -75,7 +75,7 @@ export function queueChecker(
       stats.missing += missing;
       stats.lost += lost;
     }
-    if (stats.enqueued + stats.dequeued === 0) findings.leaveOpen('nothing to check: nothing was enqueued');
+    if (stats.enqueued + stats.dequeued === 0) findings.markUnknown('nothing to check: nothing was enqueued');
     return {
       ...stats,
       unexpected: findings.count('unexpected'),

@@ -32,6 +32,6 @@ function check(history: History, findings: Findings): Stats {
         return `${one} and ${other} both returned the id ${value}`;
       });
   }
-  if (acknowledged === 0) findings.leaveOpen('nothing to check: no id was generated');
+  if (acknowledged === 0) findings.markUnknown('nothing to check: no id was generated');
   return { acknowledged, duplicated: findings.count('duplicate-id') };
 }

@@ -12,7 +12,7 @@ import { idsOf, nodeOf } from './rows.ts';
 import { unreadKeys, unreadReason } from './unreadKeys.ts';
 
 /** Reads fail occasionally, so a key counts as unreadable only after this many attempts. */
-const triesMin = 3;
+const attemptsMin = 3;
 
 /** Wraps a checker so that valid becomes unknown if a key with acknowledged data repeatedly failed to be read. */
 export function unlessUnread(checker: Checker, spec: SequentialSpec): Checker {
@@ -25,28 +25,28 @@ export function unlessUnread(checker: Checker, spec: SequentialSpec): Checker {
       if (keys.length === 0) return verdict;
       const { start } = history.operations;
       // Ignore reads before the last update. A run that was cut short has no final reads.
-      const endsAfter = lastChangeAsked(history, spec);
-      const alive = answeringAfter(history, endsAfter);
-      const givenUp = keys.filter(({ tries }) => {
+      const endsAfter = lastUpdateStart(history, spec);
+      const alive = respondingAfter(history, endsAfter);
+      const unreadable = keys.filter(({ tries }) => {
         const late = tries.filter((row) => (start[row] ?? 0) > endsAfter);
-        const isFair = alive.size === 0 || late.some((row) => alive.has(nodeOf(history, row)));
-        return late.length >= triesMin && isFair;
+        const isConclusive = alive.size === 0 || late.some((row) => alive.has(nodeOf(history, row)));
+        return late.length >= attemptsMin && isConclusive;
       });
-      if (givenUp.length === 0) return verdict;
-      return { ...verdict, valid: 'unknown', reason: unreadReason({ keys: givenUp, isAnyRead }) };
+      if (unreadable.length === 0) return verdict;
+      return { ...verdict, valid: 'unknown', reason: unreadReason({ keys: unreadable, isAnyRead }) };
     },
   };
 }
 
 /** The index of the last invocation of any update. */
-function lastChangeAsked(history: History, { observers }: SequentialSpec): number {
-  const looks = idsOf(history, observers);
+function lastUpdateStart(history: History, { observers }: SequentialSpec): number {
+  const observerIds = idsOf(history, observers);
   const { f, start } = history.operations;
-  return f.reduce((last, id, row) => (looks.has(id) ? last : Math.max(last, start[row] ?? 0)), noEvent);
+  return f.reduce((last, id, row) => (observerIds.has(id) ? last : Math.max(last, start[row] ?? 0)), noEvent);
 }
 
 /** The nodes that responded, even with an error status, to any request invoked after this event. */
-function answeringAfter(history: History, event: number): ReadonlySet<number> {
+function respondingAfter(history: History, event: number): ReadonlySet<number> {
   const { outcome, start, completion } = history.operations;
   const hasStatus = (row: number): boolean =>
     /^\d{3}\b/.test(history.events.errors.of(completion[row] ?? noEvent) ?? '');

@@ -1,9 +1,9 @@
 /** Finds elements that were dequeued more often than they can have been enqueued. */
 import { explainUnwritten } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
-import { describeWithAnswer, listed } from '../describe.ts';
+import { describeWithResponse, listed } from '../describe.ts';
 import { appendTo } from '../graph/groups.ts';
-import { described } from './answers.ts';
+import { describeBriefly } from './responses.ts';
 import type { Findings } from './findings.ts';
 import type { QueueRows } from './rows.ts';
 
@@ -39,7 +39,7 @@ function reportUnexpected(history: History, findings: Findings, row: number): vo
   findings.add(
     'unexpected',
     [row, ...rows],
-    () => `${describeWithAnswer(history.operation(row))}, but ${words}`,
+    () => `${describeWithResponse(history.operation(row))}, but ${words}`,
   );
 }
 
@@ -58,7 +58,7 @@ function reportDuplicated(history: History, queue: QueueRows, findings: Findings
   );
   const times = enqueues.length + queue.initial.filter((initial) => initial === id).length;
   findings.add('duplicated', [row, ...earlier, ...enqueues], (dequeue, ...others) => {
-    const name = described(history.events.values.get(id));
+    const name = describeBriefly(history.events.values.get(id));
     const before = others.slice(0, earlier.length);
     return (
       `${dequeue} returned ${name}, but ${name} had already been dequeued${before.length === 0 ? '' : ` by ${listed(before, 'and', 3)}`} ` +

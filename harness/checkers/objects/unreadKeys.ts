@@ -13,7 +13,7 @@ import { listed } from '../describe.ts';
 import type { Findings } from './findings.ts';
 import { lastPerNode, quiescenceOf } from './quiescence.ts';
 import { idsOf, nodeOf, rowsByKey } from './rows.ts';
-import { goneNodes } from './silence.ts';
+import { downNodes } from './silence.ts';
 
 interface UnreadKey {
   /** An acknowledged update whose effect can no longer be read. */
@@ -43,18 +43,18 @@ export function unreadKeys(history: History, spec: SequentialSpec): Unread {
   const keys: UnreadKey[] = [];
   let isAnyRead = false;
   for (const rows of rowsByKey(history, spec)) {
-    const { finalReads, refusedReads } = quiescenceOf(history, rows, spec);
+    const { finalReads, failedReads } = quiescenceOf(history, rows, spec);
     isAnyRead ||= finalReads.length > 0;
-    if (finalReads.length > 0 || refusedReads.length === 0) continue;
-    const write = dataOf(history, rows, observers);
+    if (finalReads.length > 0 || failedReads.length === 0) continue;
+    const write = survivingWrite(history, rows, observers);
     if (write === undefined) continue;
     const id = key[rows[0] ?? 0] ?? -1;
-    const tries = refusedReads.length === 1 ? '1 attempt' : `${refusedReads.length} attempts`;
+    const tries = failedReads.length === 1 ? '1 attempt' : `${failedReads.length} attempts`;
     const name = `${id < 0 ? 'the object' : events.keyNames.get(id)} (${tries})`;
     keys.push({
       write,
-      tries: refusedReads,
-      last: [...lastPerNode(history, refusedReads).values()],
+      tries: failedReads,
+      last: [...lastPerNode(history, failedReads).values()],
       name,
     });
   }
@@ -81,39 +81,43 @@ export function reportUnread(history: History, spec: SequentialSpec, findings: F
   const readers = unread.keys.length === 0 ? new Set<number>() : readersIn(history, spec);
   for (const { write, last } of unread.keys)
     // A single front end that returns 404 for every key may have lost contact with its back ends.
-    if ((unread.isAnyRead || last.length > 1) && isNowhere(history, last, readers))
+    if ((unread.isAnyRead || last.length > 1) && isMissingEverywhere(history, last, readers))
       findings.add('lost-write', [write, ...last], (written) => {
         const nodes = last.map((row) => history.operation(row).completion?.node ?? 'the service');
         return `${written} was acknowledged, but after the last update, ${listed(nodes, 'and')} returned 404`;
       });
-  if (unread.keys.length > 0) findings.leaveOpen(unreadReason(unread));
+  if (unread.keys.length > 0) findings.markUnknown(unreadReason(unread));
   return unread.keys.length;
 }
 
 /** The nodes that have served at least one read, so that a 404 from them does not mean a missing route. */
 function readersIn(history: History, { observers }: SequentialSpec): ReadonlySet<number> {
   const { f, outcome } = history.operations;
-  const looks = idsOf(history, observers);
+  const observerIds = idsOf(history, observers);
   const readers = new Set<number>();
   f.forEach((each, row) => {
-    if (outcome[row] === okOutcome && looks.has(each)) readers.add(nodeOf(history, row));
+    if (outcome[row] === okOutcome && observerIds.has(each)) readers.add(nodeOf(history, row));
   });
   return readers;
 }
 
 /** Whether every node was queried and returned 404. */
-function isNowhere(history: History, reads: readonly number[], readers: ReadonlySet<number>): boolean {
+function isMissingEverywhere(
+  history: History,
+  reads: readonly number[],
+  readers: ReadonlySet<number>,
+): boolean {
   const { events, operations } = history;
   return (
     reads.length === Math.max(1, events.nodeNames.size) &&
-    goneNodes(history).length === 0 &&
+    downNodes(history).length === 0 &&
     reads.every((row) => readers.has(nodeOf(history, row))) &&
     reads.every((row) => /^404\b/.test(events.errors.of(operations.completion[row] ?? noEvent) ?? ''))
   );
 }
 
 /** The last acknowledged update that stored data which no operation can have removed since. */
-function dataOf(
+function survivingWrite(
   { operations, events }: History,
   rows: Int32Array,
   observers: ReadonlySet<number>,

@@ -22,10 +22,10 @@ export function versions(spec: SequentialSpec): Checker {
     (history, findings) => {
       const keys = rowsByKey(history, spec).map((rows) => versionsOf(history, rows, findings));
       const given = keys.flatMap((key) => [...key.given]);
-      const isOfAllKeys = keys.length > 1 && new Set(given).size === given.length;
-      const skipping = isOfAllKeys ? [] : keys.filter((key) => skippedOf(key) > 0);
+      const isGlobal = keys.length > 1 && new Set(given).size === given.length;
+      const skipping = isGlobal ? [] : keys.filter((key) => skippedOf(key) > 0);
       const [first] = skipping;
-      if (first) findings.leaveOpen(reasonOf(history, first));
+      if (first) findings.markUnknown(reasonOf(history, first));
       return { keys: keys.length, skipping: skipping.length, reused: findings.count('version-reused') };
     },
   );

@@ -7,8 +7,8 @@ import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
-import { answersOf, described, listAnswered, notAList } from './answers.ts';
+import { budgetUsedUp } from '../conclude.ts';
+import { readGroupsOf, describeBriefly, asList, notAList } from './responses.ts';
 import { Elements } from './elements.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
@@ -26,9 +26,9 @@ export function writeOrder(spec: SequentialSpec): Checker {
       let answers = 0;
       for (const rows of rowsByKey(history, spec)) {
         const writes = writesOf(history, rows);
-        for (const { id, firstRow } of answersOf(history, rows, false)) {
-          const list = listAnswered(history.events.values.get(id));
-          if (!list) findings.leaveOpen(notAList(history, firstRow));
+        for (const { id, firstRow } of readGroupsOf(history, rows, false)) {
+          const list = asList(history.events.values.get(id));
+          if (!list) findings.markUnknown(notAList(history, firstRow));
           else if (!budget.spend(list.length + writes.acknowledged.length)) return budgetUsedUp;
           else {
             answers++;
@@ -37,7 +37,7 @@ export function writeOrder(spec: SequentialSpec): Checker {
           }
         }
       }
-      if (answers === 0) findings.leaveOpen('nothing to check: nothing was read');
+      if (answers === 0) findings.markUnknown('nothing to check: nothing was read');
       return { answers, missing: findings.count('missing-write') };
     },
   );
@@ -87,7 +87,7 @@ function reportMissing(
     .slice(0, before === -1 ? undefined : before)
     .find((row) => !shown.has(valueOf(row)));
   if (missed === undefined) return;
-  const [missing, seen] = [missed, latest].map((row) => described(values.get(valueOf(row))));
+  const [missing, seen] = [missed, latest].map((row) => describeBriefly(values.get(valueOf(row))));
   findings.add(
     'missing-write',
     [read, missed, latest],

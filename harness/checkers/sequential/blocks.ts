@@ -27,7 +27,7 @@ export class Blocks {
       if (writes[id] === 1 && from[id] !== readsNothing) this.link(this.seenNode(id), id);
     for (let node = 0; node < count; node++) {
       const isHead = node >= length || (writes[node] === 1 && from[node] === readsNothing);
-      if (isHead) this.number(node);
+      if (isHead) this.numberBlock(node);
     }
   }
 
@@ -46,7 +46,7 @@ export class Blocks {
   }
 
   /** The key's value after an operation: the value that it wrote, or else the value that it saw. */
-  leftNode(id: number): number {
+  resultNode(id: number): number {
     return this.readsFrom.writes[id] === 1 ? id : this.seenNode(id);
   }
 
@@ -66,7 +66,7 @@ export class Blocks {
     else this.forks.push([other, cas]);
   }
 
-  private number(head: number): void {
+  private numberBlock(head: number): void {
     let place = 0;
     for (let node = head; node !== none; node = this.next[node] ?? none) {
       this.head[node] = head;

@@ -6,14 +6,14 @@
  * The weaker levels fall back on this search one after another, and each resumes where the previous one stopped.
  */
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { undecided, type Verdict } from '../../contract/verdict.ts';
+import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { shareOf } from '../budget.ts';
 import type { Budget } from '../checker.ts';
 import { appendTo } from '../graph/groups.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { explainRefuted } from './explain.ts';
 import { Search } from './search.ts';
 import { rowsOf, specProblem } from './specProblem.ts';
@@ -39,7 +39,7 @@ export function bySpec(
 }
 
 /** The verdict of an earlier search with the same arguments, if it found an order. */
-export function heldBefore(
+export function earlierValidVerdict(
   history: History,
   spec: SequentialSpec,
   initial: Json | undefined,
@@ -64,7 +64,7 @@ class SpecSearch {
   private readonly history: History;
   private readonly rows: Int32Array;
   /** The linearizability verdict. */
-  private byTime: Verdict | undefined;
+  private linearVerdict: Verdict | undefined;
   private whole: Search | undefined;
   /** The rows of each key for which no order has been found yet. */
   private openKeys: readonly Int32Array[] | undefined;
@@ -77,19 +77,20 @@ class SpecSearch {
   }
 
   verdict(budget: Budget): Verdict {
-    const verdict = this.held ?? this.decided(budget);
+    const verdict = this.held ?? this.decide(budget);
     if (verdict.valid === true) this.held = verdict;
     return verdict;
   }
 
-  private decided(budget: Budget): Verdict {
+  private decide(budget: Budget): Verdict {
     const { history, spec, initial } = this;
-    if (this.byTime === undefined || this.byTime.valid === 'unknown')
-      this.byTime = linearizable(spec, initial === undefined ? {} : { initial }).check(
+    if (this.linearVerdict === undefined || this.linearVerdict.valid === 'unknown')
+      this.linearVerdict = linearizable(spec, initial === undefined ? {} : { initial }).check(
         history,
         shareOf(budget, linearShare),
       );
-    if (this.byTime.valid === true) return { valid: true, anomalies: [], stats: this.byTime.stats };
+    if (this.linearVerdict.valid === true)
+      return { valid: true, anomalies: [], stats: this.linearVerdict.stats };
     this.whole ??= this.searchOf(this.rows);
     const { length: operations, sessionCount: sessions, keyCount: keys } = this.whole.problem;
     const search = (keys > 1 && this.refutedKey(keys, budget)) || this.whole;
@@ -121,7 +122,7 @@ function rowsByKey({ operations }: History, rows: Int32Array): readonly Int32Arr
   return Array.from(byKey.values(), (list) => Int32Array.from(list));
 }
 
-const statesTooMany = 'the search reached its memory limit';
+const memoryLimitReached = 'the search reached its memory limit';
 
 /** Converts the status of a search to a verdict. */
 export function verdictOf(search: Search, stats: Verdict['stats']): Verdict {
@@ -131,6 +132,6 @@ export function verdictOf(search: Search, stats: Verdict['stats']): Verdict {
     case 'refuted':
       return { valid: false, anomalies: [explainRefuted(search)], stats };
     case 'searching':
-      return { ...undecided(search.problem.isFull() ? statesTooMany : budgetUsedUp), stats };
+      return { ...unknownVerdict(search.problem.isFull() ? memoryLimitReached : budgetUsedUp), stats };
   }
 }

@@ -16,7 +16,7 @@ const explainedMax = 8;
 const kind = 'non-coherent';
 
 /** Finds the coherence violations. Requires that co is acyclic. O(operations). */
-export function incoherences(readsFrom: ReadsFrom): Anomaly[] {
+export function coherenceViolations(readsFrom: ReadsFrom): Anomaly[] {
   const blocks = new Blocks(readsFrom);
   const forked = blocks.forks.slice(0, explainedMax).map(([first, second]) => {
     const explainer = new Explainer(readsFrom);
@@ -28,10 +28,10 @@ export function incoherences(readsFrom: ReadsFrom): Anomaly[] {
   });
   if (forked.length > 0) return forked;
   const { backward, between } = stepsOf(readsFrom, blocks);
-  const wrong = backward
+  const violations = backward
     .slice(0, explainedMax)
     .map(([id, next]) => explainBackward(readsFrom, blocks, id, next));
-  return wrong.length > 0 ? wrong : cyclesAmong(readsFrom, blocks, between);
+  return violations.length > 0 ? violations : cyclesAmong(readsFrom, blocks, between);
 }
 
 interface Steps {
@@ -50,7 +50,7 @@ function stepsOf({ length, session, key, keyCount, from, writes }: ReadsFrom, bl
     const before = last[key[id] ?? 0] ?? none;
     last[key[id] ?? 0] = id;
     if (before === none || session[before] !== session[id]) continue;
-    const left = blocks.leftNode(before);
+    const left = blocks.resultNode(before);
     const isBlind = writes[id] === 1 && from[id] === readsNothing;
     const found = isBlind ? id : blocks.seenNode(id);
     if (blocks.head[left] !== blocks.head[found]) {
@@ -63,14 +63,14 @@ function stepsOf({ length, session, key, keyCount, from, writes }: ReadsFrom, bl
 
 function explainBackward(readsFrom: ReadsFrom, blocks: Blocks, id: number, next: number): Anomaly {
   const explainer = new Explainer(readsFrom);
-  const left = blocks.leftNode(id);
+  const left = blocks.resultNode(id);
   const found = blocks.seenNode(next);
   if (blocks.head[left] !== blocks.head[found]) {
     const changes = blocks.changesBetween(blocks.head[found] ?? 0, found).map((cas) => explainer.act(cas));
-    const made = changes.length === 0 ? '' : `; ${changes.join('; ')}`;
+    const derivation = changes.length === 0 ? '' : `; ${changes.join('; ')}`;
     return explainer.anomaly(
       kind,
-      `${explainer.chain([id, next])}${made}: the initial value cannot reappear after a write`,
+      `${explainer.chain([id, next])}${derivation}: the initial value cannot reappear after a write`,
       next,
     );
   }
@@ -109,7 +109,7 @@ function explainCycle(
     const later = laterOf(edge);
     const next = laterOf(cycle[(at + 1) % cycle.length] ?? 0);
     const found = readsFrom.from[later] === readsNothing ? later : blocks.seenNode(later);
-    const left = blocks.leftNode(previousOnKey(readsFrom, next));
+    const left = blocks.resultNode(previousOnKey(readsFrom, next));
     const [low, high] =
       (blocks.place[found] ?? 0) <= (blocks.place[left] ?? 0) ? [found, left] : [left, found];
     const changes = blocks.changesBetween(low, high).map((cas) => `; ${explainer.act(cas)}`);

@@ -28,7 +28,7 @@ export class DeadEnds {
     const slot = this.slotOf(configuration);
     if ((this.slots[slot] ?? 0) > 0 || this.count === this.countMax) return;
     const at = this.count * this.width;
-    if (at + this.width > this.entries.length) this.enlarge();
+    if (at + this.width > this.entries.length) this.grow();
     this.entries.set(configuration, at);
     this.slots[slot] = ++this.count;
     if (2 * this.count > this.slots.length) this.rehash();
@@ -50,7 +50,7 @@ export class DeadEnds {
     return true;
   }
 
-  private enlarge(): void {
+  private grow(): void {
     const larger = new Int32Array(Math.min(2 * this.entries.length, this.countMax * this.width));
     larger.set(this.entries);
     this.entries = larger;

@@ -1,5 +1,5 @@
 /** Explains a refuted search: the longest order that it found, and why no session could continue from there. */
-import { describeOperation, describeWithAnswer } from '../describe.ts';
+import { describeOperation, describeWithResponse } from '../describe.ts';
 import { eventsOfRows } from '../explain.ts';
 import { none } from '../readsFrom.ts';
 import { impossible, type Problem } from './problem.ts';
@@ -11,28 +11,28 @@ const describedMax = 12;
 
 /** The anomaly of a refuted search. O(operations). */
 export function explainRefuted({ problem, longest }: Search): Anomaly {
-  const end = new End(problem, longest);
+  const end = new FinalConfiguration(problem, longest);
   const { history, sessionStart, keyCount } = problem;
   const next = Array.from(end.position).filter((id, session) => id !== sessionStart[session + 1]);
   const first = next[0] ?? none;
-  const far =
+  const summary =
     longest.length === 0
       ? 'No operation can come first'
       : `At most ${longest.length} of ${problem.length} operations fit a total order that respects each process’s order, and then every process is stuck`;
-  const obstacles = next.slice(0, describedMax).map((id) => end.obstacleOf(id));
+  const reasons = next.slice(0, describedMax).map((id) => end.whyBlocked(id));
   const key =
     keyCount === 1 && first !== none ? history.operation(end.rowOf(first)).invocation.key : undefined;
   return {
     kind: 'non-sequential',
     ops: end.named(),
-    explanation: `${far}: ${obstacles.join('; ')}`,
+    explanation: `${summary}: ${reasons.join('; ')}`,
     prefix: end.prefix,
     ...(key === undefined ? {} : { key }),
   };
 }
 
 /** The configuration at the end of an order. */
-class End {
+class FinalConfiguration {
   readonly position: Int32Array;
   readonly prefix: readonly { readonly op: number; readonly state: string }[];
   private readonly problem: Problem;
@@ -58,16 +58,16 @@ class End {
   }
 
   /** Explains why an operation cannot come next. */
-  obstacleOf(id: number): string {
+  whyBlocked(id: number): string {
     const { problem } = this;
-    const operation = problem.history.operation(this.name(id));
+    const operation = problem.history.operation(this.mention(id));
     const state = this.state[problem.key[id] ?? 0] ?? 0;
     if (problem.step(id, state) === impossible)
-      return `${describeWithAnswer(operation)}, but the state is ${problem.nameOf(state)}`;
-    const witness = this.stillToSee(id, state);
+      return `${describeWithResponse(operation)}, but the state is ${problem.nameOf(state)}`;
+    const witness = this.pendingReader(id, state);
     if (witness !== none)
       return `${describeOperation(operation)} would overwrite a value still needed by ${this.phraseOf(witness)}`;
-    const earlier = this.awaitedBy(id);
+    const earlier = this.pendingPredecessor(id);
     return earlier === none
       ? `${describeOperation(operation)} leads to a dead end`
       : `${describeOperation(operation)} must wait for ${this.phraseOf(earlier)}`;
@@ -78,35 +78,35 @@ class End {
     return eventsOfRows(this.problem.history, this.rows);
   }
 
-  private name(id: number): number {
+  private mention(id: number): number {
     const row = this.rowOf(id);
     this.rows.add(row);
     return row;
   }
 
   private phraseOf(id: number): string {
-    return describeOperation(this.problem.history.operation(this.name(id)));
+    return describeOperation(this.problem.history.operation(this.mention(id)));
   }
 
   /** Another pending operation that must see the value that `id` would overwrite, or `none`. */
-  private stillToSee(id: number, state: number): number {
+  private pendingReader(id: number, state: number): number {
     const { sees, key, length, initialState } = this.problem;
     const value = state === initialState ? length + 1 + (key[id] ?? 0) : state;
     for (let other = 0; sees && other < length; other++)
-      if (other !== id && sees[other] === value && this.isLeft(other)) return other;
+      if (other !== id && sees[other] === value && this.isPending(other)) return other;
     return none;
   }
 
   /** A pending operation that must precede `id`, or `none`. */
-  private awaitedBy(id: number): number {
+  private pendingPredecessor(id: number): number {
     const { before, after } = this.problem;
     if (!before || !after) return none;
     for (let edge = 0; edge < after.length; edge++)
-      if (after[edge] === id && this.isLeft(before[edge] ?? 0)) return before[edge] ?? none;
+      if (after[edge] === id && this.isPending(before[edge] ?? 0)) return before[edge] ?? none;
     return none;
   }
 
-  private isLeft(id: number): boolean {
+  private isPending(id: number): boolean {
     return id >= (this.position[this.problem.session[id] ?? 0] ?? 0);
   }
 }

@@ -13,7 +13,7 @@ import { impossible, type Problem } from './problem.ts';
 
 const stepsPerSpend = 1_024;
 /** The longest order is not recorded for histories with more operations than this. */
-const rememberedMax = 10_000;
+const recordedMax = 10_000;
 
 export class Search {
   status: 'searching' | 'found' | 'refuted' = 'searching';
@@ -33,7 +33,7 @@ export class Search {
   /** Per value, the number of pending operations that must see it. Present if values are written once. */
   private readonly seenLeft: Int32Array | undefined;
   /** Per operation, the number of pending predecessors, and its outgoing edges. */
-  private readonly awaited: Int32Array;
+  private readonly predecessorsLeft: Int32Array;
   private readonly outgoing: Groups | undefined;
   /** Per depth, the length of the trail before the choice, and the last session chosen. */
   private readonly marks: Int32Array;
@@ -54,13 +54,13 @@ export class Search {
     for (let id = 0; id < length; id++) if (isOptional[id] === 0) this.mandatoryLeft++;
     this.seenLeft = problem.sees && new Int32Array(length + 1 + keyCount);
     for (const value of problem.sees ?? []) this.countSeen(value, 1);
-    this.awaited = new Int32Array(length);
-    for (const id of problem.after ?? []) this.awaited[id] = (this.awaited[id] ?? 0) + 1;
+    this.predecessorsLeft = new Int32Array(length);
+    for (const id of problem.after ?? []) this.predecessorsLeft[id] = (this.predecessorsLeft[id] ?? 0) + 1;
     this.outgoing = problem.before && groupBy(problem.before, length);
     this.marks = new Int32Array(length + 1);
     this.chosen = new Int32Array(length + 1);
     this.deadEnds = new DeadEnds(sessionCount + keyCount);
-    this.settle();
+    this.applyObservers();
     this.chosen[0] = none;
   }
 
@@ -73,7 +73,7 @@ export class Search {
   run(budget: Budget): void {
     while (this.status === 'searching') {
       if (this.mandatoryLeft === 0) this.status = 'found';
-      else this.turn();
+      else this.tryNext();
       if (this.spent >= stepsPerSpend) {
         if (!budget.spend(this.spent) || this.problem.isFull()) return;
         this.spent = 0;
@@ -82,22 +82,22 @@ export class Search {
   }
 
   /** Tries the next choice at this depth, or backtracks. */
-  private turn(): void {
+  private tryNext(): void {
     const session = this.nextChoice(this.chosen[this.depth] ?? none);
     if (session === none) {
-      this.giveUp();
+      this.backtrack();
       return;
     }
     this.chosen[this.depth] = session;
     this.marks[this.depth] = this.done;
-    this.take(session);
-    this.settle();
+    this.apply(session);
+    this.applyObservers();
     if (this.deadEnds.has(this.configuration)) this.undo(this.marks[this.depth] ?? 0);
     else this.chosen[++this.depth] = none;
   }
 
-  private giveUp(): void {
-    if (this.done > this.longest.length && this.problem.length <= rememberedMax)
+  private backtrack(): void {
+    if (this.done > this.longest.length && this.problem.length <= recordedMax)
       this.longest = this.order.slice();
     this.deadEnds.add(this.configuration);
     if (this.depth === 0) this.status = 'refuted';
@@ -115,7 +115,7 @@ export class Search {
       const id = this.position[session] ?? 0;
       if (id === sessionStart[session + 1]) continue;
       const own = rank[id] ?? 0;
-      if (own > least && own < bestRank && this.canTake(id)) {
+      if (own > least && own < bestRank && this.canApply(id)) {
         best = session;
         bestRank = own;
       }
@@ -123,8 +123,8 @@ export class Search {
     return best;
   }
 
-  private canTake(id: number): boolean {
-    if ((this.awaited[id] ?? 0) > 0) return false;
+  private canApply(id: number): boolean {
+    if ((this.predecessorsLeft[id] ?? 0) > 0) return false;
     const key = this.problem.key[id] ?? 0;
     const state = this.state[key] ?? 0;
     const next = this.problem.step(id, state);
@@ -142,7 +142,7 @@ export class Search {
   /**
    * Applies every enabled observer that leaves the state unchanged. One that reveals an unknown state is a choice.
    */
-  private settle(): void {
+  private applyObservers(): void {
     const { sessionCount, sessionStart, observes, key } = this.problem;
     for (let hasMoved = true; hasMoved;) {
       hasMoved = false;
@@ -152,14 +152,14 @@ export class Search {
         for (let id = this.position[session] ?? 0; id < end && observes[id] === 1; id++) {
           const state = this.state[key[id] ?? 0] ?? 0;
           if (this.problem.step(id, state) !== state) break;
-          this.take(session);
+          this.apply(session);
           hasMoved = true;
         }
       }
     }
   }
 
-  private take(session: number): void {
+  private apply(session: number): void {
     const id = this.position[session] ?? 0;
     const key = this.problem.key[id] ?? 0;
     const state = this.state[key] ?? 0;
@@ -167,7 +167,7 @@ export class Search {
     this.stateBefore[this.done++] = state;
     this.position[session] = id + 1;
     this.state[key] = this.problem.step(id, state);
-    this.account(id, -1);
+    this.updateCounts(id, -1);
   }
 
   private undo(mark: number): void {
@@ -177,12 +177,12 @@ export class Search {
       const state = this.stateBefore[this.done] ?? 0;
       this.position[this.problem.session[id] ?? 0] = id;
       this.state[key] = state;
-      this.account(id, 1);
+      this.updateCounts(id, 1);
     }
   }
 
   /** Updates the counters after an operation was applied (`change` is −1) or undone (+1). */
-  private account(id: number, change: number): void {
+  private updateCounts(id: number, change: number): void {
     this.spent++;
     if (this.problem.isOptional[id] === 0) this.mandatoryLeft += change;
     this.countSeen(this.problem.sees?.[id] ?? none, change);
@@ -190,7 +190,7 @@ export class Search {
     const end = this.outgoing.start[id + 1] ?? 0;
     for (let at = this.outgoing.start[id] ?? 0; at < end; at++) {
       const after = this.problem.after?.[this.outgoing.items[at] ?? 0] ?? 0;
-      this.awaited[after] = (this.awaited[after] ?? 0) + change;
+      this.predecessorsLeft[after] = (this.predecessorsLeft[after] ?? 0) + change;
     }
   }
 }

@@ -13,10 +13,10 @@ import { shareOf } from '../budget.ts';
 import { causal } from '../causal/causal.ts';
 import { sharedFindingsOf } from '../causal/findings.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp, doubtOf } from '../undecided.ts';
+import { budgetUsedUp, setAsideReason } from '../conclude.ts';
 import { readsFromOf } from '../readsFrom.ts';
 import { bySpec, verdictOf } from './bySpec.ts';
-import { incoherences } from './coherence.ts';
+import { coherenceViolations } from './coherence.ts';
 import { Search } from './search.ts';
 import { valueProblem } from './valueProblem.ts';
 import type { Verdict } from '../../contract/verdict.ts';
@@ -47,10 +47,10 @@ function check(history: History, spec: SequentialSpec, options: SequentialOption
   const { stats } = convergence;
   const findings = sharedFindingsOf(readsFrom, budget);
   if (!findings) return { valid: 'unknown', anomalies: [], reason: budgetUsedUp, stats };
-  const anomalies = incoherences(readsFrom);
+  const anomalies = coherenceViolations(readsFrom);
   if (anomalies.length > 0) return { valid: false, anomalies, stats };
   // The checks so far have ignored reads that cannot be matched to a write.
-  if (doubtOf(readsFrom) !== undefined) return bySpec(history, spec, options.initial, budget);
+  if (setAsideReason(readsFrom) !== undefined) return bySpec(history, spec, options.initial, budget);
   const search = new Search(valueProblem(findings));
   search.run(limited(shareOf(budget, firstShare), readsFrom.length));
   if (search.status === 'searching') {

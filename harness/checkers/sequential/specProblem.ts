@@ -24,7 +24,7 @@ export function specProblem(
   const isOk = (at: number): boolean => operations.outcome[at] === okOutcome;
   const fOf = (at: number): string => history.events.fNames.get(operations.f[at] ?? 0);
   const key = row.map(keyOf);
-  const steps = new Steps(history, spec, spec.init(initial));
+  const steps = new StepCache(history, spec, spec.init(initial));
   return {
     history,
     length: row.length,
@@ -62,7 +62,7 @@ const charactersMax = 64 * 1024 * 1024;
 const stepsMax = 4 * 1024 * 1024;
 
 /** Memoises the steps of the spec, up to `stepsMax`. */
-class Steps {
+class StepCache {
   private readonly history: History;
   private readonly spec: SequentialSpec;
   private readonly states: unknown[] = [];
@@ -81,13 +81,13 @@ class Steps {
   }
 
   after(row: number, state: number): number {
-    const place = state * this.history.operations.length + row;
-    const known = this.known.get(place);
+    const cacheKey = state * this.history.operations.length + row;
+    const known = this.known.get(cacheKey);
     if (known !== undefined) return known;
     const next = this.spec.step(this.states[state], this.inputOf(row), this.outputOf(row));
-    const number = next === 'inconsistent' ? impossible : this.number(next);
-    if (this.known.size < stepsMax) this.known.set(place, number);
-    return number;
+    const nextId = next === 'inconsistent' ? impossible : this.number(next);
+    if (this.known.size < stepsMax) this.known.set(cacheKey, nextId);
+    return nextId;
   }
 
   nameOf(state: number): string {

@@ -4,25 +4,25 @@
  * session, a write that the session has already read. O(operations).
  */
 import { fromInitial, none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
-import { breachesMax, type Breach } from './breach.ts';
+import { violationsMax, type SessionViolation } from './violation.ts';
 
-export function monotonicReads(readsFrom: ReadsFrom): Breach[] {
+export function monotonicReads(readsFrom: ReadsFrom): SessionViolation[] {
   const { sessionCount, sessionStart } = readsFrom;
-  const breaches: Breach[] = [];
-  const search = new GoingBack(readsFrom);
+  const violations: SessionViolation[] = [];
+  const scanner = new ReadScanner(readsFrom);
   for (let session = 0; session < sessionCount; session++) {
-    search.begin();
+    scanner.begin();
     const end = sessionStart[session + 1] ?? 0;
-    for (let id = sessionStart[session] ?? 0; id < end && breaches.length < breachesMax; id++) {
-      const breach = search.next(id);
-      if (breach) breaches.push(breach);
+    for (let id = sessionStart[session] ?? 0; id < end && violations.length < violationsMax; id++) {
+      const violation = scanner.next(id);
+      if (violation) violations.push(violation);
     }
   }
-  return breaches;
+  return violations;
 }
 
 /** Scans the reads of one session at a time. */
-class GoingBack {
+class ReadScanner {
   private readonly readsFrom: ReadsFrom;
   /** Per key, the last read of a written value. Valid only if that read belongs to the current session. */
   private readonly lastRead: Int32Array;
@@ -41,27 +41,27 @@ class GoingBack {
     this.latestOf.clear();
   }
 
-  next(id: number): Breach | undefined {
+  next(id: number): SessionViolation | undefined {
     const { from, key, session, sessionCount } = this.readsFrom;
     const source = from[id] ?? readsNothing;
     if (source === readsNothing) return undefined;
     const ofKey = key[id] ?? 0;
-    const last = this.ofSameSession(this.lastRead[ofKey] ?? none, id);
+    const last = this.inSameSession(this.lastRead[ofKey] ?? none, id);
     if (source === fromInitial)
       return last === none ? undefined : { steps: [last, id], missed: from[last] ?? none };
     const writer = ofKey * sessionCount + (session[source] ?? 0);
-    const breach = this.breachOf(id, source, writer);
+    const violation = this.violationOf(id, source, writer);
     const lastSource = last === none ? none : (from[last] ?? none);
     if (lastSource !== none && lastSource !== source) this.replacedAt[lastSource] = id;
     const latest = this.latestOf.get(writer);
     if (latest === undefined || (from[latest] ?? 0) < source) this.latestOf.set(writer, id);
     this.lastRead[ofKey] = id;
-    return breach;
+    return violation;
   }
 
-  private breachOf(id: number, source: number, writer: number): Breach | undefined {
+  private violationOf(id: number, source: number, writer: number): SessionViolation | undefined {
     const { from } = this.readsFrom;
-    const replaced = this.ofSameSession(this.replacedAt[source] ?? none, id);
+    const replaced = this.inSameSession(this.replacedAt[source] ?? none, id);
     if (replaced !== none) return { steps: [replaced, id], missed: from[replaced] ?? none };
     const latest = this.latestOf.get(writer);
     const latestSource = latest === undefined ? none : (from[latest] ?? none);
@@ -69,7 +69,7 @@ class GoingBack {
     return { steps: [source, latestSource, latest, id], missed: latestSource };
   }
 
-  private ofSameSession(read: number, id: number): number {
+  private inSameSession(read: number, id: number): number {
     const { session } = this.readsFrom;
     return read !== none && session[read] === session[id] ? read : none;
   }

@@ -8,43 +8,43 @@
 import type { Budget } from '../checker.ts';
 import type { KeyWrites } from '../causal/keyWrites.ts';
 import { fromInitial, none, readsNothing, type ReadsFrom } from '../readsFrom.ts';
-import { breachesMax, type Breach } from './breach.ts';
+import { violationsMax, type SessionViolation } from './violation.ts';
 
 /** Returns the violations, or undefined if the budget runs out. */
 export function monotonicWrites(
   readsFrom: ReadsFrom,
   keyWrites: KeyWrites,
   budget: Budget,
-): Breach[] | undefined {
+): SessionViolation[] | undefined {
   const { length, from, session, key } = readsFrom;
-  const breaches: Breach[] = [];
+  const violations: SessionViolation[] = [];
   const seen = new WritesSeen(readsFrom);
-  for (let id = 0; id < length && breaches.length < breachesMax; id++) {
+  for (let id = 0; id < length && violations.length < violationsMax; id++) {
     const source = from[id] ?? readsNothing;
     if (source === readsNothing) continue;
     const own = session[id] ?? 0;
     if (source === fromInitial) {
       const write = seen.firstOf(key[id] ?? 0, own);
       if (write !== none)
-        breaches.push(breachOf(readsFrom, seen.latestReadOf(session[write] ?? 0, own), write, id));
+        violations.push(violationOf(readsFrom, seen.latestReadOf(session[write] ?? 0, own), write, id));
       continue;
     }
     const latest = seen.latestReadOf(session[source] ?? 0, own);
     const until = latest === none ? none : (from[latest] ?? none);
     const newer = keyWrites.lastWithin(key[id] ?? 0, source + 1, until + 1);
-    if (newer !== none) breaches.push(breachOf(readsFrom, latest, newer, id, source));
+    if (newer !== none) violations.push(violationOf(readsFrom, latest, newer, id, source));
     if (!budget.spend(1 + seen.add(id, source))) return undefined;
   }
-  return breaches;
+  return violations;
 }
 
-function breachOf(
+function violationOf(
   { from }: ReadsFrom,
   latest: number,
   missed: number,
   read: number,
   returned: number = none,
-): Breach {
+): SessionViolation {
   const source = from[latest] ?? none;
   const writes = returned === none ? [missed] : [returned, missed];
   return { steps: [...writes, ...(source === missed ? [] : [source]), latest, read], missed };

@@ -9,9 +9,9 @@ import { sharedFindingsOf } from '../causal/findings.ts';
 import { KeyWrites } from '../causal/keyWrites.ts';
 import { Explainer } from '../causal/explainer.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp, checkReadsFrom } from '../undecided.ts';
+import { budgetUsedUp, checkReadsFrom } from '../conclude.ts';
 import { readsFromOf, type ReadsFrom } from '../readsFrom.ts';
-import type { Breach } from './breach.ts';
+import type { SessionViolation } from './violation.ts';
 import { monotonicReads } from './monotonicReads.ts';
 import { monotonicWrites } from './monotonicWrites.ts';
 import { readYourWrites } from './readYourWrites.ts';
@@ -56,26 +56,30 @@ function anomaliesOf(level: SessionLevel, readsFrom: ReadsFrom, budget: Budget):
   if (!budget.spend(readsFrom.length)) return undefined;
   switch (level) {
     case 'read-your-writes':
-      return explained(level, readsFrom, readYourWrites(readsFrom));
+      return explain(level, readsFrom, readYourWrites(readsFrom));
     case 'monotonic-reads':
-      return explained(level, readsFrom, monotonicReads(readsFrom));
+      return explain(level, readsFrom, monotonicReads(readsFrom));
     case 'monotonic-writes': {
-      const breaches = monotonicWrites(readsFrom, new KeyWrites(readsFrom), budget);
-      return breaches && explained(level, readsFrom, breaches);
+      const violations = monotonicWrites(readsFrom, new KeyWrites(readsFrom), budget);
+      return violations && explain(level, readsFrom, violations);
     }
     case 'writes-follow-reads': {
       const findings = sharedFindingsOf(readsFrom, budget);
       if (findings?.isCyclic)
         return explainCyclicOrder(findings).map((anomaly) => ({ ...anomaly, kind: level }));
-      const breaches = findings && writesFollowReads(findings, budget);
-      return breaches && explained(level, readsFrom, breaches);
+      const violations = findings && writesFollowReads(findings, budget);
+      return violations && explain(level, readsFrom, violations);
     }
   }
 }
 
 /** Describes each violation: the operations involved, and the write that the last read missed. */
-function explained(level: SessionLevel, readsFrom: ReadsFrom, breaches: readonly Breach[]): Anomaly[] {
-  return breaches.map(({ steps, missed }) => {
+function explain(
+  level: SessionLevel,
+  readsFrom: ReadsFrom,
+  violations: readonly SessionViolation[],
+): Anomaly[] {
+  return violations.map(({ steps, missed }) => {
     const explainer = new Explainer(readsFrom);
     const read = steps.at(-1) ?? 0;
     const explanation = `${explainer.chain(steps)}, instead of ${explainer.value(missed)} or a later value`;

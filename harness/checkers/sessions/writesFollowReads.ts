@@ -14,16 +14,16 @@ import { routeBetween, type Route, type CausalGraph } from '../causal/paths.ts';
 import { operationsOnPath } from '../causal/explainer.ts';
 import { membersOfGroup } from '../graph/groups.ts';
 import { fromInitial, none } from '../readsFrom.ts';
-import { breachesMax, type Breach } from './breach.ts';
+import { violationsMax, type SessionViolation } from './violation.ts';
 
 /** Finds the violations. Requires that co is acyclic. Returns undefined if the budget runs out. */
-export function writesFollowReads(findings: Findings, budget: Budget): Breach[] | undefined {
-  const search = new BreachSearch(findings, budget);
+export function writesFollowReads(findings: Findings, budget: Budget): SessionViolation[] | undefined {
+  const search = new ViolationSearch(findings, budget);
   for (const key of distinct(findings.initial.because.filled(), findings.readsFrom.key))
     if (!search.addInitial(key)) return undefined;
   for (const write of distinct(findings.overwritten.after.filled()))
     if (!search.addReplaced(write)) return undefined;
-  return search.breaches;
+  return search.violations;
 }
 
 /** The distinct ids, or the distinct values of `of[id]` if `of` is given. */
@@ -33,8 +33,8 @@ function distinct(ids: Int32Array, of?: Int32Array): Set<number> {
   return found;
 }
 
-class BreachSearch {
-  readonly breaches: Breach[] = [];
+class ViolationSearch {
+  readonly violations: SessionViolation[] = [];
   private readonly findings: Findings;
   private readonly budget: Budget;
   /** Per operation, its position in the topological order of co. */
@@ -50,22 +50,23 @@ class BreachSearch {
 
   /** Searches for a read of the key's initial value that causally follows a read of a write of that key. */
   addInitial(key: number): boolean {
-    if (this.breaches.length >= breachesMax) return true;
+    if (this.violations.length >= violationsMax) return true;
     const { readsFrom } = this.findings;
-    const wrong: number[] = [];
-    const seeing: number[] = [];
+    const initialReads: number[] = [];
+    const observers: number[] = [];
     for (let id = 0; id < readsFrom.length; id++) {
       if (readsFrom.key[id] !== key) continue;
       const source = readsFrom.from[id] ?? none;
-      if (source === fromInitial) wrong.push(id);
-      if (source >= 0) seeing.push(id);
+      if (source === fromInitial) initialReads.push(id);
+      if (source >= 0) observers.push(id);
     }
     if (!this.budget.spend(readsFrom.length)) return false;
-    const isWrong = (id: number): boolean => readsFrom.key[id] === key && readsFrom.from[id] === fromInitial;
-    const route = this.travel(seeing, wrong, isWrong);
+    const isInitialRead = (id: number): boolean =>
+      readsFrom.key[id] === key && readsFrom.from[id] === fromInitial;
+    const route = this.findRoute(observers, initialReads, isInitialRead);
     if (route === 'budget') return false;
     if (route)
-      this.breaches.push({
+      this.violations.push({
         steps: operationsOnPath(route.start, route.path, route.goal),
         missed: readsFrom.from[route.start] ?? none,
       });
@@ -74,34 +75,34 @@ class BreachSearch {
 
   /** Searches for a read of `write` that causally follows a read of a later write of the same key. */
   addReplaced(write: number): boolean {
-    if (this.breaches.length >= breachesMax) return true;
+    if (this.violations.length >= violationsMax) return true;
     const { readsFrom } = this.findings;
     const reads = this.readersOf(write);
     const isReplacing = (id: number): boolean =>
       readsFrom.writes[id] === 1 && readsFrom.key[id] === readsFrom.key[write];
     const replacing: number[] = [];
-    const collected = this.travel(reads, reads, (id) => {
+    const collected = this.findRoute(reads, reads, (id) => {
       if (isReplacing(id)) replacing.push(id);
       return false;
     });
     if (collected === 'budget') return false;
-    const seeing = replacing.flatMap((id) => this.readersOf(id));
-    const back = this.travel(seeing, reads, (id) => readsFrom.from[id] === write);
-    if (back === 'budget') return false;
-    if (!back) return true;
-    const missed = readsFrom.from[back.start] ?? none;
-    const forth = this.travel(reads, reads, (id) => id === missed);
-    if (forth === 'budget' || !forth) return forth !== 'budget';
+    const observers = replacing.flatMap((id) => this.readersOf(id));
+    const backward = this.findRoute(observers, reads, (id) => readsFrom.from[id] === write);
+    if (backward === 'budget') return false;
+    if (!backward) return true;
+    const missed = readsFrom.from[backward.start] ?? none;
+    const forward = this.findRoute(reads, reads, (id) => id === missed);
+    if (forward === 'budget' || !forward) return forward !== 'budget';
     const steps = [
-      ...operationsOnPath(forth.start, forth.path, forth.goal),
-      ...operationsOnPath(back.start, back.path, back.goal),
+      ...operationsOnPath(forward.start, forward.path, forward.goal),
+      ...operationsOnPath(backward.start, backward.path, backward.goal),
     ];
-    this.breaches.push({ steps, missed });
+    this.violations.push({ steps, missed });
     return true;
   }
 
   /** Finds a route that does not go past the latest operation of `last` in the topological order of co. */
-  private travel(
+  private findRoute(
     starts: readonly number[],
     last: readonly number[],
     isGoal: (id: number) => boolean,
@@ -109,15 +110,15 @@ class BreachSearch {
     const { readsFrom, readers } = this.findings;
     let placeMax = -1;
     for (const id of last) placeMax = Math.max(placeMax, this.place[id] ?? 0);
-    let passed = readsFrom.sessionCount;
+    let visited = readsFrom.sessionCount;
     const isWithin = (id: number): boolean => {
-      passed++;
+      visited++;
       return (this.place[id] ?? 0) <= placeMax;
     };
     const graph: CausalGraph = { readsFrom, readers, isWithin };
     const within = starts.filter((id) => (this.place[id] ?? 0) <= placeMax);
     const route = routeBetween(graph, within, isGoal);
-    return this.budget.spend(passed) ? route : 'budget';
+    return this.budget.spend(visited) ? route : 'budget';
   }
 
   private readersOf(write: number): number[] {

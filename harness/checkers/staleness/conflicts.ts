@@ -45,7 +45,7 @@ export function zonesOf(versions: Versions, clock: Float64Array, atEvent: Int32A
 }
 
 /** Whether an operation on `version` started after `event`, even when stretched. */
-function beganAfter({ versions, clock }: Zones, version: number, event: number, slack: Slack): boolean {
+function startedAfter({ versions, clock }: Zones, version: number, event: number, slack: Slack): boolean {
   const write = versions.writeStart[version] ?? 0;
   const read = versions.lastRead[version] ?? 0;
   return isLater(clock, write, event, slack.writesNs) || isLater(clock, read, event, slack.readsNs);
@@ -73,11 +73,11 @@ export function conflictOf(zones: Zones, slack: Slack): Conflict | undefined {
     const end = versions.firstEnd[version] ?? 0;
     if (
       forward >= 0 &&
-      beganAfter(zones, forward, end, slack) &&
-      beganAfter(zones, version, versions.firstEnd[forward] ?? 0, slack)
+      startedAfter(zones, forward, end, slack) &&
+      startedAfter(zones, version, versions.firstEnd[forward] ?? 0, slack)
     )
       return { outer: forward, inner: version };
-    if (beganAfter(zones, version, end, slack)) forward = version;
+    if (startedAfter(zones, version, end, slack)) forward = version;
   }
   return undefined;
 }

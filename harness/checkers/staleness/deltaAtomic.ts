@@ -12,7 +12,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
-import { budgetUsedUp, notAccesses, conclude } from '../undecided.ts';
+import { budgetUsedUp, notAccesses, conclude } from '../conclude.ts';
 import { scratchOf } from '../linearizable/fast/scratch.ts';
 import { noWriter } from '../writers.ts';
 import { clockOf } from './clock.ts';
@@ -21,7 +21,7 @@ import { tooStale } from './deltaWitness.ts';
 import { anomalyOf } from './regularWitness.ts';
 import { timelineOf } from './timeline.ts';
 import { versionsByKey } from './versions.ts';
-import { type Anomaly, type Verdict, undecided } from '../../contract/verdict.ts';
+import { type Anomaly, type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 
 export interface DeltaAtomicOptions {
   /** The initial value of every key. */
@@ -52,7 +52,7 @@ function check(
   { initial, deltaMs }: { readonly initial: Json; readonly deltaMs: number },
 ): Verdict {
   const accesses = accessesOf(history, spec);
-  if (!accesses) return undecided(notAccesses);
+  if (!accesses) return unknownVerdict(notAccesses);
   const slack = { readsNs: deltaMs * nsPerMs, writesNs: 0 };
   const clock = clockOf(history.events);
   const timeline = timelineOf(accesses, history.length);
@@ -68,7 +68,7 @@ function check(
       report(() =>
         anomalyOf(accesses, { read: unexplained.read, source: unexplained.writer, replaced: noWriter }),
       );
-    else if (versions.doubt !== undefined) stats.undecidedKeys++;
+    else if (versions.ambiguity !== undefined) stats.undecidedKeys++;
     else {
       const zones = zonesOf(versions, clock, scratchOf(history.events).atEvent);
       const conflict = conflictOf(zones, slack);
@@ -79,6 +79,6 @@ function check(
   return conclude(anomalies, stats, stats.undecidedKeys > 0 ? reasonOf(stats.undecidedKeys) : undefined);
 }
 
-function reasonOf(undecided: number): string {
-  return `${counted(undecided, 'key')} could not be checked: this check needs unique writes and no cas`;
+function reasonOf(unknownKeys: number): string {
+  return `${counted(unknownKeys, 'key')} could not be checked: this check needs unique writes and no cas`;
 }

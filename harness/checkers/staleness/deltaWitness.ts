@@ -1,13 +1,13 @@
 /** Explains why a read was staler than allowed. */
 import { nsPerMs } from '../../contract/event.ts';
 import type { Accesses } from '../accesses.ts';
-import { type Fact, known, notAgain, factOf } from '../linearizable/fast/facts.ts';
+import { type Fact, describeKnown, describeNotRewritten, factOf } from '../linearizable/fast/facts.ts';
 import type { Conflict, Slack, Zones } from './conflicts.ts';
 import { anomaly } from './regularWitness.ts';
 import { initialVersion } from './versions.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
-export interface Scene {
+export interface Context {
   readonly accesses: Accesses;
   readonly timeline: Int32Array;
   readonly zones: Zones;
@@ -19,8 +19,8 @@ const elapsedNs = (clock: Float64Array, from: number, to: number): number =>
 /**
  * Explains two versions, each of which completed an operation more than the slack before one on the other started.
  */
-export function tooStale(scene: Scene, { outer, inner }: Conflict, { readsNs }: Slack): Anomaly {
-  const { accesses, timeline, zones } = scene;
+export function tooStale(context: Context, { outer, inner }: Conflict, { readsNs }: Slack): Anomaly {
+  const { accesses, timeline, zones } = context;
   const { firstEnd, lastRead, writeStart } = zones.versions;
   const lastStart = (version: number): number => Math.max(lastRead[version] ?? 0, writeStart[version] ?? 0);
   const agoNs = (old: number, newer: number): number => {
@@ -36,10 +36,10 @@ export function tooStale(scene: Scene, { outer, inner }: Conflict, { readsNs }: 
   const at = (event: number): number => Math.abs(timeline[event] ?? 0) - 1;
   const fact = (event: number): Fact => factOf(accesses, at(event));
   const read = fact(lastRead[old] ?? 0);
-  const replacing = fact(firstEnd[newer] ?? 0);
+  const overwriter = fact(firstEnd[newer] ?? 0);
   const others = [fact(lastStart(newer)), ...(old === initialVersion ? [] : [fact(firstEnd[old] ?? 0)])];
   const late =
     readsNs === 0 ? '' : ` (${agoNs(old, newer) / nsPerMs} ms before; the limit is ${readsNs / nsPerMs} ms)`;
-  const why = `${known(replacing, read)}${late}, and ${notAgain(accesses.history, read.seen)}`;
-  return anomaly('staler-than-delta', [read, replacing, ...others], why);
+  const why = `${describeKnown(overwriter, read)}${late}, and ${describeNotRewritten(accesses.history, read.seen)}`;
+  return anomaly('staler-than-delta', [read, overwriter, ...others], why);
 }

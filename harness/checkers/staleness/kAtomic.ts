@@ -13,7 +13,7 @@ import { never } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, noValue, type Accesses } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { notAccesses } from '../undecided.ts';
+import { notAccesses } from '../conclude.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
 import { partsOf } from '../linearizable/parts.ts';
 import { listed } from '../describe.ts';
@@ -24,7 +24,7 @@ import { lastValuesOf } from './lastValues.ts';
 import { measureReads } from './reads.ts';
 import { anomaly } from './regularWitness.ts';
 import { initialVersion, type KeyAccesses, type Versions, versionsByKey } from './versions.ts';
-import { type Anomaly, type Verdict, undecided } from '../../contract/verdict.ts';
+import { type Anomaly, type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 
 export interface KAtomicOptions {
   /** The initial value of every key. */
@@ -52,19 +52,19 @@ function check(
   initial: Json | undefined,
 ): Verdict {
   const accesses = accessesOf(history, spec);
-  if (!accesses) return undecided(notAccesses);
+  if (!accesses) return unknownVerdict(notAccesses);
   const separated = k === 1 ? [] : separatedReads(history, accesses, initialId(history, spec, initial), k);
   if (separated.length > 0)
     return { valid: false, anomalies: separated, stats: { separatedReads: separated.length } };
-  const remembering = k === 1 ? spec : lastValuesOf(k, spec);
-  const rows = unsettledRows(history, spec, initial);
-  const search = linearizable(remembering, initial === undefined ? {} : { initial });
+  const kSpec = k === 1 ? spec : lastValuesOf(k, spec);
+  const rows = undeterminedRows(history, spec, initial);
+  const search = linearizable(kSpec, initial === undefined ? {} : { initial });
   const verdict = search.check(history.restrictedTo(rows), budget);
-  return { ...verdict, anomalies: verdict.anomalies.map((found) => called(found, kindOf(k))) };
+  return { ...verdict, anomalies: verdict.anomalies.map((found) => withKind(found, kindOf(k))) };
 }
 
 /** Copies an anomaly with a different kind. Copying property descriptors keeps its explanation lazy. */
-function called(found: Anomaly, kind: string): Anomaly {
+function withKind(found: Anomaly, kind: string): Anomaly {
   const properties = Object.getOwnPropertyDescriptors(found);
   return Object.defineProperties({}, { ...properties, kind: { value: kind, enumerable: true } }) as Anomaly;
 }
@@ -72,7 +72,7 @@ function called(found: Anomaly, kind: string): Anomaly {
 const kindOf = (k: number): string => `not-${k}-atomic`;
 
 /** The rows of keys that are not known to be linearizable. */
-function unsettledRows(history: History, spec: SequentialSpec, initial: Json | undefined): number[] {
+function undeterminedRows(history: History, spec: SequentialSpec, initial: Json | undefined): number[] {
   const parts = partsOf(history, spec);
   const unsettled: number[] = [];
   for (let part = 0; part < parts.count; part++) {

@@ -2,25 +2,25 @@
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { nameOfValue, sameValue } from '../../specs/describe.ts';
 import { casOf } from '../../specs/register.ts';
-import { type Input, type Output, type SequentialSpec, isRefusal } from '../../specs/spec.ts';
+import { type Input, type Output, type SequentialSpec, isRejection } from '../../specs/spec.ts';
 
 /** The last k values, oldest first. */
 type LastValues = readonly Json[];
 
 /** A variant of `spec` whose reads may miss up to k - 1 values. `spec` must define `accesses`. */
 export function lastValuesOf(k: number, spec: SequentialSpec): SequentialSpec<LastValues> {
-  const meant = (value: Json): Json => (spec.emptyIsAbsent && isEmpty(value) ? null : value);
-  const written = (state: LastValues, value: Json): LastValues => [...state, meant(value)].slice(-k);
+  const normalize = (value: Json): Json => (spec.emptyIsAbsent && isEmpty(value) ? null : value);
+  const written = (state: LastValues, value: Json): LastValues => [...state, normalize(value)].slice(-k);
   const has = (state: LastValues, value: Json): boolean =>
-    state.some((known) => sameValue(known, meant(value)));
+    state.some((known) => sameValue(known, normalize(value)));
 
   const stepCas = (state: LastValues, { value }: Input, output: Output): LastValues | 'inconsistent' => {
     const [from, to] = casOf(value);
-    if (isRefusal(output))
-      return state.every((known) => sameValue(known, meant(from))) ? 'inconsistent' : state;
+    if (isRejection(output))
+      return state.every((known) => sameValue(known, normalize(from))) ? 'inconsistent' : state;
     if (!has(state, from)) return 'inconsistent';
     // As in the other checkers, a cas from a value to itself is a read and adds no new value.
-    return sameValue(meant(from), meant(to)) ? state : written(state, to);
+    return sameValue(normalize(from), normalize(to)) ? state : written(state, to);
   };
 
   const step = (state: LastValues, input: Input, output: Output): LastValues | 'inconsistent' => {
@@ -42,7 +42,7 @@ export function lastValuesOf(k: number, spec: SequentialSpec): SequentialSpec<La
     name: `${spec.name} of the last ${k} values`,
     meaning: `${spec.meaning}; reads may return any of the last ${k} values`,
     operations: spec.operations,
-    init: (initial = null) => [meant(initial)],
+    init: (initial = null) => [normalize(initial)],
     step,
     nameOf: nameOfValue,
     byKey: spec.byKey,

@@ -7,7 +7,7 @@ import { firstNotBelow } from '../../history/columns/sorted.ts';
 import { never } from '../../history/columns/operations.ts';
 import { noValue, readAccess } from '../accesses.ts';
 import { Fenwick } from './fenwick.ts';
-import { initialVersion, unjudged, type KeyAccesses, type Versions } from './versions.ts';
+import { initialVersion, noVersion, type KeyAccesses, type Versions } from './versions.ts';
 
 /** The measurements of one read. */
 export interface MeasuredRead {
@@ -31,20 +31,20 @@ export function measureReads(
   const writes = new AcknowledgedWrites(versions);
   const newestSeen = new Map<number, number>();
   for (let position = 0; position < at.length; position++) {
-    const version = versions.readOf[position] ?? unjudged;
-    if (version === unjudged) continue;
+    const version = versions.readOf[position] ?? noVersion;
+    if (version === noVersion) continue;
     const access = at[position] ?? 0;
-    const began = accesses.start[access] ?? 0;
+    const startedAt = accesses.start[access] ?? 0;
     const session = accesses.session[access] ?? 0;
     const present = versions.firstEnd[version] ?? never;
-    writes.advanceTo(began);
-    const newer = writes.firstBegunAfter(present);
+    writes.advanceTo(startedAt);
+    const newer = writes.firstStartedAfter(present);
     const lag = writes.countFrom(newer);
     const seen = newestSeen.get(session) ?? initialVersion;
     onRead(access, {
       lag,
-      ageNs: lag === 0 ? 0 : elapsedNs(clock, writes.soonestEndFrom(newer), began),
-      sinceWriteNs: writes.lastEnd < 0 ? Infinity : elapsedNs(clock, writes.lastEnd, began),
+      ageNs: lag === 0 ? 0 : elapsedNs(clock, writes.soonestEndFrom(newer), startedAt),
+      sinceWriteNs: writes.lastEnd < 0 ? Infinity : elapsedNs(clock, writes.lastEnd, startedAt),
       isOlderThanSeen: (versions.writeStart[seen] ?? 0) > present,
     });
     if (version > seen) newestSeen.set(session, version);
@@ -52,12 +52,12 @@ export function measureReads(
 }
 
 /** The number of reads of a key whose version cannot be determined. */
-export function unjudgedReads({ accesses, at }: KeyAccesses, { readOf }: Versions): number {
+export function unmatchedReads({ accesses, at }: KeyAccesses, { readOf }: Versions): number {
   let count = 0;
   for (let position = 0; position < at.length; position++) {
     const access = at[position] ?? 0;
     const isRead = accesses.kind[access] === readAccess && accesses.seen[access] !== noValue;
-    if (isRead && readOf[position] === unjudged) count++;
+    if (isRead && readOf[position] === noVersion) count++;
   }
   return count;
 }
@@ -103,7 +103,7 @@ class AcknowledgedWrites {
   }
 
   /** The first version whose write started after event `index`, or the version count if there is none. */
-  firstBegunAfter(index: number): number {
+  firstStartedAfter(index: number): number {
     const { count, writeStart } = this.versions;
     return firstNotBelow(writeStart, index + 1, 1, count);
   }

@@ -18,11 +18,11 @@ import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, mismatchAccess, noValue, type Accesses } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { budgetUsedUp, notAccesses } from '../undecided.ts';
+import { budgetUsedUp, notAccesses } from '../conclude.ts';
 import { noWriter, Writers } from '../writers.ts';
 import { anomalyOf, type IrregularRead } from './regularWitness.ts';
 import { timelineOf } from './timeline.ts';
-import { type Verdict, undecided } from '../../contract/verdict.ts';
+import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 
 export interface RegularOptions {
   /** The initial value of every key. */
@@ -44,12 +44,12 @@ export function regular(spec: SequentialSpec, options: RegularOptions = {}): Che
 
 function check(history: History, budget: Budget, spec: SequentialSpec, initial: Json | undefined): Verdict {
   const accesses = accessesOf(history, spec);
-  if (!accesses) return undecided(notAccesses);
+  if (!accesses) return unknownVerdict(notAccesses);
   const sweep = new Sweep(accesses, initialId(history, spec, initial));
   const timeline = timelineOf(accesses, history.length);
   for (let index = 0; index < timeline.length; index++) {
     sweep.step(timeline[index] ?? 0);
-    if (index % eventsPerSpend === 0 && !budget.spend(0)) return undecided(budgetUsedUp);
+    if (index % eventsPerSpend === 0 && !budget.spend(0)) return unknownVerdict(budgetUsedUp);
   }
   const { irregular, reads } = sweep;
   return {
@@ -70,35 +70,35 @@ class Sweep {
   private readonly initial: number;
   private readonly writers: Writers;
   /** Per key, the completed write that started last, and its start. */
-  private readonly lastBegun: Int32Array;
-  private readonly lastBegunAt: Int32Array;
+  private readonly lastStarted: Int32Array;
+  private readonly lastStartedAt: Int32Array;
   /** Per value (identified by its first writer), the started write of that value that completes last. */
   private readonly lastEnding: Int32Array;
-  /** Per read, its key's entry in `lastBegun` when the read started. */
+  /** Per read, its key's entry in `lastStarted` when the read started. */
   private readonly bound: Int32Array;
 
   constructor(accesses: Accesses, initial: number) {
     this.accesses = accesses;
     this.initial = initial;
     this.writers = new Writers(accesses);
-    this.lastBegun = new Int32Array(accesses.keyCount).fill(noWriter);
-    this.lastBegunAt = new Int32Array(accesses.keyCount).fill(nothing);
+    this.lastStarted = new Int32Array(accesses.keyCount).fill(noWriter);
+    this.lastStartedAt = new Int32Array(accesses.keyCount).fill(nothing);
     this.lastEnding = new Int32Array(accesses.length).fill(noWriter);
     this.bound = new Int32Array(accesses.length);
   }
 
   /** Processes one timeline entry. */
   step(entry: number): void {
-    if (entry > 0) this.begin(entry - 1);
+    if (entry > 0) this.invoke(entry - 1);
     else if (entry < 0) this.complete(-entry - 1);
   }
 
-  private begin(at: number): void {
+  private invoke(at: number): void {
     const { key, left, end } = this.accesses;
-    const own = key[at] ?? 0;
-    this.bound[at] = this.lastBegun[own] ?? noWriter;
+    const keyId = key[at] ?? 0;
+    this.bound[at] = this.lastStarted[keyId] ?? noWriter;
     if (left[at] === noValue) return;
-    const first = this.writers.firstOf(own, left[at] ?? noValue);
+    const first = this.writers.firstOf(keyId, left[at] ?? noValue);
     const known = this.lastEnding[first] ?? noWriter;
     if (known === noWriter || (end[at] ?? 0) > (end[known] ?? 0)) this.lastEnding[first] = at;
   }
@@ -106,10 +106,10 @@ class Sweep {
   private complete(at: number): void {
     const { key, left, start, seen, kind } = this.accesses;
     if (seen[at] !== noValue && kind[at] !== mismatchAccess) this.checkRead(at);
-    const own = key[at] ?? 0;
-    if (left[at] === noValue || (start[at] ?? 0) < (this.lastBegunAt[own] ?? nothing)) return;
-    this.lastBegun[own] = at;
-    this.lastBegunAt[own] = start[at] ?? 0;
+    const keyId = key[at] ?? 0;
+    if (left[at] === noValue || (start[at] ?? 0) < (this.lastStartedAt[keyId] ?? nothing)) return;
+    this.lastStarted[keyId] = at;
+    this.lastStartedAt[keyId] = start[at] ?? 0;
   }
 
   private checkRead(read: number): void {

@@ -2,7 +2,13 @@
 import type { Accesses } from '../accesses.ts';
 import { explainWrittenLater, explainUnwritten, anomalyOfRows } from '../explain.ts';
 import { describeOutcome } from '../describe.ts';
-import { known, notAgain, operationOf, type Fact, factOf } from '../linearizable/fast/facts.ts';
+import {
+  describeKnown,
+  describeNotRewritten,
+  operationOf,
+  type Fact,
+  factOf,
+} from '../linearizable/fast/facts.ts';
 import { noWriter } from '../writers.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 
@@ -15,7 +21,7 @@ export function anomalyOf(accesses: Accesses, { read, source, replaced }: Irregu
   const sources = source === noWriter ? [] : [factOf(accesses, source)];
   if (replaced !== noWriter) {
     const newer = factOf(accesses, replaced);
-    const why = `${known(newer, fact)}, and ${notAgain(history, fact.seen)}`;
+    const why = `${describeKnown(newer, fact)}, and ${describeNotRewritten(history, fact.seen)}`;
     return anomaly('stale-read', [fact, newer, ...sources], why);
   }
   const [later] = sources;
@@ -23,8 +29,8 @@ export function anomalyOf(accesses: Accesses, { read, source, replaced }: Irregu
     const why = explainWrittenLater(history.events.values.get(fact.seen), operationOf(later));
     return anomaly('future-read', [fact, later], why);
   }
-  const nothing = explainUnwritten(history, fact.row, fact.seen);
-  return anomaly('garbage-read', [fact], nothing.words, nothing.rows);
+  const unwritten = explainUnwritten(history, fact.row, fact.seen);
+  return anomaly('garbage-read', [fact], unwritten.words, unwritten.rows);
 }
 
 export function anomaly(

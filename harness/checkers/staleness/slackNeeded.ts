@@ -22,7 +22,7 @@ export class SlackNeeded {
 
   /** Adds a key. If zones cannot decide it, both Δ and Γ become unknown. */
   add(versions: Versions): void {
-    if (versions.doubt !== undefined || versions.unexplained.length > 0) {
+    if (versions.ambiguity !== undefined || versions.unexplained.length > 0) {
       this.deltaNs = null;
       this.gammaNs = null;
       return;

@@ -3,10 +3,10 @@ import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { shareOf } from '../budget.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { notAccesses } from '../undecided.ts';
+import { notAccesses } from '../conclude.ts';
 import { kAtomic } from './kAtomic.ts';
 import { stalenessOf, type StalenessOptions, type StalenessReport } from './stalenessOf.ts';
-import { type Verdict, undecided } from '../../contract/verdict.ts';
+import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 
 /** Measures how stale reads were. The verdict's stats summarise the report of `stalenessOf`. */
 export function staleness(spec: SequentialSpec, options: Omit<StalenessOptions, 'budget'> = {}): Checker {
@@ -24,7 +24,7 @@ function check(
   options: Omit<StalenessOptions, 'budget'>,
 ): Verdict {
   const report = stalenessOf(history, spec, { ...options, budget });
-  if (!report) return undecided(notAccesses);
+  if (!report) return unknownVerdict(notAccesses);
   const least = leastK(history, budget, spec, options);
   return {
     valid: true,
@@ -94,7 +94,7 @@ export function withoutTimes(verdict: Verdict): Verdict {
 const fraction = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
 
 /** Summarises a `staleness` verdict in one line: `2 of 31 reads were stale, by at most 1 version and 12.3 ms; …`. */
-export function stalenessInWords({ stats }: Verdict): string {
+export function summarizeStaleness({ stats }: Verdict): string {
   const { reads = 0, staleReads = 0, ageMaxMs, versionsBehindMax = 0, leastK: k, deltaMs, gammaMs } = stats;
   if (reads === 0) return 'the history has no read whose staleness can be measured';
   const behind = [

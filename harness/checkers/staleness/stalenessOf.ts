@@ -8,7 +8,7 @@ import { unlimited } from '../budget.ts';
 import type { Budget } from '../checker.ts';
 import { scratchOf } from '../linearizable/fast/scratch.ts';
 import { clockOf } from './clock.ts';
-import { measureReads, unjudgedReads, type MeasuredRead } from './reads.ts';
+import { measureReads, unmatchedReads, type MeasuredRead } from './reads.ts';
 import { SlackNeeded } from './slackNeeded.ts';
 import { versionsByKey } from './versions.ts';
 
@@ -86,7 +86,7 @@ export function stalenessOf(
   const tally = new Tally();
   const slack = new SlackNeeded(clock, scratchOf(history.events).atEvent, options.budget ?? unlimited);
   for (const [key, versions] of versionsByKey(accesses, initial)) {
-    tally.unjudged += unjudgedReads(key, versions);
+    tally.unjudged += unmatchedReads(key, versions);
     measureReads(key, versions, clock, (_, read) => {
       tally.add(read);
     });

@@ -10,7 +10,7 @@ import { noWriter, Writers } from '../writers.ts';
 
 export const initialVersion = 0;
 /** Marks a read whose version is ambiguous or had not been written, and any access that is not a read. */
-export const unjudged = -1;
+export const noVersion = -1;
 /** Before the first event. */
 const before = -1;
 
@@ -25,15 +25,15 @@ export interface Versions {
   readonly firstEnd: Int32Array;
   /** The start of its last read, or -1 if it was never read. */
   readonly lastRead: Int32Array;
-  /** Per position in the key's accesses, the version that was read, or `unjudged`. */
+  /** Per position in the key's accesses, the version that was read, or `noVersion`. */
   readonly readOf: Int32Array;
   /** Reads of a value that had not been written when they completed, each with the later write, if there is one. */
   readonly unexplained: readonly { readonly read: number; readonly writer: number }[];
   /** Why the key cannot be fully analysed: it has a cas, or reads whose version is ambiguous. */
-  readonly doubt: Doubt | undefined;
+  readonly ambiguity: Ambiguity | undefined;
 }
 
-export type Doubt = 'cas' | 'ambiguous';
+export type Ambiguity = 'cas' | 'ambiguous';
 
 /** The accesses of a key, sorted by start. */
 export interface KeyAccesses {
@@ -69,16 +69,16 @@ function versionsOf(
     new Int32Array(at.length + 1).fill(before),
   ) as [Int32Array, Int32Array, Int32Array, Int32Array];
   let count = 1;
-  let doubt: Doubt | undefined;
+  let ambiguity: Ambiguity | undefined;
   for (const access of at) {
-    if (kind[access] === updateAccess || kind[access] === mismatchAccess) doubt ??= 'cas';
+    if (kind[access] === updateAccess || kind[access] === mismatchAccess) ambiguity ??= 'cas';
     if (left[access] === noValue) continue;
     versionOf[access] = count;
     writeStart[count] = start[access] ?? 0;
     writeEnd[count] = end[access] ?? 0;
     firstEnd[count++] = end[access] ?? 0;
   }
-  const readOf = new Int32Array(at.length).fill(unjudged);
+  const readOf = new Int32Array(at.length).fill(noVersion);
   const unexplained: { read: number; writer: number }[] = [];
   for (let position = 0; position < at.length; position++) {
     const access = at[position] ?? 0;
@@ -86,7 +86,7 @@ function versionsOf(
     const value = seen[access] ?? noValue;
     const writer = writers.firstOf(key, value);
     if (writer !== noWriter && (value === initial || writers.secondOf(writer) !== noWriter)) {
-      doubt ??= 'ambiguous';
+      ambiguity ??= 'ambiguous';
       continue;
     }
     const isLate = writer !== noWriter && (end[access] ?? 0) < (start[writer] ?? 0);
@@ -99,5 +99,5 @@ function versionsOf(
     lastRead[version] = start[access] ?? 0;
     firstEnd[version] = Math.min(firstEnd[version] ?? 0, end[access] ?? never);
   }
-  return { count, writeStart, writeEnd, firstEnd, lastRead, readOf, unexplained, doubt };
+  return { count, writeStart, writeEnd, firstEnd, lastRead, readOf, unexplained, ambiguity };
 }

@@ -8,7 +8,7 @@ import { inferFromLists } from './lists.ts';
 import { Describer } from './describer.ts';
 import { type Order, orderOf } from './order.ts';
 import { inferFromRegisters } from './registers.ts';
-import { type Dialect, spendOn, type Transactions, transactionsOf, without } from './transactions.ts';
+import { type Dialect, spendOn, type Transactions, transactionsOf, withoutMicros } from './transactions.ts';
 import { Writers } from './writers.ts';
 import type { Inference } from './inference.ts';
 
@@ -16,7 +16,7 @@ export interface Analysis {
   /** Excludes micro-operations on ambiguous values. */
   readonly txns: Transactions;
   /** Why micro-operations were excluded, if any were. The rest may satisfy a level that the full history violates. */
-  readonly doubt: string | undefined;
+  readonly ambiguity: string | undefined;
   /** How many writes repeat an earlier value of their key, or its initial value. */
   readonly repeatedValues: number;
   /** Anomalies that do not involve a dependency cycle. */
@@ -28,7 +28,7 @@ export interface Analysis {
 }
 
 /** Cached because histories are immutable and several levels need the same analysis. */
-const known = new WeakMap<History, Map<string, Analysis>>();
+const cache = new WeakMap<History, Map<string, Analysis>>();
 
 /** O(size of the responses). Throws NotApplicable if the history is unsuitable or the budget runs out. */
 export function analysisOf(
@@ -37,15 +37,15 @@ export function analysisOf(
   budget: Budget,
   keys?: KeyAssumption,
 ): Analysis {
-  const ofHistory = known.get(history) ?? new Map<string, Analysis>();
-  known.set(history, ofHistory);
-  const name = `${dialect} ${keys ?? ''}`;
+  const ofHistory = cache.get(history) ?? new Map<string, Analysis>();
+  cache.set(history, ofHistory);
+  const cacheKey = `${dialect} ${keys ?? ''}`;
   const analysis =
-    ofHistory.get(name) ??
+    ofHistory.get(cacheKey) ??
     (keys === undefined
       ? analyse(history, dialect, budget)
-      : assuming(keys, analysisOf(history, dialect, budget), budget));
-  ofHistory.set(name, analysis);
+      : withAssumption(keys, analysisOf(history, dialect, budget), budget));
+  ofHistory.set(cacheKey, analysis);
   return analysis;
 }
 
@@ -55,9 +55,9 @@ function analyse(history: History, dialect: Dialect, budget: Budget): Analysis {
   spend();
   const writersOfAll = new Writers(all);
   spend();
-  const { doubt, repeatedValues } = writersOfAll;
-  const txns = doubt === undefined ? all : without(all, (micro) => writersOfAll.isLeftOut(micro));
-  const writers = doubt === undefined ? writersOfAll : new Writers(txns);
+  const { ambiguity, repeatedValues } = writersOfAll;
+  const txns = ambiguity === undefined ? all : withoutMicros(all, (micro) => writersOfAll.isExcluded(micro));
+  const writers = ambiguity === undefined ? writersOfAll : new Writers(txns);
   const findings = new Findings();
   const describer = new Describer(txns);
   const infer = dialect === 'registers' ? inferFromRegisters : inferFromLists;
@@ -65,14 +65,14 @@ function analyse(history: History, dialect: Dialect, budget: Budget): Analysis {
   spend();
   const graph = graphOf(found.edges, txns.length);
   spend();
-  return { txns, doubt, repeatedValues, findings, graph, order: orderOf(txns), describer, found };
+  return { txns, ambiguity, repeatedValues, findings, graph, order: orderOf(txns), describer, found };
 }
 
 /** Extends an analysis with an assumption about keys. The transactions, their reads and the writers are reused. */
-function assuming(keys: KeyAssumption, plain: Analysis, budget: Budget): Analysis {
-  const { txns } = plain;
-  const findings = plain.findings.copy();
-  const found = plain.found.assuming?.(keys, findings) ?? plain.found;
+function withAssumption(keys: KeyAssumption, base: Analysis, budget: Budget): Analysis {
+  const { txns } = base;
+  const findings = base.findings.copy();
+  const found = base.found.assuming?.(keys, findings) ?? base.found;
   spendOn(budget, txns.length);
-  return { ...plain, findings, found, graph: graphOf(found.edges, txns.length) };
+  return { ...base, findings, found, graph: graphOf(found.edges, txns.length) };
 }

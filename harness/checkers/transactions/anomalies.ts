@@ -8,22 +8,22 @@ import { explainCycle, evidenceOf } from './explainCycle.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 import type { Analysis } from './analysis.ts';
 
-export function ofFinding(analysis: Analysis, { kind, txns, key, explain }: Finding): Anomaly {
+export function findingAnomaly(analysis: Analysis, { kind, txns, key, explain }: Finding): Anomaly {
   const text = key < 0 ? '' : analysis.txns.keyText(key);
   return {
     kind,
-    ...provenBy(analysis, txns),
+    ...witnessOf(analysis, txns),
     explanation: explain(),
     ...(text === '' ? {} : { key: text.startsWith('"') ? (JSON.parse(text) as string) : text }),
   };
 }
 
-export function ofCycle(analysis: Analysis, { kind, steps }: Cycle): Anomaly {
+export function cycleAnomaly(analysis: Analysis, { kind, steps }: Cycle): Anomaly {
   const txns = steps.flatMap((step) => {
     const pair = evidenceOf(analysis, step);
     return pair ? [step.from, pair.before, pair.after] : [step.from];
   });
-  return { kind, ...provenBy(analysis, txns), explanation: explainCycle(analysis, steps) };
+  return { kind, ...witnessOf(analysis, txns), explanation: explainCycle(analysis, steps) };
 }
 
 /** A sub-history with more transactions than this is too large to be a useful explanation. */
@@ -34,7 +34,7 @@ const sourcesMax = 64;
  * from, transitively. With long register transactions that soon covers half the history, so past `sourcesMax` only
  * the proving transactions are shown.
  */
-export function provenBy(analysis: Analysis, txns: readonly number[]): Pick<Anomaly, 'ops' | 'minimal'> {
+export function witnessOf(analysis: Analysis, txns: readonly number[]): Pick<Anomaly, 'ops' | 'minimal'> {
   const ops = eventsOfRows(analysis.txns.history, txns);
   return hasManySources(analysis, txns) ? { ops, minimal: ops } : { ops };
 }

@@ -22,9 +22,9 @@ export function kindOfCycle(
 }
 
 function classOf(kinds: number, isRw: readonly boolean[]): CycleClass {
-  const count = isRw.filter((is) => is).length;
+  const count = isRw.filter((flag) => flag).length;
   if (count === 0) return (kinds & wrEdge) === 0 ? 'G0' : 'G1c';
   if (count === 1) return 'G-single';
-  const isAdjacent = isRw.some((is, at) => is && isRw[(at + 1) % isRw.length]);
+  const isAdjacent = isRw.some((flag, at) => flag && isRw[(at + 1) % isRw.length]);
   return isAdjacent ? 'G2-item' : 'G-nonadjacent';
 }

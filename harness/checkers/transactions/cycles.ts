@@ -28,10 +28,10 @@ const stepsMax = 200_000;
 /** Maximum number of a meeting point's writers examined for a two-step cycle. */
 const writersMax = 64;
 /** Without session or real-time edges, every start is tried with a short length limit before the limit is raised. */
-const lengthsTried = [2, 3, 5, Infinity];
+const lengthLimits = [2, 3, 5, Infinity];
 
 /** Per class: the edge kinds that its cycles consist of, and the kind that they must contain at least once. */
-const made: Readonly<Record<CycleClass, { readonly of: number; readonly with: number }>> = {
+const edgesOfClass: Readonly<Record<CycleClass, { readonly of: number; readonly with: number }>> = {
   G0: { of: wwEdge, with: wwEdge },
   G1c: { of: wwEdge | wrEdge, with: wrEdge },
   'G-single': { of: wwEdge | wrEdge, with: rwEdge },
@@ -39,7 +39,8 @@ const made: Readonly<Record<CycleClass, { readonly of: number; readonly with: nu
   'G2-item': { of: wwEdge | wrEdge | rwEdge | meetingEdge, with: rwEdge },
 };
 
-const isNonAdjacent = (of: CycleClass): boolean => of === 'G-single' || of === 'G-nonadjacent';
+const isNonAdjacent = (cycleClass: CycleClass): boolean =>
+  cycleClass === 'G-single' || cycleClass === 'G-nonadjacent';
 
 /** Per class: all classes that such a cycle belongs to. */
 const implied: Readonly<Record<CycleClass, readonly CycleClass[]>> = {
@@ -61,12 +62,12 @@ export class Cycles {
   private readonly order: Order;
   private readonly process: Int32Array;
   private readonly budget: Budget;
-  private searching: CycleSearch | undefined;
-  private finding: ComponentFinder | undefined;
+  private cachedSearch: CycleSearch | undefined;
+  private cachedFinder: ComponentFinder | undefined;
   private readonly found: Cycle[] = [];
   /** Per component of the full graph: the classes for which an example has been found. */
-  private readonly settled = new Map<number, Set<CycleClass>>();
-  private isTired = false;
+  private readonly covered = new Map<number, Set<CycleClass>>();
+  private isOutOfBudget = false;
 
   constructor(graph: Graph, order: Order, process: Int32Array, budget: Budget) {
     this.graph = graph;
@@ -78,13 +79,13 @@ export class Cycles {
   /** Examples of forbidden cycles. Empty if and only if there are none. */
   find({ classes, order }: Forbidden): readonly Cycle[] {
     const mildest = classes.at(-1) ?? 'G0';
-    const kinds = made[isNonAdjacent(mildest) ? 'G2-item' : mildest].of;
+    const kinds = edgesOfClass[isNonAdjacent(mildest) ? 'G2-item' : mildest].of;
     const whole = componentsOf(new PlainSuccessors(this.graph, this.order, kinds, order));
     if (whole.count === 0) return [];
     for (const orderKind of ordersUpTo[order])
-      for (const of of classes)
-        if (!this.isTired && !this.isSettledIn(whole, of))
-          this.findClass(of, made[of].with, orderKind, whole);
+      for (const cycleClass of classes)
+        if (!this.isOutOfBudget && !this.isCoveredIn(whole, cycleClass))
+          this.findClass(cycleClass, edgesOfClass[cycleClass].with, orderKind, whole);
     if (this.found.length > 0) return this.found;
     // The budget ran out, so accept any forbidden cycle.
     const components = this.findClass(mildest, wwEdge | wrEdge | rwEdge, order, whole);
@@ -94,58 +95,78 @@ export class Cycles {
   }
 
   private get search(): CycleSearch {
-    return (this.searching ??= new CycleSearch(this.graph, this.order));
+    return (this.cachedSearch ??= new CycleSearch(this.graph, this.order));
   }
 
   /** Finds components within those of the full graph. Most nodes are on no cycle and are never visited. */
   private get finder(): ComponentFinder {
     const { nodes, transactions } = this.graph;
-    return (this.finding ??= new ComponentFinder(2 * (nodes + transactions)));
+    return (this.cachedFinder ??= new ComponentFinder(2 * (nodes + transactions)));
   }
 
   /** The components for one class, within the components of the full graph. */
-  private components(of: CycleClass, orderKind: OrderKind, { of: inside, nodes }: Components): Components {
+  private components(
+    cycleClass: CycleClass,
+    orderKind: OrderKind,
+    { of: inside, nodes }: Components,
+  ): Components {
     const { graph, order } = this;
-    const roots = ascending(nodes);
-    return isNonAdjacent(of)
+    const roots = sortedNodes(nodes);
+    return isNonAdjacent(cycleClass)
       ? this.finder.find(new NonAdjacentSuccessors(graph, order, orderKind, inside), twinsOf(roots))
-      : this.finder.find(new PlainSuccessors(graph, order, made[of].of, orderKind, inside), roots);
+      : this.finder.find(
+          new PlainSuccessors(graph, order, edgesOfClass[cycleClass].of, orderKind, inside),
+          roots,
+        );
   }
 
-  /** Searches for cycles of a class that contain an edge of a kind in `begin`. Returns the number of components. */
-  private findClass(of: CycleClass, begin: number, orderKind: OrderKind, whole: Components): number {
-    const { of: inside, count, nodes } = this.components(of, orderKind, whole);
+  /** Searches for cycles of a class that contain an edge of a kind in `startKinds`. Returns the number of components. */
+  private findClass(
+    cycleClass: CycleClass,
+    startKinds: number,
+    orderKind: OrderKind,
+    whole: Components,
+  ): number {
+    const { of: inside, count, nodes } = this.components(cycleClass, orderKind, whole);
     if (count === 0) return 0;
-    const twin = isNonAdjacent(of);
+    const twin = isNonAdjacent(cycleClass);
     const members = nodes.map((own) => this.transactionsOf(own, twin));
     const smallest = members.map((_, component) => component).sort(bySize(members));
-    let looked = 0;
+    let searched = 0;
     for (const component of smallest) {
-      const own = members[component] ?? nobody;
-      const around = whole.of[own[0] ?? 0] ?? 0;
-      if (own.length === 0 || this.isSettled(around, of)) continue;
-      const region = { kinds: made[of].of, orderKind, isNonAdjacent: twin, inside, component, members: own };
-      const steps = this.shortest(region, begin);
-      if (steps) this.add(around, { kind: kindOfCycle(steps, this.graph, this.process), steps });
-      if (++looked === componentsMax || (this.isTired && this.found.length > 0)) break;
+      const own = members[component] ?? noMembers;
+      const outer = whole.of[own[0] ?? 0] ?? 0;
+      if (own.length === 0 || this.isCovered(outer, cycleClass)) continue;
+      const region = {
+        kinds: edgesOfClass[cycleClass].of,
+        orderKind,
+        isNonAdjacent: twin,
+        inside,
+        component,
+        members: own,
+      };
+      const steps = this.shortest(region, startKinds);
+      if (steps) this.add(outer, { kind: kindOfCycle(steps, this.graph, this.process), steps });
+      if (++searched === componentsMax || (this.isOutOfBudget && this.found.length > 0)) break;
     }
     return count;
   }
 
-  private isSettled(component: number, of: CycleClass): boolean {
-    return this.settled.get(component)?.has(of) === true;
+  private isCovered(component: number, cycleClass: CycleClass): boolean {
+    return this.covered.get(component)?.has(cycleClass) === true;
   }
 
   private add(component: number, cycle: Cycle): void {
     const [base] = splitKind(cycle.kind);
-    const settled = this.settled.get(component) ?? new Set();
-    for (const of of implied[base as CycleClass]) settled.add(of);
-    this.settled.set(component, settled);
+    const covered = this.covered.get(component) ?? new Set();
+    for (const cycleClass of implied[base as CycleClass]) covered.add(cycleClass);
+    this.covered.set(component, covered);
     this.found.push(cycle);
   }
 
-  private isSettledIn({ count }: Components, of: CycleClass): boolean {
-    for (let component = 0; component < count; component++) if (!this.isSettled(component, of)) return false;
+  private isCoveredIn({ count }: Components, cycleClass: CycleClass): boolean {
+    for (let component = 0; component < count; component++)
+      if (!this.isCovered(component, cycleClass)) return false;
     return true;
   }
 
@@ -162,11 +183,11 @@ export class Cycles {
     if (region.orderKind !== 'none') {
       for (const start of starts) {
         const edge = this.edgeBack(start, region.orderKind);
-        if (edge >= 0) return thereAndBack(this.from(start), this.graph.to[edge] ?? 0, edge);
+        if (edge >= 0) return twoStepCycle(this.from(start), this.graph.to[edge] ?? 0, edge);
       }
       return this.shortestFrom(furthestBackFirst(starts, this.graph.to, this.from), region, Infinity);
     }
-    for (const length of lengthsTried) {
+    for (const length of lengthLimits) {
       const cycle = this.shortestFrom(starts, region, length);
       if (cycle) return cycle;
     }
@@ -186,8 +207,8 @@ export class Cycles {
       const before = search.steps;
       const found = search.through(this.from(edge), edge, region, best ? best.length : length + 1);
       best = found ?? best;
-      if (!this.budget.spend(1 + search.steps - before)) this.isTired = true;
-      if (best?.length === 2 || this.isTired || search.steps > stepsEnd) return best;
+      if (!this.budget.spend(1 + search.steps - before)) this.isOutOfBudget = true;
+      if (best?.length === 2 || this.isOutOfBudget || search.steps > stepsEnd) return best;
     }
     return best;
   }
@@ -236,10 +257,10 @@ export class Cycles {
   }
 }
 
-const nobody = new Int32Array(0);
+const noMembers = new Int32Array(0);
 
 /** All nodes of the components. */
-function ascending(components: readonly Int32Array[]): Int32Array {
+function sortedNodes(components: readonly Int32Array[]): Int32Array {
   const all = new Int32Array(components.reduce((sum, { length }) => sum + length, 0));
   let filled = 0;
   for (const nodes of components) {
@@ -256,7 +277,7 @@ function twinsOf(nodes: Int32Array): Int32Array {
   return twins;
 }
 
-function thereAndBack(from: number, to: number, edge: number): Step[] {
+function twoStepCycle(from: number, to: number, edge: number): Step[] {
   return [
     { from, to, edge },
     { from: to, to: from, edge: orderStep },

@@ -3,7 +3,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { reference } from '../describe.ts';
 import { appendMicro, readMicro } from '../../history/columns/microScanner.ts';
-import { nothing, type Transactions } from './transactions.ts';
+import { noToken, type Transactions } from './transactions.ts';
 
 /** Longer texts are truncated. */
 const textMax = 72;
@@ -49,24 +49,24 @@ export class Describer {
 
   keyNamed(key: number): string {
     const text = this.txns.keyText(key);
-    return text === '' ? 'the list' : shown(text);
+    return text === '' ? 'the list' : truncated(text);
   }
 
   /** The value that a micro-operation wrote. */
   element(micro: number): string {
-    return this.token(this.txns.token[micro] ?? nothing);
+    return this.token(this.txns.token[micro] ?? noToken);
   }
 
   token(token: number): string {
-    return token === nothing ? 'null' : shown(this.txns.tokens.textOf(token));
+    return token === noToken ? 'null' : truncated(this.txns.tokens.textOf(token));
   }
 
   /** The value that a read returned. */
   read(micro: number): string {
     const { dialect, token, listStart, listEnd, bytes } = this.txns;
-    if (dialect === 'registers') return this.token(token[micro] ?? nothing);
+    if (dialect === 'registers') return this.token(token[micro] ?? noToken);
     const start = listStart[micro] ?? 0;
-    return `[${cut(decoder, bytes, start, listEnd[micro] ?? 0)}]`;
+    return `[${elided(decoder, bytes, start, listEnd[micro] ?? 0)}]`;
   }
 
   /** `append of 5 to x`, `write of 5 to x`. */
@@ -99,15 +99,15 @@ export class Describer {
 
 const decoder = new TextDecoder();
 
-function shown(text: string): string {
+function truncated(text: string): string {
   const whole = describeValue(JSON.parse(text) as Json);
   return whole.length <= textMax ? whole : `${whole.slice(0, textMax)}…`;
 }
 
 /** The text in `bytes[from, to)`, with the middle elided if it is long. */
-function cut(decode: TextDecoder, bytes: Uint8Array, from: number, to: number): string {
-  if (to - from <= textMax) return decode.decode(bytes.subarray(from, to));
-  const head = decode.decode(bytes.subarray(from, from + textMax / 2));
-  const tail = decode.decode(bytes.subarray(to - textMax / 2, to));
+function elided(textDecoder: TextDecoder, bytes: Uint8Array, from: number, to: number): string {
+  if (to - from <= textMax) return textDecoder.decode(bytes.subarray(from, to));
+  const head = textDecoder.decode(bytes.subarray(from, from + textMax / 2));
+  const tail = textDecoder.decode(bytes.subarray(to - textMax / 2, to));
   return `${head.slice(0, head.lastIndexOf(',') + 1)}…${tail.slice(Math.max(0, tail.indexOf(',')))}`;
 }

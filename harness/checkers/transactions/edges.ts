@@ -1,5 +1,5 @@
 /** Dependency edges between transactions: collected in a list, then grouped by source node. */
-import { Growing } from '../../history/columns/growing.ts';
+import { GrowableArray } from '../../history/columns/growing.ts';
 import { groupBy } from '../graph/groups.ts';
 
 /** The target overwrote a value that the source wrote. */
@@ -19,11 +19,11 @@ export const noMicro = -1;
 export class Edges {
   /** The number of nodes. Transactions come first, then meeting points. */
   nodes: number;
-  readonly from = new Growing(Int32Array);
-  readonly to = new Growing(Int32Array);
-  readonly kind = new Growing(Uint8Array);
+  readonly from = new GrowableArray(Int32Array);
+  readonly to = new GrowableArray(Int32Array);
+  readonly kind = new GrowableArray(Uint8Array);
   /** The overwriting write (ww, rw), or the write that was read (wr). */
-  readonly micro = new Growing(Int32Array);
+  readonly micro = new GrowableArray(Int32Array);
 
   constructor(transactions: number) {
     this.nodes = transactions;

@@ -3,7 +3,7 @@ import { assumedEdge, meetingEdge, rwEdge, wrEdge, wwEdge } from './edges.ts';
 import type { VersionPair } from './keyOrder.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
 import { orderStep, type Step } from './shortestCycle.ts';
-import { nothing, type Transactions } from './transactions.ts';
+import { noToken, type Transactions } from './transactions.ts';
 import type { Analysis } from './analysis.ts';
 
 /** The middle of a longer cycle is elided. */
@@ -13,9 +13,9 @@ const stepsMax = 12;
 export function explainCycle(analysis: Analysis, found: readonly Step[]): string {
   const steps = rotated(found);
   const shown = steps.length <= stepsMax ? steps : [...steps.slice(0, stepsMax - 1), ...steps.slice(-1)];
-  const { who, name } = named(analysis, [...new Set(shown.flatMap(({ from, to }) => [from, to]))]);
-  const left = shown.length < steps.length ? [`… (${steps.length} steps in all)`] : [];
-  return `${who} Then ${cycle(analysis, shown, name, left)}: a contradiction.`;
+  const { who, name } = introduce(analysis, [...new Set(shown.flatMap(({ from, to }) => [from, to]))]);
+  const omitted = shown.length < steps.length ? [`… (${steps.length} steps in all)`] : [];
+  return `${who} Then ${cycleText(analysis, shown, name, omitted)}: a contradiction.`;
 }
 
 /** The cycle that results from assuming an order for pairs of transactions whose order is unknown. */
@@ -30,12 +30,12 @@ export function explainCases(
   txns: readonly number[],
   cases: readonly ExplainedCase[],
 ): string {
-  const { who, name } = named(analysis, txns);
-  const told = cases.map(({ assumed, steps }) => {
+  const { who, name } = introduce(analysis, txns);
+  const sentences = cases.map(({ assumed, steps }) => {
     const conditions = assumed.map(([first, second]) => `${name(first)} < ${name(second)}`);
     return ` If ${conditions.join(' and ')}, then ${consequence(analysis, steps, name)}.`;
   });
-  return `${who}${told.join('')} So no order of these transactions explains their reads.`;
+  return `${who}${sentences.join('')} So no order of these transactions explains their reads.`;
 }
 
 /** Lists the transactions when there are too many for a written proof. */
@@ -50,33 +50,33 @@ function consequence(analysis: Analysis, steps: readonly Step[], name: (txn: num
   const isAssumed = ({ edge }: Step): boolean =>
     edge !== orderStep && analysis.graph.kind[edge] === assumedEdge;
   const last = steps.findLastIndex(isAssumed);
-  if (last < 0) return cycle(analysis, rotated(steps), name);
+  if (last < 0) return cycleText(analysis, rotated(steps), name);
   const others = [...steps.slice(last + 1), ...steps.slice(0, last)].filter((step) => !isAssumed(step));
   const [only] = others;
   if (!only) return 'these assumptions form a cycle';
-  if (others.length > 1) return cycle(analysis, others, name);
+  if (others.length > 1) return cycleText(analysis, others, name);
   return `${name(only.from)} < ${name(only.to)}, too, because ${reason(analysis, only, name)}`;
 }
 
 /** Introduces the transactions and names them T1, T2, …. */
-function named(analysis: Analysis, txns: readonly number[]) {
+function introduce(analysis: Analysis, txns: readonly number[]) {
   const name = (txn: number): string => `T${txns.indexOf(txn) + 1}`;
   const who = txns.map((txn) => `${name(txn)} = ${analysis.describer.what(txn)}`);
   return { who: `Let ${who.join(', ')}.`, name };
 }
 
 /** Explains why each transaction precedes the next, and the last precedes the first. */
-function cycle(
+function cycleText(
   analysis: Analysis,
   steps: readonly Step[],
   name: (txn: number) => string,
-  left: readonly string[] = [],
+  omitted: readonly string[] = [],
 ): string {
   const reasons = steps.map(
     (step) => `${name(step.from)} < ${name(step.to)}, because ${reason(analysis, step, name)}`,
   );
   const last = reasons.pop() ?? '';
-  return `${[...reasons, ...left].join('; ')}; however, ${last}`;
+  return `${[...reasons, ...omitted].join('; ')}; however, ${last}`;
 }
 
 /** Rotates the cycle to start at the earliest-invoked transaction. */
@@ -97,14 +97,14 @@ function reason(analysis: Analysis, step: Step, name: (txn: number) => string): 
       return `${name(to)} observed ${name(from)}'s ${describer.write(micro)}`;
     case wwEdge: {
       const before = describer.element(found.replacedBy(micro, from));
-      const came = `${name(to)}'s ${describer.write(micro)} came after ${name(from)}'s ${analysis.txns.dialect === 'registers' ? 'write' : 'append'} of ${before}`;
-      return `${came}${evidenceText(analysis, step)}`;
+      const ordering = `${name(to)}'s ${describer.write(micro)} came after ${name(from)}'s ${analysis.txns.dialect === 'registers' ? 'write' : 'append'} of ${before}`;
+      return `${ordering}${evidenceText(analysis, step)}`;
     }
     case rwEdge:
     case meetingEdge: {
       const read = readOf(analysis, from, micro);
       const saw = `${name(from)} read ${describer.key(micro)} as ${describer.read(read)}`;
-      return `${saw}, ${unaware(analysis, read, micro, name(to))}${evidenceText(analysis, step)}`;
+      return `${saw}, ${rwReason(analysis, read, micro, name(to))}${evidenceText(analysis, step)}`;
     }
     default:
       return 'the values that they read and wrote require this order';
@@ -132,7 +132,7 @@ function evidenceText(analysis: Analysis, step: Step): string {
 }
 
 /** Explains why a read must precede a write. */
-function unaware(analysis: Analysis, read: number, write: number, writer: string): string {
+function rwReason(analysis: Analysis, read: number, write: number, writer: string): string {
   const { txns, describer } = analysis;
   if (txns.dialect !== 'registers') return `without ${writer}'s append of ${describer.element(write)}`;
   const replaced = txns.token[firstAccess(txns, write)];
@@ -154,7 +154,7 @@ function firstAccess({ earlier }: Transactions, micro: number): number {
  */
 function readOf({ txns }: Analysis, txn: number, write: number): number {
   const { kind, key, earlier, listStart, listEnd, token, dialect } = txns;
-  const replaced = token[earlier[write] ?? -1] ?? nothing;
+  const replaced = token[earlier[write] ?? -1] ?? noToken;
   const length = (micro: number): number => (listEnd[micro] ?? 0) - (listStart[micro] ?? 0);
   let best = -1;
   for (let micro = txns.firstMicro[txn] ?? 0; micro < (txns.firstMicro[txn + 1] ?? 0); micro++) {

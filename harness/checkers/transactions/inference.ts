@@ -5,7 +5,7 @@ import type { KeyAssumption, VersionPair } from './keyOrder.ts';
 import type { ListOrder } from './listOrder.ts';
 
 /** The source of a read that returned the initial value. */
-export const initially = -1;
+export const initialSource = -1;
 /** The source of a read whose writer is unknown. */
 export const unknownSource = -2;
 
@@ -24,7 +24,7 @@ export interface Inference {
   /** Whether the reads leave the order of some key's writers undetermined. */
   readonly isOrderOpen: boolean;
   readonly lists?: SeenLists;
-  /** The last write that a read observed, `initially` or `unknownSource`. */
+  /** The last write that a read observed, `initialSource` or `unknownSource`. */
   source(read: number): number;
   /** The write in transaction `by` that `write` replaced or followed, or −1 if unknown. Used in explanations. */
   replacedBy(write: number, by: number): number;

@@ -17,7 +17,7 @@ export function findInternalLists(txns: Transactions, findings: Findings, descri
     for (; before >= 0 && txns.kind[before] === appendMicro; before = txns.earlier[before] ?? -1)
       appends.push(before);
     appends.reverse();
-    const agrees = before >= 0 ? continues(txns, before, appends, read) : endsWith(txns, appends, read);
+    const agrees = before >= 0 ? extendsRead(txns, before, appends, read) : endsWith(txns, appends, read);
     if (agrees) continue;
     const own = appends.map((micro) => describer.element(micro));
     findings.add('internal', [txns.owner[read] ?? 0], txns.key[read] ?? 0, () => {
@@ -29,7 +29,7 @@ export function findInternalLists(txns: Transactions, findings: Findings, descri
 }
 
 /** Whether `read` returned the list of `before` followed by these appends. */
-function continues(txns: Transactions, before: number, appends: readonly number[], read: number): boolean {
+function extendsRead(txns: Transactions, before: number, appends: readonly number[], read: number): boolean {
   const { bytes, listStart, listEnd } = txns;
   const start = listStart[read] ?? 0;
   const end = listEnd[read] ?? 0;

@@ -11,13 +11,21 @@
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { corruption, dependent, dirt, judge, orUndecided, phenomenaIn, type Phenomena } from './phenomena.ts';
+import {
+  corruption,
+  g1Classes,
+  dirtyReads,
+  checkTransactions,
+  orUnknown,
+  phenomenaIn,
+  type Phenomena,
+} from './phenomena.ts';
 import { type AnomalyKind, type CycleClass, splitKind } from './findings.ts';
-import { leavesOpen, searched } from './search/index.ts';
-import type { Promised } from './search/points.ts';
+import { needsSearch, searchVerdict } from './search/index.ts';
+import type { PromisedOrder } from './search/points.ts';
 import type { OrderKind } from './successors.ts';
 import type { Dialect } from './transactions.ts';
-import { undecided, type Verdict } from '../../contract/verdict.ts';
+import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import { type Analysis, analysisOf } from './analysis.ts';
 
 export const isolationLevels = [
@@ -36,24 +44,24 @@ export type IsolationLevel = (typeof isolationLevels)[number];
 interface Level extends Phenomena {
   readonly meaning: string;
   /** Constraints on the total order of transactions, for levels that guarantee one. */
-  readonly promise?: Promised;
+  readonly promise?: PromisedOrder;
 }
 
-const nonAdjacent: readonly CycleClass[] = [...dependent, 'G-single', 'G-nonadjacent'];
-const any: readonly CycleClass[] = [...nonAdjacent, 'G2-item'];
+const nonAdjacent: readonly CycleClass[] = [...g1Classes, 'G-single', 'G-nonadjacent'];
+const allClasses: readonly CycleClass[] = [...nonAdjacent, 'G2-item'];
 
-const snapshots = (order: OrderKind, meaning: string): Level => ({
+const snapshotLevel = (order: OrderKind, meaning: string): Level => ({
   meaning,
   promise: { isSnapshot: true, order },
-  anomalies: [...dirt, 'internal', 'lost-update'],
+  anomalies: [...dirtyReads, 'internal', 'lost-update'],
   classes: nonAdjacent,
   order,
 });
-const serial = (order: OrderKind, meaning: string): Level => ({
+const serialLevel = (order: OrderKind, meaning: string): Level => ({
   meaning,
   promise: { isSnapshot: false, order },
-  anomalies: [...dirt, 'internal', 'lost-update'],
-  classes: any,
+  anomalies: [...dirtyReads, 'internal', 'lost-update'],
+  classes: allClasses,
   order,
 });
 
@@ -66,35 +74,35 @@ const levels: Readonly<Record<IsolationLevel, Level>> = {
   },
   'read-committed': {
     meaning: 'transactions read only committed data (PL-2)',
-    anomalies: dirt,
-    classes: dependent,
+    anomalies: dirtyReads,
+    classes: g1Classes,
     order: 'none',
   },
   'repeatable-read': {
     meaning: 'data that a transaction has read is not overwritten until it commits (PL-2.99)',
     promise: { isSnapshot: false, order: 'none' },
-    anomalies: [...dirt, 'lost-update'],
-    classes: any,
+    anomalies: [...dirtyReads, 'lost-update'],
+    classes: allClasses,
     order: 'none',
   },
-  'snapshot-isolation': snapshots(
+  'snapshot-isolation': snapshotLevel(
     'none',
     'transactions read from a snapshot, and concurrent transactions never write the same key',
   ),
-  serializable: serial('none', 'transactions appear to execute one at a time'),
-  'strong-session-snapshot-isolation': snapshots(
+  serializable: serialLevel('none', 'transactions appear to execute one at a time'),
+  'strong-session-snapshot-isolation': snapshotLevel(
     'process',
     'snapshot isolation, and every snapshot includes the session’s earlier transactions',
   ),
-  'strong-session-serializable': serial(
+  'strong-session-serializable': serialLevel(
     'process',
     'serializable in an order that respects each session’s order',
   ),
-  'strong-snapshot-isolation': snapshots(
+  'strong-snapshot-isolation': snapshotLevel(
     'realtime',
     'snapshot isolation, and every snapshot includes all transactions that had completed',
   ),
-  'strict-serializable': serial('realtime', 'serializable in an order that respects real time'),
+  'strict-serializable': serialLevel('realtime', 'serializable in an order that respects real time'),
 };
 
 /** The supported specs and the dialect of each. */
@@ -129,23 +137,23 @@ export function isolation(level: IsolationLevel, spec: SequentialSpec): Checker 
     meaning,
     check: (history, budget) =>
       dialect === undefined
-        ? undecided(`${spec.name} histories have no transactions`)
-        : judge(history, dialect, budget, (analysis) => decided(levels[level], analysis, budget)),
+        ? unknownVerdict(`${spec.name} histories have no transactions`)
+        : checkTransactions(history, dialect, budget, (analysis) => decide(levels[level], analysis, budget)),
   };
 }
 
 /** Runs linear-time inference, then searches if the result is inconclusive. */
-function decided(level: Level, analysis: Analysis, budget: Budget): Verdict {
+function decide(level: Level, analysis: Analysis, budget: Budget): Verdict {
   const inferred = phenomenaIn(level, analysis, budget);
   const { promise, order } = level;
   if (inferred.valid !== true || !promise) return inferred;
-  const isOpen = leavesOpen(analysis, promise);
-  const verdict = isOpen ? searched(analysis, promise, inferred, budget) : inferred;
+  const isOpen = needsSearch(analysis, promise);
+  const verdict = isOpen ? searchVerdict(analysis, promise, inferred, budget) : inferred;
   const isHeld = isOpen && verdict.valid === true;
   if (isHeld || analysis.txns.dialect !== 'registers' || order === 'none') return verdict;
   // A violation on a single key is easier to understand than one that spans several.
-  const timed = orUndecided(() => timedVerdict(level, order, analysis.txns.history, budget));
-  return timed.valid === false || verdict.valid === true ? timed : verdict;
+  const byKey = orUnknown(() => checkKeyOrder(level, order, analysis.txns.history, budget));
+  return byKey.valid === false || verdict.valid === true ? byKey : verdict;
 }
 
 /**
@@ -153,7 +161,7 @@ function decided(level: Level, analysis: Analysis, budget: Budget): Verdict {
  * predecessor, or a later one. This constrains the version order further (`keyOrder.ts`). Anomalies found this way
  * get the suffix `-process` or `-realtime`.
  */
-function timedVerdict(
+function checkKeyOrder(
   level: Level,
   order: 'process' | 'realtime',
   history: History,
@@ -165,6 +173,9 @@ function timedVerdict(
     analysisOf(history, 'registers', budget, keys),
     budget,
   );
-  const named = (kind: string): string => `${splitKind(kind)[0]}-${order}`;
-  return { ...verdict, anomalies: anomalies.map((anomaly) => ({ ...anomaly, kind: named(anomaly.kind) })) };
+  const withSuffix = (kind: string): string => `${splitKind(kind)[0]}-${order}`;
+  return {
+    ...verdict,
+    anomalies: anomalies.map((anomaly) => ({ ...anomaly, kind: withSuffix(anomaly.kind) })),
+  };
 }

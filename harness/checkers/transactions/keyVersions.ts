@@ -6,7 +6,7 @@ import { Edges, graphOf, noMicro, wwEdge } from './edges.ts';
 import type { Findings } from './findings.ts';
 import { versionPairs, type KeyAssumption, type VersionPair } from './keyOrder.ts';
 import type { Describer } from './describer.ts';
-import { alone, PlainSuccessors } from './successors.ts';
+import { noComponent, PlainSuccessors } from './successors.ts';
 import { committed, type Transactions } from './transactions.ts';
 
 /**
@@ -28,8 +28,8 @@ export function assumedPairs(
   );
   const { of } = componentsOf(versionGraph(txns, previous, pairs));
   const cyclic = new Map<number, VersionPair[]>();
-  const isCyclic = ({ from, to }: VersionPair): boolean => of[from] !== alone && of[from] === of[to];
-  for (const pair of pairs) if (isCyclic(pair)) appendTo(cyclic, of[pair.from] ?? alone, pair);
+  const isCyclic = ({ from, to }: VersionPair): boolean => of[from] !== noComponent && of[from] === of[to];
+  for (const pair of pairs) if (isCyclic(pair)) appendTo(cyclic, of[pair.from] ?? noComponent, pair);
   for (const inside of cyclic.values()) report(txns, previous, inside, assumption, findings, describer);
   return pairs.filter((pair) => !isCyclic(pair));
 }
@@ -89,11 +89,11 @@ function cycleOf(
     const first = kind.length + (key[version] ?? 0);
     if (version < kind.length) add({ from: first, to: version, before: -1, after: -1 });
   }
-  const [begin] = pairs;
-  if (!begin) return [];
+  const [firstPair] = pairs;
+  if (!firstPair) return [];
   const stepsFrom = (version: number): VersionPair[] =>
-    version === begin.from ? [begin] : (steps.get(version) ?? []);
-  return shortestCycleThrough(begin.from, stepsFrom, ({ to }) => to);
+    version === firstPair.from ? [firstPair] : (steps.get(version) ?? []);
+  return shortestCycleThrough(firstPair.from, stepsFrom, ({ to }) => to);
 }
 
 /** Whether a version is the initial value or a committed transaction's last write to the key. */

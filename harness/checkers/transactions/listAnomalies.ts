@@ -1,7 +1,7 @@
 /** List anomalies that can be found without a cycle search (Adya §4.2; Elle §4.3 and §5). */
 import { garbageRead } from '../explain.ts';
 import type { AnomalyKind, Findings } from './findings.ts';
-import { nowhere, type ListOrder } from './listOrder.ts';
+import { notPrefix, type ListOrder } from './listOrder.ts';
 import { appendMicro, endOfValue, readMicro } from '../../history/columns/microScanner.ts';
 import type { Describer } from './describer.ts';
 import { aborted, committed, unseen, type Transactions } from './transactions.ts';
@@ -39,19 +39,19 @@ export class ListAnomalies {
    * responses).
    */
   find(): void {
-    for (let key = 0; key < this.txns.keyCount; key++) this.judgeOrder(key);
+    for (let key = 0; key < this.txns.keyCount; key++) this.checkOrder(key);
     const { kind, owner } = this.txns;
     for (let micro = 0; micro < kind.length; micro++)
-      if (kind[micro] === readMicro && this.order.seen[micro] === nowhere) this.judgeMismatch(micro);
+      if (kind[micro] === readMicro && this.order.seen[micro] === notPrefix) this.checkMismatch(micro);
     for (let micro = 0; micro < kind.length; micro++) {
-      if (kind[micro] === readMicro) this.judgeRead(micro);
+      if (kind[micro] === readMicro) this.checkRead(micro);
       else if (kind[micro] === appendMicro && this.txns.status[owner[micro] ?? 0] === committed)
-        this.judgeAppend(micro);
+        this.checkAppend(micro);
     }
   }
 
   /** Checks the longest read for garbage elements, duplicates, and aborted elements followed by committed ones. */
-  private judgeOrder(key: number): void {
+  private checkOrder(key: number): void {
     const { firstPlace, writer, longest, element } = this.order;
     const reader = longest[key] ?? -1;
     let dirty = -1;
@@ -61,7 +61,7 @@ export class ListAnomalies {
       else if (this.placeOf[micro] !== 0) this.duplicate(reader, micro);
       else {
         this.placeOf[micro] = place + 1;
-        const isAborted = this.see(micro);
+        const isAborted = this.markObserved(micro);
         if (isAborted && dirty < 0) dirty = micro;
         if (!isAborted && dirty >= 0) {
           this.dirtyUpdate(dirty, micro, reader);
@@ -72,7 +72,7 @@ export class ListAnomalies {
   }
 
   /** Marks the transaction of an observed append as committed, unless it aborted. Returns whether it aborted. */
-  private see(micro: number): boolean {
+  private markObserved(micro: number): boolean {
     const { status, owner } = this.txns;
     const txn = owner[micro] ?? 0;
     if (status[txn] === unseen) status[txn] = committed;
@@ -83,27 +83,27 @@ export class ListAnomalies {
    * Checks a read that is not a prefix of the longest: it has a garbage or duplicate element, or an incompatible
    * order.
    */
-  private judgeMismatch(read: number): void {
+  private checkMismatch(read: number): void {
     const { txns, writers, describer } = this;
     const { bytes, listStart, listEnd, tokens, key, owner } = txns;
-    const of = key[read] ?? 0;
+    const keyId = key[read] ?? 0;
     const found = new Set<number>();
     let isExplained = false;
     for (let at = listStart[read] ?? 0; at < (listEnd[read] ?? 0);) {
       const end = endOfValue(bytes, at);
       const element = tokens.of(bytes, at, end);
-      const micro = writers.find(of, element);
+      const micro = writers.find(keyId, element);
       isExplained ||= micro < 0 || found.has(micro);
       if (micro < 0) this.garbage(read, element);
       else if (found.has(micro)) this.duplicate(read, micro);
-      else if (this.see(micro)) this.abortedRead(read, micro);
+      else if (this.markObserved(micro)) this.abortedRead(read, micro);
       found.add(micro);
       at = end + 1;
     }
-    this.isCorrupt[of] = 1;
+    this.isCorrupt[keyId] = 1;
     if (isExplained) return;
     const other = this.findings.keeps('incompatible-order') ? this.contradicting(read) : read;
-    this.findings.add('incompatible-order', [owner[read] ?? 0, owner[other] ?? 0], of, () => {
+    this.findings.add('incompatible-order', [owner[read] ?? 0, owner[other] ?? 0], keyId, () => {
       const lists = `${describer.who(owner[other] ?? 0)} read ${describer.key(read)} as ${describer.read(other)}, but ${describer.who(owner[read] ?? 0)} read ${describer.read(read)}`;
       return `${lists}: neither list is a prefix of the other, so no order of the appends explains both.`;
     });
@@ -113,31 +113,31 @@ export class ListAnomalies {
   private contradicting(read: number): number {
     const { bytes, listStart, listEnd, tokens, key, kind } = this.txns;
     const { seen, element, firstPlace, longest } = this.order;
-    const of = key[read] ?? 0;
+    const keyId = key[read] ?? 0;
     let common = 0;
     for (let at = listStart[read] ?? 0; at < (listEnd[read] ?? 0); common++) {
       const end = endOfValue(bytes, at);
-      if (tokens.of(bytes, at, end) !== element[(firstPlace[of] ?? 0) + common]) break;
+      if (tokens.of(bytes, at, end) !== element[(firstPlace[keyId] ?? 0) + common]) break;
       at = end + 1;
     }
-    let shortest = longest[of] ?? 0;
+    let shortest = longest[keyId] ?? 0;
     for (let micro = 0; micro < kind.length; micro++) {
       const length = seen[micro] ?? 0;
-      if (kind[micro] !== readMicro || key[micro] !== of || length <= common) continue;
+      if (kind[micro] !== readMicro || key[micro] !== keyId || length <= common) continue;
       if (length < (seen[shortest] ?? 0)) shortest = micro;
     }
     return shortest;
   }
 
   /** Checks for a read of an aborted append (G1a) or of a transaction's intermediate state (G1b). */
-  private judgeRead(read: number): void {
+  private checkRead(read: number): void {
     const { order, txns } = this;
     const { status, owner, nextWrite, key } = txns;
-    const of = key[read] ?? 0;
+    const keyId = key[read] ?? 0;
     const seen = order.seen[read] ?? 0;
     if (seen <= 0) return;
-    const first = order.firstPlace[of] ?? 0;
-    const failed = this.firstAborted(of);
+    const first = order.firstPlace[keyId] ?? 0;
+    const failed = this.firstAborted(keyId);
     if (failed >= 0 && failed < first + seen) this.abortedRead(read, order.writer[failed] ?? 0);
     const last = order.writer[first + seen - 1] ?? -1;
     if (last < 0 || owner[last] === owner[read] || status[owner[last] ?? 0] === aborted) return;
@@ -163,7 +163,7 @@ export class ListAnomalies {
   }
 
   /** Checks that a transaction's appends appear in the order in which it made them. */
-  private judgeAppend(micro: number): void {
+  private checkAppend(micro: number): void {
     const { txns, describer, order } = this;
     let before = txns.earlier[micro] ?? -1;
     while (before >= 0 && txns.kind[before] !== appendMicro) before = txns.earlier[before] ?? -1;

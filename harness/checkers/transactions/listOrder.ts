@@ -8,7 +8,7 @@ import type { Transactions } from './transactions.ts';
 import type { Writers } from './writers.ts';
 
 /** Marks a read that is not a prefix of the order. */
-export const nowhere = -1;
+export const notPrefix = -1;
 
 export interface ListOrder {
   /** The elements of a key are `firstPlace[key] … firstPlace[key + 1] − 1`, in order. */
@@ -19,19 +19,19 @@ export interface ListOrder {
   readonly element: Int32Array;
   /** Per key: the read that the order was taken from, or −1 if no read returned an element. */
   readonly longest: Int32Array;
-  /** Per micro-operation: how many elements a read returned, or `nowhere` if it is not a prefix. 0 for appends. */
+  /** Per micro-operation: how many elements a read returned, or `notPrefix` if it is not a prefix. 0 for appends. */
   readonly seen: Int32Array;
 }
 
 /** O(bytes of all reads). Only the longest read is parsed; the others are compared with it byte by byte. */
 export function listOrderOf(txns: Transactions, writers: Writers): ListOrder {
   const longest = longestReads(txns);
-  const { firstPlace, element, endOf } = placesOf(txns, longest);
+  const { firstPlace, element, endOf } = parseLongest(txns, longest);
   const writer = new Int32Array(element.length);
   for (let key = 0; key < txns.keyCount; key++)
     for (let place = firstPlace[key] ?? 0; place < (firstPlace[key + 1] ?? 0); place++)
       writer[place] = writers.find(key, element[place] ?? 0);
-  return { firstPlace, writer, element, longest, seen: seenBy(txns, longest, firstPlace, endOf) };
+  return { firstPlace, writer, element, longest, seen: prefixLengths(txns, longest, firstPlace, endOf) };
 }
 
 /**
@@ -43,20 +43,20 @@ function longestReads({ kind, key, listStart, listEnd, keyCount }: Transactions)
   const bytesOf = new Uint32Array(keyCount);
   for (let micro = 0; micro < kind.length; micro++) {
     const length = (listEnd[micro] ?? 0) - (listStart[micro] ?? 0);
-    const of = key[micro] ?? 0;
-    if (kind[micro] !== readMicro || length <= (bytesOf[of] ?? 0)) continue;
-    longest[of] = micro;
-    bytesOf[of] = length;
+    const keyId = key[micro] ?? 0;
+    if (kind[micro] !== readMicro || length <= (bytesOf[keyId] ?? 0)) continue;
+    longest[keyId] = micro;
+    bytesOf[keyId] = length;
   }
   return longest;
 }
 
 /** Parses the longest reads. `endOf` is the byte offset of each element's end, from the start of its list. */
-function placesOf(txns: Transactions, longest: Int32Array) {
+function parseLongest(txns: Transactions, longest: Int32Array) {
   const { bytes, keyCount, listStart, listEnd, tokens } = txns;
   const firstPlace = new Int32Array(keyCount + 1);
   for (let key = 0; key < keyCount; key++)
-    firstPlace[key + 1] = (firstPlace[key] ?? 0) + elementsOf(txns, longest[key] ?? -1);
+    firstPlace[key + 1] = (firstPlace[key] ?? 0) + elementCount(txns, longest[key] ?? -1);
   const element = new Int32Array(firstPlace[keyCount] ?? 0);
   const endOf = new Uint32Array(element.length);
   for (let key = 0, place = 0; key < keyCount; key++) {
@@ -74,7 +74,7 @@ function placesOf(txns: Transactions, longest: Int32Array) {
   return { firstPlace, element, endOf };
 }
 
-function elementsOf({ bytes, listStart, listEnd }: Transactions, micro: number): number {
+function elementCount({ bytes, listStart, listEnd }: Transactions, micro: number): number {
   if (micro < 0) return 0;
   const end = listEnd[micro] ?? 0;
   let count = 0;
@@ -82,7 +82,7 @@ function elementsOf({ bytes, listStart, listEnd }: Transactions, micro: number):
   return count;
 }
 
-function seenBy(
+function prefixLengths(
   txns: Transactions,
   longest: Int32Array,
   firstPlace: Int32Array,
@@ -94,19 +94,19 @@ function seenBy(
     const start = listStart[micro] ?? 0;
     const length = (listEnd[micro] ?? 0) - start;
     if (kind[micro] !== readMicro || length === 0) continue;
-    const of = key[micro] ?? 0;
-    const order = listStart[longest[of] ?? 0] ?? 0;
-    const first = firstPlace[of] ?? 0;
-    const place = placeEndingAt(endOf, first, firstPlace[of + 1] ?? 0, length);
-    seen[micro] = place === nowhere || !isSame(bytes, start, order, length) ? nowhere : place - first + 1;
+    const keyId = key[micro] ?? 0;
+    const order = listStart[longest[keyId] ?? 0] ?? 0;
+    const first = firstPlace[keyId] ?? 0;
+    const place = placeEndingAt(endOf, first, firstPlace[keyId + 1] ?? 0, length);
+    seen[micro] = place === notPrefix || !isSame(bytes, start, order, length) ? notPrefix : place - first + 1;
   }
   return seen;
 }
 
-/** The position in `[from, to)` whose element ends at byte `length`, or `nowhere`. O(log(to − from)). */
+/** The position in `[from, to)` whose element ends at byte `length`, or `notPrefix`. O(log(to − from)). */
 function placeEndingAt(endOf: Uint32Array, from: number, to: number, length: number): number {
   const place = firstNotBelow(endOf, length, from, to);
-  return place < to && endOf[place] === length ? place : nowhere;
+  return place < to && endOf[place] === length ? place : notPrefix;
 }
 
 function isSame(bytes: Uint8Array, a: number, b: number, length: number): boolean {

@@ -9,7 +9,7 @@ import { appendMicro } from '../../history/columns/microScanner.ts';
 import type { Describer } from './describer.ts';
 import { addOverwrites, findLostUpdates } from './overwrites.ts';
 import { committed, type Transactions } from './transactions.ts';
-import { initially, unknownSource, type Inference } from './inference.ts';
+import { initialSource, unknownSource, type Inference } from './inference.ts';
 import type { Writers } from './writers.ts';
 
 /**
@@ -49,7 +49,7 @@ export function inferFromLists(
     lists: { order, placeOf, seenEnd },
     source: (read) => {
       const seen = order.seen[read] ?? 0;
-      if (seen <= 0) return seen === 0 ? initially : unknownSource;
+      if (seen <= 0) return seen === 0 ? initialSource : unknownSource;
       return order.writer[seenEnd(read) - 1] ?? unknownSource;
     },
     replacedBy: (append) => found.before(append),
@@ -80,7 +80,7 @@ class ListEdges {
   }
 
   edges(): Edges {
-    for (let key = 0; key < this.txns.keyCount; key++) if (this.isCorrupt[key] === 0) this.followOrder(key);
+    for (let key = 0; key < this.txns.keyCount; key++) if (this.isCorrupt[key] === 0) this.addOrderEdges(key);
     const lastReads = new LinkedLists(this.txns.keyCount, this.txns.kind.length);
     const unread = new LinkedLists(this.txns.keyCount, this.txns.kind.length);
     // Iterate backwards, so that prepending leaves the lists in order.
@@ -88,10 +88,10 @@ class ListEdges {
       const key = this.txns.key[micro] ?? 0;
       if (this.isCorrupt[key] === 1) continue;
       if (this.isUnread(micro)) unread.prepend(key, micro);
-      else if (this.txns.isExternal[micro] === 1 && this.followRead(micro)) lastReads.prepend(key, micro);
+      else if (this.txns.isExternal[micro] === 1 && this.addReadEdges(micro)) lastReads.prepend(key, micro);
     }
     for (let key = 0; key < this.txns.keyCount; key++)
-      if (unread.first(key) >= 0) this.followUnread(key, lastReads, unread);
+      if (unread.first(key) >= 0) this.addUnreadEdges(key, lastReads, unread);
     return this.found;
   }
 
@@ -99,16 +99,16 @@ class ListEdges {
   before(append: number): number {
     const { writer, firstPlace } = this.order;
     const { key, owner, status } = this.txns;
-    const of = key[append] ?? 0;
+    const keyId = key[append] ?? 0;
     const place = (this.placeOf[append] ?? 0) - 1;
-    if (place < 0) return this.lastWriter[of] ?? -1;
-    for (let at = place - 1; at >= (firstPlace[of] ?? 0); at--)
+    if (place < 0) return this.lastWriter[keyId] ?? -1;
+    for (let at = place - 1; at >= (firstPlace[keyId] ?? 0); at--)
       if (status[owner[writer[at] ?? 0] ?? 0] === committed) return writer[at] ?? -1;
     return -1;
   }
 
   /** Adds a ww edge from the writer of each element to the writer of the next. */
-  private followOrder(key: number): void {
+  private addOrderEdges(key: number): void {
     const { firstPlace, writer } = this.order;
     const { owner, status } = this.txns;
     let next = -1;
@@ -127,17 +127,17 @@ class ListEdges {
    * Adds a wr edge from the last element read and an rw edge to the next. Returns true if no later committed append
    * was read.
    */
-  private followRead(read: number): boolean {
+  private addReadEdges(read: number): boolean {
     const { firstPlace, writer, seen } = this.order;
     const { owner, status, key } = this.txns;
-    const of = key[read] ?? 0;
+    const keyId = key[read] ?? 0;
     const reader = owner[read] ?? 0;
-    const end = (firstPlace[of] ?? 0) + (seen[read] ?? 0);
+    const end = (firstPlace[keyId] ?? 0) + (seen[read] ?? 0);
     if ((seen[read] ?? 0) > 0) {
       const last = writer[end - 1] ?? 0;
       if (status[owner[last] ?? 0] === committed) this.found.add(owner[last] ?? 0, reader, wrEdge, last);
     }
-    const next = end < (firstPlace[of + 1] ?? 0) ? (this.nextWriter[end] ?? -1) : -1;
+    const next = end < (firstPlace[keyId + 1] ?? 0) ? (this.nextWriter[end] ?? -1) : -1;
     if (next >= 0) this.found.add(reader, owner[next] ?? 0, rwEdge, next);
     return next < 0;
   }
@@ -151,7 +151,7 @@ class ListEdges {
   }
 
   /** Unread elements come after all elements that were read, in an unknown order. */
-  private followUnread(key: number, lastReads: LinkedLists, unread: LinkedLists): void {
+  private addUnreadEdges(key: number, lastReads: LinkedLists, unread: LinkedLists): void {
     const { owner, nextWrite } = this.txns;
     const readers: number[] = [];
     const updaters: number[] = [];

@@ -8,9 +8,9 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { eventsOfRows } from '../explain.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
-import { judge } from './phenomena.ts';
-import { aborted, nothing, type Transactions } from './transactions.ts';
-import { type Anomaly, undecided, type Verdict } from '../../contract/verdict.ts';
+import { checkTransactions } from './phenomena.ts';
+import { aborted, noToken, type Transactions } from './transactions.ts';
+import { type Anomaly, unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { Analysis } from './analysis.ts';
 
 /** Further forks are only counted. */
@@ -23,19 +23,19 @@ export function longFork(spec: SequentialSpec): Checker {
     meaning: 'no two transactions see two writes in opposite orders',
     check: (history, budget) =>
       spec.name === 'long-fork' || spec.name === 'rw-register'
-        ? judge(history, 'registers', budget, verdictOf)
-        : undecided(`${spec.name} histories have no read/write register transactions`),
+        ? checkTransactions(history, 'registers', budget, verdictOf)
+        : unknownVerdict(`${spec.name} histories have no read/write register transactions`),
   };
 }
 
 function verdictOf(analysis: Analysis): Verdict {
   const twice = keyWrittenTwice(analysis.txns);
   if (twice !== undefined)
-    return undecided(
+    return unknownVerdict(
       `${twice} was written twice: a long fork can only be found if every key is written once`,
     );
   const groups = groupsOf(analysis.txns);
-  if (groups.size === 0) return undecided('no transaction read two keys');
+  if (groups.size === 0) return unknownVerdict('no transaction read two keys');
   const anomalies: Anomaly[] = [];
   let forks = 0;
   let reads = 0;
@@ -71,27 +71,27 @@ function groupsOf(txns: Transactions): Map<string, GroupRead[]> {
     if (micros.length < 2) continue;
     const key = (micro: number): number => txns.key[micro] ?? 0;
     micros.sort((a, b) => key(a) - key(b));
-    const seen = micros.map((micro) => txns.token[micro] !== nothing);
+    const seen = micros.map((micro) => txns.token[micro] !== noToken);
     const name = micros.map(key).join();
     const group = groups.get(name) ?? [];
-    group.push({ txn, micros, seen, count: seen.filter((is) => is).length });
+    group.push({ txn, micros, seen, count: seen.filter((wasSeen) => wasSeen).length });
     groups.set(name, group);
   }
   return groups;
 }
 
 function isSubset(smaller: GroupRead, larger: GroupRead): boolean {
-  return smaller.seen.every((is, at) => !is || larger.seen[at]);
+  return smaller.seen.every((wasSeen, at) => !wasSeen || larger.seen[at]);
 }
 
 function forkOf(analysis: Analysis, a: GroupRead, b: GroupRead): Anomaly {
   const { describer } = analysis;
-  const onlyA = a.seen.findIndex((is, at) => is && b.seen[at] !== true);
-  const onlyB = b.seen.findIndex((is, at) => is && a.seen[at] !== true);
+  const onlyA = a.seen.findIndex((wasSeen, at) => wasSeen && b.seen[at] !== true);
+  const onlyB = b.seen.findIndex((wasSeen, at) => wasSeen && a.seen[at] !== true);
   const read = ({ micros }: GroupRead, at: number): string =>
     `${describer.key(micros[at] ?? 0)} as ${describer.read(micros[at] ?? 0)}`;
-  const saw = (by: GroupRead, at: number, not: number): string =>
-    `${describer.who(by.txn)} read ${read(by, at)}, but ${read(by, not)}`;
+  const saw = (reader: GroupRead, at: number, missed: number): string =>
+    `${describer.who(reader.txn)} read ${read(reader, at)}, but ${read(reader, missed)}`;
   return {
     kind: 'long-fork',
     ops: eventsOfRows(analysis.txns.history, [a.txn, b.txn]),

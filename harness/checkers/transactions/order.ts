@@ -32,9 +32,9 @@ export function orderOf({ history, length, status }: Transactions): Order {
     if (status[txn] !== committed) continue;
     isCommitted[txn] = 1;
     rows[count++] = txn;
-    const over = end[txn] ?? never;
-    if (outcome[txn] === okOutcome && over !== never)
-      firstAfter[txn] = firstLater(start, txn + 1, length, over);
+    const endIndex = end[txn] ?? never;
+    if (outcome[txn] === okOutcome && endIndex !== never)
+      firstAfter[txn] = firstLater(start, txn + 1, length, endIndex);
   }
   return { isCommitted, nextOfProcess: nextInSession(history, rows.subarray(0, count), length), firstAfter };
 }

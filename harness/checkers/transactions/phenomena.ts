@@ -1,10 +1,10 @@
 /** Builds a verdict from the forbidden anomalies that inference alone can find. */
-import { undecided, type Verdict } from '../../contract/verdict.ts';
+import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { type Analysis, analysisOf } from './analysis.ts';
-import { ofCycle, ofFinding } from './anomalies.ts';
+import { cycleAnomaly, findingAnomaly } from './anomalies.ts';
 import { Cycles, type Forbidden } from './cycles.ts';
 import type { AnomalyKind, CycleClass } from './findings.ts';
 import { committed, NotApplicable, type Dialect } from './transactions.ts';
@@ -16,7 +16,7 @@ export interface Phenomena extends Forbidden {
 
 export const corruption: readonly AnomalyKind[] = ['garbage-read', 'duplicate-elements'];
 /** Reads of data that was uncommitted or never existed. */
-export const dirt: readonly AnomalyKind[] = [
+export const dirtyReads: readonly AnomalyKind[] = [
   ...corruption,
   'G1a',
   'dirty-update',
@@ -26,34 +26,34 @@ export const dirt: readonly AnomalyKind[] = [
   'cyclic-versions',
 ];
 /** Cycles that consist only of ww and wr edges. */
-export const dependent: readonly CycleClass[] = ['G0', 'G1c'];
+export const g1Classes: readonly CycleClass[] = ['G0', 'G1c'];
 
 /**
  * Checks the transactions of a history. The result is `unknown` if the history is unsuitable, if it passes only with
  * ambiguous values excluded, or if the budget runs out.
  */
-export function judge(
+export function checkTransactions(
   history: History,
   dialect: Dialect,
   budget: Budget,
   verdictOn: (analysis: Analysis) => Verdict,
 ): Verdict {
-  if (!budget.spend(1)) return undecided(budgetUsedUp);
-  return orUndecided(() => {
+  if (!budget.spend(1)) return unknownVerdict(budgetUsedUp);
+  return orUnknown(() => {
     const analysis = analysisOf(history, dialect, budget);
     const verdict = verdictOn(analysis);
-    const { doubt, repeatedValues } = analysis;
-    return verdict.valid === true && doubt !== undefined
-      ? { ...undecided(doubt), stats: { ...verdict.stats, repeatedValues } }
+    const { ambiguity, repeatedValues } = analysis;
+    return verdict.valid === true && ambiguity !== undefined
+      ? { ...unknownVerdict(ambiguity), stats: { ...verdict.stats, repeatedValues } }
       : verdict;
   });
 }
 
-export function orUndecided(verdict: () => Verdict): Verdict {
+export function orUnknown(verdict: () => Verdict): Verdict {
   try {
     return verdict();
   } catch (error) {
-    if (error instanceof NotApplicable) return undecided(error.message);
+    if (error instanceof NotApplicable) return unknownVerdict(error.message);
     throw error;
   }
 }
@@ -66,8 +66,8 @@ export function phenomenaIn(forbidden: Phenomena, analysis: Analysis, budget: Bu
     findings.kept.filter((finding) => finding.kind === kind),
   );
   const anomalies = [
-    ...found.map((finding) => ofFinding(analysis, finding)),
-    ...cycles.map((cycle) => ofCycle(analysis, cycle)),
+    ...found.map((finding) => findingAnomaly(analysis, finding)),
+    ...cycles.map((cycle) => cycleAnomaly(analysis, cycle)),
   ];
   let count = 0;
   for (const status of txns.status) if (status === committed) count++;

@@ -7,13 +7,13 @@ import { appendTo, LinkedLists } from '../graph/groups.ts';
 import { Edges, wrEdge, wwEdge } from './edges.ts';
 import type { Findings } from './findings.ts';
 import { findFutureReads, findInternalRegisters } from './internal.ts';
-import { initially, unknownSource, type Inference } from './inference.ts';
+import { initialSource, unknownSource, type Inference } from './inference.ts';
 import type { VersionPair } from './keyOrder.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
 import type { Describer } from './describer.ts';
 import { addOverwrites, findLostUpdates } from './overwrites.ts';
 import { assumedPairs } from './keyVersions.ts';
-import { aborted, committed, nothing, unseen, type Transactions } from './transactions.ts';
+import { aborted, committed, noToken, unseen, type Transactions } from './transactions.ts';
 import type { Writers } from './writers.ts';
 
 /** The source of a read whose value was never written. */
@@ -39,7 +39,7 @@ export function inferFromRegisters(
   describer: Describer,
 ): Inference {
   const source = sourcesOf(txns, writers);
-  for (let read = 0; read < source.length; read++) judgeRead(txns, source, read, findings, describer);
+  for (let read = 0; read < source.length; read++) checkRead(txns, source, read, findings, describer);
   findInternalRegisters(txns, findings, describer);
   findFutureReads(
     txns,
@@ -62,10 +62,10 @@ export function inferFromRegisters(
   findCyclicVersions(txns, versions.previous, findings, describer);
   return {
     ...inferredFrom(versions, []),
-    assuming: (assumption, further) =>
+    assuming: (assumption, newFindings) =>
       inferredFrom(
         versions,
-        assumedPairs(txns, versions.of, versions.previous, assumption, further, describer),
+        assumedPairs(txns, versions.of, versions.previous, assumption, newFindings, describer),
       ),
   };
 }
@@ -85,14 +85,14 @@ function inferredFrom(versions: Versions, pairs: readonly VersionPair[]): Infere
   };
 }
 
-/** Per read: the write that it saw, `initially` or `garbage`. Marks open writers as committed. */
+/** Per read: the write that it saw, `initialSource` or `garbage`. Marks open writers as committed. */
 function sourcesOf(txns: Transactions, writers: Writers): Int32Array {
   const { kind, key, token, owner, status } = txns;
   const source = new Int32Array(kind.length).fill(garbage);
   for (let read = 0; read < kind.length; read++) {
     if (kind[read] !== readMicro) continue;
-    if (token[read] === nothing) {
-      source[read] = initially;
+    if (token[read] === noToken) {
+      source[read] = initialSource;
       continue;
     }
     const write = writers.find(key[read] ?? 0, token[read] ?? 0);
@@ -103,7 +103,7 @@ function sourcesOf(txns: Transactions, writers: Writers): Int32Array {
 }
 
 /** Checks for a read of an unwritten value, an aborted write (G1a) or an intermediate write (G1b). */
-function judgeRead(
+function checkRead(
   txns: Transactions,
   source: Int32Array,
   read: number,
@@ -112,7 +112,7 @@ function judgeRead(
 ): void {
   const { kind, owner, key, status, nextWrite } = txns;
   const write = source[read] ?? garbage;
-  if (kind[read] !== readMicro || write === initially) return;
+  if (kind[read] !== readMicro || write === initialSource) return;
   const reader = owner[read] ?? 0;
   const saw = (): string => describer.readBy(read);
   if (write === garbage) {
@@ -139,7 +139,7 @@ function judgeRead(
 function versionRead({ kind, key }: Transactions, source: Int32Array, read: number): number {
   const write = source[read] ?? garbage;
   if (write === garbage) return -1;
-  return write === initially ? kind.length + (key[read] ?? 0) : write;
+  return write === initialSource ? kind.length + (key[read] ?? 0) : write;
 }
 
 /**
@@ -224,12 +224,12 @@ function edgesOf({ txns, source, count, of: versionOf }: Versions, pairs: readon
     const later = version < kind.length ? [] : [...(blind.get(version - kind.length) ?? [])];
     for (let pair = pairsOf.first(version); pair >= 0; pair = pairsOf.next(pair))
       later.push(pairs[pair]?.to ?? -1);
-    overwrite(edges, txns, readsOf, version, later);
+    addRwEdges(edges, txns, readsOf, version, later);
   }
   return edges;
 }
 
-function overwrite(
+function addRwEdges(
   edges: Edges,
   txns: Transactions,
   readsOf: LinkedLists,
@@ -257,11 +257,11 @@ function isOrderOpen({ kind, earlier, nextWrite, owner, status, key, keyCount }:
   const isBlind = new Uint8Array(keyCount);
   for (let micro = 0; micro < kind.length; micro++) {
     if (kind[micro] === readMicro || status[owner[micro] ?? 0] !== committed) continue;
-    const of = key[micro] ?? 0;
-    if ((earlier[micro] ?? -1) < 0) isBlind[of] = 1;
-    if ((nextWrite[micro] ?? -1) < 0) writers[of] = (writers[of] ?? 0) + 1;
+    const keyId = key[micro] ?? 0;
+    if ((earlier[micro] ?? -1) < 0) isBlind[keyId] = 1;
+    if ((nextWrite[micro] ?? -1) < 0) writers[keyId] = (writers[keyId] ?? 0) + 1;
   }
-  return isBlind.some((is, of) => is === 1 && (writers[of] ?? 0) > 1);
+  return isBlind.some((flag, keyId) => flag === 1 && (writers[keyId] ?? 0) > 1);
 }
 
 /** Per key: the committed blind writes, one per transaction. A write is blind if no read of the key precedes it. */

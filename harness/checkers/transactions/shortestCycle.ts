@@ -103,14 +103,14 @@ export class CycleSearch {
     const target = graph.to[edge] ?? 0;
     const layer = this.region?.isNonAdjacent === true && graph.kind[edge] === rwEdge ? 1 : 0;
     if (target < graph.transactions) return this.reach(state, 2 * target + layer, edge);
-    if (!this.isOpen(2 * target + layer)) return false;
+    if (!this.isUnvisited(2 * target + layer)) return false;
     this.reached[2 * target + layer] = this.search;
     const end = graph.offset[target + 1] ?? 0;
-    for (let behind = graph.offset[target] ?? 0; behind < end; behind++) {
+    for (let outEdge = graph.offset[target] ?? 0; outEdge < end; outEdge++) {
       this.steps++;
-      const writer = graph.to[behind] ?? 0;
-      if (graph.kind[behind] !== meetingEdge || (isFirst && writer === this.start)) continue;
-      if (this.reach(state, 2 * writer + layer, behind)) return true;
+      const writer = graph.to[outEdge] ?? 0;
+      if (graph.kind[outEdge] !== meetingEdge || (isFirst && writer === this.start)) continue;
+      if (this.reach(state, 2 * writer + layer, outEdge)) return true;
     }
     return false;
   }
@@ -146,7 +146,7 @@ export class CycleSearch {
       this.closing = edge;
       return true;
     }
-    if (!this.isOpen(state)) return false;
+    if (!this.isUnvisited(state)) return false;
     this.reached[state] = this.search;
     this.parent[state] = from;
     this.edge[state] = edge;
@@ -155,7 +155,7 @@ export class CycleSearch {
   }
 
   /** Whether a state is in the region and has not been reached yet. */
-  private isOpen(state: number): boolean {
+  private isUnvisited(state: number): boolean {
     const { region } = this;
     if (region === undefined || this.reached[state] === this.search) return false;
     return region.inside[region.isNonAdjacent ? state : state >> 1] === region.component;

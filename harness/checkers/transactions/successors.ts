@@ -10,23 +10,23 @@ import type { Order } from './order.ts';
 export type OrderKind = 'none' | 'process' | 'realtime';
 
 /** Returned after a node's last successor. */
-export const noMore = -1;
+export const endOfSuccessors = -1;
 /** Returned if there is no successor at this index, but there may be later ones. */
 export const skipped = -2;
 
 export interface Successors {
   readonly nodes: number;
   /** Whether a node is known not to be on any cycle. */
-  isAlone(node: number): boolean;
-  /** The successor of a node at a zero-based index, `skipped`, or `noMore`. */
-  next(node: number, number: number): number;
+  isOffCycle(node: number): boolean;
+  /** The successor of a node at a zero-based index, `skipped`, or `endOfSuccessors`. */
+  next(node: number, index: number): number;
 }
 
 /** The component number of a node that is not on any cycle. */
-export const alone = -1;
+export const noComponent = -1;
 
 function isInside(inside: Int32Array, node: number, target: number): boolean {
-  return inside[node] !== alone && inside[target] === inside[node];
+  return inside[node] !== noComponent && inside[target] === inside[node];
 }
 
 /** All edges whose kind is in `kinds`. Selecting rw edges also selects the edges out of meeting points. */
@@ -50,37 +50,37 @@ export class PlainSuccessors implements Successors {
     this.nodes = graph.nodes + graph.transactions;
   }
 
-  isAlone(node: number): boolean {
-    return this.inside !== undefined && this.inside[node] === alone;
+  isOffCycle(node: number): boolean {
+    return this.inside !== undefined && this.inside[node] === noComponent;
   }
 
-  next(node: number, number: number): number {
-    const target = this.target(node, number);
+  next(node: number, index: number): number {
+    const target = this.target(node, index);
     if (target < 0 || this.inside === undefined) return target;
     return isInside(this.inside, node, target) ? target : skipped;
   }
 
-  private target(node: number, number: number): number {
+  private target(node: number, index: number): number {
     const { graph } = this;
-    if (node >= graph.nodes) return this.later(node, number);
-    const edge = (graph.offset[node] ?? 0) + number;
+    if (node >= graph.nodes) return this.afterInstant(node, index);
+    const edge = (graph.offset[node] ?? 0) + index;
     const end = graph.offset[node + 1] ?? 0;
     if (edge < end) return ((graph.kind[edge] ?? 0) & this.kinds) === 0 ? skipped : (graph.to[edge] ?? 0);
-    if (node >= graph.transactions || edge > end) return noMore;
+    if (node >= graph.transactions || edge > end) return endOfSuccessors;
     if (this.isRealtime) {
       const after = this.order.firstAfter[node] ?? 0;
-      return after < graph.transactions ? graph.nodes + after : noMore;
+      return after < graph.transactions ? graph.nodes + after : endOfSuccessors;
     }
-    if (!this.isProcess) return noMore;
-    const following = this.order.nextOfProcess[node] ?? noMore;
-    return following < 0 ? noMore : following;
+    if (!this.isProcess) return endOfSuccessors;
+    const successor = this.order.nextOfProcess[node] ?? endOfSuccessors;
+    return successor < 0 ? endOfSuccessors : successor;
   }
 
   /** The successors of an instant: the transaction invoked there, and the next instant. */
-  private later(node: number, number: number): number {
+  private afterInstant(node: number, index: number): number {
     const txn = node - this.graph.nodes;
-    if (number === 0) return this.order.isCommitted[txn] === 1 ? txn : skipped;
-    return number === 1 && txn + 1 < this.graph.transactions ? node + 1 : noMore;
+    if (index === 0) return this.order.isCommitted[txn] === 1 ? txn : skipped;
+    return index === 1 && txn + 1 < this.graph.transactions ? node + 1 : endOfSuccessors;
   }
 }
 
@@ -102,14 +102,14 @@ export class NonAdjacentSuccessors implements Successors {
     this.nodes = 2 * this.dependencies.nodes;
   }
 
-  isAlone(twin: number): boolean {
-    return this.inside[twin >> 1] === alone;
+  isOffCycle(twin: number): boolean {
+    return this.inside[twin >> 1] === noComponent;
   }
 
-  next(twin: number, number: number): number {
+  next(twin: number, index: number): number {
     const { graph, inside } = this;
     const node = twin >> 1;
-    const edge = (graph.offset[node] ?? 0) + number;
+    const edge = (graph.offset[node] ?? 0) + index;
     if (node < graph.nodes && edge < (graph.offset[node + 1] ?? 0)) {
       const kind = graph.kind[edge] ?? 0;
       if (kind === rwEdge || kind === meetingEdge) {
@@ -118,7 +118,7 @@ export class NonAdjacentSuccessors implements Successors {
         return mayFollow && isInside(inside, node, target) ? 2 * target + 1 : skipped;
       }
     }
-    const target = this.dependencies.next(node, number);
+    const target = this.dependencies.next(node, index);
     return target < 0 ? target : 2 * target;
   }
 }

@@ -2,13 +2,13 @@
  * Transactions in columnar form: each row of `history.operations` with its micro-operations, and keys and elements as
  * numbers. Lists that were read stay in the canonical text of the response and are compared as bytes.
  */
-import { Growing } from '../../history/columns/growing.ts';
+import { GrowableArray } from '../../history/columns/growing.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName, nullId } from '../../history/columns/interner.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { Budget } from '../checker.ts';
-import { budgetUsedUp } from '../undecided.ts';
+import { budgetUsedUp } from '../conclude.ts';
 import { appendMicro, MicroScanner, readMicro, writeMicro } from '../../history/columns/microScanner.ts';
 import { linksOf, type Links } from './links.ts';
 import { Tokens } from './tokens.ts';
@@ -24,7 +24,7 @@ export const unseen = 2;
 export type Dialect = 'lists' | 'registers' | 'single-lists';
 
 /** No token: a register's initial value, a write of null, or any read of a list. */
-export const nothing = -1;
+export const noToken = -1;
 
 export interface Transactions extends Links {
   readonly history: History;
@@ -39,7 +39,7 @@ export interface Transactions extends Links {
   /** Per micro-operation: its kind and its densely numbered key. */
   readonly kind: Uint8Array;
   readonly key: Int32Array;
-  /** The token that was written or that a register read returned, otherwise `nothing`. */
+  /** The token that was written or that a register read returned, otherwise `noToken`. */
   readonly token: Int32Array;
   /** For a list read: the range of its elements in `bytes`, excluding the brackets. */
   readonly listStart: Uint32Array;
@@ -70,7 +70,7 @@ export function transactionsOf(history: History, dialect: Dialect, budget: Budge
 }
 
 /** The same transactions without some of their micro-operations. O(micro-operations). */
-export function without(txns: Transactions, isLeftOut: (micro: number) => boolean): Transactions {
+export function withoutMicros(txns: Transactions, isLeftOut: (micro: number) => boolean): Transactions {
   const kept: number[] = [];
   const firstMicro = new Int32Array(txns.length + 1);
   for (let txn = 0; txn < txns.length; txn++) {
@@ -87,7 +87,7 @@ export function without(txns: Transactions, isLeftOut: (micro: number) => boolea
     firstMicro,
     kind,
     key,
-    token: Int32Array.from(kept, (at) => txns.token[at] ?? nothing),
+    token: Int32Array.from(kept, (at) => txns.token[at] ?? noToken),
     listStart: Uint32Array.from(kept, (at) => txns.listStart[at] ?? 0),
     listEnd: Uint32Array.from(kept, (at) => txns.listEnd[at] ?? 0),
     ...linksOf(firstMicro, kind, key, txns.keyCount),
@@ -111,15 +111,15 @@ class Decoder {
   private readonly keys = new Numbers();
   private readonly nullToken: number;
   private readonly names: { readonly txn: number; readonly append: number; readonly read: number };
-  private readonly isSilentNull: boolean;
+  private readonly isNullUnknown: boolean;
   private readonly status: Uint8Array;
   private readonly isOk: Uint8Array;
   private readonly firstMicro: Int32Array;
-  private readonly kind: Growing<Uint8Array>;
-  private readonly key: Growing<Int32Array>;
-  private readonly token: Growing<Int32Array>;
-  private readonly listStart: Growing<Uint32Array>;
-  private readonly listEnd: Growing<Uint32Array>;
+  private readonly kind: GrowableArray<Uint8Array>;
+  private readonly key: GrowableArray<Int32Array>;
+  private readonly token: GrowableArray<Int32Array>;
+  private readonly listStart: GrowableArray<Uint32Array>;
+  private readonly listEnd: GrowableArray<Uint32Array>;
 
   constructor(history: History, dialect: Dialect) {
     const { fNames, values } = history.events;
@@ -130,15 +130,15 @@ class Decoder {
     this.scanner = new MicroScanner(this.bytes);
     this.nullToken = this.tokens.ofText('null');
     this.names = { txn: fNames.find('txn'), append: fNames.find('append'), read: fNames.find('read') };
-    this.isSilentNull = history.reading.nilRead === 'unknown';
+    this.isNullUnknown = history.reading.nilRead === 'unknown';
     this.status = new Uint8Array(rows);
     this.isOk = new Uint8Array(rows);
     this.firstMicro = new Int32Array(rows + 1);
-    this.kind = new Growing(Uint8Array, 2 * rows + 1);
-    this.key = new Growing(Int32Array, 2 * rows + 1);
-    this.token = new Growing(Int32Array, 2 * rows + 1);
-    this.listStart = new Growing(Uint32Array, 2 * rows + 1);
-    this.listEnd = new Growing(Uint32Array, 2 * rows + 1);
+    this.kind = new GrowableArray(Uint8Array, 2 * rows + 1);
+    this.key = new GrowableArray(Int32Array, 2 * rows + 1);
+    this.token = new GrowableArray(Int32Array, 2 * rows + 1);
+    this.listStart = new GrowableArray(Uint32Array, 2 * rows + 1);
+    this.listEnd = new GrowableArray(Uint32Array, 2 * rows + 1);
   }
 
   decode(row: number): void {
@@ -154,7 +154,7 @@ class Decoder {
 
   /** If transactions do not see their own writes, their reads are treated as coming first. */
   private decodeMicros(row: number, value: number, isOk: boolean): void {
-    if (this.history.operations.f[row] !== this.names.txn) throw this.unfit(row);
+    if (this.history.operations.f[row] !== this.names.txn) throw this.malformed(row);
     const readsFirst = this.history.reading.ownWrites === 'unseen';
     this.decodeSome(row, value, isOk, (kind) => !readsFirst || kind === readMicro);
     if (readsFirst) this.decodeSome(row, value, isOk, (kind) => kind !== readMicro);
@@ -163,11 +163,11 @@ class Decoder {
   private decodeSome(row: number, value: number, isOk: boolean, isWanted: (kind: number) => boolean): void {
     const { values } = this.history.events;
     const { scanner, bytes, tokens } = this;
-    if (!scanner.open(values.textStart(value), values.textEnd(value))) throw this.unfit(row);
+    if (!scanner.open(values.textStart(value), values.textEnd(value))) throw this.malformed(row);
     const written = this.dialect === 'lists' ? appendMicro : writeMicro;
     for (let found = scanner.next(); found !== 0; found = scanner.next()) {
       const { kind, valueStart, valueEnd } = scanner;
-      if (found < 0 || (kind !== readMicro && kind !== written)) throw this.unfit(row);
+      if (found < 0 || (kind !== readMicro && kind !== written)) throw this.malformed(row);
       if (!isWanted(kind)) continue;
       const key = this.keys.ordinalOf(tokens.of(bytes, scanner.keyStart, scanner.keyEnd));
       if (kind !== readMicro) this.write(kind, key, this.tokenAt(valueStart, valueEnd));
@@ -183,7 +183,7 @@ class Decoder {
     const start = events.values.textStart(value);
     const end = events.values.textEnd(value);
     if (f === this.names.append) this.write(appendMicro, key, this.tokenOf(operations.input[row] ?? 0));
-    else if (f !== this.names.read || (start === end && value !== nullId)) throw this.unfit(row);
+    else if (f !== this.names.read || (start === end && value !== nullId)) throw this.malformed(row);
     else if (isOk) this.read(row, key, start, end);
   }
 
@@ -202,17 +202,17 @@ class Decoder {
 
   /** Null is also a register's initial value. */
   private write(kind: number, key: number, token: number): void {
-    const isNothing = this.dialect === 'registers' && token === this.nullToken;
-    this.push(kind, key, isNothing ? nothing : token, 0, 0);
+    const isNull = this.dialect === 'registers' && token === this.nullToken;
+    this.push(kind, key, isNull ? noToken : token, 0, 0);
   }
 
   private read(row: number, key: number, start: number, end: number): void {
     const isNull = start === end || isNullText(this.bytes, start, end);
-    if (isNull && this.isSilentNull) return;
-    if (isNull) this.push(readMicro, key, nothing, 0, 0);
+    if (isNull && this.isNullUnknown) return;
+    if (isNull) this.push(readMicro, key, noToken, 0, 0);
     else if (this.dialect === 'registers') this.push(readMicro, key, this.tokenAt(start, end), 0, 0);
-    else if (this.bytes[start] === 0x5b) this.push(readMicro, key, nothing, start + 1, end - 1);
-    else throw this.unfit(row);
+    else if (this.bytes[start] === 0x5b) this.push(readMicro, key, noToken, start + 1, end - 1);
+    else throw this.malformed(row);
   }
 
   private push(kind: number, key: number, token: number, start: number, end: number): void {
@@ -223,7 +223,7 @@ class Decoder {
     this.listEnd.push(end);
   }
 
-  private unfit(row: number): NotApplicable {
+  private malformed(row: number): NotApplicable {
     const { start, completion, outcome } = this.history.operations;
     const event = outcome[row] === okOutcome ? completion[row] : start[row];
     return new NotApplicable(`op ${event} is ${expected[this.dialect]}`);
@@ -249,8 +249,8 @@ class Decoder {
       keyCount: keys.size,
       bytes,
       tokens,
-      keyText: (of) =>
-        dialect === 'single-lists' ? singleKeyText(history, keys.get(of)) : tokens.textOf(keys.get(of)),
+      keyText: (keyId) =>
+        dialect === 'single-lists' ? singleKeyText(history, keys.get(keyId)) : tokens.textOf(keys.get(keyId)),
     };
   }
 }

@@ -5,18 +5,18 @@
 import { describeValue } from '../../specs/describe.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
-import { aborted, nothing, type Transactions } from './transactions.ts';
+import { aborted, noToken, type Transactions } from './transactions.ts';
 
 export class Writers {
   private readonly txns: Transactions;
   /** Each slot holds 1 + a micro-operation, or 0 if empty. At most half full. */
   private readonly slots: Int32Array;
   /** Per slot: whether reads of its value cannot be matched to one write. */
-  private readonly isDoubtful: Uint8Array;
+  private readonly isAmbiguous: Uint8Array;
   /** The keys of such slots. */
-  private readonly doubtfulKeys = new Set<number>();
+  private readonly ambiguousKeys = new Set<number>();
   /** Describes one ambiguous value. Undefined if every value has a single writer. */
-  doubt: string | undefined;
+  ambiguity: string | undefined;
   repeatedValues = 0;
 
   /** O(micro-operations). */
@@ -25,10 +25,10 @@ export class Writers {
     let size = 16;
     while (size < 2 * txns.kind.length) size *= 2;
     this.slots = new Int32Array(size);
-    this.isDoubtful = new Uint8Array(size);
+    this.isAmbiguous = new Uint8Array(size);
     // Enter failed writes last, so that they are ignored if another transaction wrote the same value.
-    this.enter(false);
-    this.enter(true);
+    this.insertAll(false);
+    this.insertAll(true);
   }
 
   /** The micro-operation that wrote the token to the key, or −1. */
@@ -36,18 +36,18 @@ export class Writers {
     return (this.slots[this.slotOf(key, token)] ?? 0) - 1;
   }
 
-  private enter(failed: boolean): void {
+  private insertAll(failed: boolean): void {
     const { kind, key, token, owner, status } = this.txns;
     for (let micro = 0; micro < kind.length; micro++) {
       if (kind[micro] === readMicro || (status[owner[micro] ?? 0] === aborted) !== failed) continue;
       const slot = this.slotOf(key[micro] ?? 0, token[micro] ?? 0);
       const known = (this.slots[slot] ?? 0) - 1;
-      const isNothing = token[micro] === nothing;
-      if (!failed && (known >= 0 || isNothing)) {
-        this.isDoubtful[slot] = 1;
+      const isNull = token[micro] === noToken;
+      if (!failed && (known >= 0 || isNull)) {
+        this.isAmbiguous[slot] = 1;
         this.repeatedValues++;
-        this.doubtfulKeys.add(key[micro] ?? 0);
-        this.doubt ??= isNothing ? this.writtenNothing(micro) : this.writtenTwice(known, micro);
+        this.ambiguousKeys.add(key[micro] ?? 0);
+        this.ambiguity ??= isNull ? this.writtenNull(micro) : this.writtenTwice(known, micro);
       }
       if (known < 0) this.slots[slot] = micro + 1;
     }
@@ -57,11 +57,11 @@ export class Writers {
    * Whether a micro-operation must be excluded as ambiguous: for registers, the reads and writes of the ambiguous
    * value; for lists, everything on the key. If the full history has a valid order, so does the rest.
    */
-  isLeftOut(micro: number): boolean {
+  isExcluded(micro: number): boolean {
     const { key, token, dialect } = this.txns;
-    const of = key[micro] ?? 0;
-    if (!this.doubtfulKeys.has(of)) return false;
-    return dialect !== 'registers' || this.isDoubtful[this.slotOf(of, token[micro] ?? nothing)] === 1;
+    const keyId = key[micro] ?? 0;
+    if (!this.ambiguousKeys.has(keyId)) return false;
+    return dialect !== 'registers' || this.isAmbiguous[this.slotOf(keyId, token[micro] ?? noToken)] === 1;
   }
 
   private slotOf(key: number, token: number): number {
@@ -77,7 +77,7 @@ export class Writers {
     }
   }
 
-  private writtenNothing(write: number): string {
+  private writtenNull(write: number): string {
     const op = this.txns.history.operations.start[this.txns.owner[write] ?? 0];
     return `op ${op} writes null, which is also the initial value: reads cannot distinguish the two`;
   }

@@ -18,7 +18,7 @@ import { exitCodes, ProgramError } from '../../contract/exit.ts';
 import { wholeNumber, repeated } from '../flagValues.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
-import { lasting, WorkProgress } from '../workProgress.ts';
+import { formatSeconds, WorkProgress } from '../workProgress.ts';
 import { assessmentLines, benchSummary } from './summary.ts';
 
 const epilogue = `
@@ -99,7 +99,7 @@ async function bench({
         `simulated report  ${reportUrl(event.folder)}\nreload it when the real runs have finished`,
       );
     const lines = [event.repro, ...event.skipped.map(({ name, why }) => `skipping ${name}: ${why}`)];
-    if (event.estimatedSeconds > 0) lines.push(`estimated time: ${lasting(event.estimatedSeconds)}`);
+    if (event.estimatedSeconds > 0) lines.push(`estimated time: ${formatSeconds(event.estimatedSeconds)}`);
     process.stderr.write(`${lines.join('\n')}\n`);
     progress = new WorkProgress(event.estimatedSeconds);
   };

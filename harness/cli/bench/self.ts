@@ -1,7 +1,7 @@
 /** The commands that benchmark Ordeal itself. Each loads its measuring code only when it runs. */
 import { Command } from 'commander';
 import { plural, aligned } from '../../../reports/data/format.ts';
-import type { RoundOrder } from '../../bench/self/checkers/benchCase.ts';
+import type { RoundRequest } from '../../bench/self/checkers/benchCase.ts';
 import type { CheckersSettings } from '../../bench/self/checkers/benchCheckers.ts';
 import { benchCases } from '../../bench/self/checkers/cases.ts';
 import { measure } from '../../bench/self/checkers/round.ts';
@@ -96,7 +96,7 @@ export function benchRoundCommand(): Command {
   return new Command('bench-round')
     .description('Run one round of bench:checkers (internal)')
     .argument('<order>', 'the case, as JSON')
-    .action((order: string) => print(true, measure(JSON.parse(order) as RoundOrder), []));
+    .action((request: string) => print(true, measure(JSON.parse(request) as RoundRequest), []));
 }
 
 export function benchHarnessCommand(): Command {
@@ -186,10 +186,10 @@ export function benchPorcupineCommand(): Command {
         `the verdicts ${summary.agree ? 'agree on all' : `DIFFER on ${disputed.length} of`} ${plural(summary.logs, 'log')}`,
         ...skipped.map((log) => `skipped ${log}: it is empty`),
       ]);
-      const each = disputed.map(
+      const differences = disputed.map(
         ({ log, ordeal, porcupine }) => `${log} (check ${ordeal}, Porcupine ${porcupine})`,
       );
-      if (each.length > 0) throw new HarnessError(`the verdicts differ: ${each.join(', ')}`);
+      if (differences.length > 0) throw new HarnessError(`the verdicts differ: ${differences.join(', ')}`);
     });
 }
 
@@ -207,7 +207,7 @@ export function benchSimCommand(): Command {
     .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
     .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
     .action(async (flags: readonly string[], { json, seeds, rounds }: Counts<'seeds' | 'rounds'>) => {
-      const { benchSim, speedUpAim } = await import('../../bench/self/sim.ts');
+      const { benchSim, speedUpTarget } = await import('../../bench/self/sim.ts');
       const program = flags.length > 0 && { program: { flags, jepsen: ownCommand('jepsen') } };
       const summary = await interruptibly((signal) =>
         benchSim({ sim: ownCommand('sim'), ...program, seeds, rounds, signal, onRound }),
@@ -216,7 +216,7 @@ export function benchSimCommand(): Command {
       const target =
         real === undefined
           ? `the target is ${seedsPerMinuteAim} per minute on an idle core`
-          : `${Math.round(seedsPerMinute / real)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpAim} times`;
+          : `${Math.round(seedsPerMinute / real)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpTarget} times`;
       print(json, summary, [
         describe(summary),
         `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${target}`,

@@ -4,7 +4,7 @@ import { predictionColumns, predictionRows } from '../../../reports/bench/predic
 import {
   alsoFresh,
   modeNames,
-  repeatedAnswer,
+  repeatedRecommendation,
   viewOf,
   type SubjectView,
 } from '../../../reports/bench/view.ts';
@@ -17,7 +17,7 @@ import { stoppedBy, worstNodeDown } from '../../contract/benchFindings.ts';
 export function benchSummary(results: BenchResults): string {
   const { answers, subjects, isPartial } = results;
   const { subjects: views } = viewOf(results, {});
-  const broken = subjects.flatMap(({ subject, sim, real }) =>
+  const violationLines = subjects.flatMap(({ subject, sim, real }) =>
     [sim, real].flatMap((measured) =>
       measured?.verdict.valid === false
         ? [
@@ -29,7 +29,7 @@ export function benchSummary(results: BenchResults): string {
         : [],
     ),
   );
-  const silent = subjects.flatMap(({ subject, sim, real }) => {
+  const unresponsiveLines = subjects.flatMap(({ subject, sim, real }) => {
     const { verdict } = [sim, real].find((measured) => measured?.loads.length === 0) ?? {};
     return verdict ? [styleText('yellow', `? ${subject.name}: ${verdict.why ?? 'did not respond'}`)] : [];
   });
@@ -37,16 +37,19 @@ export function benchSummary(results: BenchResults): string {
     return styleText('yellow', 'stopped early, before anything was measured');
   return [
     ...(isPartial ? [styleText('yellow', 'stopped early: these results are partial')] : []),
-    ...answers.flatMap((answer) => [
-      styleText('bold', answer === repeatedAnswer(answers) ? alsoFresh : answer.sentence),
-      ...(answer.subject === null ? answer.details.map((detail) => `  ${detail}`) : []),
+    ...answers.flatMap((recommendation) => [
+      styleText(
+        'bold',
+        recommendation === repeatedRecommendation(answers) ? alsoFresh : recommendation.sentence,
+      ),
+      ...(recommendation.subject === null ? recommendation.details.map((detail) => `  ${detail}`) : []),
     ]),
-    ...broken,
-    ...silent,
+    ...violationLines,
+    ...unresponsiveLines,
     ...tableLines(views, 'sim'),
     ...tableLines(views, 'real'),
     ...predictionLines(views),
-    ...disturbance(subjects),
+    ...disturbanceLines(subjects),
   ].join('\n');
 }
 
@@ -77,7 +80,7 @@ export function assessmentLines(
 }
 
 /** Nothing in the numbers themselves shows that the machine was busy. */
-function disturbance(subjects: readonly SubjectResults[]): readonly string[] {
+function disturbanceLines(subjects: readonly SubjectResults[]): readonly string[] {
   const runs = subjects.flatMap(({ real }) => (real?.loads ?? []).flatMap((load) => load.runs));
   const disturbed = runs.filter(({ isDisturbed }) => isDisturbed).length;
   if (disturbed === 0) return [];

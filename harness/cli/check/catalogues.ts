@@ -38,7 +38,7 @@ export function guaranteesTable(): string {
 }
 
 /** Minimal, complete histories that a user's program can imitate. */
-export const ownHistories: Readonly<Record<string, string>> = {
+export const sampleHistories: Readonly<Record<string, string>> = {
   'history.jsonl': `{"process":0,"type":"invoke","f":"write","key":"x","value":1}
 {"process":0,"type":"ok","f":"write","key":"x","value":1}`,
   'history.csv': `process,op,key,value,output,start,end
@@ -47,8 +47,8 @@ export const ownHistories: Readonly<Record<string, string>> = {
 };
 
 /** The sample histories, for the help. */
-export function ownHistoriesText(): string {
-  const indented = Object.entries(ownHistories).map(
+export function sampleHistoriesText(): string {
+  const indented = Object.entries(sampleHistories).map(
     ([name, text]) => `  ${name}\n${text.replaceAll(/^/gm, '    ')}`,
   );
   return `Record one line per event, or one row per operation (see harness/docs/checking.md):

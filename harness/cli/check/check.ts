@@ -11,11 +11,11 @@ import { defaultBudgetSeconds, type CheckFileOptions } from '../../engine/check/
 import { validMapping, type Mapping } from '../../history/tables/mapping.ts';
 import { roleNamed, roles, type Columns } from '../../history/tables/roles.ts';
 import { seconds } from '../flagValues.ts';
-import { formatsTable, guaranteesTable, operationsTable, ownHistoriesText } from './catalogues.ts';
-import { finished } from './interruptible.ts';
+import { formatsTable, guaranteesTable, operationsTable, sampleHistoriesText } from './catalogues.ts';
+import { runInterruptibly } from './interruptible.ts';
 import { progressPrinter } from './progress.ts';
 import { describeFile, verdictLine } from './report.ts';
-import { reportTo } from './reportFlag.ts';
+import { createReportWriter } from './reportFlag.ts';
 import { unbuffered, type Streams } from './unbuffered.ts';
 
 interface Flags extends Omit<CheckFileOptions, 'initial'> {
@@ -75,7 +75,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .option('--report <file>', 'also write an HTML report with a history explorer')
     .option('--export-edn <file>', "also write the history in Jepsen's EDN format")
     .option('--list', 'list the specs, formats and guarantees, and exit')
-    .addHelpText('after', `\n${ownHistoriesText()}\n\n${epilogue}`)
+    .addHelpText('after', `\n${sampleHistoriesText()}\n\n${epilogue}`)
     .action(async (files: readonly string[], { list, report, ...flags }: Flags, command: Command) => {
       if (list) streams.stdout.write(`${operationsTable()}\n\n${formatsTable()}\n\n${guaranteesTable()}\n`);
       else if (files.length === 0) command.error("error: missing required argument 'files'");
@@ -84,7 +84,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
           files,
           await withSpecFile(flags),
           streams,
-          report === undefined ? undefined : await reportTo(report, flags.merge ? 1 : files.length),
+          report === undefined ? undefined : await createReportWriter(report, flags.merge ? 1 : files.length),
         );
     });
 }
@@ -143,7 +143,7 @@ function run(
       errors.add(error.message);
     }
   };
-  const isFinished = finished(() => histories.forEach(checkOne));
+  const isFinished = runInterruptibly(() => histories.forEach(checkOne));
   if (json && (rows.length > 0 || !isFinished)) stdout.write(`${JSON.stringify(rows)}\n`);
   if (!isFinished) {
     for (const message of errors) stderr.write(`error: ${legible(message)}\n`);

@@ -8,7 +8,7 @@ import { runInNewContext } from 'node:vm';
  * Runs the work, and returns false if Ctrl-C stopped it. It can stop anywhere: no `finally` runs, state it was changing
  * is unusable, and a stream it was writing to stalls (see unbuffered.ts).
  */
-export function finished(work: () => void): boolean {
+export function runInterruptibly(work: () => void): boolean {
   try {
     runInNewContext('work()', { work }, { breakOnSigint: true, displayErrors: false });
     return true;

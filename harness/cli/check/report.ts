@@ -6,13 +6,13 @@ import { en } from '../../../reports/story/en.ts';
 import { explainRun } from '../../../reports/story/explanation.ts';
 import { isKeyless, listed, reference } from '../../checkers/describe.ts';
 import { stats } from '../../checkers/stats.ts';
-import { stalenessInWords, withoutTimes } from '../../checkers/staleness/staleness.ts';
-import type { Judgement } from '../../verdict/judgeHistory.ts';
+import { summarizeStaleness, withoutTimes } from '../../checkers/staleness/staleness.ts';
+import type { CheckOutcome } from '../../verdict/runChecks.ts';
 import type { LevelsFound } from '../../verdict/strongest.ts';
 import { nameOfAnomaly } from '../../contract/anomalyNames.ts';
 import { implies } from '../../verdict/levels.ts';
 import type { Operation } from '../../contract/event.ts';
-import { withoutMiddle } from '../../specs/describe.ts';
+import { elideMiddle } from '../../specs/describe.ts';
 import type { Output, SequentialSpec } from '../../specs/spec.ts';
 import type { CheckInput } from '../../engine/check/input.ts';
 import type { CheckedFile } from '../../engine/check/evaluate.ts';
@@ -21,7 +21,7 @@ import { drawingOf } from '../../../reports/drawing.ts';
 import { explanationLines, marked } from '../summary.ts';
 import type { Anomaly, Validity, Verdict } from '../../contract/verdict.ts';
 
-const words = new Map<Validity, string>([
+const verdictWords = new Map<Validity, string>([
   [true, 'holds'],
   [false, 'is violated'],
   ['unknown', 'is unknown'],
@@ -76,10 +76,10 @@ function describeTable({
   );
 }
 
-function reasonsOf({ row, input, judgement }: CheckedFile): readonly string[] {
+function reasonsOf({ row, input, outcome }: CheckedFile): readonly string[] {
   const isStrongestRequested = input.options.guarantee === 'strongest';
-  const { checkers, deciding, levels } = judgement;
-  const explanation = whatHappened(input, judgement);
+  const { checkers, deciding, levels } = outcome;
+  const explanation = runExplanationLines(input, outcome);
   const lines: string[] = [];
   if (row.valid === 'unknown' && input.plan.nothing !== undefined) lines.push(`  ${input.plan.nothing}`);
   const printed = new Set<string>();
@@ -90,7 +90,7 @@ function reasonsOf({ row, input, judgement }: CheckedFile): readonly string[] {
       ? []
       : [{ name, verdict }];
   });
-  verdicts.sort((one, other) => weightOf(one.verdict) - weightOf(other.verdict));
+  verdicts.sort((one, other) => sortRank(one.verdict) - sortRank(other.verdict));
   for (const { name, verdict } of verdicts) {
     // The explanation of a run replaces the checkers' proofs.
     const isExplained = explanation.length > 0 && verdict.valid === false;
@@ -104,15 +104,15 @@ function reasonsOf({ row, input, judgement }: CheckedFile): readonly string[] {
   const staleness = checkers.get('staleness');
   if (staleness?.valid === true)
     lines.push(
-      `  ${stalenessInWords(input.recording.hasOwnUnit === true ? withoutTimes(staleness) : staleness)}`,
+      `  ${summarizeStaleness(input.recording.hasUnknownUnit === true ? withoutTimes(staleness) : staleness)}`,
     );
   return row.table ? [...lines, ...describeTable(row.table)] : lines;
 }
 
 /** The run's own explanation. Histories from other tools do not record faults. */
-function whatHappened(
+function runExplanationLines(
   { recording, history, plan }: CheckInput,
-  { valid, checkers }: Judgement,
+  { valid, checkers }: CheckOutcome,
 ): readonly string[] {
   const model = recording.source.run?.model;
   if (model === undefined || valid !== false) return [];
@@ -130,7 +130,7 @@ function whatHappened(
 }
 
 /** Violations first, then unknown results. */
-function weightOf({ valid }: Verdict): number {
+function sortRank({ valid }: Verdict): number {
   return valid === false ? 0 : valid === 'unknown' ? 1 : 2;
 }
 
@@ -141,12 +141,12 @@ function weightOf({ valid }: Verdict): number {
 function describeLevels({ verdicts, ...found }: LevelsFound, isRequested: boolean): string[] {
   const { strongestHeld, violated, undecided } = found;
   if (violated.length + undecided.length + strongestHeld.length < 2) return [];
-  const open = undecided.filter(
+  const unknown = undecided.filter(
     (level) =>
       isRequested || strongestHeld.length === 0 || strongestHeld.some((held) => implies(level, held)),
   );
   const byReason = new Map<string, Guarantee[]>();
-  for (const level of open) {
+  for (const level of unknown) {
     const reason = verdicts.get(level)?.reason ?? 'the budget ran out';
     byReason.set(reason, [...(byReason.get(reason) ?? []), level]);
   }
@@ -164,7 +164,7 @@ function describeVerdict(name: string, verdict: Verdict, input: CheckInput, prin
   const shown = fresh.slice(0, shownMax);
   const more = fresh.length - shown.length;
   return [
-    `  ${name} ${words.get(valid)}${reason === undefined ? '' : `: ${reason}`}`,
+    `  ${name} ${verdictWords.get(valid)}${reason === undefined ? '' : `: ${reason}`}`,
     ...shown.flatMap((anomaly) => describeAnomaly(anomaly, verdict, input, printed)),
     ...(more > 0 ? [`    … and ${more} more; --json prints all`] : []),
   ];
@@ -177,7 +177,7 @@ function describeAnomaly(
   printed: Set<string>,
 ): string[] {
   const { kind, explanation, prefix = [], minimal } = anomaly;
-  const shown = prefix.slice(-prefixShownMax).map(({ op, state }) => `op ${op} → ${withoutMiddle(state)}`);
+  const shown = prefix.slice(-prefixShownMax).map(({ op, state }) => `op ${op} → ${elideMiddle(state)}`);
   const earlier = prefix.length > shown.length ? '… ' : '';
   return [
     `    ${nameOfAnomaly(kind)}: ${explanation.replaceAll('\n', '\n    ')}`,
@@ -201,9 +201,9 @@ function describeMinimal(
   if (printed.has(name)) return [];
   printed.add(name);
   const operations = operationsAt(history, minimal);
-  const drawn = drawingOf(operations, spec);
-  if (drawn) return ['      minimal counterexample:', ...drawn.map((line) => `        ${line}`)];
-  const lines = operations.map((operation) => `        ${inWords(operation, spec)}`);
+  const drawing = drawingOf(operations, spec);
+  if (drawing) return ['      minimal counterexample:', ...drawing.map((line) => `        ${line}`)];
+  const lines = operations.map((operation) => `        ${describeOperation(operation, spec)}`);
   const more = lines.length - listedMax;
   return [
     `      minimal counterexample (${lines.length} operations):`,
@@ -213,11 +213,11 @@ function describeMinimal(
   ];
 }
 
-function inWords(operation: Operation, spec: SequentialSpec): string {
+function describeOperation(operation: Operation, spec: SequentialSpec): string {
   const { invocation, completion } = operation;
   const { f, value, key, process } = invocation;
   const output: Output = completion?.type === 'ok' ? { value: completion.value } : 'unknown';
   const what = spec.describe({ f, value }, output);
-  const on = isKeyless(invocation) ? '' : `${withoutMiddle(String(key))}: `;
+  const on = isKeyless(invocation) ? '' : `${elideMiddle(String(key))}: `;
   return `p${process}  ${on}${what} (${reference(operation)})`;
 }

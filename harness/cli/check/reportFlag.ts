@@ -5,7 +5,10 @@ import type { CheckedFile } from '../../engine/check/evaluate.ts';
 import { spelled } from '../spelling.ts';
 
 /** Returns the function that writes the report, to be called after the verdict is printed. */
-export async function reportTo(target: string, histories: number): Promise<(checked: CheckedFile) => void> {
+export async function createReportWriter(
+  target: string,
+  histories: number,
+): Promise<(checked: CheckedFile) => void> {
   if (histories !== 1) throw new UsageError(`--report takes one input file, not ${histories}`);
   const { reportWriter } = await import('../../engine/check/writeReport.ts');
   return reportWriter(target, `${spelled('npm run check --')} ${shellCommand(process.argv.slice(3))}`);

@@ -11,14 +11,14 @@ export interface Streams {
 }
 
 export const unbuffered: Streams = {
-  stdout: { write: (text) => writeWhole(1, text) },
-  stderr: { write: (text) => writeWhole(2, text) },
+  stdout: { write: (text) => writeAll(1, text) },
+  stderr: { write: (text) => writeAll(2, text) },
 };
 
 /** How long to wait when the reader of a pipe is slow, in ms. */
 const pauseMs = 5;
 
-function writeWhole(fd: number, text: string): void {
+function writeAll(fd: number, text: string): void {
   let rest = Buffer.from(text);
   while (rest.length > 0) rest = rest.subarray(writeSome(fd, rest));
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Command } from 'commander';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
-import { rosterOf, seatOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf, processConfigOf } from '../../../nodes/kernel/roster.ts';
 import { transportOf } from '../../../nodes/kernel/transport.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { helpText } from '../../runtime/process/consoleLine.ts';
@@ -104,7 +104,7 @@ function introduction(
   const roster = rosterOf(model, options, nodes);
   const { fronts, entrances } = roster;
   const [entrance = nodeId(1)] = entrances;
-  const seat = seatOf(model, { options, bug: null }, roster, entrance);
+  const setup = processConfigOf(model, { options, bug: null }, roster, entrance);
   const proxies = fronts.length === 0 ? '' : ` behind proxies ${fronts.join(' and ')}`;
   const redirect = transportOf(options) === 'grpc' ? 'UNAVAILABLE or 421' : '421';
   const hint = model.leaderless ? '' : ` (a follower responds with ${redirect} and names the leader)`;
@@ -113,7 +113,7 @@ function introduction(
     ...cluster.nodes.map((node) => `  ${node}  ${cluster.url(node)}`),
     `logs: ${join(folder, 'nodes')}/<node>/stderr.log (deleted on exit)`,
     `example requests for another terminal${hint}:`,
-    ...exampleRequests(seat.model, seat.options, cluster.endpoint(entrance).port).map(
+    ...exampleRequests(setup.model, setup.options, cluster.endpoint(entrance).port).map(
       (line) => `  ${spelled(line)}`,
     ),
     "'help' lists the console commands, and 'quit' stops the cluster.",

@@ -19,8 +19,8 @@ export function calibrationTables({ rubric, model, items, bugs, missed }: Calibr
   const isRandom = ({ id }: ItemStats): boolean =>
     rubric.items.some((item) => item.id === id && item.random !== undefined);
   const random = items.filter(isRandom);
-  const foundBy = (those: readonly ItemStats[], tried: number): string =>
-    `${new Set(those.flatMap(({ catches }) => catches)).size} of ${tried}`;
+  const foundBy = (subset: readonly ItemStats[], tried: number): string =>
+    `${new Set(subset.flatMap(({ catches }) => catches)).size} of ${tried}`;
   const directly = foundBy(
     items.filter((item) => !isRandom(item)),
     bugs.length,

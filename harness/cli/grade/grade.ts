@@ -17,7 +17,7 @@ import { wholeNumber } from '../flagValues.ts';
 import { reporterOption } from '../reporters.ts';
 import { shardOption } from '../shard.ts';
 import { spelled } from '../spelling.ts';
-import { lasting } from '../workProgress.ts';
+import { formatSeconds } from '../workProgress.ts';
 import { calibrationJson, calibrationTables } from './calibrationTables.ts';
 import { printNotice, withProgress } from './progress.ts';
 import { printGrades, type OutputFlags } from './summary.ts';
@@ -151,7 +151,7 @@ function exportCommand(): Command {
       const { file, excessSeconds } = await exportAutograder(flags);
       if (excessSeconds !== undefined)
         process.stderr.write(
-          `Grading a submission takes about ${lasting(excessSeconds)}, so its last rubric items would not be graded in time. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
+          `Grading a submission takes about ${formatSeconds(excessSeconds)}, so its last rubric items would not be graded in time. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
         );
       process.stdout.write(`${file}\n`);
     });

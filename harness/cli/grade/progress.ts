@@ -3,7 +3,7 @@ import { plural } from '../../../reports/data/format.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { GradingProgress, JobOptions } from '../../grading/jobs.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
-import { lasting, WorkProgress } from '../workProgress.ts';
+import { formatSeconds, WorkProgress } from '../workProgress.ts';
 
 /** An interrupted run still prints its partial result, then exits with 130. */
 export async function withProgress<Result>(
@@ -59,10 +59,10 @@ function noticeOf(event: GradingProgress): readonly string[] {
     case 'budget':
       return budgetNotice(event);
     case 'grading':
-      return [`Grading ${plural(event.total, 'submission')}, about ${lasting(event.seconds)}`];
+      return [`Grading ${plural(event.total, 'submission')}, about ${formatSeconds(event.seconds)}`];
     case 'calibrating':
       return [
-        `Calibrating with ${plural(event.runs, 'correct run')} and ${plural(event.bugs, 'bug')}, at most ${lasting(event.seconds)}`,
+        `Calibrating with ${plural(event.runs, 'correct run')} and ${plural(event.bugs, 'bug')}, at most ${formatSeconds(event.seconds)}`,
       ];
     case 'step':
     case 'advance':
@@ -73,9 +73,9 @@ function noticeOf(event: GradingProgress): readonly string[] {
 function budgetNotice({ budget, seconds, runsMax }: Extract<GradingProgress, { kind: 'budget' }>): string[] {
   const lines: string[] = [];
   // An estimate that rounds to the budget is not worth a warning.
-  if (seconds > budget && lasting(seconds) !== lasting(budget))
+  if (seconds > budget && formatSeconds(seconds) !== formatSeconds(budget))
     lines.push(
-      `--budget is too short: the required runs alone take about ${lasting(seconds)}, and all of them will run. ` +
+      `--budget is too short: the required runs alone take about ${formatSeconds(seconds)}, and all of them will run. ` +
         'To finish sooner, raise --jobs or use --shard on several machines.',
     );
   if (runsMax !== null) lines.push(`To save time, each item is limited to ${plural(runsMax, 'random run')}.`);

@@ -7,7 +7,7 @@ import { exitCodes } from '../../contract/exit.ts';
 import { textIn, type Gradebook, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
 import { gradescopeResults } from '../../grading/exports/gradescope.ts';
 import { suitesOf } from '../../grading/exports/suites.ts';
-import { writeWhole } from '../../run/runFolder.ts';
+import { writeAtomically } from '../../run/runFolder.ts';
 import { reportTo, type Reporter } from '../reporters.ts';
 
 export interface OutputFlags {
@@ -26,7 +26,7 @@ export function printGrades(
   const [only] = submissions;
   for (const { kind, file } of reporter)
     if (kind === 'gradescope' && file !== undefined && only !== undefined)
-      writeWhole(file, `${JSON.stringify(gradescopeResults(only, language), null, 2)}\n`);
+      writeAtomically(file, `${JSON.stringify(gradescopeResults(only, language), null, 2)}\n`);
   const scores = submissions.map(({ name, score, max, items }) => ({
     name,
     score,

@@ -11,7 +11,7 @@ import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { databases } from '../../targets/database/index.ts';
 import { isLinux, requirePosix, stateOf } from '../../runtime/platform.ts';
-import { installLine, versionOf } from '../../targets/database/installed.ts';
+import { installProblem, versionOf } from '../../targets/database/installed.ts';
 import type { Database } from '../../targets/database/database.ts';
 import { HarnessError } from '../../contract/exit.ts';
 
@@ -174,13 +174,13 @@ function program({ name, so, package: install }: (typeof programs)[number]): Fin
   };
 }
 
-function database(described: Database): Finding {
-  const { name } = described;
-  const line = installLine(described);
+function database(definition: Database): Finding {
+  const { name } = definition;
+  const line = installProblem(definition);
   const so = `needed only for --system ${name}${line === null ? '' : `; ${line}`}`;
   return {
     name,
-    value: line === null ? versionOf(described) : null,
+    value: line === null ? versionOf(definition) : null,
     state: line === null ? 'good' : 'note',
     so,
   };

@@ -4,7 +4,7 @@
 import { Command } from 'commander';
 import { models } from '../../../nodes/index.ts';
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
-import { plantable } from '../../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../../nodes/kernel/roster.ts';
 import { guarantees, type Guarantee, type NodeModel, type OptionSpec } from '../../../nodes/kernel/model.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { directedTests } from '../../directed/index.ts';
@@ -18,7 +18,7 @@ import { challenges } from '../../targets/maelstrom/challenges.ts';
 import { dialects } from '../../targets/maelstrom/dialects.ts';
 import { topologies } from '../../targets/maelstrom/topology.ts';
 import { networkForms } from '../../latency/networks.ts';
-import { figureNames } from '../../run/traffic.ts';
+import { metricNames } from '../../run/traffic.ts';
 import { choose } from '../../contract/choice.ts';
 import { spelled } from '../spelling.ts';
 import { workloadLines, workloadsOf, workloadTable } from '../../engine/workloadSupport.ts';
@@ -38,7 +38,7 @@ function describeModel(model: NodeModel): string[] {
     '    options',
     ...model.options.map((option) => `      ${describeOption(option)}`),
     '    planted bugs',
-    ...plantable(model).map((bug) => `      --bug ${bug.name}  ${bug.mistake}; ${bug.revealedBy}`),
+    ...plantableBugs(model).map((bug) => `      --bug ${bug.name}  ${bug.mistake}; ${bug.revealedBy}`),
   ];
 }
 
@@ -93,7 +93,7 @@ function asText(): string {
     `  --workload: ${namesOf(dialects).join(', ')}`,
     `  --topology: ${topologies.join(', ')}`,
     `  --challenge: ${namesOf(challenges).join(', ')}`,
-    `  --fail-if: ${figureNames.join(', ')}`,
+    `  --fail-if: ${metricNames.join(', ')}`,
     'networks (--latency)',
     `  ${networkForms}`,
     'your own programs',
@@ -116,13 +116,13 @@ function asJson(): unknown {
     name: model.name,
     summary: model.summary,
     options: model.options,
-    bugs: plantable(model),
+    bugs: plantableBugs(model),
     survives: survivedBy(model, defaultOptions(model)),
     workloads: namesOf(workloadsOf(model)),
   });
   const plain = ({ name, meaning }: { name: string; meaning: string }): unknown => ({ name, meaning });
-  const database = (described: Database): unknown => {
-    const system = systemOf(described, 'netns');
+  const database = (definition: Database): unknown => {
+    const system = systemOf(definition, 'netns');
     const { name, summary, options } = system;
     return { name, summary, options, workloads: namesOf(workloadsOf(system)) };
   };

@@ -52,7 +52,7 @@ export function renderLive(state: LiveState, columns: number, paint: Paint = pla
     ...(note === null ? [] : [[{ text: visible(note, 200), style: 'bold' } as const]]),
   ];
   // A line that fills the last column makes some terminals wrap.
-  return lines.map((line) => painted(cut(line, Math.max(10, columns - 1)), paint));
+  return lines.map((line) => painted(truncate(line, Math.max(10, columns - 1)), paint));
 }
 
 /** One line for logs, without styles. */
@@ -133,17 +133,17 @@ function clusterLine(view: RunView): Line {
 }
 
 /** Truncates a line to this many characters, marking the cut with `…`. */
-function cut(line: Line, charactersMax: number): Line {
+function truncate(line: Line, charactersMax: number): Line {
   const kept: Span[] = [];
-  let room = charactersMax;
+  let remaining = charactersMax;
   for (const span of line) {
     const characters = [...span.text];
-    if (characters.length <= room) {
+    if (characters.length <= remaining) {
       kept.push(span);
-      room -= characters.length;
+      remaining -= characters.length;
       continue;
     }
-    kept.push({ ...span, text: `${characters.slice(0, Math.max(0, room - 1)).join('')}…` });
+    kept.push({ ...span, text: `${characters.slice(0, Math.max(0, remaining - 1)).join('')}…` });
     break;
   }
   return kept;

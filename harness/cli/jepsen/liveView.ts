@@ -55,7 +55,7 @@ export class LiveView {
   private readonly samples: { readonly elapsedMs: number; readonly operations: RunView['operations'] }[] = [];
   private running = false;
   /** The stream has failed, usually because its reader is gone. */
-  private deaf = false;
+  private isBroken = false;
   private paintedLines = 0;
   private paintedMs = -Infinity;
   private progressMs = 0;
@@ -70,7 +70,7 @@ export class LiveView {
     if (this.running) return;
     this.running = true;
     // A pipe may break after the last write, so this listener is never removed.
-    this.stream.on('error', () => (this.deaf = true));
+    this.stream.on('error', () => (this.isBroken = true));
     if (!this.isTerminal) return;
     this.write(hideCursor);
     process.on('exit', this.restore);
@@ -161,11 +161,11 @@ export class LiveView {
   }
 
   private write(text: string): void {
-    if (this.deaf) return;
+    if (this.isBroken) return;
     try {
       this.stream.write(text);
     } catch {
-      this.deaf = true;
+      this.isBroken = true;
     }
   }
 }

@@ -53,11 +53,11 @@ export function campaignSummary(result: SimResult): string {
 function shrunkLines({ seed, folder, shrunk, explanation }: SimFailure): readonly string[] {
   if (folder === undefined || shrunk === undefined) return [];
   const { faults, operations, nodes, repro } = shrunk;
-  const story = shrunk.explanation === explanation ? [] : shrunk.explanation.split('\n');
+  const details = shrunk.explanation === explanation ? [] : shrunk.explanation.split('\n');
   return [
     '',
     `Seed ${seed}, shrunk to ${plural(faults, 'fault')} and ${plural(operations, 'operation')} on ${plural(nodes, 'node')}:`,
-    ...[...story, `report  ${runPaths(folder).report}`, `replay  ${repro}`].map((line) => `  ${line}`),
+    ...[...details, `report  ${runPaths(folder).report}`, `replay  ${repro}`].map((line) => `  ${line}`),
     '',
   ];
 }

@@ -21,13 +21,13 @@ const methods: Readonly<Record<string, Rpc>> = {
   'GET /leader': 'Leader',
 };
 
-const seen = { context: '{context.context}', session: '{context.session}' };
+const contextFields = { context: '{context.context}', session: '{context.session}' };
 
 /** Request fields by method. Other methods use the body of their HTTP route. */
 const bodies: Readonly<Partial<Record<Rpc, Json>>> = {
-  Read: { key: '{key}', level: '{option.level}', session: seen.session },
-  Write: { key: '{key}', value: '{value}', level: '{option.level}', ...seen },
-  Delete: { key: '{key}', ...seen },
+  Read: { key: '{key}', level: '{option.level}', session: contextFields.session },
+  Write: { key: '{key}', value: '{value}', level: '{option.level}', ...contextFields },
+  Delete: { key: '{key}', ...contextFields },
 };
 
 /** Converts an HTTP profile to gRPC, dropping operations that have no gRPC method. */
@@ -38,8 +38,8 @@ export function overGrpc(profile: ApiProfile): ApiProfile {
     name: `${profile.name} over gRPC`,
     operations: Object.fromEntries(
       entries.flatMap(([kind, operation]) => {
-        const called = calledAs(operation);
-        return called === null ? [] : [[kind, called]];
+        const converted = grpcOperationOf(operation);
+        return converted === null ? [] : [[kind, converted]];
       }),
     ),
     contexts: {
@@ -51,7 +51,7 @@ export function overGrpc(profile: ApiProfile): ApiProfile {
   };
 }
 
-function calledAs(operation: ApiOperation): ApiOperation | null {
+function grpcOperationOf(operation: ApiOperation): ApiOperation | null {
   const { method, path } = operation;
   const rpc = methods[`${method} ${path.split('?', 1)[0] ?? ''}`];
   if (rpc === undefined) return null;

@@ -24,10 +24,10 @@ export const profiles: Readonly<Record<ApiName, ApiProfile>> = {
  */
 export const namedProfiles: Readonly<Record<string, ApiProfile>> = { ...profiles, escribir: escribirProfile };
 
-type Asked = Pick<System, 'api' | 'servedApi' | 'routes' | 'servedRoutes' | 'leaderless'>;
+type ModelApi = Pick<System, 'api' | 'servedApi' | 'routes' | 'servedRoutes' | 'leaderless'>;
 
 /** The profile that clients use for a model: its API, over the transport that the options select. */
-export function clientProfileOf(model: Asked, options: OptionValues): ApiProfile {
+export function clientProfileOf(model: ModelApi, options: OptionValues): ApiProfile {
   const profile = apiProfileOf(model, options);
   return transportOf(options) === 'grpc' ? overGrpc(profile) : profile;
 }
@@ -35,19 +35,21 @@ export function clientProfileOf(model: Asked, options: OptionValues): ApiProfile
 /**
  * The profile of a model's API, restricted to the routes that it serves, and without `leader` if it is leaderless.
  */
-export function apiProfileOf(model: Asked, options: OptionValues): ApiProfile {
+export function apiProfileOf(model: ModelApi, options: OptionValues): ApiProfile {
   const { leader, ...profile } = profiles[model.servedApi?.(options) ?? model.api];
   const routes = model.servedRoutes?.(options) ?? model.routes;
-  const leads = model.leaderless !== true;
+  const hasLeader = model.leaderless !== true;
   // Every host serves `GET /leader`, so the model determines whether there is a leader.
   const isServed = ([kind, { method, path }]: [string, ApiOperation]): boolean =>
-    kind === 'leader' ? leads : typeof routeOf(routes, { method, path: withoutTemplates(path) }) === 'object';
+    kind === 'leader'
+      ? hasLeader
+      : typeof routeOf(routes, { method, path: withoutTemplates(path) }) === 'object';
   const entries = Object.entries(profile.operations) as [ActionKind, ApiOperation][];
   return {
     ...profile,
     operations: Object.fromEntries(entries.filter(isServed)),
     options,
-    ...(leads && leader !== undefined && { leader }),
+    ...(hasLeader && leader !== undefined && { leader }),
   };
 }
 

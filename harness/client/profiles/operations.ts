@@ -2,14 +2,14 @@
  * API profile for databases whose clients run inside the harness (harness/targets/database). Actions are passed
  * through unchanged, and the client translates them.
  */
-import { membersOf } from '../../contract/action.ts';
+import { actionFields } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 
 export const operationsProfile: ApiProfile = {
   name: 'operations',
   isTranslated: true,
   operations: Object.fromEntries(
-    Object.entries(membersOf)
+    Object.entries(actionFields)
       .filter(([kind]) => kind !== 'leader')
       .map(([kind, names]) => {
         const body = Object.fromEntries(names.map((name) => [name, `{${name}}`]));

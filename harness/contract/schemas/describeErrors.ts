@@ -18,17 +18,17 @@ interface Details {
  * message.
  */
 export function describeErrors(errors: readonly ErrorObject[]): string[] {
-  const lacking = new Map<string, string[]>();
+  const missing = new Map<string, string[]>();
   const others: string[] = [];
   for (const error of errors) {
     const { instancePath, keyword, params } = error;
     const where = instancePath === '' ? '' : `${instancePath.slice(1).replaceAll('/', '.')} `;
     if (keyword === 'required')
-      lacking.set(where, [...(lacking.get(where) ?? []), `'${(params as Details).missingProperty}'`]);
+      missing.set(where, [...(missing.get(where) ?? []), `'${(params as Details).missingProperty}'`]);
     else if (keyword !== 'anyOf') others.push(where + describeError(error));
   }
   return [
-    ...[...lacking].map(([where, names]) => `${where || 'the object '}is missing ${names.join(', ')}`),
+    ...[...missing].map(([where, names]) => `${where || 'the object '}is missing ${names.join(', ')}`),
     ...others,
   ];
 }

@@ -3,13 +3,13 @@ import type { DirectedTest, Step } from '../directedTest.ts';
 
 /** Some programs have only a single, unnamed counter. */
 const key = 'counter';
-const alone = 'a replica should respond on its own';
+const respondsAlone = 'a replica should respond on its own';
 
 /** A quantity of one product. */
 const lot = (cantidad: number) => ({ producto_id: 'p', cantidad, region: 'EU-WEST' });
 
 /** Concurrent increments at node 1, one from each node's client. */
-const atOnce: readonly Step[] = [1, 2, 3].map((by) => ({
+const concurrentAdds: readonly Step[] = [1, 2, 3].map((by) => ({
   ask: 'add',
   key,
   value: 1,
@@ -31,8 +31,8 @@ export const dataTypeTests: readonly DirectedTest[] = [
     // Nodes that have not discovered each other yet still count as started.
     level: 'none',
     steps: [
-      { ask: 'add', key, value: 1, at: 1, expect: 'answer', since: alone },
-      { ask: 'read', key, at: 1, until: 1, expect: 'answer', since: alone },
+      { ask: 'add', key, value: 1, at: 1, expect: 'answer', since: respondsAlone },
+      { ask: 'read', key, at: 1, until: 1, expect: 'answer', since: respondsAlone },
     ],
   },
   {
@@ -44,9 +44,9 @@ export const dataTypeTests: readonly DirectedTest[] = [
     steps: [
       { start: 'partition', nodes: [1], mode: 'reset' },
       { start: 'partition', nodes: [2], mode: 'reset' },
-      { ask: 'add', key, value: 1, at: 1, expect: 'answer', since: alone },
-      { ask: 'add', key, value: 10, at: 2, expect: 'answer', since: alone },
-      { ask: 'add', key, value: 100, at: 3, expect: 'answer', since: alone },
+      { ask: 'add', key, value: 1, at: 1, expect: 'answer', since: respondsAlone },
+      { ask: 'add', key, value: 10, at: 2, expect: 'answer', since: respondsAlone },
+      { ask: 'add', key, value: 100, at: 3, expect: 'answer', since: respondsAlone },
       { stop: 'partition' },
       { ask: 'read', key, at: 'each', until: 111 },
       { wait: 'exchange' },
@@ -59,7 +59,10 @@ export const dataTypeTests: readonly DirectedTest[] = [
     workload: 'counter',
     level: 'no-lost-writes',
     steps: [
-      ...Array.from({ length: rounds }, (): readonly Step[] => [...atOnce, { wait: 'answers' }]).flat(),
+      ...Array.from({ length: rounds }, (): readonly Step[] => [
+        ...concurrentAdds,
+        { wait: 'answers' },
+      ]).flat(),
       { ask: 'read', key, at: 1 },
     ],
   },

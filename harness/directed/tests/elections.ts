@@ -1,9 +1,9 @@
 /** Tests for leader changes while the old leader's messages are still in flight. */
 import type { DirectedTest, Step } from '../directedTest.ts';
-import { failover, readByMajority, slow, writtenByOthers } from './oneCopy.ts';
+import { failover, readByMajority, slow, writtenByOthers } from './singleCopy.ts';
 
 /** Writes that node 1 accepts but cannot replicate. The test does not wait for them. */
-export const unheard = (...values: readonly number[]): readonly Step[] =>
+export const unreplicatedWrites = (...values: readonly number[]): readonly Step[] =>
   values.map((value, at) => ({
     ask: 'write',
     key: `unheard-${value}`,
@@ -44,7 +44,7 @@ export const electionTests: readonly DirectedTest[] = [
       { ask: 'write', value: 1, at: 1 },
       { start: 'partition', from: [1], to: 'others', mode: 'reset' },
       { start: 'partition', from: 'others', to: [1], mode: 'reset' },
-      ...unheard(1, 2, 3),
+      ...unreplicatedWrites(1, 2, 3),
       writtenByOthers(2),
       // Node 1's messages get through again, but it cannot yet learn of the new leader.
       { stop: 'partition', isFirst: true },

@@ -1,13 +1,13 @@
 /** Tests for leader-based logs: election restrictions, the fate of entries, and exactly-once requests. */
 import type { DirectedTest, Step } from '../directedTest.ts';
-import { unheard } from './elections.ts';
-import { failover, readByMajority, writtenByOthers } from './oneCopy.ts';
+import { unreplicatedWrites } from './elections.ts';
+import { failover, readByMajority, writtenByOthers } from './singleCopy.ts';
 
 /**
  * Restarts all nodes but one, and lets them reach only that survivor. With five nodes no other node can be elected,
  * and with three the survivor usually campaigns first. If it is not eligible, it must not win.
  */
-const aroundOne = (killed: readonly number[]): readonly Step[] => [
+const restartAroundSurvivor = (killed: readonly number[]): readonly Step[] => [
   { start: 'kill', nodes: killed },
   { stop: 'partition' },
   ...killed.map((node): Step => {
@@ -24,12 +24,12 @@ const aroundOne = (killed: readonly number[]): readonly Step[] => [
  * the entry are killed.
  */
 const onlyOneCanLead = (
-  away: readonly number[],
+  partitioned: readonly number[],
   killed: readonly number[],
-  asked: 1 | 'any',
+  writeAt: 1 | 'any',
 ): readonly Step[] => [
-  { start: 'partition', nodes: away, mode: 'reset' },
-  { ask: 'write', key: 'y', value: 3, at: asked },
+  { start: 'partition', nodes: partitioned, mode: 'reset' },
+  { ask: 'write', key: 'y', value: 3, at: writeAt },
   { start: 'kill', nodes: killed },
   { stop: 'partition' },
   readByMajority('any'),
@@ -68,7 +68,7 @@ export const leaderTests: readonly DirectedTest[] = [
       { ask: 'write', value: 1, at: 1 },
       { start: 'partition', nodes: [2], mode: 'reset' },
       { ask: 'write', value: 2, at: 1 },
-      ...aroundOne([1, 3, 4, 5]),
+      ...restartAroundSurvivor([1, 3, 4, 5]),
       readByMajority('any'),
     ],
   },
@@ -82,9 +82,9 @@ export const leaderTests: readonly DirectedTest[] = [
     steps: [
       { ask: 'write', value: 1, at: 1 },
       { start: 'partition', nodes: [1], mode: 'reset' },
-      ...unheard(1, 2, 3, 4, 5, 6),
+      ...unreplicatedWrites(1, 2, 3, 4, 5, 6),
       writtenByOthers(2),
-      ...aroundOne([2, 3, 4, 5]),
+      ...restartAroundSurvivor([2, 3, 4, 5]),
       readByMajority('any'),
     ],
   },
@@ -98,7 +98,7 @@ export const leaderTests: readonly DirectedTest[] = [
     steps: [
       { ask: 'write', value: 1, at: 1 },
       { start: 'partition', nodes: [1], mode: 'reset' },
-      ...unheard(1, 2),
+      ...unreplicatedWrites(1, 2),
       writtenByOthers(2),
       // After the restart, the new leader knows nothing about node 1's log.
       { start: 'kill', nodes: 'others' },

@@ -1,13 +1,13 @@
 /** Guarantees that locks and queues must keep across a crash. */
 import type { DirectedTest } from '../directedTest.ts';
 
-const leading = ['raft', 'leader-follower'] as const;
+const leaderModels = ['raft', 'leader-follower'] as const;
 
 export const serviceTests: readonly DirectedTest[] = [
   {
     name: 'lock-forgotten',
     mistake: 'forgets the lock holder on restart and grants the lock again',
-    models: leading,
+    models: leaderModels,
     nodesMin: 1,
     workload: 'lock',
     level: 'mutual-exclusion',
@@ -25,7 +25,7 @@ export const serviceTests: readonly DirectedTest[] = [
   {
     name: 'queue-forgotten',
     mistake: 'loses queued elements on restart',
-    models: leading,
+    models: leaderModels,
     nodesMin: 1,
     workload: 'queue',
     level: 'no-lost-writes',

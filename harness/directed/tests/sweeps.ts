@@ -1,6 +1,6 @@
 /** Fault sweeps: bugs between the phases of one operation, which faults between operations cannot reach. */
-import type { Ask, DirectedTest, Start, Stop, Sweep } from '../directedTest.ts';
-import { failover, majority } from './oneCopy.ts';
+import type { OperationStep, DirectedTest, Start, Stop, Sweep } from '../directedTest.ts';
+import { failover, majority } from './singleCopy.ts';
 
 const isolate = (node: number): Start => ({ start: 'partition', nodes: [node], mode: 'reset' });
 const heal: Stop = { stop: 'partition' };
@@ -8,9 +8,9 @@ const heal: Stop = { stop: 'partition' };
  * The next partition starts before the previous one ends, so that retries cannot complete a partial write in between.
  */
 const healFirst: Stop = { ...heal, isFirst: true };
-const initialWrite: Ask = { ask: 'write', value: 1, at: 'any' };
-const secondWrite: Ask = { ask: 'write', value: 2, at: 1, expect: 'anything' };
-const readAt = (at: number): Ask => ({ ask: 'read', at, expect: 'anything' });
+const initialWrite: OperationStep = { ask: 'write', value: 1, at: 'any' };
+const secondWrite: OperationStep = { ask: 'write', value: 2, at: 1, expect: 'anything' };
+const readAt = (at: number): OperationStep => ({ ask: 'read', at, expect: 'anything' });
 
 /** Wherever an interrupted write has left its value, one of the three majorities reads it before another misses it. */
 export const readsAfterPartialWrite: Sweep = {

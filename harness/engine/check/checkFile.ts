@@ -17,7 +17,7 @@ const alwaysReadBytes = 1 << 20;
 /**
  * The fraction of the budget that each pass gets even after the deadline. Without it, no alternative could be tried.
  */
-const partAfterDeadline = 0.1;
+const shareAfterDeadline = 0.1;
 
 class OutOfBudget extends Error {}
 
@@ -41,12 +41,12 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
   const options = inputOptionsOf(given);
   /** Set at the first byte, because waiting for a pipe is not part of the budget. */
   let deadlineMs: number | undefined;
-  const leftMs = (): number => (deadlineMs ??= performance.now() + 1000 * budget) - performance.now();
+  const remainingMs = (): number => (deadlineMs ??= performance.now() + 1000 * budget) - performance.now();
   let recording: Recording | undefined;
   const onBytes = (bytes: number): void => {
     onProgress?.({ phase: 'reading', bytes });
     signal?.throwIfAborted();
-    if (leftMs() < 0 && bytes > alwaysReadBytes && recording === undefined) throw new OutOfBudget();
+    if (remainingMs() < 0 && bytes > alwaysReadBytes && recording === undefined) throw new OutOfBudget();
   };
   const source = { ...located, onBytes };
   try {
@@ -62,11 +62,11 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
   const checked = decide(input, {
     strongest: options.guarantee === 'strongest' ? 'asked' : brief ? 'never' : 'when-open',
     measured: measure ? 'when-violated' : 'never',
-    isFurtherBrief: true,
+    minimisesRequestedOnly: true,
     ...(brief && { minimisedMax: 0 }),
     startBudget: (operations) =>
       observed(
-        deadlineBudget(() => performance.now(), Math.max(leftMs(), 1000 * budget * partAfterDeadline)),
+        deadlineBudget(() => performance.now(), Math.max(remainingMs(), 1000 * budget * shareAfterDeadline)),
         () => {
           onProgress?.({ phase: 'checking', operations });
           return signal?.aborted !== true;

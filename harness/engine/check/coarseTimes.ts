@@ -10,7 +10,7 @@ const reason =
   'some operations start at exactly the time at which others end; finer timestamps are needed to order them';
 
 /** Whether none of these operations starts at the instant at which another process completed one. */
-export function isProved({ events }: History, indices: readonly number[]): boolean {
+export function isOrderProven({ events }: History, indices: readonly number[]): boolean {
   const { type, process, timeNs } = events;
   const ascending = [...indices].sort((a, b) => a - b);
   return !ascending.some(

@@ -6,10 +6,10 @@ import type { Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
 import { History } from '../../history/columns/history.ts';
 import { ignoredColumns, type Mapping } from '../../history/tables/mapping.ts';
-import { specNameOf } from '../../history/usualWords.ts';
-import { judgeHistory, type Judgement } from '../../verdict/judgeHistory.ts';
-import { isProved, relaxedPlan } from './coarseTimes.ts';
-import { checkInputOf, isStartOpen, type CheckInput } from './input.ts';
+import { specNameOf } from '../../history/operationNames.ts';
+import { runChecks, type CheckOutcome } from '../../verdict/runChecks.ts';
+import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
+import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
 import { comparesTimes } from './untimed.ts';
 import { isKeyValue, valueFlow } from './valueFlow.ts';
@@ -48,28 +48,31 @@ export interface CheckRow {
 export interface CheckedFile {
   readonly row: CheckRow;
   readonly input: CheckInput;
-  readonly judgement: Judgement;
+  readonly outcome: CheckOutcome;
 }
 
 interface Evaluation {
   /** May differ from the original input in its initial state, or in the order of simultaneous events. */
   readonly input: CheckInput;
-  readonly judgement: Judgement;
+  readonly outcome: CheckOutcome;
 }
 
 export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
   const { problem, internalFailure: failure } = given.recording.source;
   // If clients could not communicate with the program, the history says nothing about its correctness.
-  const { input, judgement } = inProvenOrder(problem ? { ...given, history: History.of([]) } : given, effort);
+  const { input, outcome } = evaluateProvenOrder(
+    problem ? { ...given, history: History.of([]) } : given,
+    effort,
+  );
   const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
-  const ended =
+  const simulatorNote =
     failure &&
     `the simulator ended this run (${failure.kind}: ${failure.explanation}); the verdict covers only the history`;
-  const hints = [...(ended ? [ended] : []), ...hintsOn(input, judgement.valid, effort)].map(
+  const hints = [...(simulatorNote ? [simulatorNote] : []), ...hintsFor(input, outcome.valid, effort)].map(
     (hint) => `${input.recording.source.path}: ${hint}`,
   );
-  const result = checked({ ...input, warnings: [...input.warnings, ...hints] }, judgement, milliseconds);
+  const result = checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
   if (problem === undefined) return result;
   const reasons = problem.explanation.split('\n', 1);
   const operations = given.history.operations.length;
@@ -77,27 +80,27 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
 }
 
 /** The verdict alone, without explanations. */
-export function verdictOn(input: CheckInput, { startBudget }: Pick<Effort, 'startBudget'>): Validity {
-  return inProvenOrder(input, { startBudget, strongest: 'never', measured: 'never', minimisedMax: 0 })
-    .judgement.valid;
+export function verdictOf(input: CheckInput, { startBudget }: Pick<Effort, 'startBudget'>): Validity {
+  return evaluateProvenOrder(input, { startBudget, strongest: 'never', measured: 'never', minimisedMax: 0 })
+    .outcome.valid;
 }
 
 /** Reports a violation as unknown if it depends on an order that the timestamps do not prove. */
-function inProvenOrder(input: CheckInput, effort: Effort): Evaluation {
-  const found = fromNilOrZero(input, effort);
+function evaluateProvenOrder(input: CheckInput, effort: Effort): Evaluation {
+  const found = evaluateFromNilOrZero(input, effort);
   const { recording, options, history, plan } = input;
   const { looser } = recording;
-  if (looser === undefined || found.judgement.valid !== false || !plan.levels.some(comparesTimes))
+  if (looser === undefined || found.outcome.valid !== false || !plan.levels.some(comparesTimes)) return found;
+  if (anomaliesOf(found.outcome).some(({ ops, minimal = ops }) => isOrderProven(history, minimal)))
     return found;
-  if (anomaliesOf(found.judgement).some(({ ops, minimal = ops }) => isProved(history, minimal))) return found;
   const loose = checkInputOf({ ...recording, history: looser().readAs(recording.history.reading) }, options);
-  return fromNilOrZero({ ...loose, plan: relaxedPlan(plan) }, effort);
+  return evaluateFromNilOrZero({ ...loose, plan: relaxedPlan(plan) }, effort);
 }
 
 /** The share of the budget for the first attempt, which starts from nil. */
-const partFromNil = 0.75;
+const nilAttemptShare = 0.75;
 
-const startAtZero = new Map<Validity, string>([
+const zeroStartWarnings = new Map<Validity, string>([
   [true, 'the history is valid only if'],
   ['unknown', 'the history is invalid unless'],
   [false, 'these results assume that'],
@@ -107,39 +110,40 @@ const startAtZero = new Map<Validity, string>([
  * Jepsen and Knossos tests start registers at nil or 0 without recording which, so their histories are invalid only
  * if both initial values fail. The explanation then uses the initial value with fewer violations.
  */
-function fromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
+function evaluateFromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
   const { recording, options, spec, history } = input;
   const budget = effort.startBudget(history.operations.length);
   const { format, path } = recording.source;
-  const isOpen = format.leavesStartOpen && isStartOpen(input) && /^(?:cas-)?register$/.test(spec.name);
-  const judgement = judgeHistory(history, input.plan, {
+  const triesBothInitials =
+    format.allowsInitialZero && isInitialUnspecified(input) && /^(?:cas-)?register$/.test(spec.name);
+  const outcome = runChecks(history, input.plan, {
     ...effort,
-    budget: isOpen ? shareOf(budget, partFromNil) : budget,
+    budget: triesBothInitials ? shareOf(budget, nilAttemptShare) : budget,
   });
-  if (!isOpen || judgement.valid !== false) return { input, judgement };
+  if (!triesBothInitials || outcome.valid !== false) return { input, outcome };
   const { plan } = checkInputOf(recording, {
     ...options,
     mapping: { ...options.mapping, spec: spec.name, initial: 0 },
   });
-  const fromZero = judgeHistory(history, plan, { ...effort, budget });
+  const fromZero = runChecks(history, plan, { ...effort, budget });
   const [violated, anomalies] = [
-    fromZero.levels.violated.length - judgement.levels.violated.length,
-    anomalyCount(fromZero) - anomalyCount(judgement),
+    fromZero.levels.violated.length - outcome.levels.violated.length,
+    anomalyCount(fromZero) - anomalyCount(outcome),
   ];
-  if (fromZero.valid === false && (violated || anomalies) >= 0) return { input, judgement };
-  const warning = `${path}: ${startAtZero.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to set the initial value`;
-  return { input: { ...input, plan, warnings: [...input.warnings, warning] }, judgement: fromZero };
+  if (fromZero.valid === false && (violated || anomalies) >= 0) return { input, outcome };
+  const warning = `${path}: ${zeroStartWarnings.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to set the initial value`;
+  return { input: { ...input, plan, warnings: [...input.warnings, warning] }, outcome: fromZero };
 }
 
 /** Limits the search done for a hint. */
 const hintNodesMax = 1_000_000;
 
 /** Suggests flags that would change the verdict, but are too unlikely to justify withholding it. */
-function hintsOn(input: CheckInput, valid: Validity, { startBudget }: Effort): string[] {
+function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): string[] {
   const { history, spec, options, recording } = input;
   if (recording.source.run !== undefined) return [];
   const hasRegisters = isKeyValue(history, spec) || spec.name === 'rw-register';
-  if (valid === false && isStartOpen(input) && hasRegisters) {
+  if (valid === false && isInitialUnspecified(input) && hasRegisters) {
     const [id] = [...valueFlow(history, spec).unwritten].find(([, isEarly]) => isEarly) ?? [];
     const value = id === undefined ? '' : JSON.stringify(history.events.values.get(id));
     if (value)
@@ -150,7 +154,7 @@ function hintsOn(input: CheckInput, valid: Validity, { startBudget }: Effort): s
   if (valid !== true || spec.accesses === undefined) return [];
   if (options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown') return [];
   const strict = { ...input, history: history.readAs({ ...history.reading, nilRead: 'value' }) };
-  if (verdictOn(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) }) !== false)
+  if (verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) }) !== false)
     return [];
   return [
     'some reads returned nil after a write and were ignored; if nil means that the key was empty, the history is ' +
@@ -158,18 +162,18 @@ function hintsOn(input: CheckInput, valid: Validity, { startBudget }: Effort): s
   ];
 }
 
-const anomalyCount = ({ checkers, deciding }: Judgement): number =>
+const anomalyCount = ({ checkers, deciding }: CheckOutcome): number =>
   deciding.reduce((sum, name) => sum + (checkers.get(name)?.anomalies.length ?? 0), 0);
 
-function anomaliesOf({ checkers, deciding }: Judgement): CheckRow['anomalies'] {
+function anomaliesOf({ checkers, deciding }: CheckOutcome): CheckRow['anomalies'] {
   return deciding.flatMap((checker) =>
     (checkers.get(checker)?.anomalies ?? []).map((anomaly) => ({ checker, ...anomaly })),
   );
 }
 
-export function checked(input: CheckInput, judgement: Judgement, milliseconds: number): CheckedFile {
+export function checkedFileOf(input: CheckInput, outcome: CheckOutcome, milliseconds: number): CheckedFile {
   const { recording, history, spec, plan, warnings } = input;
-  const { valid, checkers, deciding, levels } = judgement;
+  const { valid, checkers, deciding, levels } = outcome;
   const { held, violated, undecided, strongestHeld } = levels;
   const reasons = deciding.flatMap((name) => {
     const verdict = checkers.get(name);
@@ -185,7 +189,7 @@ export function checked(input: CheckInput, judgement: Judgement, milliseconds: n
     milliseconds,
     // Anomalies are explained lazily, because explaining one can take longer than finding it.
     get anomalies() {
-      return anomaliesOf(judgement);
+      return anomaliesOf(outcome);
     },
     reasons: plan.nothing === undefined ? reasons : [plan.nothing, ...reasons],
     format: recording.source.format.name,
@@ -194,7 +198,7 @@ export function checked(input: CheckInput, judgement: Judgement, milliseconds: n
     warnings,
     ...(table && { table }),
   };
-  return { row, input, judgement };
+  return { row, input, outcome };
 }
 
 /** The complete mapping of a table. Passing it back as `--mapping` reads the file in the same way. */

@@ -5,7 +5,7 @@ import { messageOf, UsageError } from '../../contract/exit.ts';
 import { toEdn } from '../../history/formats/toEdn.ts';
 
 /** Lines are buffered into writes of this many characters. */
-const pieceLength = 1 << 16;
+const chunkLength = 1 << 16;
 
 /** Writes the history read from `sources` to `target`, which must be a different file. Throws UsageError. */
 export function exportEdn(history: History, sources: readonly string[], target: string): void {
@@ -23,14 +23,14 @@ export function exportEdn(history: History, sources: readonly string[], target: 
 function writeLines(target: string, lines: Iterable<string>): void {
   const fd = openSync(target, 'w');
   try {
-    let piece = '';
+    let chunk = '';
     for (const line of lines) {
-      piece += line;
-      if (piece.length < pieceLength) continue;
-      writeSync(fd, piece);
-      piece = '';
+      chunk += line;
+      if (chunk.length < chunkLength) continue;
+      writeSync(fd, chunk);
+      chunk = '';
     }
-    writeSync(fd, piece);
+    writeSync(fd, chunk);
   } finally {
     closeSync(fd);
   }

@@ -3,7 +3,7 @@ import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
-import { inUsualAnswers } from '../../history/usualAnswers.ts';
+import { normalizeOutputs } from '../../history/normalizeOutputs.ts';
 import { bank, overdraftBank, transferOf } from '../../specs/bank.ts';
 import { specs } from '../../specs/index.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
@@ -25,21 +25,22 @@ export function specsWith(names: readonly string[]): readonly SequentialSpec[] {
 /** The specs that match the operations and value shapes of a history, most likely first. */
 export function inferSpecs(history: History, initial: Json = null): readonly SequentialSpec[] {
   const names = operationNames(history);
-  const fitting = specsWith(names);
+  const candidates = specsWith(names);
   // Both sets and counters have `add` and `read`, so tell them apart by their values: a set is read as a list.
   const accepts = (one: History, spec: SequentialSpec): boolean =>
     mismatchOf(one, spec, sampleMax) === undefined;
-  const isCanonical = fitting.some((spec) => accepts(history, spec));
-  const formOf = (spec: SequentialSpec): History => (isCanonical ? history : inUsualAnswers(history, spec));
-  const accepting = fitting.filter((spec) => accepts(formOf(spec), spec));
+  const isCanonical = candidates.some((spec) => accepts(history, spec));
+  const normalized = (spec: SequentialSpec): History =>
+    isCanonical ? history : normalizeOutputs(history, spec);
+  const accepting = candidates.filter((spec) => accepts(normalized(spec), spec));
   const recognised = accepting.filter((spec) => isRecognised(history, spec));
   if (recognised.length > 0) return recognised;
   // Without writes there are no shapes to compare.
   if (names.every((name) => accepting[0]?.observers.includes(name))) return accepting;
-  const suited = accepting.filter(
-    (spec) => spec.recognises === undefined && shapeMismatch(formOf(spec), spec, initial) === undefined,
+  const shapeMatches = accepting.filter(
+    (spec) => spec.recognises === undefined && shapeMismatch(normalized(spec), spec, initial) === undefined,
   );
-  return [suited, accepting].find(({ length }) => length > 0) ?? fitting;
+  return [shapeMatches, accepting].find(({ length }) => length > 0) ?? candidates;
 }
 
 /** Whether a sampled operation has a shape that is unique to this spec. */
@@ -47,9 +48,9 @@ function isRecognised({ operations, events }: History, spec: SequentialSpec): bo
   if (!spec.recognises) return false;
   const { f, input, output, outcome } = operations;
   for (let row = 0; row < operations.length && row < sampleMax; row++) {
-    const requested = { f: events.fNames.get(f[row] ?? 0), value: events.values.get(input[row] ?? nullId) };
+    const invocation = { f: events.fNames.get(f[row] ?? 0), value: events.values.get(input[row] ?? nullId) };
     const isOk = outcome[row] === okOutcome;
-    if (spec.recognises(requested, isOk ? { value: events.values.get(output[row] ?? nullId) } : 'unknown'))
+    if (spec.recognises(invocation, isOk ? { value: events.values.get(output[row] ?? nullId) } : 'unknown'))
       return true;
   }
   return false;
@@ -69,23 +70,26 @@ export interface Mismatch {
 export function mismatchOf(history: History, spec: SequentialSpec, rowsMax = Infinity): Mismatch | undefined {
   const { operations, events } = history;
   const { f, input, output, outcome, start } = operations;
-  const requested = new SeenOperations(events.values.size);
+  const seen = new SeenOperations(events.values.size);
   const names = Array.from({ length: events.fNames.size }, (_, id) => events.fNames.get(id));
   const isKnown = names.map((name) => hasOperation(spec, name));
   /** Whole-value reads and writes accept any value. */
-  const takesAll = names.map((name) => ['read', 'write', 'clear'].includes(spec.accesses?.[name] ?? ''));
+  const acceptsAnyValue = names.map((name) =>
+    ['read', 'write', 'clear'].includes(spec.accesses?.[name] ?? ''),
+  );
   for (let row = 0; row < operations.length && row < rowsMax; row++) {
     const fId = f[row] ?? 0;
-    if (isKnown[fId] !== true) return { index: start[row] ?? 0, problem: unknownTo(spec, names[fId] ?? '') };
-    if (takesAll[fId] === true) continue;
+    if (isKnown[fId] !== true)
+      return { index: start[row] ?? 0, problem: unknownOperation(spec, names[fId] ?? '') };
+    if (acceptsAnyValue[fId] === true) continue;
     const response = outcome[row] === okOutcome ? (output[row] ?? 0) : -1;
-    if (!requested.isFirst(fId, input[row] ?? 0, response)) continue;
+    if (!seen.isFirst(fId, input[row] ?? 0, response)) continue;
     const problem = problemOf(
       spec,
       { f: names[fId] ?? '', value: events.values.get(input[row] ?? 0) },
       response === -1 ? 'unknown' : { value: events.values.get(response) },
     );
-    if (problem !== undefined) return { index: indexOf(history, row, spec), problem };
+    if (problem !== undefined) return { index: offendingEvent(history, row, spec), problem };
   }
   return spec.step === bank.step || spec.step === overdraftBank.step ? unlistedAccount(history) : undefined;
 }
@@ -115,7 +119,7 @@ function unlistedAccount({ operations, events }: History): Mismatch | undefined 
   return undefined;
 }
 
-function unknownTo(spec: SequentialSpec, name: string): string {
+function unknownOperation(spec: SequentialSpec, name: string): string {
   const known = spec.operations.map(({ f }) => f).join(', ');
   return `${spec.name} has no operation '${name}'; its operations are ${known}`;
 }
@@ -131,15 +135,15 @@ function problemOf(spec: SequentialSpec, input: Input, output: Output): string |
 }
 
 /** The event to blame: the invocation if the spec rejects it alone, otherwise the completion. */
-function indexOf({ operations, events }: History, row: number, spec: SequentialSpec): number {
+function offendingEvent({ operations, events }: History, row: number, spec: SequentialSpec): number {
   const { f, input, start, completion } = operations;
-  const requested = {
+  const invocation = {
     f: events.fNames.get(f[row] ?? 0),
     value: events.values.get(input[row] ?? 0),
   };
-  const isRequested = problemOf(spec, requested, 'unknown') !== undefined;
+  const isInputInvalid = problemOf(spec, invocation, 'unknown') !== undefined;
   const completed = completion[row] ?? -1;
-  return isRequested || completed === -1 ? (start[row] ?? 0) : completed;
+  return isInputInvalid || completed === -1 ? (start[row] ?? 0) : completed;
 }
 
 /** The maximum number of distinct operations to remember. */
@@ -156,10 +160,10 @@ class SeenOperations {
 
   /** Takes the ids of the operation, its input and its output (−1 for none). */
   isFirst(f: number, input: number, output: number): boolean {
-    const name = (f * this.valueCount + input) * (this.valueCount + 1) + output + 1;
-    if (!Number.isSafeInteger(name)) return true;
-    if (this.seen.has(name)) return false;
-    if (this.seen.size < seenMax) this.seen.add(name);
+    const id = (f * this.valueCount + input) * (this.valueCount + 1) + output + 1;
+    if (!Number.isSafeInteger(id)) return true;
+    if (this.seen.has(id)) return false;
+    if (this.seen.size < seenMax) this.seen.add(id);
     return true;
   }
 }

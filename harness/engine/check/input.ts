@@ -4,21 +4,21 @@ import { UsageError } from '../../contract/exit.ts';
 import { changedWrite } from '../../history/changedWrites.ts';
 import type { History } from '../../history/columns/history.ts';
 import { withElementsOfRows } from '../../history/elementsOfRows.ts';
-import { finalReadsAlone } from '../../history/formats/finalReads.ts';
+import { onlyFinalReads } from '../../history/formats/finalReads.ts';
 import { HistoryFileError } from '../../history/historyWriter.ts';
-import { inUsualAnswers } from '../../history/usualAnswers.ts';
-import { counterIn, inUsualWords, renamed } from '../../history/usualWords.ts';
-import { requiringFaults } from '../../run/claimQuestion.ts';
+import { normalizeOutputs } from '../../history/normalizeOutputs.ts';
+import { counterIn, normalizeNames, renamed } from '../../history/operationNames.ts';
+import { requiringFaults } from '../../run/claimPlan.ts';
 import { counter } from '../../specs/counter.ts';
 import { specs, whyNotInitial } from '../../specs/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 import { inferSpecs, mismatchOf, operationNames, specsWith } from './inferSpec.ts';
 import type { InputOptions } from './options.ts';
-import { ownInputOf } from './ownInput.ts';
+import { customInputOf } from './customInput.ts';
 import { planFor } from './plan.ts';
 import type { Recording } from './recording.ts';
-import { misfit, shapeMismatch } from './shapes.ts';
+import { inferenceCaveat, shapeMismatch } from './shapes.ts';
 import { comparesTimes, untimedPlan } from './untimed.ts';
 import { isNullAlias, readBeforeWritten, readingAsNull } from './valueFlow.ts';
 
@@ -34,32 +34,32 @@ export interface CheckInput {
 
 /** Throws UsageError if the history does not match the spec. */
 export function checkInputOf(recording: Recording, options: InputOptions): CheckInput {
-  const own = ownInputOf(recording, options);
-  if (own !== undefined) return own;
+  const custom = customInputOf(recording, options);
+  if (custom !== undefined) return custom;
   const { path, file, run } = recording.source;
   const { initial, nulls = [], operations, spec: given } = options.mapping;
   const recorded = renamed(recording.history, recording.mapped ? undefined : operations);
   const name = given ?? run?.workload.spec;
   const named = name === undefined ? counterIn(recorded) : choose('spec', specs, name);
-  const whole = inUsualWords(recorded, named ? [named] : specs);
-  const spec = named ?? inferredSpec(file, whole, options);
+  const translated = normalizeNames(recorded, named ? [named] : specs);
+  const spec = named ?? inferredSpec(file, translated, options);
   const whyNot = initial === undefined ? undefined : whyNotInitial(spec, initial);
   if (whyNot !== undefined) throw new UsageError(`${path}: --initial: ${whyNot}`);
 
   const isEventual = ['convergence', 'no-lost-writes', undefined].includes(options.guarantee);
-  const final = spec === counter && isEventual ? finalReadsAlone(whole) : undefined;
-  const relevant = readingAsNull(final ?? whole, spec, nulls);
-  const answered = run ? relevant : inUsualAnswers(relevant, spec);
-  const history = run ? relevant : withElementsOfRows(answered, spec);
+  const final = spec === counter && isEventual ? onlyFinalReads(translated) : undefined;
+  const relevant = readingAsNull(final ?? translated, spec, nulls);
+  const canonical = run ? relevant : normalizeOutputs(relevant, spec);
+  const history = run ? relevant : withElementsOfRows(canonical, spec);
   const mismatch =
     mismatchOf(history, spec) ??
     (recording.repeatsArguments && !run ? changedWrite(history, spec) : undefined);
   if (mismatch) throw new HistoryFileError(file, recording.lineOf(mismatch.index), mismatch.problem);
-  const doubt = name === undefined ? misfit(history, spec, initial) : undefined;
-  if (doubt !== undefined) {
+  const caveat = name === undefined ? inferenceCaveat(history, spec, initial) : undefined;
+  if (caveat !== undefined) {
     const matching = specsWith(operationNames(history)).map((one) => one.name);
     throw new UsageError(
-      `${file}: ${doubt}. Choose a spec with --spec; matching specs: ${matching.join(', ')}`,
+      `${file}: ${caveat}. Choose a spec with --spec; matching specs: ${matching.join(', ')}`,
     );
   }
 
@@ -69,16 +69,17 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   const plan = run === undefined ? planned : requiringFaults(planned, history);
   // Some checks that always run compare times, which proves nothing if the clients' clocks differ.
   const isSkewed =
-    recording.hasClocks && !plan.levels.some(comparesTimes) && readBeforeWritten(history, spec) >= 0;
-  const isDefaulted = recording.isTimeless && (options.guarantee ?? 'strongest') === 'strongest';
+    recording.hasWallClocks && !plan.levels.some(comparesTimes) && readBeforeWritten(history, spec) >= 0;
+  const usesUntimedDefault = recording.isTimeless && (options.guarantee ?? 'strongest') === 'strongest';
   const notes = [
     given !== undefined && shapeMismatch(history, spec, initial),
-    history !== answered &&
+    history !== canonical &&
       'reads of the set return whole database rows; only the field that holds the added element was checked',
     final
       ? finalReadsNote
       : options.guarantee === undefined && !recording.isTimeless && recording.claim?.reason,
-    isDefaulted && `the file has no invocation times, so the guarantee defaults to ${plan.levels.join()}`,
+    usesUntimedDefault &&
+      `the file has no invocation times, so the guarantee defaults to ${plan.levels.join()}`,
   ];
   return {
     recording,
@@ -94,7 +95,7 @@ const finalReadsNote =
   'only the reads marked as final were checked, as in Maelstrom; pass --guarantee linearizable to check every read';
 
 /** Whether neither the user nor the workload specifies the initial state. */
-export function isStartOpen({ recording, options }: CheckInput): boolean {
+export function isInitialUnspecified({ recording, options }: CheckInput): boolean {
   return options.mapping.initial === undefined && recording.startsEmpty !== true;
 }
 

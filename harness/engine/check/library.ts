@@ -52,8 +52,8 @@ export function readHistory(
   // Ordeal's own runs are unambiguous.
   if (basename(file) !== 'history.jsonl' || !existsSync(join(dirname(file), 'config.json')))
     origins.set(history, { recording, options });
-  const tied = `${file}: some operations start at exactly the time at which others end, so their order had to be assumed`;
-  return { history, warnings: looser === undefined ? warnings : [...warnings, tied] };
+  const tieWarning = `${file}: some operations start at exactly the time at which others end, so their order had to be assumed`;
+  return { history, warnings: looser === undefined ? warnings : [...warnings, tieWarning] };
 }
 
 /**
@@ -78,9 +78,9 @@ export function check(input: HistoryInput, given: CheckOptions): CheckResult {
   };
   const recorded = origin.recording.history;
   const recording = { ...origin.recording, history: recorded.readAs({ ...recorded.reading, ...reading }) };
-  const { judgement } = decide(checkInputOf(recording, options), {
+  const { outcome } = decide(checkInputOf(recording, options), {
     ...effort,
     startBudget: () => effort.budget,
   });
-  return resultOf(judgement, subject.spec);
+  return resultOf(outcome, subject.spec);
 }

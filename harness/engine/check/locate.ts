@@ -18,14 +18,14 @@ export function locate(path: string): { readonly file: string; readonly config: 
   if (!isFolder && !found.isFile() && !found.isFIFO())
     throw new UsageError(`${path} is not a regular file; expected a history file or a run folder`);
   const file = isFolder ? historyIn(path) : path;
-  const isOfRun = basename(file) === 'history.jsonl';
-  return { file, config: isOfRun ? readConfig(dirname(file)) : undefined };
+  const isRunHistory = basename(file) === 'history.jsonl';
+  return { file, config: isRunHistory ? readConfig(dirname(file)) : undefined };
 }
 
 /** The history in a folder, or in the run that its `latest` points to. */
 function historyIn(folder: string): string {
-  const candidates = [folder, join(folder, 'latest')].flatMap((place) =>
-    historyNames.map((name) => join(place, name)),
+  const candidates = [folder, join(folder, 'latest')].flatMap((parent) =>
+    historyNames.map((name) => join(parent, name)),
   );
   const file = candidates.find((candidate) => existsSync(candidate)) ?? clientFilesIn(folder)[0];
   if (file !== undefined) return file;

@@ -10,7 +10,7 @@ import { overridden, validMapping, type Mapping } from '../../history/tables/map
 import type { Columns } from '../../history/tables/roles.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
-import type { Effort as CheckEffort } from '../../verdict/judgeHistory.ts';
+import type { Effort as CheckEffort } from '../../verdict/runChecks.ts';
 import type { Subject } from '../../verdict/levels.ts';
 
 export const defaultBudgetSeconds = 60;
@@ -20,7 +20,7 @@ export type CheckProgress =
   | { readonly phase: 'checking'; readonly operations: number };
 
 /** A user's own spec and checkers (specFile.ts), applied to one history. */
-export type OwnChecks = (
+export type CustomChecks = (
   config: RunConfig | undefined,
   history: History,
   guarantee: Guarantee | undefined,
@@ -31,7 +31,7 @@ export interface CheckFileOptions extends Partial<Reading> {
   /** Default: inferred from the operations. */
   readonly spec?: string;
   /** Replaces `spec`. */
-  readonly ownChecks?: OwnChecks;
+  readonly ownChecks?: CustomChecks;
   /** A guarantee, or `strongest`. Default: what the run claimed, or else the strongest guarantee of the spec. */
   readonly guarantee?: string;
   /** Default: `auto`, which detects the format. */

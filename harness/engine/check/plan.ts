@@ -2,7 +2,7 @@
 import { guarantees, type Guarantee } from '../../../nodes/kernel/model.ts';
 import { counterBounds } from '../../checkers/objects/index.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { claimQuestion } from '../../run/claimQuestion.ts';
+import { claimPlan } from '../../run/claimPlan.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { checkerOf, defaultLevels, type Subject } from '../../verdict/levels.ts';
 import { checkPlanOf, recordedCheckPlan, type CheckPlan } from '../../verdict/checkPlan.ts';
@@ -16,7 +16,7 @@ export function planFor(
   recording: Recording,
   options: InputOptions,
   subject: Subject,
-  isOfFinalReads: boolean,
+  isFinalReadsOnly: boolean,
 ): CheckPlan {
   const {
     source: { run },
@@ -27,9 +27,10 @@ export function planFor(
   if (options.plan) return options.plan(subject);
   if (isTimeless) return untimedPlanFor(subject, options, claimed);
   const isAsRecorded = options.mapping.spec === undefined && options.mapping.initial === undefined;
-  const own = run !== undefined && isAsRecorded ? runPlan(run, options, subject.spec) : undefined;
+  const original = run !== undefined && isAsRecorded ? runPlan(run, options, subject.spec) : undefined;
   return (
-    own ?? (isOfFinalReads ? finalReadsPlan(subject, options) : filePlan(run, options, subject, claimed))
+    original ??
+    (isFinalReadsOnly ? finalReadsPlan(subject, options) : filePlan(run, options, subject, claimed))
   );
 }
 
@@ -42,7 +43,7 @@ function runPlan(
   spec: SequentialSpec,
 ): CheckPlan | undefined {
   const requested = flags.guarantee === 'strongest' ? defaultLevels(spec)[0] : flags.guarantee;
-  const plan = claimQuestion(workload, claim, requested ?? guarantee);
+  const plan = claimPlan(workload, claim, requested ?? guarantee);
   return requested === undefined || plan.checkerOf(requested) !== null ? plan : undefined;
 }
 

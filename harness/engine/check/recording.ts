@@ -15,7 +15,7 @@ import {
   historyFormats,
   readHistoryFile,
   recognisedFormat,
-  type WholeRead,
+  type CompleteRead,
 } from '../../history/formats/index.ts';
 import { mergedFormat } from '../../history/formats/merged.ts';
 import { inferMapping } from '../../history/tables/infer.ts';
@@ -42,7 +42,7 @@ export interface Source {
   readonly onBytes?: OnBytes | undefined;
 }
 
-export interface Recording extends WholeRead {
+export interface Recording extends CompleteRead {
   readonly source: Source;
 }
 

@@ -1,6 +1,6 @@
 /** Detects histories whose operation names match a spec but whose values do not. */
 import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
-import { siblingsIn } from '../../checkers/objects/answerNames.ts';
+import { siblingsIn } from '../../checkers/objects/responseNames.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId, nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -14,34 +14,38 @@ interface Flow {
   readonly isList?: true;
 }
 
-const ofQueue: Flow = { puts: ['enqueue'], get: 'dequeue' };
+const queueFlow: Flow = { puts: ['enqueue'], get: 'dequeue' };
 const flows = new Map<string, Flow>([
   ['register', { puts: ['write'], get: 'read' }],
   ['cas-register', { puts: ['write', 'cas'], get: 'read' }],
   ['kv', { puts: ['put', 'append', 'cas'], get: 'get' }],
   ['append', { puts: ['append'], get: 'read', isList: true }],
   ['set', { puts: ['add'], get: 'read', isList: true }],
-  ['queue', ofQueue],
-  ['unordered-queue', ofQueue],
-  ['at-least-once-queue', ofQueue],
+  ['queue', queueFlow],
+  ['unordered-queue', queueFlow],
+  ['at-least-once-queue', queueFlow],
 ]);
 
-/** The ids of the distinct inputs or outputs of the operations named `f` that satisfy `isMeant`. */
+/** The ids of the distinct inputs or outputs of the operations named `f` that satisfy `matches`. */
 export function distinct(
   { operations, events }: History,
   f: string,
   side: 'input' | 'output',
-  isMeant: (row: number) => boolean = (row) => side === 'input' || operations.outcome[row] === okOutcome,
+  matches: (row: number) => boolean = (row) => side === 'input' || operations.outcome[row] === okOutcome,
 ): number[] {
   const id = events.fNames.find(f);
   const ids = new Set<number>();
   for (let row = 0; row < operations.length; row++)
-    if (operations.f[row] === id && isMeant(row)) ids.add(operations[side][row] ?? nullId);
+    if (operations.f[row] === id && matches(row)) ids.add(operations[side][row] ?? nullId);
   return [...ids];
 }
 
 /** Why the inferred spec is unreliable for this history, if it is. */
-export function misfit(history: History, spec: SequentialSpec, initial: Json = null): string | undefined {
+export function inferenceCaveat(
+  history: History,
+  spec: SequentialSpec,
+  initial: Json = null,
+): string | undefined {
   if (spec.name === 'write-order')
     return 'reads return lists, but writes store single values; it is unclear whether a list holds all values written so far or only concurrent ones (siblings)';
   if (spec.name === 'lock') return unmatchedOwners(history);
@@ -108,7 +112,7 @@ export function shapeMismatch(
   const { operations, events } = history;
   /** An example of each shape. */
   const [stored, returned] = [new Map<string, Json>(), new Map<string, Json>()];
-  const note = (examples: Map<string, Json>, value: Json, hasParts: boolean): void => {
+  const addExamples = (examples: Map<string, Json>, value: Json, hasParts: boolean): void => {
     for (const part of (hasParts && Array.isArray(value) ? (value as Json[]) : siblingsIn(value)) ?? [
       value,
     ]) {
@@ -116,15 +120,16 @@ export function shapeMismatch(
       if (shape !== undefined && !examples.has(shape)) examples.set(shape, part);
     }
   };
-  note(stored, initial, isList);
+  addExamples(stored, initial, isList);
   for (let row = 0; row < operations.length; row++) {
     const f = events.fNames.get(operations.f[row] ?? 0);
-    if (puts.includes(f)) note(stored, events.values.get(operations.input[row] ?? nullId), f === 'cas');
+    if (puts.includes(f))
+      addExamples(stored, events.values.get(operations.input[row] ?? nullId), f === 'cas');
     if (f === get && operations.outcome[row] === okOutcome) {
       const value = events.values.get(operations.output[row] ?? nullId);
       if (isList && shapeOf(value) !== undefined && !Array.isArray(value) && !siblingsIn(value))
         return `${get} returned ${describeValue(value)}, but for ${name} it must be a list such as [1,2]`;
-      note(returned, value, isList);
+      addExamples(returned, value, isList);
     }
     // The first response usually settles it.
     for (const shape of returned.keys()) if (stored.has(shape)) return undefined;

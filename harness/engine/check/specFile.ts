@@ -7,15 +7,15 @@ import { workloads } from '../../../workloads/index.ts';
 import { choose } from '../../contract/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { specOfWorkload, type Workload } from '../../generator/workload.ts';
-import { claimQuestion, requiringFaults } from '../../run/claimQuestion.ts';
+import { claimPlan, requiringFaults } from '../../run/claimPlan.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
 import type { TestDefinition } from '../../targets/custom/defineTest.ts';
 import { definitionOf, fileAt } from '../../targets/custom/load.ts';
 import { checkersOf, claimOf, customWorkload, withCheckers } from '../../targets/custom/workload.ts';
-import type { OwnChecks } from './options.ts';
+import type { CustomChecks } from './options.ts';
 
 /** Executes the file. Throws UsageError. */
-export async function loadSpecFile(path: string): Promise<OwnChecks> {
+export async function loadSpecFile(path: string): Promise<CustomChecks> {
   const file = fileAt(path);
   const { test, name } = testIn(await importUserModule(file), file);
   const custom = test.workload === undefined ? customWorkload(test, name) : undefined;
@@ -24,7 +24,7 @@ export async function loadSpecFile(path: string): Promise<OwnChecks> {
     // The run may have used a built-in workload other than the test's default.
     const base: Workload = custom ?? choose('workload', workloads, config?.workload ?? test.workload ?? '');
     const workload = withCheckers(base, checkersOf(test));
-    const plan = claimQuestion(workload, claim, guarantee ?? config?.guarantee ?? null);
+    const plan = claimPlan(workload, claim, guarantee ?? config?.guarantee ?? null);
     return { spec: specOfWorkload(workload), plan: config ? requiringFaults(plan, history) : plan };
   };
 }

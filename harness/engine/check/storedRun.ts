@@ -3,7 +3,7 @@ import { modelNamed } from '../../../nodes/index.ts';
 import type { Claim, Guarantee } from '../../../nodes/kernel/model.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { directedTestNamed, expecting } from '../../directed/index.ts';
+import { directedTestNamed, withExpectations } from '../../directed/index.ts';
 import type { Workload } from '../../generator/workload.ts';
 import { modelOf } from '../../targets/submission/asModel.ts';
 
@@ -35,6 +35,6 @@ export function runOf({
   if (base === undefined) return undefined;
   const model = submission === undefined ? base : modelOf(submission.manifest, base);
   const directed = directedTestNamed(test ?? '');
-  const checked = directed === undefined ? registered : expecting(registered, directed);
+  const checked = directed === undefined ? registered : withExpectations(registered, directed);
   return { model: name, workload: checked, claim: model.claim(options), guarantee };
 }

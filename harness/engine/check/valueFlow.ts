@@ -82,15 +82,15 @@ export function readBeforeWritten(history: History, spec: SequentialSpec): numbe
   const written = new Set<string>();
   let early = -1;
   const onWrite: Visit = (row, value) => {
-    const place = `${key[row]} ${value}`;
-    const read = written.has(place) || value === nullId ? undefined : firstRead.get(place);
+    const keyValue = `${key[row]} ${value}`;
+    const read = written.has(keyValue) || value === nullId ? undefined : firstRead.get(keyValue);
     if (early === -1 && read !== undefined && (end[read] ?? 0) < (start[row] ?? 0)) early = read;
-    written.add(place);
+    written.add(keyValue);
   };
   visitValues(history, spec, onWrite, (row, value) => {
-    const place = `${key[row]} ${value}`;
-    const other = firstRead.get(place);
-    if (other === undefined || (end[row] ?? 0) < (end[other] ?? 0)) firstRead.set(place, row);
+    const keyValue = `${key[row]} ${value}`;
+    const other = firstRead.get(keyValue);
+    if (other === undefined || (end[row] ?? 0) < (end[other] ?? 0)) firstRead.set(keyValue, row);
   });
   return early;
 }

@@ -17,15 +17,15 @@ export function reportWriter(target: string, repro: string): (checked: CheckedFi
     orElse(() => statSync(target).isFile() && statSync(target).size > 0, false)
   )
     throw new UsageError(`--report would overwrite ${target}; give the report a name that ends in .html`);
-  return ({ row, input: { spec, recording }, judgement }) => {
+  return ({ row, input: { spec, recording }, outcome }) => {
     const html = renderCheckReport({
-      judgement: {
-        ...judgement,
-        history: orElse(() => partitioned(judgement.history, spec), judgement.history),
+      outcome: {
+        ...outcome,
+        history: orElse(() => partitioned(outcome.history, spec), outcome.history),
       },
       spec,
       title: row.file,
-      hasOwnUnit: recording.hasOwnUnit,
+      hasUnknownUnit: recording.hasUnknownUnit,
       model: recording.source.run?.model,
       problem: row.problem,
       warnings: row.warnings,

@@ -1,6 +1,6 @@
 /** Turns options into a campaign, and a failed trial into the command that reproduces it. */
 import type { System } from '../../../nodes/kernel/model.ts';
-import { flagWords } from '../../contract/flags.ts';
+import { flagArgs } from '../../contract/flags.ts';
 import { simProfiles } from '../../runtime/sim/profiles.ts';
 import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
 import { choose } from '../../contract/choice.ts';
@@ -82,7 +82,7 @@ export function simReproLine(
 ): string {
   const timeLimit = flags.timeLimit === simDefaults.timeLimit ? undefined : flags.timeLimit;
   const { args = [] } = flags;
-  const words = flagWords({ ...flags, seeds: 1, seed, profile, timeLimit }, [
+  const words = flagArgs({ ...flags, seeds: 1, seed, profile, timeLimit }, [
     ...(['model', 'submission', 'maelstrom', 'challenge', 'seeds', 'seed', 'profile'] as const),
     ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
     ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),

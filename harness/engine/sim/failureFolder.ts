@@ -9,8 +9,8 @@ import type { InternalFailure, Results } from '../../contract/results.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { shellQuote } from '../../contract/shellQuote.ts';
 import { faultReports } from '../../faults/faultReports.ts';
-import { judge } from '../../run/judgeRun.ts';
-import { createRunFolder, writeWhole } from '../../run/runFolder.ts';
+import { checkRun } from '../../run/checkRun.ts';
+import { createRunFolder, writeAtomically } from '../../run/runFolder.ts';
 import type { Scenario } from '../../runtime/sim/scenario.ts';
 import type { Campaign } from '../../runtime/sim/trial.ts';
 import { NodeOutput } from '../nodeOutput.ts';
@@ -53,10 +53,10 @@ export async function writeRunFolder(
   writer.close();
   writeLines(paths.messages, run.messages);
   if (run.states.length > 0) writeLines(join(paths.folder, 'states.jsonl'), run.states);
-  const stored: ScenarioFile = { version: 1, options: portable(options, run), scenario };
-  writeWhole(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
+  const stored: ScenarioFile = { version: 1, options: portableOptions(options, run), scenario };
+  writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
 
-  const checked = judge({
+  const checked = checkRun({
     ...{ history, config, model, workload, warnings },
     claim: model.claim(config.options),
     budget: deadlineBudget(() => performance.now(), checkBudgetMs),
@@ -89,7 +89,7 @@ export function readScenario(folder: string): ScenarioFile {
 }
 
 function writeLines(file: string, values: readonly object[]): void {
-  writeWhole(file, values.map((value) => `${JSON.stringify(value)}\n`).join(''));
+  writeAtomically(file, values.map((value) => `${JSON.stringify(value)}\n`).join(''));
 }
 
 function scenarioPath(folder: string): string {
@@ -99,7 +99,7 @@ function scenarioPath(folder: string): string {
 /**
  * Makes the options independent of the working directory, and drops the schedule file, which the scenario replaces.
  */
-function portable(
+function portableOptions(
   { schedule: _schedule, ...options }: CampaignOptions,
   { config }: RecordedRun,
 ): CampaignOptions {

@@ -25,9 +25,9 @@ export async function openProgram(options: CampaignOptions): Promise<ProgramCamp
     // Unlike a real run, simulation needs no libfaketime, and no help from the program to simulate a power loss.
     survivedFaults: (values) => survivedBy(target.model, values),
     validateFaults(faults) {
-      const impossible = faults.filter((fault) => faultsOf('members').includes(fault));
-      if (impossible.length > 0)
-        throw new UsageError(`only reference models support ${impossible.join(', ')}`);
+      const unsupported = faults.filter((fault) => faultsOf('members').includes(fault));
+      if (unsupported.length > 0)
+        throw new UsageError(`only reference models support ${unsupported.join(', ')}`);
     },
   });
   const { config } = plan;

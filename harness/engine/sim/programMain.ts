@@ -1,14 +1,14 @@
 /** The worker process of a campaign with a user's program. The program runs here, never in the caller's process. */
 import { setFlagsFromString } from 'node:v8';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
-import { flagWords } from '../../contract/flags.ts';
+import { flagArgs } from '../../contract/flags.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
 import { shellCommand } from '../../contract/shellQuote.ts';
 import { runPaths } from '../../run/runFolder.ts';
 import { Unsupported } from '../../runtime/guest/machine.ts';
 import { ProgramSimulator } from '../../runtime/guest/simulateProgram.ts';
 import { Watchdog } from '../../runtime/guest/watchdog.ts';
-import { calm } from '../../runtime/sim/personality.ts';
+import { quietPersonality } from '../../runtime/sim/personality.ts';
 import type { RunSetup, Simulated } from '../../runtime/sim/simulation.ts';
 import { planTrial, runSetupOf, type Plan } from '../../runtime/sim/trial.ts';
 import type { CampaignOptions } from './campaign.ts';
@@ -37,12 +37,12 @@ serveCampaign(async (options) => {
       .catch((error: unknown) => {
         if (!(error instanceof Unsupported)) throw error;
         throw new UsageError(
-          `sim does not support ${error.message}. Test the program as real processes:\n  ${realRun(options)}`,
+          `sim does not support ${error.message}. Test the program as real processes:\n  ${realRunCommand(options)}`,
         );
       });
 
   // A program that does not start or does not understand its requests would fail every seed, for the wrong reason.
-  const plan = { ...planTrial({ ...campaign, ...firstRun }, 0), personality: calm };
+  const plan = { ...planTrial({ ...campaign, ...firstRun }, 0), personality: quietPersonality };
   const setup = setupOf(plan);
   const preflight = target.preflight?.(
     setup.run,
@@ -62,9 +62,9 @@ serveCampaign(async (options) => {
   return { campaign, simulate: (each, trace) => simulate(each, { ...setupOf(each), trace }) };
 });
 
-function realRun(options: CampaignOptions): string {
+function realRunCommand(options: CampaignOptions): string {
   const { args = [] } = options;
-  const flags = flagWords(options, [
+  const flags = flagArgs(options, [
     'submission',
     'maelstrom',
     'challenge',

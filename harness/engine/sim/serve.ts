@@ -5,7 +5,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { HarnessError, stackOf, UsageError } from '../../contract/exit.ts';
 import type { InternalFailure } from '../../contract/results.ts';
-import type { Traced } from '../../contract/trace.ts';
+import type { SimTrace } from '../../contract/trace.ts';
 import { sessionsFor } from '../../run/sessions.ts';
 import type { Constraints } from '../../runtime/sim/reductions.ts';
 import { planScenario, recordSeed, type Scenario } from '../../runtime/sim/scenario.ts';
@@ -38,7 +38,7 @@ export type Work =
 export type Task = Work & { readonly options: CampaignOptions };
 
 /** One run with everything that its run folder needs. */
-export interface RecordedRun extends Traced {
+export interface RecordedRun extends SimTrace {
   readonly scenario: Scenario;
   readonly trial: Trial;
   readonly config: RunConfig;
@@ -60,7 +60,9 @@ export function serveCampaign(open: (options: CampaignOptions) => Promise<Subjec
     const trials: Trial[] = [];
     for (const seed of task.seeds)
       trials.push(
-        await runSeed(subject, seed).catch((error: unknown) => blame(error, subject, task.options, seed)),
+        await runSeed(subject, seed).catch((error: unknown) =>
+          rethrowWithRepro(error, subject, task.options, seed),
+        ),
       );
     return trials;
   });
@@ -77,7 +79,12 @@ async function runSeed(subject: Subject, seed: number): Promise<Trial> {
   return { ...trial, kind: 'nondeterminism', explanation };
 }
 
-function blame(error: unknown, { campaign }: Subject, options: CampaignOptions, seed: number): never {
+function rethrowWithRepro(
+  error: unknown,
+  { campaign }: Subject,
+  options: CampaignOptions,
+  seed: number,
+): never {
   if (error instanceof UsageError || error instanceof HarnessError) throw error;
   const repro = simReproLine(options, { seed, profile: profileOf(campaign, seed).name });
   throw new HarnessError(
@@ -100,8 +107,8 @@ export async function shrinkSeed(subject: Subject, seed: number, budget = shrink
   };
   const scripted = scenarioOf(original.history);
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
-  const isFaithful = (await attempt(scripted)).hasFailed;
-  const scenario = isFaithful ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
+  const reproduces = (await attempt(scripted)).hasFailed;
+  const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
   return shrink({ scenario, history: original.history }, constraintsOf(campaign, plan), attempt, budget);
 }
 

@@ -105,7 +105,9 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   onShrink?.(first.seed);
   try {
     const run = await workers.record({ kind: 'shrink', seed: first.seed });
-    return run ? { ...result, failures: [await stored(first, run, workers, storage), ...others] } : result;
+    return run
+      ? { ...result, failures: [await storeFailure(first, run, workers, storage), ...others] }
+      : result;
   } catch (error) {
     if (!(error instanceof HarnessError)) throw error;
     onWarning?.(`seed ${first.seed} was not shrunk: ${error.message}`);
@@ -126,11 +128,11 @@ async function replayFolder(folder: string, storage: Storage, signal?: AbortSign
   if (run === undefined || failure === undefined) return result;
   return {
     ...result,
-    failures: [await stored({ ...failure, repro: replayLine(folder) }, run, workers, storage)],
+    failures: [await storeFailure({ ...failure, repro: replayLine(folder) }, run, workers, storage)],
   };
 }
 
-async function stored(
+async function storeFailure(
   failure: SimFailure,
   run: RecordedRun,
   workers: Workers,

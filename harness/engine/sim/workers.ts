@@ -47,12 +47,12 @@ export class Workers {
       tasks: batchesOf(options, range, size),
       signal,
       onResult: (trials) => trials.forEach(onTrial),
-      resultOfDeath({ seeds: [seed = 0] }, stderr) {
+      resultOnCrash({ seeds: [seed = 0] }, stderr) {
         const report = watchdogReportIn(stderr);
-        const nothing = { unknown: null, vacuous: false, operations: 0, probes: {} };
+        const emptyTrial = { unknown: null, vacuous: false, operations: 0, probes: {} };
         return (
           report && [
-            { ...report, ...nothing, seed, profile: profileOf(campaign, seed).name, hash: report.kind },
+            { ...report, ...emptyTrial, seed, profile: profileOf(campaign, seed).name, hash: report.kind },
           ]
         );
       },
@@ -68,7 +68,7 @@ export class Workers {
       tasks: [{ ...work, options: this.options }].values(),
       signal: this.signal,
       onResult: (run) => void (recorded = run),
-      resultOfDeath(_, stderr) {
+      resultOnCrash(_, stderr) {
         const report = watchdogReportIn(stderr);
         if (report !== undefined) throw new HarnessError(report.explanation);
         return undefined;

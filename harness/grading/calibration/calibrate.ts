@@ -79,9 +79,9 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   }).finally(() => journal.close());
 
   const items = rubric.items.map(({ id }) => {
-    const own = graded.filter(({ grade }) => grade.id === id);
-    const correct = own.flatMap(({ bug, grade }) => (bug === null ? [grade] : []));
-    const buggy = own.flatMap(({ bug, grade }) => (bug === null ? [] : [[bug.name, grade] as const]));
+    const itemGrades = graded.filter(({ grade }) => grade.id === id);
+    const correct = itemGrades.flatMap(({ bug, grade }) => (bug === null ? [grade] : []));
+    const buggy = itemGrades.flatMap(({ bug, grade }) => (bug === null ? [] : [[bug.name, grade] as const]));
     return itemStats(id, correct, new Map(buggy));
   });
   const missed = bugs.filter(({ name }) => !items.some(({ catches }) => catches.includes(name)));

@@ -20,20 +20,20 @@ export type Flaw = 'blames a right program' | 'catches nothing';
 
 export function itemStats(
   id: string,
-  ofReference: readonly ItemGrade[],
-  ofBugs: ReadonlyMap<string, ItemGrade>,
+  referenceGrades: readonly ItemGrade[],
+  bugGrades: ReadonlyMap<string, ItemGrade>,
 ): ItemStats {
-  const withheld = ofReference.filter(({ status }) => status === 'withheld').length;
-  const falseFailures = ofReference.filter(({ points, max }) => points < max).length - withheld;
-  const decided = [...ofBugs].filter(([, { status }]) => status !== 'withheld');
-  const catches = decided
+  const withheld = referenceGrades.filter(({ status }) => status === 'withheld').length;
+  const falseFailures = referenceGrades.filter(({ points, max }) => points < max).length - withheld;
+  const conclusive = [...bugGrades].filter(([, { status }]) => status !== 'withheld');
+  const catches = conclusive
     .filter(([, { points, max, status }]) => points < max && status !== 'vacuous')
     .map(([bug]) => bug);
   return {
-    ...{ id, runs: ofReference.length, falseFailures, withheld, tried: decided.length, catches },
+    ...{ id, runs: referenceGrades.length, falseFailures, withheld, tried: conclusive.length, catches },
     flaws: [
       ...(falseFailures > 0 ? (['blames a right program'] as const) : []),
-      ...(catches.length === 0 && ofBugs.size > 0 ? (['catches nothing'] as const) : []),
+      ...(catches.length === 0 && bugGrades.size > 0 ? (['catches nothing'] as const) : []),
     ],
   };
 }

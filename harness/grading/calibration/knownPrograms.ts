@@ -1,7 +1,7 @@
 /** The programs used for calibration: correct ones, and each planted bug under the options that expose it. */
 import type { BugSpec, NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
-import { plantable } from '../../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../../nodes/kernel/roster.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
@@ -9,7 +9,7 @@ import { directedTests } from '../../directed/index.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { sizedFor } from '../../targets/modelOptions.ts';
 import { adaptRubric } from '../rubrics/adapt.ts';
-import { testsWithin } from '../rubrics/requirements.ts';
+import { supportedTests } from '../rubrics/requirements.ts';
 import { defaultRubric } from '../rubrics/select.ts';
 import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
 import { planItem } from '../trials/planItem.ts';
@@ -43,8 +43,8 @@ export function knownPrograms({
   reference,
   teacher,
 }: Selection): readonly KnownProgram[] {
-  const bugs = plantable(model);
-  const numbered = Array.from({ length: runs }, (_, at) => at);
+  const bugs = plantableBugs(model);
+  const runIndexes = Array.from({ length: runs }, (_, at) => at);
   const nodes = (bug: BugSpec | null, options: OptionValues, name: string): KnownProgram => {
     const size = bug?.nodes ?? sizeFor(model);
     const program = {
@@ -55,27 +55,27 @@ export function knownPrograms({
     return { bug, name, items: itemsFor(model, rubric, options, size), optionsFor: () => program };
   };
   const withBug = (bug: BugSpec): KnownProgram =>
-    nodes(bug, { ...failoverOf(model), ...bug.options }, bug.name);
+    nodes(bug, { ...failoverOptions(model), ...bug.options }, bug.name);
   if (reference !== undefined) {
-    const own = teacher === undefined ? defaultRubric(reference, 'links').rubric : rubric;
-    const program = { folder: reference, rubric: own, teacher };
+    const effectiveRubric = teacher === undefined ? defaultRubric(reference, 'links').rubric : rubric;
+    const program = { folder: reference, rubric: effectiveRubric, teacher };
     const plans = program.rubric.items.map((item) => planItem(program, item, 'links'));
     const items = plans.filter(({ withheld }) => withheld === undefined).map(({ item }) => item);
     const optionsFor = (item: RubricItem): TrialOptions => planItem(program, item, 'links').program;
-    const correct = numbered.map((at) => ({ bug: null, name: `run ${at + 1}`, items, optionsFor }));
+    const correct = runIndexes.map((at) => ({ bug: null, name: `run ${at + 1}`, items, optionsFor }));
     return [...correct, ...bugs.map(withBug)];
   }
   // A false failure could occur under any of these option sets.
   const variants: readonly OptionValues[] = [{}, ...bugs.map(({ options = {} }) => options)];
-  const different = [...new Map(variants.map((options) => [JSON.stringify(options), options])).values()];
+  const distinct = [...new Map(variants.map((options) => [JSON.stringify(options), options])).values()];
   return [
-    ...numbered.map((at) => nodes(null, different[at % different.length] ?? {}, `run ${at + 1}`)),
+    ...runIndexes.map((at) => nodes(null, distinct[at % distinct.length] ?? {}, `run ${at + 1}`)),
     ...bugs.map(withBug),
   ];
 }
 
 /** Many bugs stay hidden unless a follower can replace the leader. */
-function failoverOf({ options }: NodeModel): OptionValues {
+function failoverOptions({ options }: NodeModel): OptionValues {
   return options.some(({ name }) => name === 'failover') ? { failover: 'highest-log' } : {};
 }
 
@@ -100,6 +100,6 @@ function itemsFor(
   const program = { model, options, nodes, profile, offered };
   if (rubric === rubrics[model.name]) return adaptRubric(rubric, program).rubric.items;
   return rubric.items
-    .map((item) => testsWithin(item, program))
+    .map((item) => supportedTests(item, program))
     .flatMap(({ item, isEmpty }) => (isEmpty ? [] : [item]));
 }

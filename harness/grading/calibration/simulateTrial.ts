@@ -3,11 +3,11 @@ import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
 import type { Trial } from '../../contract/grading.ts';
-import { asClientsSee, directedRun, directedTestNamed } from '../../directed/index.ts';
+import { withoutInvariants, directedRun, directedTestNamed } from '../../directed/index.ts';
 import { outcomeOf } from '../trials/outcome.ts';
 import type { PlannedTrial } from '../trials/plan.ts';
-import { judge } from '../../run/judgeRun.ts';
-import { calm } from '../../runtime/sim/personality.ts';
+import { checkRun } from '../../run/checkRun.ts';
+import { quietPersonality } from '../../runtime/sim/personality.ts';
 import { simulate } from '../../runtime/sim/simulation.ts';
 import { planDirected } from '../../engine/directedPlan.ts';
 import { secondsSince } from '../trials/runTrial.ts';
@@ -28,12 +28,12 @@ export async function simulateTrial(trial: PlannedTrial, program: TrialOptions):
   const { options, bug, seed } = config;
   await model.prepare?.(options);
   const { history, failure } = simulate({
-    model: asClientsSee(model),
-    ...{ options, bug, limitMs, personality: calm, prng: createPrng(`directed/${seed}`) },
+    model: withoutInvariants(model),
+    ...{ options, bug, limitMs, personality: quietPersonality, prng: createPrng(`directed/${seed}`) },
     nodes: Array.from({ length: config.nodes }, (_, at) => nodeId(at + 1)),
     run: directedRun(test, { config, workload, model, profile }),
   });
-  const results = judge({
+  const results = checkRun({
     ...{ history, config, workload, model, claim: model.claim(options), isBrief: true, faults: {} },
     budget: nodeBudget(searchStepsMax),
   });

@@ -15,7 +15,7 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
   const hidden = items.filter(({ visibility }) => visibility !== 'visible');
   const lines = shown
     .filter(({ points, max }) => points < max)
-    .map((item) => `${textIn(item.title, language)}: ${lossOf(item, language)}`);
+    .map((item) => `${textIn(item.title, language)}: ${itemFeedback(item, language)}`);
   return [
     ...(problem === undefined ? [] : [words.said(problem.explanation)]),
     ...(problem === undefined ? lines : []),
@@ -26,7 +26,7 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
 }
 
 /** The points, the reason and the suggested fix. */
-export function lossOf(item: ItemGrade, language: string): string {
+export function itemFeedback(item: ItemGrade, language: string): string {
   const words = gradeWords(language);
   const why = item.why === undefined ? words.statuses[item.status] : words.said(textIn(item.why, language));
   const trial = decidingTrial(item.trials, item.status === 'withheld');

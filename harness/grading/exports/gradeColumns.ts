@@ -1,6 +1,6 @@
 /** Finds the columns of a roster that receive the grades. */
 import { UsageError } from '../../contract/exit.ts';
-import { isScale, type Roster } from './roster.ts';
+import { isPointsPossibleRow, type Roster } from './roster.ts';
 
 /** Column indexes; -1 if the roster has no such column. */
 export interface GradeColumns {
@@ -24,7 +24,7 @@ const assignmentId = /\s*\(\d+\)$/;
 export function gradeColumns({ columns, below }: Roster, chosen: string | undefined): GradeColumns {
   const names = columns.map((column) => column.trim());
   const find = (pattern: RegExp): number => names.findIndex((name) => pattern.test(name));
-  const scale = below.find(isScale);
+  const scale = below.find(isPointsPossibleRow);
   if (scale !== undefined) {
     const grade = chooseColumn(
       names,
@@ -45,9 +45,9 @@ function chooseColumn(
   chosen: string | undefined,
 ): number {
   const wanted = chosen?.trim().toLowerCase();
-  const fits = (name: string): boolean =>
+  const matches = (name: string): boolean =>
     [name, name.replace(assignmentId, '')].some((form) => form.toLowerCase() === wanted);
-  const [only, other] = chosen === undefined ? candidates : candidates.filter(fits);
+  const [only, other] = chosen === undefined ? candidates : candidates.filter(matches);
   if (only !== undefined && other === undefined) return names.indexOf(only);
   if (candidates.length === 0)
     throw new UsageError(

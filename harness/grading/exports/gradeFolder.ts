@@ -6,7 +6,7 @@ import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Gradebook } from '../../contract/grading.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { makeFolder } from '../../run/makeFolder.ts';
-import { writeWhole } from '../../run/runFolder.ts';
+import { writeAtomically } from '../../run/runFolder.ts';
 import type { JobOptions } from '../jobs.ts';
 import { gradeColumns } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
@@ -41,9 +41,9 @@ export function writeGrades(
       kind: 'provisional',
       names: book.submissions.filter(({ needsPerson }) => needsPerson).map(({ name }) => name),
     });
-  writeWhole(join(out, gradebookName), `${JSON.stringify(gradebook, null, 2)}\n`);
+  writeAtomically(join(out, gradebookName), `${JSON.stringify(gradebook, null, 2)}\n`);
   writePages(out, gradebook, language);
-  writeWhole(join(out, 'grades.csv'), gradesCsv(gradebook.submissions, language, roster));
+  writeAtomically(join(out, 'grades.csv'), gradesCsv(gradebook.submissions, language, roster));
   return gradebook;
 }
 

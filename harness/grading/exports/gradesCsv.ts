@@ -15,16 +15,18 @@ const byteOrderMark = '\ufeff';
 export function gradesCsv(
   submissions: readonly SubmissionGrade[],
   language: string,
-  listed?: MatchedRoster,
+  matchedRoster?: MatchedRoster,
 ): string {
   const lines =
-    listed === undefined ? plainLines(submissions, language) : rosterLines(submissions, language, listed);
+    matchedRoster === undefined
+      ? plainLines(submissions, language)
+      : rosterLines(submissions, language, matchedRoster);
   const text = lines.map((line) => `${line}\r\n`).join('');
   return /\P{ASCII}/u.test(text) ? byteOrderMark + text : text;
 }
 
 function plainLines(submissions: readonly SubmissionGrade[], language: string): readonly string[] {
-  const ids = itemsIn(submissions);
+  const ids = itemIds(submissions);
   return [
     csvLine(['submission', 'score', 'max', ...ids, 'feedback']),
     ...submissions.map((grade) =>
@@ -46,11 +48,11 @@ function rosterLines(
 ): readonly string[] {
   const { above, columns, below, rows, separator } = roster;
   const { grade, feedback, platform, maximum } = gradeColumns(roster, column);
-  const ids = itemsIn(submissions);
+  const ids = itemIds(submissions);
   const byName = new Map(submissions.map((one) => [one.name, one]));
-  const sign = decimalSign(roster);
-  const number = (value: number | string): string => String(value).replace('.', sign);
-  const added = <Cell>(score: Cell, details: readonly Cell[], comment: Cell): readonly Cell[] =>
+  const decimal = decimalSeparator(roster);
+  const number = (value: number | string): string => String(value).replace('.', decimal);
+  const extraCells = <Cell>(score: Cell, details: readonly Cell[], comment: Cell): readonly Cell[] =>
     platform === undefined
       ? [...(grade < 0 ? [score] : []), ...details, ...(feedback < 0 ? [comment] : [])]
       : [];
@@ -60,18 +62,21 @@ function rosterLines(
     const found = byName.get(submission ?? '');
     // An importer applies every changed cell, so ungraded rows keep the values that the teacher entered.
     if (found === undefined) {
-      const comment = submission === undefined ? gradeWords(language).notHandedIn : '';
-      return [...cells, ...added('', ['', ...ids.map(() => '')], comment)];
+      const comment = submission === undefined ? gradeWords(language).noSubmission : '';
+      return [...cells, ...extraCells('', ['', ...ids.map(() => '')], comment)];
     }
     const score = number(scaled(found, maximum(row)));
     const comment = feedbackOf(found, language);
     if (grade >= 0 && !found.needsPerson) cells[grade] = score;
     if (feedback >= 0) cells[feedback] = plainText(platform === 'moodle' ? asHtml(comment) : comment);
-    return [...cells, ...added(score, [found.max, ...pointsIn(found, ids)].map(number), plainText(comment))];
+    return [
+      ...cells,
+      ...extraCells(score, [found.max, ...pointsIn(found, ids)].map(number), plainText(comment)),
+    ];
   };
   return [
     ...above.map((row) => row.map(originalCell)),
-    [...columns, ...added('score', ['max', ...ids], 'feedback')],
+    [...columns, ...extraCells('score', ['max', ...ids], 'feedback')],
     ...below.map((row) => row.map(originalCell)),
     ...rows.map(cellsOf),
   ].map((cells) => csvLine(cells, separator));
@@ -91,15 +96,15 @@ function originalCell(cell: string): string {
  * Uses the decimal separator of the numbers in the roster. If there are none, a semicolon delimiter implies a locale
  * with decimal commas, where a spreadsheet would read 7.5 as 7 May.
  */
-function decimalSign({ below, rows, separator }: Roster): string {
+function decimalSeparator({ below, rows, separator }: Roster): string {
   const number = [...below, ...rows].flat().find((cell) => /^\s*\d+[.,]\d{1,2}\s*$/.test(cell));
   if (number !== undefined) return number.includes(',') ? ',' : '.';
   return separator === ';' ? ',' : '.';
 }
 
 /** The score on the roster's scale. */
-function scaled({ score, max }: SubmissionGrade, most: string | undefined): string {
-  const scale = Number(most?.trim().replace(',', '.') || Number.NaN);
+function scaled({ score, max }: SubmissionGrade, maximum: string | undefined): string {
+  const scale = Number(maximum?.trim().replace(',', '.') || Number.NaN);
   return scale > 0 && max > 0 ? ((score * scale) / max).toFixed(2) : String(score);
 }
 
@@ -107,7 +112,7 @@ function feedbackCell(grade: SubmissionGrade, language: string): string {
   return plainText(feedbackOf(grade, language));
 }
 
-function itemsIn(submissions: readonly SubmissionGrade[]): readonly string[] {
+function itemIds(submissions: readonly SubmissionGrade[]): readonly string[] {
   return [...new Set(submissions.flatMap(({ items }) => items.map(({ id }) => id)))];
 }
 

@@ -7,7 +7,7 @@ import {
   type Visibility,
 } from '../../contract/grading.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
-import { feedbackOf, lossOf } from './feedback.ts';
+import { feedbackOf, itemFeedback } from './feedback.ts';
 
 const visibilities: Readonly<Record<Visibility, string>> = {
   visible: 'visible',
@@ -49,7 +49,9 @@ function testOf(item: ItemGrade, language: string): object {
       status: points === max ? 'passed' : 'failed',
     }),
     output:
-      points === max ? '' : [lossOf(item, language), ...(repeat === undefined ? [] : [repeat])].join('\n'),
+      points === max
+        ? ''
+        : [itemFeedback(item, language), ...(repeat === undefined ? [] : [repeat])].join('\n'),
     output_format: 'text',
     visibility: visibilities[visibility],
     tags: [status],

@@ -11,18 +11,18 @@ import type { Gradebook, SubmissionGrade } from '../../contract/grading.ts';
 import { orElse } from '../../contract/orElse.ts';
 import type { Results } from '../../contract/results.ts';
 import { readHistory } from '../../engine/check/library.ts';
-import { readConfig, runPaths, writeWhole } from '../../run/runFolder.ts';
+import { readConfig, runPaths, writeAtomically } from '../../run/runFolder.ts';
 
 export function writePages(out: string, book: Gradebook, language: string): void {
   for (const grade of book.submissions) {
     const folder = join(out, 'submissions', grade.name);
     mkdirSync(folder, { recursive: true });
-    writeWhole(
+    writeAtomically(
       join(folder, 'report.html'),
       renderSubmission({ grade, book, language, evidence: evidenceOf(out, grade) }),
     );
   }
-  writeWhole(join(out, 'index.html'), renderClass(book, language));
+  writeAtomically(join(out, 'index.html'), renderClass(book, language));
 }
 
 function evidenceOf(out: string, { items }: SubmissionGrade): ReadonlyMap<string, Evidence> {

@@ -21,27 +21,27 @@ export interface Roster {
 
 export interface MatchedRoster {
   readonly roster: Roster;
-  readonly matched: Matched;
+  readonly matched: RosterMatch;
   /** Name of the grade column, if the user chose one. */
   readonly column?: string | undefined;
 }
 
-const titlesMax = 20;
+const titleRowsMax = 20;
 
 /** `file` is used only in error messages. Throws UsageError. */
 export function readRoster(text: string, file: string): Roster {
   const { data, errors, meta } = Papa.parse<string[]>(text.replace(/^sep=.\r?\n/i, ''), {
     skipEmptyLines: 'greedy',
   });
-  const broken = errors.find(({ type }) => type === 'Quotes');
-  if (broken !== undefined)
-    throw new UsageError(`the roster ${file}, line ${(broken.row ?? 0) + 1}: ${broken.message}`);
+  const quoteError = errors.find(({ type }) => type === 'Quotes');
+  if (quoteError !== undefined)
+    throw new UsageError(`the roster ${file}, line ${(quoteError.row ?? 0) + 1}: ${quoteError.message}`);
   const widths = data.map((row) => row.filter((cell) => cell.trim() !== '').length);
-  const width = Math.max(0, ...widths.slice(0, titlesMax));
+  const width = Math.max(0, ...widths.slice(0, titleRowsMax));
   const header = widths.findIndex((filled) => filled >= Math.max(width > 1 ? 2 : 1, width / 2));
   const columns = data[header];
   const rest = data.slice(header + 1);
-  const rows = rest.filter((row) => !describesColumns(row));
+  const rows = rest.filter((row) => !isMetadataRow(row));
   if (columns === undefined || rows.length === 0)
     throw new UsageError(
       `the roster ${file} has no students: expected a header row, then one row per student`,
@@ -49,23 +49,23 @@ export function readRoster(text: string, file: string): Roster {
   return {
     above: data.slice(0, header),
     columns,
-    below: rest.filter(describesColumns),
+    below: rest.filter(isMetadataRow),
     rows,
     separator: meta.delimiter || ',',
   };
 }
 
 /** Whether Canvas's importer (lib/gradebook_importer.rb) treats the row as column metadata rather than a student. */
-function describesColumns(row: readonly string[]): boolean {
-  return isScale(row) || row.every((cell) => /^\s*(Muted|Manual Posting.*)?\s*$/i.test(cell));
+function isMetadataRow(row: readonly string[]): boolean {
+  return isPointsPossibleRow(row) || row.every((cell) => /^\s*(Muted|Manual Posting.*)?\s*$/i.test(cell));
 }
 
 /** Whether this is the Canvas row that lists each assignment's maximum points. */
-export function isScale([first = '']: readonly string[]): boolean {
+export function isPointsPossibleRow([first = '']: readonly string[]): boolean {
   return first.includes('Points Possible');
 }
 
-export interface Matched {
+export interface RosterMatch {
   /** The submission of each roster row. */
   readonly submissionOf: ReadonlyMap<readonly string[], string>;
   /** Submissions that match no student, or several. */
@@ -75,23 +75,24 @@ export interface Matched {
 }
 
 /** Matches submissions to students by folder or archive name. O(names × rows). */
-export function matchRoster({ columns, rows }: Roster, submissions: readonly string[]): Matched {
+export function matchRoster({ columns, rows }: Roster, submissions: readonly string[]): RosterMatch {
   const known = rows.map((row) => ({ row, names: new Set(namesIn(row)) }));
   const named = (name: string): readonly Row[] =>
-    known.filter(({ names }) => names.has(plain(name))).map(({ row }) => row);
+    known.filter(({ names }) => names.has(normalizeName(name))).map(({ row }) => row);
   const group = columns.findIndex((column) => /^(group|team|grupo|equipo)$/i.test(column.trim()));
   const submissionOf = new Map<Row, string>();
   const unmatched: string[] = [];
   for (const submission of submissions) {
     const platform = platformName(submission) ?? prefixName(submission);
     const members = rows.filter(
-      (row) => group >= 0 && plain(row[group] ?? '') === plain(platform?.person ?? submission),
+      (row) =>
+        group >= 0 && normalizeName(row[group] ?? '') === normalizeName(platform?.person ?? submission),
     );
     const candidates = [
       ...(platform === undefined ? [] : [byPlatformId(platform, columns, rows, named)]),
       ...namesOf(submission).map(named),
     ];
-    const found = members.length > 0 ? members : (candidates.find((fitting) => fitting.length === 1) ?? []);
+    const found = members.length > 0 ? members : (candidates.find((matches) => matches.length === 1) ?? []);
     if (found.length === 0 || found.some((row) => submissionOf.has(row))) unmatched.push(submission);
     else for (const row of found) submissionOf.set(row, submission);
   }
@@ -116,7 +117,7 @@ function byPlatformId(
 }
 
 /** Ignores case, accents, punctuation and word order: "García, Ana" equals "ana_garcia". */
-function plain(text: string): string {
+function normalizeName(text: string): string {
   const words = text
     .normalize('NFD')
     .replace(/\p{M}/gu, '')
@@ -133,7 +134,7 @@ function namesIn(row: readonly string[]): readonly string[] {
   const cells = row.filter((cell) => /[\p{L}\d]{2}/u.test(cell));
   const pairs = cells.slice(1).map((cell, at) => `${cells[at]} ${cell}`);
   const addresses = cells.flatMap((cell) => /^([^@\s]+)@/.exec(cell.trim())?.[1] ?? []);
-  return [...cells, ...pairs, ...addresses].map(plain);
+  return [...cells, ...pairs, ...addresses].map(normalizeName);
 }
 
 /** Candidate student names for a submission: its full name first, then its parts, as in `garcia_12345_lab`. */
@@ -143,7 +144,9 @@ function namesOf(submission: string): readonly string[] {
   const hasName = parts.length > 2 || numbers.length > 0;
   // In Canvas file names, the second number is a file id, which may equal another student's id.
   const ids = platformName(submission) === undefined ? numbers : numbers.slice(0, 1);
-  return [submission, ...(hasName ? parts.slice(0, 1) : []), ...ids].filter((name) => plain(name) !== '');
+  return [submission, ...(hasName ? parts.slice(0, 1) : []), ...ids].filter(
+    (name) => normalizeName(name) !== '',
+  );
 }
 
 export function labelOf(columns: readonly string[], row: readonly string[]): string {

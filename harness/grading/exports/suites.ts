@@ -7,7 +7,7 @@ import {
   type SubmissionGrade,
 } from '../../contract/grading.ts';
 import type { Case, CaseOutcome, Suite } from '../../../reports/ci/cases.ts';
-import { lossOf } from './feedback.ts';
+import { itemFeedback } from './feedback.ts';
 
 const outcomes: Readonly<Record<ItemStatus, CaseOutcome>> = {
   passed: 'passed',
@@ -31,7 +31,7 @@ function caseOf(item: ItemGrade, language: string): Case {
     name: `${item.id}: ${textIn(item.title, language)}`,
     outcome: outcomes[item.status],
     seconds: item.trials.reduce((sum, { seconds }) => sum + seconds, 0),
-    ...(item.status !== 'passed' && { message: lossOf(item, language) }),
+    ...(item.status !== 'passed' && { message: itemFeedback(item, language) }),
     ...(repeat !== undefined && { detail: repeat }),
   };
 }

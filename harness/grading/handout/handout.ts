@@ -60,14 +60,14 @@ export function handoutFiles(spec: HandoutSpec): Files {
 
 /** Drops hidden seeds and items. */
 function publicPart({ seeds, items, ...rubric }: Rubric): Rubric {
-  const open = items.filter(({ visibility = 'visible' }) => visibility === 'visible');
-  const isOpen = (id: string): boolean => open.some((item) => item.id === id);
+  const visible = items.filter(({ visibility = 'visible' }) => visibility === 'visible');
+  const isVisible = (id: string): boolean => visible.some((item) => item.id === id);
   return {
     ...rubric,
     ...(seeds?.public && { seeds: { public: seeds.public } }),
-    items: open.map((item) => ({
+    items: visible.map((item) => ({
       ...item,
-      ...(item.requires && { requires: item.requires.filter(isOpen) }),
+      ...(item.requires && { requires: item.requires.filter(isVisible) }),
     })),
   };
 }

@@ -9,7 +9,7 @@ import type { Adapter } from '../../contract/adapter.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import type { Omission, Rubric } from '../../contract/grading.ts';
 import type { Manifest } from '../../contract/submission.ts';
-import { mismatches, testsFor, type Suited } from '../../directed/suited.ts';
+import { mismatches, testsFor, type ProgramTraits } from '../../directed/applicable.ts';
 import { sizedFor } from '../../targets/modelOptions.ts';
 import { adapterProfile } from '../../targets/submission/adapter.ts';
 import { modelOf, offeredBy, profileOf } from '../../targets/submission/asModel.ts';
@@ -24,7 +24,7 @@ export interface AdaptedRubric {
 /**
  * Keeps the tests that apply to the program's claims. An item with no trials left is dropped, along with its points.
  */
-export function adaptRubric(rubric: Rubric, program: Suited): AdaptedRubric {
+export function adaptRubric(rubric: Rubric, program: ProgramTraits): AdaptedRubric {
   const filtered = rubric.items.map((item) => filterTests(item, (test) => mismatches(test, program)[0]));
   return {
     rubric: { ...rubric, items: filtered.filter(({ isEmpty }) => !isEmpty).map(({ item }) => item) },
@@ -39,7 +39,7 @@ export function declaredProgram(
   manifest: Manifest,
   network: NetworkKind,
   adapter?: Adapter<unknown>,
-): Suited {
+): ProgramTraits {
   const base = baseModelOf(manifest);
   const model = modelOf(manifest, base, network);
   const { nodesDefault: nodes } = model;

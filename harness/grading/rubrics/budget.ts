@@ -12,19 +12,19 @@ export interface Trimmed {
 /** The limit is the same for the whole class, so that scores stay comparable, and is at least 1. */
 export function runsWithin(rubrics: readonly Rubric[], jobs: number, budgetSeconds: number): Trimmed {
   const all = rubrics.flatMap(({ items }) => items);
-  const most = Math.max(1, ...all.map(runsOf));
-  for (let runsMax = most; ; runsMax--) {
-    const seconds = secondsOfAll(
+  const largest = Math.max(1, ...all.map(runsOf));
+  for (let runsMax = largest; ; runsMax--) {
+    const seconds = estimatedWallSeconds(
       rubrics.map((rubric) => withRuns(rubric, runsMax)),
       jobs,
     );
     if (runsMax === 1 || seconds <= budgetSeconds)
-      return { runsMax: runsMax === most ? null : runsMax, seconds };
+      return { runsMax: runsMax === largest ? null : runsMax, seconds };
   }
 }
 
 /** Wall time with `jobs` submissions in parallel. */
-export function secondsOfAll(rubrics: readonly Rubric[], jobs: number): number {
+export function estimatedWallSeconds(rubrics: readonly Rubric[], jobs: number): number {
   const sum = rubrics.reduce((total, rubric) => total + estimatedSeconds(rubric), 0);
   return sum / Math.max(1, Math.min(jobs, rubrics.length));
 }

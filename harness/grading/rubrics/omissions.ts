@@ -1,7 +1,7 @@
 /** Removes an item's directed tests that do not apply to a program, and records why. */
 import type { Omission, RubricItem, Text } from '../../contract/grading.ts';
 import { directedTestNamed, type DirectedTest } from '../../directed/index.ts';
-import type { Mismatch } from '../../directed/suited.ts';
+import type { Mismatch } from '../../directed/applicable.ts';
 
 export interface FilteredItem {
   readonly item: RubricItem;

@@ -7,7 +7,7 @@ import { plural } from '../../../reports/data/format.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
-import { formProblems, manifestProblems } from '../../targets/submission/manifest.ts';
+import { manifestSchemaProblems, manifestProblems } from '../../targets/submission/manifest.ts';
 import { programsOf } from '../trials/plan.ts';
 
 /** The names that a rubric may use. */
@@ -29,26 +29,26 @@ export function readRubric(text: string, name: string, known: KnownNames): Rubri
   const syntax = document.errors.map(
     ({ pos: [at], message }) => `line ${lines.linePos(at).line}: ${message}`,
   );
-  if (syntax.length > 0) throw unreadable(name, syntax);
+  if (syntax.length > 0) throw invalidRubric(name, syntax);
   const value: unknown = document.toJS();
-  const form = schemaProblems('rubric', value);
-  const problems = form.length > 0 ? form : contentProblems(value as Rubric, known);
+  const schemaErrors = schemaProblems('rubric', value);
+  const problems = schemaErrors.length > 0 ? schemaErrors : contentProblems(value as Rubric, known);
   if (problems.length > 0)
-    throw unreadable(
+    throw invalidRubric(
       name,
-      problems.map((problem) => `${placeOf(problem, document, lines)}${problem}`),
+      problems.map((problem) => `${linePrefix(problem, document, lines)}${problem}`),
     );
   return value as Rubric;
 }
 
-function unreadable(name: string, problems: readonly string[]): UsageError {
+function invalidRubric(name: string, problems: readonly string[]): UsageError {
   return new UsageError(
     [`${name} is not a valid rubric:`, ...problems.map((problem) => `  ${problem}`)].join('\n'),
   );
 }
 
 /** The `line N: ` prefix for the problem's path, or for its nearest existing ancestor. */
-function placeOf(problem: Problem, document: Document, lines: LineCounter): string {
+function linePrefix(problem: Problem, document: Document, lines: LineCounter): string {
   const [path = ''] = problem.split(' ', 1);
   const steps = path.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step));
   for (let length = steps.length; length > 0; length--) {
@@ -64,9 +64,9 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
   const ids = items.map(({ id }) => id);
   const seedCount = new Set([...(seeds.public ?? []), ...(seeds.hidden ?? [])]).size;
   return [
-    ...unknown('model', 'a known model', [rubric.model], known.models),
+    ...unknownNames('model', 'a known model', [rubric.model], known.models),
     ...Object.entries(programs).flatMap(([name, { model }]) =>
-      unknown(`programs.${name}.model`, 'a known model', [model], known.models),
+      unknownNames(`programs.${name}.model`, 'a known model', [model], known.models),
     ),
     ...[...programsOf(rubric)].flatMap(([program, rules]) =>
       ruleProblems(rules).map((problem) =>
@@ -74,16 +74,21 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
       ),
     ),
     ...items.flatMap((item, at) => {
-      const place = `items.${at}`;
+      const path = `items.${at}`;
       return [
-        ...(ids.indexOf(item.id) < at ? [`${place}.id is a duplicate: '${item.id}'`] : []),
-        ...unknown(`${place}.tests`, 'a directed test', item.tests, known.tests),
-        ...unknown(`${place}.random.workload`, 'a known workload', [item.random?.workload], known.workloads),
-        ...unknown(`${place}.random.faults`, 'a known fault', item.random?.faults, known.faults),
-        ...unknown(`${place}.guarantee`, 'a known guarantee', [item.guarantee], known.guarantees),
-        ...unknown(`${place}.program`, 'listed under programs', [item.program], Object.keys(programs)),
-        ...unknown(`${place}.requires`, 'an earlier item', item.requires, ids.slice(0, at)),
-        ...trialProblems(place, item, seedCount),
+        ...(ids.indexOf(item.id) < at ? [`${path}.id is a duplicate: '${item.id}'`] : []),
+        ...unknownNames(`${path}.tests`, 'a directed test', item.tests, known.tests),
+        ...unknownNames(
+          `${path}.random.workload`,
+          'a known workload',
+          [item.random?.workload],
+          known.workloads,
+        ),
+        ...unknownNames(`${path}.random.faults`, 'a known fault', item.random?.faults, known.faults),
+        ...unknownNames(`${path}.guarantee`, 'a known guarantee', [item.guarantee], known.guarantees),
+        ...unknownNames(`${path}.program`, 'listed under programs', [item.program], Object.keys(programs)),
+        ...unknownNames(`${path}.requires`, 'an earlier item', item.requires, ids.slice(0, at)),
+        ...trialProblems(path, item, seedCount),
       ];
     }),
   ];
@@ -92,15 +97,15 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
 /** Rules without `run` only override a submission.json, so they cannot be fully validated on their own. */
 function ruleProblems(rules: ProgramRules): readonly Problem[] {
   const manifest = { name: 'x', model: 'x', run: ['x'], ...rules };
-  const form = formProblems(manifest as unknown as Json);
-  if (form.length > 0 || rules.run === undefined) return form;
+  const schemaErrors = manifestSchemaProblems(manifest as unknown as Json);
+  if (schemaErrors.length > 0 || rules.run === undefined) return schemaErrors;
   if (rules.model === undefined)
     return ['a rubric that sets "run" must also set "model", because submission.json is then ignored'];
   return models.some(({ name }) => name === rules.model) ? manifestProblems(manifest, models) : [];
 }
 
-function unknown(
-  place: string,
+function unknownNames(
+  path: string,
   kind: string,
   names: readonly (string | undefined)[] = [],
   known: readonly string[],
@@ -111,21 +116,21 @@ function unknown(
       const nearest = closest(name, known);
       const expected = known.length === 0 ? 'none is defined' : `expected one of ${known.join(', ')}`;
       const hint = nearest === null ? expected : `did you mean '${nearest}'?`;
-      return `${place} refers to '${name}', which is not ${kind}; ${hint}`;
+      return `${path} refers to '${name}', which is not ${kind}; ${hint}`;
     });
 }
 
-function trialProblems(place: string, { tests = [], random, policy }: RubricItem, seeds: number): Problem[] {
+function trialProblems(path: string, { tests = [], random, policy }: RubricItem, seeds: number): Problem[] {
   const runs = random === undefined ? 0 : (random.runs ?? 1);
   const trials = tests.length + runs;
   const needed = typeof policy === 'object' ? policy.atLeast : 0;
   return [
-    ...(trials === 0 ? [`${place} has no trials: add tests, random or both`] : []),
+    ...(trials === 0 ? [`${path} has no trials: add tests, random or both`] : []),
     ...(seeds > 0 && runs > seeds
-      ? [`${place}.random.runs is ${runs}, but the rubric has only ${plural(seeds, 'seed')}`]
+      ? [`${path}.random.runs is ${runs}, but the rubric has only ${plural(seeds, 'seed')}`]
       : []),
     ...(needed > trials
-      ? [`${place}.policy.atLeast is ${needed}, but the item has only ${plural(trials, 'trial')}`]
+      ? [`${path}.policy.atLeast is ${needed}, but the item has only ${plural(trials, 'trial')}`]
       : []),
   ];
 }

@@ -8,9 +8,9 @@ import type { ProgramRules, RubricItem } from '../../contract/grading.ts';
 import { orElse } from '../../contract/orElse.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { Manifest } from '../../contract/submission.ts';
-import { nodesUsual, repeats } from '../../directed/directedTest.ts';
+import { nodesMinDefault, sendsDuplicates } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
-import { mismatches, type Mismatch, type Suited } from '../../directed/suited.ts';
+import { mismatches, type Mismatch, type ProgramTraits } from '../../directed/applicable.ts';
 import { faultsDefault, survivedBy } from '../../faults/index.ts';
 import { implies } from '../../verdict/levels.ts';
 import { declaredProgram } from './adapt.ts';
@@ -18,15 +18,16 @@ import { filterTests, type FilteredItem } from './omissions.ts';
 
 /** The manifest fields that the item requires. `rules.options` includes the item's options. */
 export function requiredFields(declared: Manifest, rules: ProgramRules, item: RubricItem): Partial<Manifest> {
-  const { options = {}, nodes, ...stated } = rules;
-  const retries = item.tests?.some((name) => repeats(directedTestNamed(name) ?? { steps: [] })) === true;
+  const { options = {}, nodes, ...overrides } = rules;
+  const retries =
+    item.tests?.some((name) => sendsDuplicates(directedTestNamed(name) ?? { steps: [] })) === true;
   const isTooSmall =
-    nodes === undefined && item.random !== undefined && (declared.nodes ?? nodesUsual) < nodesUsual;
+    nodes === undefined && item.random !== undefined && (declared.nodes ?? nodesMinDefault) < nodesMinDefault;
   const fields = {
     ...(declared.durable === false && { durable: true }),
     ...(retries && { deduplicates: true }),
-    ...(isTooSmall && { nodes: nodesUsual }),
-    ...stated,
+    ...(isTooSmall && { nodes: nodesMinDefault }),
+    ...overrides,
   };
   const manifest = { ...declared, ...fields, ...(nodes !== undefined && { nodes }) };
   return { ...fields, ...(declared.options && { options: allowedOptions(manifest, options, item) }) };
@@ -44,29 +45,29 @@ function allowedOptions(
   const { options: declared = {} } = manifest;
   if (random === undefined) return declared;
   // Returns undefined if the options conflict.
-  const claimWith = (options: OptionValues): Promised | undefined =>
+  const claimWith = (options: OptionValues): Claims | undefined =>
     orElse(
-      () => promisedBy(declaredProgram({ ...manifest, options: { ...options, ...fixed } }, 'netns')),
+      () => claimsOf(declaredProgram({ ...manifest, options: { ...options, ...fixed } }, 'netns')),
       undefined,
     );
   const standard = claimWith({});
   const required = standard && { ...standard, ...(guarantee !== undefined && { guarantees: [] }) };
-  const isEnough = (options: OptionValues): boolean => covers(claimWith(options), required);
-  if (required === undefined || isEnough(declared)) return declared;
+  const isSufficient = (options: OptionValues): boolean => covers(claimWith(options), required);
+  if (required === undefined || isSufficient(declared)) return declared;
   let allowed: OptionValues = {};
   for (const [name, value] of Object.entries(declared))
-    if (isEnough({ ...allowed, [name]: value })) allowed = { ...allowed, [name]: value };
+    if (isSufficient({ ...allowed, [name]: value })) allowed = { ...allowed, [name]: value };
   return allowed;
 }
 
-type Promised = ReturnType<typeof promisedBy>;
+type Claims = ReturnType<typeof claimsOf>;
 
-function promisedBy({ model, options }: Suited) {
+function claimsOf({ model, options }: ProgramTraits) {
   const faults = survivedBy(model, options).filter((fault) => faultsDefault.includes(fault));
   return { guarantees: model.claim(options).guarantees, faults };
 }
 
-function covers(offered: Promised | undefined, required: Promised | undefined): boolean {
+function covers(offered: Claims | undefined, required: Claims | undefined): boolean {
   if (offered === undefined || required === undefined) return false;
   return (
     required.guarantees.every((level) => offered.guarantees.some((claimed) => implies(claimed, level))) &&
@@ -75,21 +76,21 @@ function covers(offered: Promised | undefined, required: Promised | undefined): 
 }
 
 /** The item's trials for a program whose manifest has the required fields. */
-export function requiredTrials(item: RubricItem, program: Suited): FilteredItem {
-  return testsWithin(withPartitions(item, program), program);
+export function requiredTrials(item: RubricItem, program: ProgramTraits): FilteredItem {
+  return supportedTests(withPartitions(item, program), program);
 }
 
 /** Drops the tests that target another model or data type, or that use an operation removed from the API. */
-export function testsWithin(item: RubricItem, program: Suited): FilteredItem {
+export function supportedTests(item: RubricItem, program: ProgramTraits): FilteredItem {
   const offered = Object.keys(program.profile.operations) as ActionKind[];
-  return filterTests(item, (test) => mismatches(test, { ...program, offered }).find(isExcuse));
+  return filterTests(item, (test) => mismatches(test, { ...program, offered }).find(isExemption));
 }
 
 /**
  * Whether the mismatch exempts the program from the test. A test sets the options it needs and checks its own
  * guarantee, but it cannot change the program's model, data type or operations.
  */
-function isExcuse(mismatch: Mismatch): boolean {
+function isExemption(mismatch: Mismatch): boolean {
   return mismatch.kind === 'option'
     ? mismatch.name === 'type'
     : ['model', 'operation'].includes(mismatch.kind);
@@ -99,8 +100,8 @@ function isExcuse(mismatch: Mismatch): boolean {
  * The default faults omit partitions if the program's links cannot be cut. Request them explicitly, so that the item
  * is withheld instead.
  */
-function withPartitions(item: RubricItem, program: Suited): RubricItem {
-  const { faults } = promisedBy(program);
+function withPartitions(item: RubricItem, program: ProgramTraits): RubricItem {
+  const { faults } = claimsOf(program);
   const { random } = item;
   if (
     random === undefined ||

@@ -10,7 +10,7 @@ import type { Adapter } from '../../contract/adapter.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric } from '../../contract/grading.ts';
 import type { Manifest } from '../../contract/submission.ts';
-import { holds } from '../../runtime/sandbox/toolFolders.ts';
+import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { loadAdapter } from '../../targets/submission/adapter.ts';
 import { isFile } from '../../targets/submission/manifestFile.ts';
 import { programsOf } from '../trials/plan.ts';
@@ -29,7 +29,7 @@ export function supportFiles(rubric: Rubric, folder: string): Files {
   const files = new Map<string, string>();
   const add = (path: string): void => {
     if (files.has(path)) return;
-    if (isAbsolute(path) || !holds(resolve(folder), resolve(folder, path)))
+    if (isAbsolute(path) || !contains(resolve(folder), resolve(folder, path)))
       throw new UsageError(
         `the rubric needs ${path}. Put that file in ${resolve(folder)} and use a relative path`,
       );

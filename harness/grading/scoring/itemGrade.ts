@@ -24,14 +24,14 @@ const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
 export function gradeOfItem(item: RubricItem, trials: readonly Trial[], planned: number): ItemGrade {
   const { points: max, policy = 'all' } = item;
   const held = count(trials, 'held');
-  const open = count(trials, 'undecided') + count(trials, 'disturbed');
+  const inconclusive = count(trials, 'undecided') + count(trials, 'disturbed');
   const share = shareFor(policy, held, planned);
-  const isOpen = share !== shareFor(policy, held + open, planned);
-  const points = isOpen ? 0 : roundedDown(max * share);
-  const reason = share === 1 ? undefined : decidingTrial(trials, isOpen);
+  const isWithheld = share !== shareFor(policy, held + inconclusive, planned);
+  const points = isWithheld ? 0 : roundedDown(max * share);
+  const reason = share === 1 ? undefined : decidingTrial(trials, isWithheld);
   return {
-    ...headOf(item),
-    status: statusOf(share, isOpen, reason),
+    ...commonFields(item),
+    status: statusOf(share, isWithheld, reason),
     points,
     ...(reason?.why !== undefined && { why: reason.why }),
     trials,
@@ -52,7 +52,7 @@ export function failedPrerequisite(
 /** An item that is skipped because a prerequisite failed. */
 export function blockedItem(item: RubricItem, { title }: ItemGrade): ItemGrade {
   return {
-    ...headOf(item),
+    ...commonFields(item),
     status: 'blocked',
     points: 0,
     why: {
@@ -65,12 +65,12 @@ export function blockedItem(item: RubricItem, { title }: ItemGrade): ItemGrade {
 
 /** An item of a submission that cannot be run. */
 export function brokenItem(item: RubricItem, why: string): ItemGrade {
-  return { ...headOf(item), status: 'broken', points: 0, why, trials: [] };
+  return { ...commonFields(item), status: 'broken', points: 0, why, trials: [] };
 }
 
 /** An item that cannot be run, for a reason that the teacher must look into. */
 export function withheldItem(item: RubricItem, why: Text): ItemGrade {
-  return { ...headOf(item), status: 'withheld', points: 0, why, trials: [] };
+  return { ...commonFields(item), status: 'withheld', points: 0, why, trials: [] };
 }
 
 /** Whether the remaining trials can no longer change the score. */
@@ -79,14 +79,14 @@ export function isDecided(
   trials: readonly Trial[],
   planned: number,
 ): boolean {
-  const lost = trials.filter(({ outcome }) => statusFor[outcome] !== undefined).length;
+  const failed = trials.filter(({ outcome }) => statusFor[outcome] !== undefined).length;
   if (trials.some(({ outcome }) => outcome === 'broken')) return true;
-  if (policy === 'all') return lost > 0;
+  if (policy === 'all') return failed > 0;
   if (policy === 'proportional') return false;
-  return count(trials, 'held') >= policy.atLeast || planned - lost < policy.atLeast;
+  return count(trials, 'held') >= policy.atLeast || planned - failed < policy.atLeast;
 }
 
-function headOf({ id, title, points: max, visibility = 'visible', hints }: RubricItem) {
+function commonFields({ id, title, points: max, visibility = 'visible', hints }: RubricItem) {
   return { id, title, max, visibility, ...(hints && { hints }) };
 }
 
@@ -102,8 +102,8 @@ function roundedDown(points: number): number {
   return Math.floor(points * 100 + 1e-6) / 100;
 }
 
-function statusOf(share: number, isOpen: boolean, reason: Trial | undefined): ItemStatus {
-  if (isOpen) return 'withheld';
+function statusOf(share: number, isWithheld: boolean, reason: Trial | undefined): ItemStatus {
+  if (isWithheld) return 'withheld';
   if (share === 1) return 'passed';
   return (share === 0 && reason !== undefined && statusFor[reason.outcome]) || 'failed';
 }

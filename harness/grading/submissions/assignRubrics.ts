@@ -22,10 +22,12 @@ const fallback: Rubric = {
 
 /** An unreadable submission gets the most common rubric of its model or, failing that, of the class. */
 export function assignRubrics(all: readonly PreparedSubmission[]): readonly GradableSubmission[] {
-  const read = all.flatMap(({ rubric }) => rubric ?? []);
-  const ofModel = (model: string): Rubric | undefined =>
-    mostCommon(read.filter((rubric) => rubric.model === model)) ?? rubrics[model];
-  const chosen = all.map(({ rubric, model }) => rubric ?? (model === undefined ? undefined : ofModel(model)));
+  const known = all.flatMap(({ rubric }) => rubric ?? []);
+  const forModel = (model: string): Rubric | undefined =>
+    mostCommon(known.filter((rubric) => rubric.model === model)) ?? rubrics[model];
+  const chosen = all.map(
+    ({ rubric, model }) => rubric ?? (model === undefined ? undefined : forModel(model)),
+  );
   const common = mostCommon(chosen.flatMap((rubric) => rubric ?? [])) ?? fallback;
   return all.map((one, at) => ({ ...one, rubric: chosen[at] ?? common }));
 }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { cpSync, existsSync, lstatSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import { archiveEnding, ignoredName, namesIn, withoutWrappers } from './folders.ts';
+import { archiveExtension, ignoredName, namesIn, withoutWrappers } from './folders.ts';
 import { platformName } from './platformNames.ts';
 import { BadArchive, pathsInZip, unpack } from './unpack.ts';
 
@@ -19,7 +19,7 @@ export async function openClassArchives(
   const opened: string[] = [];
   for (const path of paths) {
     const isArchive =
-      archiveEnding.test(path) && statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+      archiveExtension.test(path) && statSync(path, { throwIfNoEntry: false })?.isFile() === true;
     const isDownload = isArchive && (await isPlatformDownload(path));
     const folder = resolve(
       out,
@@ -39,7 +39,7 @@ async function isPlatformDownload(path: string): Promise<boolean> {
   return names.length > 0 && names.every((name) => platformName(name) !== undefined);
 }
 
-async function unpackAfresh(path: string, folder: string): Promise<void> {
+async function unpackClean(path: string, folder: string): Promise<void> {
   rmSync(folder, { recursive: true, force: true });
   await unpack(path, folder);
 }
@@ -50,7 +50,7 @@ async function openIfClass(
   isClass: (folder: string) => boolean,
 ): Promise<string | undefined> {
   try {
-    await unpackAfresh(path, folder);
+    await unpackClean(path, folder);
     if (isClass(withoutWrappers(folder))) return withoutWrappers(folder);
   } catch (error) {
     if (!(error instanceof BadArchive)) throw error;
@@ -60,7 +60,7 @@ async function openIfClass(
 }
 
 async function openDownload(path: string, folder: string): Promise<readonly string[]> {
-  await unpackAfresh(path, folder).catch((error: unknown) => {
+  await unpackClean(path, folder).catch((error: unknown) => {
     throw new UsageError(`${path}: ${messageOf(error)}. Unpack it yourself and pass its folder`);
   });
   const byStudent = new Map<string, string[]>();
@@ -76,7 +76,7 @@ function submissionOf(files: readonly string[], folder: string): string {
   const uploads = files.find(
     (file) => lstatSync(file).isDirectory() && /_assignsubmission_file_?$/.test(file),
   );
-  const [archive, another] = files.filter((file) => archiveEnding.test(file));
+  const [archive, another] = files.filter((file) => archiveExtension.test(file));
   const whole = uploads ?? (another === undefined ? archive : undefined);
   if (whole !== undefined) return whole;
   mkdirSync(folder, { recursive: true });

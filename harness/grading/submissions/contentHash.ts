@@ -12,8 +12,8 @@ import {
 import { homedir } from 'node:os';
 import { dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
-import { isOfSystem } from '../../runtime/sandbox/bubblewrap.ts';
-import { holds, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
+import { isSystemPath } from '../../runtime/sandbox/bubblewrap.ts';
+import { contains, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
 
 /** Names that are not needed to run a program, or that running it leaves behind. */
 const ignored = new Set(['.git', '__pycache__', 'runs', '.DS_Store']);
@@ -66,7 +66,7 @@ function linkContent(link: string, root: string): Buffer | string {
   } catch {
     return readlinkSync(link);
   }
-  if (!holds(root, target) && !isInSibling(target, root) && !isPublic(target))
+  if (!contains(root, target) && !isInSibling(target, root) && !isPublic(target))
     throw new UsageError(`${link} links to ${target}, outside the submission. Submit the file itself`);
   return lstatSync(target).isFile() ? readFileSync(target) : target;
 }
@@ -77,8 +77,8 @@ function linkContent(link: string, root: string): Buffer | string {
  */
 function isInSibling(target: string, root: string): boolean {
   const parent = dirname(root);
-  const [neighbour = ''] = relative(parent, target).split(sep, 1);
-  return neighbour !== '..' && existsSync(join(parent, neighbour, 'submission.json'));
+  const [sibling = ''] = relative(parent, target).split(sep, 1);
+  return sibling !== '..' && existsSync(join(parent, sibling, 'submission.json'));
 }
 
 /** A virtual environment links to the system Python, which the sandbox exposes to every program anyway. */
@@ -86,6 +86,6 @@ function isPublic(target: string): boolean {
   const home = homedir();
   const hidden = [home, process.cwd()];
   const tools = toolFolders({ env: process.env, home, hidden });
-  const isHidden = hidden.some((folder) => holds(folder, target));
-  return (isOfSystem(target) && !isHidden) || tools.some((folder) => holds(folder, target));
+  const isHidden = hidden.some((folder) => contains(folder, target));
+  return (isSystemPath(target) && !isHidden) || tools.some((folder) => contains(folder, target));
 }

@@ -5,7 +5,7 @@
 import { statSync, type Stats } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
-import { archiveEnding, archivesIn, foldersIn, namesIn } from './folders.ts';
+import { archiveExtension, archivesIn, foldersIn, namesIn } from './folders.ts';
 import { platformName } from './platformNames.ts';
 
 export interface SubmissionSource {
@@ -43,16 +43,16 @@ export function discoverSubmissions(
   const skipped: string[] = [];
   const found = paths.flatMap((given) => {
     const path = resolve(given);
-    const state = statSync(path, { throwIfNoEntry: false });
-    if (state === undefined) throw new UsageError(`no such file or folder: ${path}`);
-    const own = submissionAt(path, state);
-    if (own === null) {
+    const stats = statSync(path, { throwIfNoEntry: false });
+    if (stats === undefined) throw new UsageError(`no such file or folder: ${path}`);
+    const source = submissionAt(path, stats);
+    if (source === null) {
       skipped.push(path);
       return [];
     }
-    const isOne = own.isArchive || single || platformName(own.name) !== undefined;
-    const inside = isOne ? [] : submissionsInside(own.path, layout, paths.length === 1);
-    return inside.length > 0 ? inside : [unwrapArchive(own, layout)];
+    const isSingle = source.isArchive || single || platformName(source.name) !== undefined;
+    const inside = isSingle ? [] : submissionsInside(source.path, layout, paths.length === 1);
+    return inside.length > 0 ? inside : [unwrapArchive(source, layout)];
   });
   return { submissions: withUniqueNames(distinct(found)), skipped };
 }
@@ -61,21 +61,23 @@ export function discoverSubmissions(
 export function isClass(folder: string, programs: readonly string[], files: readonly string[]): boolean {
   const layout = layoutOf(programs, files);
   const inside = submissionsInside(folder, layout, true);
-  return inside.filter(({ path, isArchive }) => isArchive || holdsProgram(path, layout)).length > 1;
+  return inside.filter(({ path, isArchive }) => isArchive || containsProgram(path, layout)).length > 1;
 }
 
-function submissionAt(path: string, state: Stats): SubmissionSource | null {
+function submissionAt(path: string, stats: Stats): SubmissionSource | null {
   const name = basename(path);
-  if (state.isDirectory()) return isOutputFolder(path) ? null : { name, path, isArchive: false };
+  if (stats.isDirectory()) return isOutputFolder(path) ? null : { name, path, isArchive: false };
   if (name.toLowerCase() === manifest) return submissionAt(dirname(path), statSync(dirname(path)));
-  return archiveEnding.test(name) ? { name: name.replace(archiveEnding, ''), path, isArchive: true } : null;
+  return archiveExtension.test(name)
+    ? { name: name.replace(archiveExtension, ''), path, isArchive: true }
+    : null;
 }
 
 /** Whether `grade` or `jepsen` wrote this folder. */
 function isOutputFolder(folder: string): boolean {
   const names = namesIn(folder);
-  const holdsRuns = names.includes('latest') && names.some((name) => /^\d{4}-\d\d-\d\dT/.test(name));
-  return (holdsRuns || names.includes('gradebook.json')) && !holdsProgram(folder, layoutOf([], []));
+  const containsRuns = names.includes('latest') && names.some((name) => /^\d{4}-\d\d-\d\dT/.test(name));
+  return (containsRuns || names.includes('gradebook.json')) && !containsProgram(folder, layoutOf([], []));
 }
 
 /**
@@ -87,8 +89,8 @@ function submissionsInside(folder: string, layout: Layout, isOnlyPath: boolean):
   const folders = foldersIn(folder);
   if (folders.some((name) => layout.programs.includes(name.toLowerCase()))) return [];
   const archives = archivesIn(folder);
-  const holding = folders.filter((name) => isSubmission(join(folder, name), layout, isOnlyPath));
-  if (holding.length + archives.length < (isOnlyPath ? 1 : 2)) return [];
+  const submissionFolders = folders.filter((name) => isSubmission(join(folder, name), layout, isOnlyPath));
+  if (submissionFolders.length + archives.length < (isOnlyPath ? 1 : 2)) return [];
   return [...folders, ...archives].flatMap((name) => {
     const path = join(folder, name);
     const found = submissionAt(path, statSync(path));
@@ -98,7 +100,7 @@ function submissionsInside(folder: string, layout: Layout, isOnlyPath: boolean):
 
 /** Learning platforms put each archive in a folder named after the student. Keep that name. */
 function unwrapArchive(found: SubmissionSource, layout: Layout): SubmissionSource {
-  if (found.isArchive || holdsProgram(found.path, layout)) return found;
+  if (found.isArchive || containsProgram(found.path, layout)) return found;
   const [only, other] = archivesIn(found.path);
   return only === undefined || other !== undefined
     ? found
@@ -108,10 +110,12 @@ function unwrapArchive(found: SubmissionSource, layout: Layout): SubmissionSourc
 /** In a submission with several programs, the manifests are one level down. */
 function isSubmission(folder: string, layout: Layout, isOnlyPath: boolean): boolean {
   if (isOnlyPath && archivesIn(folder).length === 1) return true;
-  return layout.programs.length > 0 || isOnlyPath ? holdsProgram(folder, layout) : isProgram(folder, layout);
+  return layout.programs.length > 0 || isOnlyPath
+    ? containsProgram(folder, layout)
+    : isProgram(folder, layout);
 }
 
-function holdsProgram(folder: string, layout: Layout): boolean {
+function containsProgram(folder: string, layout: Layout): boolean {
   return isProgram(folder, layout) || namesIn(folder).some((name) => isProgram(join(folder, name), layout));
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { orElse } from '../../contract/orElse.ts';
 
 /** Includes formats that cannot be unpacked, so that the student gets an error instead of being left out. */
-export const archiveEnding = /\.(zip|tgz|tar(\.(gz|bz2|xz|zst))?|rar|7z)$/i;
+export const archiveExtension = /\.(zip|tgz|tar(\.(gz|bz2|xz|zst))?|rar|7z)$/i;
 
 /** macOS adds `__MACOSX` to its archives. */
 export const ignoredName = /^(\..*|__MACOSX|__pycache__|node_modules)$/;
@@ -21,7 +21,7 @@ export function foldersIn(folder: string): readonly string[] {
 }
 
 export function archivesIn(folder: string): readonly string[] {
-  return namesIn(folder).filter((name) => archiveEnding.test(name));
+  return namesIn(folder).filter((name) => archiveExtension.test(name));
 }
 
 /**

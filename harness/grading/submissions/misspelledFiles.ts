@@ -7,7 +7,7 @@ import { lstatSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProgramRules } from '../../contract/grading.ts';
 import { orElse } from '../../contract/orElse.ts';
-import { readHandwritten } from '../../targets/submission/handwrittenJson.ts';
+import { parseHandwritten } from '../../targets/submission/handwrittenJson.ts';
 import { manifestName, readManifest } from '../../targets/submission/manifestFile.ts';
 import { namesIn } from './folders.ts';
 import { pathsIn } from './program.ts';
@@ -25,7 +25,7 @@ export function linkMisspelledFiles(folder: string, paths: readonly string[]): v
     const found = lstatSync(path);
     if (found.isDirectory()) linkMisspelledFiles(path, paths);
     if (found.isFile() && folded(name) === manifestName)
-      wanted.push(...orElse(() => pathsIn(readHandwritten(readManifest(path)).value as ProgramRules), []));
+      wanted.push(...orElse(() => pathsIn(parseHandwritten(readManifest(path)).value as ProgramRules), []));
   }
   for (const path of wanted) link(folder, path.split('/'));
 }

@@ -28,8 +28,8 @@ export function programOf(root: string, rubric: Rubric, item: RubricItem, manife
   if (named !== undefined) return read(named);
   const wanted = rubric.programs?.[program]?.model ?? program;
   const found = [folder, ...folders]
-    .filter((place) => existsSync(join(place, 'submission.json')))
-    .find((place) => readSubmission(place, models).manifest.model === wanted);
+    .filter((candidate) => existsSync(join(candidate, 'submission.json')))
+    .find((candidate) => readSubmission(candidate, models).manifest.model === wanted);
   if (found !== undefined) return read(found);
   throw new UsageError(
     `the ${program} program is missing: expected a folder named ${program}, or a submission.json with "model": "${wanted}"`,

@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises';
 import { extract } from 'tar';
 import { getFileNameLowLevel, openPromise, validateFileName, type Entry, type ZipFile } from 'yauzl';
 import { messageOf } from '../../contract/exit.ts';
-import { holds } from '../../runtime/sandbox/toolFolders.ts';
+import { contains } from '../../runtime/sandbox/toolFolders.ts';
 
 const filesMax = 100_000;
 const bytesMax = 2 * 1024 ** 3;
@@ -150,7 +150,7 @@ async function unpackEntry(zip: ZipFile, entry: Entry, into: string): Promise<vo
 function makeLinks(into: string, links: readonly Link[]): void {
   const inside = links
     .map(({ path, target }) => ({ path: resolve(into, path), target }))
-    .filter(({ path, target }) => target !== '' && holds(into, path));
+    .filter(({ path, target }) => target !== '' && contains(into, path));
   for (const { path } of inside) mkdirSync(dirname(path), { recursive: true });
   for (const { path, target } of inside) if (!existsSync(path)) symlinkSync(target, path);
 }

@@ -37,19 +37,19 @@ export class Journal {
     this.file = file;
     this.rerunFailed = rerunFailed;
     this.known = new Map(entriesOf(file).map(({ key, trial }) => [key, trial]));
-    this.descriptor = this.writing(() => openSync(file, 'a'));
+    this.descriptor = this.guardWrite(() => openSync(file, 'a'));
   }
 
   /** The stored trial, or undefined if it must be run. */
-  lookUp(key: string): Trial | undefined {
+  lookup(key: string): Trial | undefined {
     const trial = this.known.get(key);
-    if (trial === undefined || isInconclusive(trial) || mayBeEnvironment(trial)) return undefined;
+    if (trial === undefined || isInconclusive(trial) || mayBeEnvironmental(trial)) return undefined;
     const isFinal = trial.outcome === 'held' || (trial.outcome === 'violated' && !trial.isLate);
     return this.rerunFailed && !isFinal ? undefined : trial;
   }
 
   append(entry: Entry): void {
-    this.writing(() => {
+    this.guardWrite(() => {
       writeSync(this.descriptor, `${JSON.stringify(entry)}\n`);
       fsyncSync(this.descriptor);
     });
@@ -59,7 +59,7 @@ export class Journal {
     closeSync(this.descriptor);
   }
 
-  private writing<T>(write: () => T): T {
+  private guardWrite<T>(write: () => T): T {
     try {
       return write();
     } catch (error) {
@@ -73,7 +73,7 @@ function isInconclusive({ outcome }: Trial): boolean {
 }
 
 /** Build and startup failures may be caused by a package that the grading machine lacked and has since installed. */
-function mayBeEnvironment({ problem }: Trial): boolean {
+function mayBeEnvironmental({ problem }: Trial): boolean {
   return problem?.kind === 'build' || problem?.kind === 'start';
 }
 

@@ -17,7 +17,7 @@ const successesMin = 20;
 /** Anomalies that an overloaded machine can cause. All others prove a violation regardless of timing. */
 const timingAnomalies: readonly string[] = ['diverged', 'unanswered'];
 
-const tooBusy: Text = {
+const overloaded: Text = {
   en: 'the grading machine was overloaded, so the result is unreliable',
   es: 'la máquina de evaluación estaba sobrecargada y el resultado no es fiable',
 };
@@ -41,20 +41,21 @@ export function outcomeOf(trial: PlannedTrial, results: Results, observed: Obser
   const { valid, reasons, problem } = results;
   const [reason] = reasons;
   const why = reason === undefined ? {} : { why: reason };
-  const disturbed = { outcome: 'disturbed', why: tooBusy } as const;
-  const isLate = problem?.kind === 'start' || problem?.kind === 'no-answer' || isOnlyLate(results);
+  const disturbed = { outcome: 'disturbed', why: overloaded } as const;
+  const isLate =
+    problem?.kind === 'start' || problem?.kind === 'no-answer' || hasOnlyTimingAnomalies(results);
   if (observed.isDisturbed && isLate) return disturbed;
   const [sandboxFailure] = sandboxError.exec(problem?.explanation ?? '') ?? [];
   if (sandboxFailure !== undefined) return { outcome: 'disturbed', why: sandboxFailed(sandboxFailure) };
   if (problem !== undefined) return { outcome: 'broken', ...why };
   if (valid === false) return { outcome: 'violated', ...why, ...(isLate && { isLate }) };
-  const empty = vacuityOf(trial, results, observed);
-  if (empty !== null) return observed.isDisturbed ? disturbed : { outcome: 'vacuous', why: empty };
+  const vacuity = vacuityOf(trial, results, observed);
+  if (vacuity !== null) return observed.isDisturbed ? disturbed : { outcome: 'vacuous', why: vacuity };
   return valid === true ? { outcome: 'held' } : { outcome: 'undecided', ...why };
 }
 
 /** Whether every anomaly is a missed deadline. */
-function isOnlyLate({ valid, checkers }: Results): boolean {
+function hasOnlyTimingAnomalies({ valid, checkers }: Results): boolean {
   const kinds = Object.values(checkers)
     .filter((verdict) => verdict.valid === false)
     .flatMap(({ anomalies }) => anomalies.map(({ kind }) => kind));

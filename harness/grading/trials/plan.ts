@@ -40,8 +40,8 @@ export function rulesFor(rubric: Rubric, { program }: Pick<RubricItem, 'program'
   const common: ProgramRules = Object.fromEntries(
     Object.entries(rubric).filter(([name]) => !scoringFields.includes(name)),
   );
-  const own = program === undefined ? {} : (rubric.programs?.[program] ?? {});
-  return { ...common, ...own, options: { ...common.options, ...own.options } };
+  const programRules = program === undefined ? {} : (rubric.programs?.[program] ?? {});
+  return { ...common, ...programRules, options: { ...common.options, ...programRules.options } };
 }
 
 /** The rules for each program that an item tests. The key is undefined if the submission is a single program. */
@@ -61,7 +61,7 @@ export function trialsOf(rubric: Rubric, item: RubricItem): readonly PlannedTria
   const [seed = 1] = seedsOf(rubric);
   const directed = (item.tests ?? []).map((test) => ({
     name: test,
-    options: { test, seed, ...common, set: optionPairs(unlessSetBy(test, chosen)) },
+    options: { test, seed, ...common, set: optionPairs(withoutTestOptions(test, chosen)) },
     hasFaults: false,
     seconds: directedSeconds,
   }));
@@ -69,9 +69,9 @@ export function trialsOf(rubric: Rubric, item: RubricItem): readonly PlannedTria
 }
 
 /** Drops the options that the directed test sets itself, since it cannot run with other values. */
-function unlessSetBy(test: string, options: OptionValues): OptionValues {
-  const own = directedTestNamed(test)?.options ?? {};
-  return Object.fromEntries(Object.entries(options).filter(([name]) => !Object.hasOwn(own, name)));
+function withoutTestOptions(test: string, options: OptionValues): OptionValues {
+  const testOptions = directedTestNamed(test)?.options ?? {};
+  return Object.fromEntries(Object.entries(options).filter(([name]) => !Object.hasOwn(testOptions, name)));
 }
 
 function randomTrials(rubric: Rubric, { random }: RubricItem, common: TrialOptions): PlannedTrial[] {

@@ -43,13 +43,13 @@ export function planItem(
 ): ItemPlan {
   const submission = programOf(folder, rubric, item, teacher?.folder);
   if (teacher === undefined) return basePlan(item, submission, {}, network);
-  const { client, ...stated } = rulesFor(rubric, item);
-  const options = { ...stated.options, ...item.options };
+  const { client, ...itemRules } = rulesFor(rubric, item);
+  const options = { ...itemRules.options, ...item.options };
   const adapterPath = client === undefined ? {} : { client: resolve(teacher.source, client) };
-  const fields = requiredFields(submission.manifest, { ...stated, ...adapterPath, options }, item);
+  const fields = requiredFields(submission.manifest, { ...itemRules, ...adapterPath, options }, item);
   const plan = basePlan(item, submission, fields, network, client);
 
-  const manifest = { ...submission.manifest, ...stated, ...fields };
+  const manifest = { ...submission.manifest, ...itemRules, ...fields };
   const chosen = { ...fields.options, ...options };
   const adapter = teacher.adapters.get(client ?? '');
   const program = orElse(
@@ -74,7 +74,7 @@ function basePlan(
   requireGradable({ ...submission, rules: fields });
   const { folder, manifestFile } = submission;
   const manifest = { ...submission.manifest, ...fields };
-  const rules = differences(fields, submission.manifest);
+  const rules = changedFields(fields, submission.manifest);
   const asFlag = (value: object): TrialOptions =>
     Object.keys(value).length > 0 ? { rules: JSON.stringify(value) } : {};
   const missing = missingProgram(manifest);
@@ -100,10 +100,10 @@ function basePlan(
 }
 
 /** The fields that differ from the declared manifest. Keeps reproduction commands short. */
-function differences(fields: Partial<Manifest>, declared: Manifest): Partial<Manifest> {
-  const own: Readonly<Record<string, unknown>> = { durable: true, ...declared };
+function changedFields(fields: Partial<Manifest>, declared: Manifest): Partial<Manifest> {
+  const current: Readonly<Record<string, unknown>> = { durable: true, ...declared };
   return Object.fromEntries(
-    Object.entries(fields).filter(([name, value]) => !isDeepStrictEqual(value, own[name])),
+    Object.entries(fields).filter(([name, value]) => !isDeepStrictEqual(value, current[name])),
   );
 }
 

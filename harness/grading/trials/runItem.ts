@@ -34,7 +34,7 @@ export async function runItem(
     if (isDecided(item, trials, planned.length)) break;
     const steps = JSON.stringify(directedTestNamed(next.options.test ?? '') ?? null);
     const key = trialKey(release(), [...identity, ...flagsOf(next.options), steps]);
-    const stored = journal.lookUp(key);
+    const stored = journal.lookup(key);
     const trial = stored ?? (await shortcut?.(next)) ?? (await runWithRetry(next, context));
     if (trial === undefined) return undefined;
     if (stored === undefined) journal.append({ key, submission: name, item: item.id, trial });

@@ -16,7 +16,7 @@ import { History } from '../../history/columns/history.ts';
 import { readHistory } from '../../engine/check/library.ts';
 import { runPaths } from '../../run/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
-import { keptBuild } from '../../targets/submission/build.ts';
+import { buildCacheVariable } from '../../targets/submission/build.ts';
 import { outcomeOf, sawWritten } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
@@ -55,10 +55,10 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
   const result = await execute(options, context);
   const machine = watch.end();
   if (result === undefined || context.signal?.aborted === true) return undefined;
-  const head = { name: trial.name, seconds: secondsSince(startedMs) };
+  const common = { name: trial.name, seconds: secondsSince(startedMs) };
   if ('outcome' in result) {
     const command = `npm run jepsen -- ${shellCommand(flagsOf(options))}`;
-    return { ...head, ...result, repeat: studentCommand(command, context) };
+    return { ...common, ...result, repeat: studentCommand(command, context) };
   }
   const { folder, ...results } = result;
   // Empty if nothing was recorded.
@@ -72,7 +72,7 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
   });
   if (outcome === 'held') rmSync(folder, { recursive: true, force: true });
   return {
-    ...head,
+    ...common,
     outcome,
     ...(isLate && { isLate }),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(why) : why }),
@@ -107,7 +107,7 @@ async function execute(
       killAfterMs,
       // The student runs the reproduction command, so it must not depend on how the grader started Ordeal.
       launcher: '',
-      ...(buildCache !== undefined && { env: { [keptBuild]: buildCache } }),
+      ...(buildCache !== undefined && { env: { [buildCacheVariable]: buildCache } }),
       onProgress: (progress) => {
         if (progress.kind === 'checked') checked = progress;
       },
@@ -139,13 +139,13 @@ function explanations(history: readonly Op[], results: Results): Partial<Pick<Tr
 
 /** Adapts a command for the student, who has the submission in a folder of the same name and needs no sandbox. */
 function studentCommand(command: string, { program, studentOptions }: TrialContext): string {
-  const own = { submission: basename(program.submission ?? ''), ...studentOptions };
+  const student = { submission: basename(program.submission ?? ''), ...studentOptions };
   let local = command.replace(
-    own.network === 'netns' ? / --sandbox\b/g : / --(network netns|sandbox)\b/g,
+    student.network === 'netns' ? / --sandbox\b/g : / --(network netns|sandbox)\b/g,
     '',
   );
   for (const flag of ['submission', 'manifest', 'rules'] as const) {
-    const [from, to] = [program[flag], own[flag]];
+    const [from, to] = [program[flag], student[flag]];
     if (from !== undefined && to !== undefined)
       local = local.replace(`--${flag} ${shellQuote(from)}`, () => `--${flag} ${shellQuote(to)}`);
   }

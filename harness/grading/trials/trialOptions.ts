@@ -1,6 +1,6 @@
 /** The test options that grading sets, and their conversion to `jepsen` flags. */
 import type { NetworkKind } from '../../contract/config.ts';
-import { flagWords } from '../../contract/flags.ts';
+import { flagArgs } from '../../contract/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 
 export type TrialOptions = Pick<RunSettings, (typeof flags)[number]>;
@@ -26,7 +26,7 @@ const flags = [
 ] as const;
 
 export function flagsOf(options: TrialOptions): readonly string[] {
-  return flagWords(options, flags);
+  return flagArgs(options, flags);
 }
 
 export function networkOf({ network }: TrialOptions): NetworkKind {

@@ -5,48 +5,48 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 export const nestingMax = 256;
 
 /** A value that cannot be stored in a history. */
-export class UnfitValue extends Error {
-  override name = 'UnfitValue';
+export class InvalidValue extends Error {
+  override name = 'InvalidValue';
 }
 
 /**
  * Serializes like `JSON.stringify`, with no whitespace and with fields sorted by UTF-16 code unit. O(n log n) in the
- * size of the value. Throws UnfitValue.
+ * size of the value. Throws InvalidValue.
  */
 export function canonicalText(value: Json, nesting = 0): string {
   if (value === null || typeof value !== 'object') return textOfPrimitive(value);
-  if (nesting === nestingMax) throw new UnfitValue(`the value is nested deeper than ${nestingMax} levels`);
+  if (nesting === nestingMax) throw new InvalidValue(`the value is nested deeper than ${nestingMax} levels`);
   if (Array.isArray(value)) {
     const items = (value as readonly Json[]).map((item) => canonicalText(item, nesting + 1));
     return `[${items.join()}]`;
   }
-  const members = value as Readonly<Record<string, Json | undefined>>;
+  const fields = value as Readonly<Record<string, Json | undefined>>;
   const texts: string[] = [];
-  for (const name of Object.keys(members).sort(byUnits)) {
-    const member = members[name];
+  for (const name of Object.keys(fields).sort(byCodeUnits)) {
+    const field = fields[name];
     // Omit undefined fields, as JSON.stringify does.
-    if (member !== undefined) texts.push(`${JSON.stringify(name)}:${canonicalText(member, nesting + 1)}`);
+    if (field !== undefined) texts.push(`${JSON.stringify(name)}:${canonicalText(field, nesting + 1)}`);
   }
   return `{${texts.join()}}`;
 }
 
-/** Throws UnfitValue for a number that JSON cannot represent, such as the result of parsing 1e999. */
-export function refuseInfinite(value: number): void {
+/** Throws InvalidValue for a number that JSON cannot represent, such as the result of parsing 1e999. */
+export function rejectNonFinite(value: number): void {
   if (!Number.isFinite(value))
-    throw new UnfitValue('the value contains a number outside the range of a double');
+    throw new InvalidValue('the value contains a number outside the range of a double');
 }
 
 function textOfPrimitive(value: null | boolean | number | string): string {
   if (typeof value === 'number') {
-    refuseInfinite(value);
+    rejectNonFinite(value);
     // The same result as JSON.stringify, but much faster.
     return String(value);
   }
   const text = JSON.stringify(value) as string | undefined;
-  if (text === undefined) throw new UnfitValue(`the value is not JSON: ${typeof value}`);
+  if (text === undefined) throw new InvalidValue(`the value is not JSON: ${typeof value}`);
   return text;
 }
 
-function byUnits(a: string, b: string): number {
+function byCodeUnits(a: string, b: string): number {
   return a < b ? -1 : 1;
 }

@@ -10,33 +10,33 @@ import { noEvent, okOutcome } from './operations.ts';
  * omit the key. A transaction's completion may have any name, since only its value identifies it as a transaction,
  * but it must list the invoked micro-operations, with read results filled in. O(operations + size of the inputs).
  */
-export function refuseOtherCompletions({ operations, events }: History): void {
+export function validateCompletions({ operations, events }: History): void {
   const { length, completion, f, key, input, output, outcome } = operations;
   if (events.twoKeys !== undefined)
     throw new MalformedHistory(
       0,
       `key ${events.twoKeys} is a string in some events and not in others; use the same type in all events`,
     );
-  refuseUnaskedKeys(operations, events);
+  validateCompletionKeys(operations, events);
   const transaction = events.fNames.find('txn');
   const transactions = new Transactions(events.values);
   for (let row = 0; row < length; row++) {
     const at = completion[row] ?? noEvent;
     if (at === noEvent) continue;
-    const asked = f[row] ?? 0;
-    const answered = events.f[at] ?? 0;
-    if (asked !== answered && asked !== transaction) {
-      const [invoked, completed] = [asked, answered].map((id) => events.fNames.get(id));
+    const invokedF = f[row] ?? 0;
+    const completedF = events.f[at] ?? 0;
+    if (invokedF !== completedF && invokedF !== transaction) {
+      const [invoked, completed] = [invokedF, completedF].map((id) => events.fNames.get(id));
       throw malformed(events, at, `invoked '${invoked}' but completed '${completed}'`);
     }
-    if (asked === transaction && outcome[row] === okOutcome) {
+    if (invokedF === transaction && outcome[row] === okOutcome) {
       const differing = transactions.difference(input[row] ?? 0, output[row] ?? 0);
       if (differing !== undefined) throw malformed(events, at, differing);
     }
-    const keyAsked = key[row] ?? noName;
-    const keyAnswered = events.key[at] ?? noName;
-    if (keyAsked === keyAnswered || keyAsked === noName || keyAnswered === noName) continue;
-    const [of, as] = [keyAsked, keyAnswered].map((id) => events.keyNames.get(id));
+    const invokedKey = key[row] ?? noName;
+    const completedKey = events.key[at] ?? noName;
+    if (invokedKey === completedKey || invokedKey === noName || completedKey === noName) continue;
+    const [of, as] = [invokedKey, completedKey].map((id) => events.keyNames.get(id));
     throw malformed(events, at, `invoked an operation on key '${of}' but completed it on key '${as}'`);
   }
 }
@@ -45,25 +45,25 @@ export function refuseOtherCompletions({ operations, events }: History): void {
  * Operations are grouped by the keys of their invocations, so if only completions have keys, they must all be the
  * same.
  */
-function refuseUnaskedKeys(
+function validateCompletionKeys(
   { length, completion, key }: History['operations'],
   events: History['events'],
 ): void {
   if (events.keyNames.size === 0) return;
   let first = noName;
-  let isAsked = false;
+  let needsKey = false;
   let at = noEvent;
   for (let row = 0; row < length; row++) {
     const completed = completion[row] ?? noEvent;
-    if (key[row] !== noName) isAsked = true;
+    if (key[row] !== noName) needsKey = true;
     else if (completed !== noEvent) {
-      const answered = events.key[completed] ?? noName;
-      if (answered === noName) continue;
-      if (first === noName) first = answered;
-      else if (answered !== first) isAsked = true;
+      const completedKey = events.key[completed] ?? noName;
+      if (completedKey === noName) continue;
+      if (first === noName) first = completedKey;
+      else if (completedKey !== first) needsKey = true;
       at = completed;
     }
-    if (isAsked && at !== noEvent)
+    if (needsKey && at !== noEvent)
       throw malformed(
         events,
         at,
@@ -76,13 +76,13 @@ function refuseUnaskedKeys(
 /** Compares transaction inputs and outputs as text. Parsing them would take as long as reading the file. */
 class Transactions {
   private readonly values: Values;
-  private readonly asked: MicroScanner;
-  private readonly answered: MicroScanner;
+  private readonly invoked: MicroScanner;
+  private readonly completed: MicroScanner;
 
   constructor(values: Values) {
     this.values = values;
-    this.asked = new MicroScanner(values.textBytes);
-    this.answered = new MicroScanner(values.textBytes);
+    this.invoked = new MicroScanner(values.textBytes);
+    this.completed = new MicroScanner(values.textBytes);
   }
 
   /**
@@ -90,32 +90,32 @@ class Transactions {
    * input, or with unknown micro-operations, are left to the checkers.
    */
   difference(input: number, output: number): string | undefined {
-    const { values, asked, answered } = this;
+    const { values, invoked, completed } = this;
     if (input === output) return undefined;
     for (const [scanner, id] of [
-      [asked, input],
-      [answered, output],
+      [invoked, input],
+      [completed, output],
     ] as const)
       if (!scanner.open(values.textStart(id), values.textEnd(id))) return undefined;
     for (let number = 1; ; number++) {
-      const [next, nextAnswered] = [asked.next(), answered.next()];
-      if (next < 0 || nextAnswered < 0 || (next === 0 && nextAnswered === 0)) return undefined;
-      if (next === nextAnswered && this.isAnswer()) continue;
-      const [was, is] = [asked, answered].map((scanner, at) =>
-        [next, nextAnswered][at] === 0 ? 'nothing' : scanner.text(),
+      const [next, nextCompleted] = [invoked.next(), completed.next()];
+      if (next < 0 || nextCompleted < 0 || (next === 0 && nextCompleted === 0)) return undefined;
+      if (next === nextCompleted && this.isMatch()) continue;
+      const [was, is] = [invoked, completed].map((scanner, at) =>
+        [next, nextCompleted][at] === 0 ? 'nothing' : scanner.text(),
       );
       return `invoked ${was} but completed ${is} (operation ${number} of the transaction)`;
     }
   }
 
   /** Whether the function and key match, and for a write also the value. */
-  private isAnswer(): boolean {
-    const { asked, answered } = this;
-    if (asked.kind !== answered.kind) return false;
-    if (!this.isSame(asked.keyStart, asked.keyEnd, answered.keyStart, answered.keyEnd)) return false;
+  private isMatch(): boolean {
+    const { invoked, completed } = this;
+    if (invoked.kind !== completed.kind) return false;
+    if (!this.isSame(invoked.keyStart, invoked.keyEnd, completed.keyStart, completed.keyEnd)) return false;
     return (
-      asked.kind === readMicro ||
-      this.isSame(asked.valueStart, asked.valueEnd, answered.valueStart, answered.valueEnd)
+      invoked.kind === readMicro ||
+      this.isSame(invoked.valueStart, invoked.valueEnd, completed.valueStart, completed.valueEnd)
     );
   }
 

@@ -1,12 +1,12 @@
 /** Sparse storage for error messages. Most events have none, and most errors are repeats. */
-import { Growing } from './growing.ts';
+import { GrowableArray } from './growing.ts';
 import { Names } from './interner.ts';
 
 export class Errors {
   readonly texts = new Names();
   /** Ascending event indices. `ids` holds the id of each event's message. */
-  private readonly events = new Growing(Int32Array, 16);
-  private readonly ids = new Growing(Int32Array, 16);
+  private readonly events = new GrowableArray(Int32Array, 16);
+  private readonly ids = new GrowableArray(Int32Array, 16);
 
   /** Attaches the message with this id in `texts` to an event. Events must be added in ascending order. */
   add(event: number, id: number): void {

@@ -26,7 +26,7 @@ export interface Reading {
   readonly ownWrites?: 'seen' | 'unseen';
 }
 
-export const usualReading: Reading = { nilRead: 'value', failedCas: 'drop' };
+export const defaultReading: Reading = { nilRead: 'value', failedCas: 'drop' };
 
 /** The columns of a history, with `length` rows each. Row i is the event with index i. */
 export interface Events {

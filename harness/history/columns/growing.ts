@@ -6,7 +6,7 @@ interface NumberArray {
   subarray(from: number, to: number): NumberArray;
 }
 
-export class Growing<A extends NumberArray> {
+export class GrowableArray<A extends NumberArray> {
   length = 0;
   private array: A;
   private readonly make: new (length: number) => A;

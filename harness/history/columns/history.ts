@@ -10,7 +10,7 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Op, Operation } from '../../contract/event.ts';
 import { Errors } from './errors.ts';
 import { EventColumns } from './eventColumns.ts';
-import { nemesisProcess, opTypes, usualReading, type Events, type Reading } from './events.ts';
+import { nemesisProcess, opTypes, defaultReading, type Events, type Reading } from './events.ts';
 import { Names, noName, Values } from './interner.ts';
 import { noEvent, pair, type Operations } from './operations.ts';
 import { Processes } from './processes.ts';
@@ -22,13 +22,13 @@ export class History {
   private paired: Operations | undefined;
   private healedAt: number | undefined;
 
-  constructor(events: Events, reading: Reading = usualReading) {
+  constructor(events: Events, reading: Reading = defaultReading) {
     this.events = events;
     this.reading = reading;
   }
 
   /** Builds a history from events, which must be numbered from 0. */
-  static of(ops: Iterable<Op>, reading: Reading = usualReading): History {
+  static of(ops: Iterable<Op>, reading: Reading = defaultReading): History {
     const builder = new HistoryBuilder();
     for (const op of ops) builder.append(op);
     return builder.build(reading);
@@ -101,9 +101,9 @@ export class History {
 
   /** The same operations, attributed to other nodes. `node` is indexed by event. */
   answeredBy(nodes: Pick<Events, 'node' | 'nodeNames'>): History {
-    const elsewhere = new History({ ...this.events, ...nodes }, this.reading);
-    elsewhere.paired = this.operations;
-    return elsewhere;
+    const result = new History({ ...this.events, ...nodes }, this.reading);
+    result.paired = this.operations;
+    return result;
   }
 
   /** The same operations with other keys. `key` is indexed by event. */
@@ -143,7 +143,7 @@ export class HistoryBuilder {
   readonly errors = new Errors();
   private readonly columns: EventColumns;
   /** For each key id, the number of events in which the key was not a string. */
-  private readonly otherKeys: number[] = [];
+  private readonly nonStringKeys: number[] = [];
 
   /** An accurate `eventsExpected` avoids copying as the columns grow. */
   constructor(eventsExpected = 256) {
@@ -154,7 +154,7 @@ export class HistoryBuilder {
     return this.columns.length;
   }
 
-  /** Throws UnfitValue, and appends nothing, if the value cannot be stored. */
+  /** Throws InvalidValue, and appends nothing, if the value cannot be stored. */
   append(op: Op): void {
     const value = this.values.idOf(op.value);
     if (op.error !== undefined) this.errors.add(this.length, this.errors.texts.idOf(op.error));
@@ -183,16 +183,16 @@ export class HistoryBuilder {
   }
 
   /** Records that a key was not a string in this many events, because 1 and "1" are different keys. */
-  countOtherKey(name: string, events = 1): void {
+  countNonStringKey(name: string, events = 1): void {
     const id = this.keyNames.idOf(name);
-    this.otherKeys[id] = (this.otherKeys[id] ?? 0) + events;
+    this.nonStringKeys[id] = (this.nonStringKeys[id] ?? 0) + events;
   }
 
   /** Returns the history. The builder must not be used afterwards. */
-  build(reading: Reading = usualReading): History {
+  build(reading: Reading = defaultReading): History {
     const { length, fNames, keyNames, nodeNames, values, processes, errors } = this;
     const columns = this.columns.filled();
-    const twoKeys = this.keyThatIsTwo(columns.key);
+    const twoKeys = this.findAmbiguousKey(columns.key);
     return new History(
       {
         length,
@@ -209,12 +209,12 @@ export class HistoryBuilder {
     );
   }
 
-  private keyThatIsTwo(keys: Int32Array): string | undefined {
-    const { otherKeys } = this;
-    if (otherKeys.length === 0) return undefined;
-    const left = Int32Array.from({ length: this.keyNames.size }, (_, id) => otherKeys[id] ?? 0);
+  private findAmbiguousKey(keys: Int32Array): string | undefined {
+    const { nonStringKeys } = this;
+    if (nonStringKeys.length === 0) return undefined;
+    const left = Int32Array.from({ length: this.keyNames.size }, (_, id) => nonStringKeys[id] ?? 0);
     for (const key of keys) if (key !== noName) left[key] = (left[key] ?? 0) - 1;
-    const id = left.findIndex((count, key) => count !== 0 && otherKeys[key] !== undefined);
+    const id = left.findIndex((count, key) => count !== 0 && nonStringKeys[key] !== undefined);
     return id === -1 ? undefined : this.keyNames.get(id);
   }
 }

@@ -1,7 +1,7 @@
 /** Interns values and names. Equal items get equal ids, so a checker's inner loop compares only integers. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { canonicalText, refuseInfinite, UnfitValue } from './canonical.ts';
-import { Growing } from './growing.ts';
+import { canonicalText, rejectNonFinite, InvalidValue } from './canonical.ts';
+import { GrowableArray } from './growing.ts';
 import { Numbers } from './numbers.ts';
 import { Texts } from './texts.ts';
 
@@ -23,10 +23,10 @@ const recentMax = 1024;
 export class Values {
   private readonly numbers = new Numbers();
   private readonly texts = new Texts();
-  private readonly idOfNumber = new Growing(Int32Array);
-  private readonly idOfText = new Growing(Int32Array);
+  private readonly idOfNumber = new GrowableArray(Int32Array);
+  private readonly idOfText = new GrowableArray(Int32Array);
   /** For each id, the ordinal of the number, or the bitwise complement of the ordinal of the text. */
-  private readonly place = new Growing(Int32Array);
+  private readonly place = new GrowableArray(Int32Array);
   private readonly recentId = new Int32Array(recentMax).fill(-1);
   private readonly recent: Json[] = [];
 
@@ -40,14 +40,14 @@ export class Values {
     return this.place.length;
   }
 
-  /** O(size of the value). Throws UnfitValue if the value is not JSON or is nested too deeply. */
+  /** O(size of the value). Throws InvalidValue if the value is not JSON or is nested too deeply. */
   idOf(value: Json): number {
     if (typeof value === 'number') return this.idOfDouble(value);
     if (value === null) return nullId;
     if (typeof value === 'boolean') return value ? trueId : falseId;
     if (typeof value !== 'string' && typeof value !== 'object')
-      throw new UnfitValue(`the value is not JSON: ${typeof value}`);
-    return this.named(this.texts.ordinalOfString(canonicalText(value)));
+      throw new InvalidValue(`the value is not JSON: ${typeof value}`);
+    return this.idOfTextOrdinal(this.texts.ordinalOfString(canonicalText(value)));
   }
 
   /**
@@ -55,7 +55,7 @@ export class Values {
    * canonical, since it is not parsed until `get`. O(to − from).
    */
   idOfCanonical(bytes: Uint8Array, from: number, to: number): number {
-    return this.named(this.texts.ordinalOf(bytes, from, to));
+    return this.idOfTextOrdinal(this.texts.ordinalOf(bytes, from, to));
   }
 
   /** The value with this id. Arrays and objects are copies, but the cache may return the same copy again. */
@@ -92,7 +92,7 @@ export class Values {
   }
 
   private idOfDouble(value: number): number {
-    refuseInfinite(value);
+    rejectNonFinite(value);
     const ordinal = this.numbers.ordinalOf(value);
     if (ordinal === this.idOfNumber.length) {
       this.idOfNumber.push(this.size);
@@ -101,7 +101,7 @@ export class Values {
     return this.idOfNumber.at(ordinal) ?? nullId;
   }
 
-  private named(ordinal: number): number {
+  private idOfTextOrdinal(ordinal: number): number {
     if (ordinal === this.idOfText.length) {
       this.idOfText.push(this.size);
       this.place.push(~ordinal);
@@ -127,7 +127,7 @@ export class Names {
 
   idOf(name: string): number {
     let id = this.ids.get(name);
-    if (id === undefined) this.ids.set(name, (id = this.texts.ordinalOfString(inQuotes(name))));
+    if (id === undefined) this.ids.set(name, (id = this.texts.ordinalOfString(escapeName(name))));
     return id;
   }
 
@@ -138,7 +138,7 @@ export class Names {
 
   /** The id of a name, or `noName` if it was never interned. */
   find(name: string): number {
-    return this.texts.findString(inQuotes(name));
+    return this.texts.findString(escapeName(name));
   }
 
   get(id: number): string {
@@ -154,6 +154,6 @@ export class Names {
 /** Characters that JSON.stringify may escape. */
 const escaped = /[\u0000-\u001f"\\\ud800-\udfff]/;
 
-function inQuotes(name: string): string {
+function escapeName(name: string): string {
   return escaped.test(name) ? JSON.stringify(name).slice(1, -1) : name;
 }

@@ -3,14 +3,14 @@
  * typed arrays, taking about twenty bytes per number; a Map needs more than twice that and holds at most sixteen
  * million entries.
  */
-import { enlarged, Growing } from './growing.ts';
+import { enlarged, GrowableArray } from './growing.ts';
 
 /** The array grows only while its length is at most this many times the count of numbers. */
 const sparsityMax = 8;
 
 /** Assigns ordinals from 0 in order of first appearance. −0 equals 0. */
 export class Numbers {
-  private readonly numbers = new Growing(Float64Array);
+  private readonly numbers = new GrowableArray(Float64Array);
   /**
    * Ordinal + 1, indexed by the integer itself. 0 if it is unknown or has not been looked up since the array grew.
    */

@@ -122,8 +122,8 @@ function fillIn(operations: Operations, events: Events, session: Int32Array, ses
     if (code === nemesisProcess) continue;
     const own = session[index] as number;
     const pending = open[own] as number;
-    const became = type[index] as number;
-    if (became === invokeType) {
+    const eventType = type[index] as number;
+    if (eventType === invokeType) {
       if (pending !== 0)
         throw malformed(
           events,
@@ -142,9 +142,9 @@ function fillIn(operations: Operations, events: Events, session: Int32Array, ses
     } else {
       if (pending === 0) throw malformed(events, index, 'completes an operation that it never invoked');
       completion[pending - 1] = index;
-      outcome[pending - 1] = became;
-      if (became !== openOutcome) end[pending - 1] = index;
-      if (became === okOutcome) output[pending - 1] = value[index] as number;
+      outcome[pending - 1] = eventType;
+      if (eventType !== openOutcome) end[pending - 1] = index;
+      if (eventType === okOutcome) output[pending - 1] = value[index] as number;
       open[own] = 0;
     }
   }
@@ -183,8 +183,8 @@ function sessionsOf(
 /** Reinterprets outcomes according to `reading`. */
 function reinterpret(operations: Operations, { fNames }: Events, reading: Reading): void {
   const constrains = reading.failedCas === 'constrain';
-  const isSilent = reading.nilRead === 'unknown';
-  if (!constrains && !isSilent) return;
+  const ignoresNilReads = reading.nilRead === 'unknown';
+  if (!constrains && !ignoresNilReads) return;
   const cas = fNames.find('cas');
   const read = fNames.find('read');
   const get = fNames.find('get');
@@ -196,6 +196,7 @@ function reinterpret(operations: Operations, { fNames }: Events, reading: Readin
       output[row] = falseId;
     }
     // A read that carries no information is equivalent to a failed read.
-    if (isSilent && output[row] === nullId && (name === read || name === get)) outcome[row] = failOutcome;
+    if (ignoresNilReads && output[row] === nullId && (name === read || name === get))
+      outcome[row] = failOutcome;
   }
 }

@@ -2,14 +2,14 @@
  * A table of distinct strings, stored as UTF-8 in one array. A parser can look up bytes directly in its input buffer,
  * without allocating a string.
  */
-import { enlarged, Growing } from './growing.ts';
+import { enlarged, GrowableArray } from './growing.ts';
 
 /** Assigns ordinals from 0 in order of first appearance. Strings must not contain a zero byte. */
 export class Texts {
   /** All strings, concatenated and zero-terminated. */
   private bytes = new Uint8Array(1 << 10);
   private used = 0;
-  private readonly starts = new Growing(Uint32Array);
+  private readonly starts = new GrowableArray(Uint32Array);
   /** The hash table, as pairs of hash and ordinal + 1, which is 0 in an empty slot. At most half full. */
   private slots = new Int32Array(256);
   private scratch = new Uint8Array(256);

@@ -47,17 +47,17 @@ export function byTime(history: History, isLoose = false): ByTime {
     const start = operations.start[row] ?? 0;
     const own = operations.process[row] ?? 0;
     const at = startOf(row);
-    let among = lanes.get(own);
-    if (among === undefined) lanes.set(own, (among = []));
-    let lane = among.find(({ endsAt }) => (isLoose ? endsAt < at : endsAt <= at));
+    let ownLanes = lanes.get(own);
+    if (ownLanes === undefined) lanes.set(own, (ownLanes = []));
+    let lane = ownLanes.find(({ endsAt }) => (isLoose ? endsAt < at : endsAt <= at));
     if (lane === undefined) {
-      isSplit ||= among.length > 0;
+      isSplit ||= ownLanes.length > 0;
       lane = {
-        process: among.length === 0 ? own : events.processes.codeOf(free()),
+        process: ownLanes.length === 0 ? own : events.processes.codeOf(free()),
         endsAt: -Infinity,
         rank: 0,
       };
-      if (among.length < lanesMax) among.push(lane);
+      if (ownLanes.length < lanesMax) ownLanes.push(lane);
     }
     process[start] = lane.process;
     rank[start] = lane.endsAt === at ? lane.rank + 1 : 0;

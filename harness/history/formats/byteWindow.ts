@@ -8,7 +8,7 @@ export type ByteSource = (into: Uint8Array) => number;
 
 /** Start small, because most files are small and many may be read in a row. */
 const startBytes = 1 << 16;
-const usualBytes = 1 << 20;
+const defaultBytes = 1 << 20;
 
 export class ByteWindow {
   /** The buffer. Bytes from 0 to `end` are valid. */
@@ -16,12 +16,12 @@ export class ByteWindow {
   end = 0;
   private isExhausted = false;
   private readonly source: ByteSource;
-  private readonly usualBytes: number;
+  private readonly defaultBytes: number;
 
   /** `bytes` is the normal window size. The window grows beyond it only for a larger form. */
-  constructor(source: ByteSource, bytes = usualBytes) {
+  constructor(source: ByteSource, bytes = defaultBytes) {
     this.source = source;
-    this.usualBytes = bytes;
+    this.defaultBytes = bytes;
     this.bytes = Buffer.allocUnsafe(Math.min(bytes, startBytes));
   }
 
@@ -34,7 +34,7 @@ export class ByteWindow {
     const kept = this.end - from;
     const { length } = this.bytes;
     // Keep at least half of the window free for new bytes, so that rewinding costs no more than reading.
-    const isTooSmall = 2 * kept > length || (this.end === length - 1 && length < this.usualBytes);
+    const isTooSmall = 2 * kept > length || (this.end === length - 1 && length < this.defaultBytes);
     const target = isTooSmall ? Buffer.allocUnsafe(2 * length) : this.bytes;
     this.bytes.copy(target, 0, from, this.end);
     this.bytes = target;

@@ -37,7 +37,7 @@ export class CanonicalJson {
   /** The last number scanned. */
   number = 0;
   /** Whether any string contained non-ASCII bytes. They have not been validated as UTF-8. */
-  isBeyondAscii = false;
+  hasNonAscii = false;
 
   /** The end of the unsigned integer at `at`, which may have at most 15 digits. */
   endOfNatural(at: number): number {
@@ -90,7 +90,7 @@ export class CanonicalJson {
       if (byte === backslash) {
         if (isEscape[bytes[++next] ?? 0] === 0) return unrecognised;
       } else if (byte < 0x20) return unrecognised;
-      else if (byte >= 0x80) this.isBeyondAscii = true;
+      else if (byte >= 0x80) this.hasNonAscii = true;
     }
   }
 

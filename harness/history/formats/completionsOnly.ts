@@ -29,7 +29,7 @@ export function withInvocations(events: Events): Invoked | undefined {
   const builder = new HistoryBuilder(2 * length);
   const origin: number[] = [];
   for (const op of new History(events).ops()) {
-    if (op.process !== 'nemesis') builder.append({ ...op, type: 'invoke', value: questionOf(op) });
+    if (op.process !== 'nemesis') builder.append({ ...op, type: 'invoke', value: inputOf(op) });
     builder.append(op);
     while (origin.length < builder.length) origin.push(op.index);
   }
@@ -39,7 +39,7 @@ export function withInvocations(events: Events): Invoked | undefined {
 }
 
 /** Reconstructs an operation's input from its completion. */
-export function questionOf({ f, value }: Pick<Op, 'f' | 'value'>): Json {
+export function inputOf({ f, value }: Pick<Op, 'f' | 'value'>): Json {
   if (isTransaction(value))
     return value.map(([name, key, seen]) => [name, key, name === 'r' ? null : seen] as const) as Json;
   return isObserver(f) ? null : value;

@@ -6,7 +6,7 @@
  * four cells. It is also slower: 100,000 rows of eight cells take it 2 times our CPU time as one string, and 5.5 times line
  * by line, which error messages need for their line numbers. Loading it would add 5 ms to every `check`.
  */
-import { usualReading } from '../columns/events.ts';
+import { defaultReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
@@ -46,8 +46,8 @@ function* rowsOfTable(file: string, source: ByteSource): Generator<Row, undefine
   const lines = linesOf(source, reject);
   const { names, delimiter, line } =
     headerIn(lines) ?? reject(1, `expected a table with a header row such as ${example}`);
-  const twice = names.find((name, at) => name !== '' && names.indexOf(name) < at);
-  if (twice !== undefined) reject(line, `duplicate column '${twice}'`);
+  const duplicate = names.find((name, at) => name !== '' && names.indexOf(name) < at);
+  if (duplicate !== undefined) reject(line, `duplicate column '${duplicate}'`);
   for (const row of cellRows(lines, delimiter, reject)) {
     const isComment = row.cells.length < names.length && row.cells[0]?.startsWith('#') === true;
     if (isComment || row.cells.every((cell) => isRule.test(cell))) continue;
@@ -70,8 +70,8 @@ interface Header {
 function headerIn(lines: Iterator<Line>): Header | undefined {
   for (let seen = 0; seen < titlesMax; seen++) {
     const next = lines.next();
-    const isNone = next.done === true || /^(?:#|```)/.test(next.value.text);
-    const header = isNone ? undefined : headerOf(next.value);
+    const isSkipped = next.done === true || /^(?:#|```)/.test(next.value.text);
+    const header = isSkipped ? undefined : headerOf(next.value);
     if (header !== undefined) return header;
   }
   return undefined;
@@ -148,7 +148,7 @@ function cellsOf(text: string, delimiter: string): { cells: string[]; isOpen: bo
 export const csv: HistoryFormat = {
   name: 'csv',
   meaning: `a table with a header row such as ${example}`,
-  readings: [{ of: 'operations', reading: usualReading }],
+  readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (file, head) =>
     /\.(?:csv|tsv|tab)(?:\.gz)?$/i.test(file) ||
     (!/^\s*[[({;#<]/.test(head) &&

@@ -6,7 +6,7 @@
  *
  * Source: jepsen.checker (`expand-queue-drain-ops`, which makes a drain take effect at its completion).
  */
-import { refuseOtherCompletions } from '../columns/completions.ts';
+import { validateCompletions } from '../columns/completions.ts';
 import type { Events } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';
@@ -28,18 +28,18 @@ type Drain = readonly Json[];
  */
 export function withoutDrains(events: Events): Drained | undefined {
   const { fNames } = events;
-  const isOfQueue = fNames.find('enqueue') !== noName || fNames.find('dequeue') !== noName;
-  if (fNames.find('drain') === noName || !isOfQueue) return undefined;
+  const isQueue = fNames.find('enqueue') !== noName || fNames.find('dequeue') !== noName;
+  if (fNames.find('drain') === noName || !isQueue) return undefined;
   const given = new History(events);
   // Validate first: expansion hides which process ran a drain, and whether its operations overlapped.
-  refuseOtherCompletions(given);
+  validateCompletions(given);
   const drains = drainsIn(given);
   const builder = new HistoryBuilder(events.length);
   const origin: number[] = [];
   let free = freeProcess(given);
   const inFlight = new Map<Op['process'], InFlight>();
   for (const op of given.ops()) {
-    const isDrain = isClients(op) && op.f === 'drain';
+    const isDrain = isClientOp(op) && op.f === 'drain';
     if (isDrain && op.type === 'invoke') {
       const drain = drains.get(op.index) ?? [];
       inFlight.set(op.process, { drain, first: free });
@@ -63,13 +63,13 @@ interface InFlight {
 function dequeues(op: Op, inFlight: InFlight | undefined): Op[] {
   if (inFlight === undefined || op.type === 'fail' || op.type === 'info') return [];
   const { drain, first } = inFlight;
-  return drain.map((answer, at) => {
-    const value = op.type === 'ok' ? answer : null;
+  return drain.map((element, at) => {
+    const value = op.type === 'ok' ? element : null;
     return { ...op, process: first + at, f: 'dequeue', value };
   });
 }
 
-const isClients = ({ process }: Op): boolean => process !== 'nemesis';
+const isClientOp = ({ process }: Op): boolean => process !== 'nemesis';
 
 /** Keyed by invocation index. */
 function drainsIn(history: History): Map<number, Drain> {
@@ -78,7 +78,7 @@ function drainsIn(history: History): Map<number, Drain> {
   let enqueues = 0;
   for (const op of history.ops()) {
     enqueues += +(op.f === 'enqueue' && op.type === 'invoke');
-    if (!isClients(op) || op.f !== 'drain') continue;
+    if (!isClientOp(op) || op.f !== 'drain') continue;
     const invocation = open.get(op.process);
     if (op.type === 'invoke') open.set(op.process, op.index);
     else if (invocation !== undefined && op.type !== 'info') {

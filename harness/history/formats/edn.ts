@@ -32,7 +32,7 @@ const knossosReading: Reading = { nilRead: 'unknown', failedCas: 'drop' };
 /** As in Elle and Jepsen's set checkers: a read of nil observed an empty value. Go encodes an empty slice as null. */
 const elleReading: Reading = { nilRead: 'value', failedCas: 'drop' };
 /** Histories with one of these operations are not checked by Knossos's register models. */
-const notOfRegisters = [transactionF, 'add', 'broadcast'];
+const nonRegisterOps = [transactionF, 'add', 'broadcast'];
 
 /**
  * Reads an EDN history. `file` is used in messages, and `reading` is inferred from the operations by default. Memory
@@ -55,18 +55,20 @@ export function readEdn(
     const invoked = withInvocations(recorded);
     const split = splitKeys(invoked?.events ?? recorded, reader.sawTupleTag);
     const { events, warnings } = retireProcesses(split);
-    const usual = notOfRegisters.some((f) => events.fNames.find(f) !== noName) ? elleReading : knossosReading;
+    const inferred = nonRegisterOps.some((f) => events.fNames.find(f) !== noName)
+      ? elleReading
+      : knossosReading;
     const drained = withoutDrains(events);
     const expanded = drained?.events ?? events;
     const { finals, rewinds } = operations;
     // Marks refer to positions in the file, so they are valid only if no events were inserted.
-    const isAsMarked = expanded.length === recorded.length;
-    const marked = isAsMarked && finals.size > 0 ? { ...expanded, finalReads: finals } : expanded;
+    const areMarksValid = expanded.length === recorded.length;
+    const marked = areMarksValid && finals.size > 0 ? { ...expanded, finalReads: finals } : expanded;
     return {
-      history: new History(marked, reading ?? usual),
+      history: new History(marked, reading ?? inferred),
       repeatsArguments: true,
       isTimeless: invoked !== undefined,
-      ...(isAsMarked && { rewinds }),
+      ...(areMarksValid && { rewinds }),
       lineOf: (index) => {
         const before = drained?.origin[index] ?? index;
         return lineOf(invoked?.origin[before] ?? before);
@@ -76,7 +78,7 @@ export function readEdn(
         ...(drained
           ? [`${file}: drains were expanded into dequeues, so event numbers differ from those in the file`]
           : []),
-        ...(operations.hasOtherIndices
+        ...(operations.hasIndexMismatch
           ? [
               `${file}: the :index values do not match the order of the events, so events were renumbered from 0`,
             ]
@@ -138,7 +140,7 @@ export const edn: HistoryFormat = {
     { of: 'operations', reading: knossosReading },
     { of: 'transactions, sets and counters', reading: elleReading },
   ],
-  leavesStartOpen: true,
+  allowsInitialZero: true,
   // A { or [ followed by a string indicates JSON.
   recognises: (_, head) => /^\s*[[({;#]/.test(head) && !/^\s*[[{]\s*(?:\{\s*)?"/.test(head),
   read: (file, onBytes) => withBytesOf(file, (source) => readEdn(file, source), onBytes),

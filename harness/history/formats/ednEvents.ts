@@ -5,7 +5,7 @@
 import { infoType, invokeType, nemesisProcess, okType, opTypes } from '../columns/events.ts';
 import type { HistoryBuilder } from '../columns/history.ts';
 import { noName, nullId } from '../columns/interner.ts';
-import { Growing } from '../columns/growing.ts';
+import { GrowableArray } from '../columns/growing.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { keyText } from '../../specs/describe.ts';
 import type { EdnReader } from './ednReader.ts';
@@ -53,9 +53,9 @@ const example = 'a map like {:process 0, :type :invoke, :f :read, :value nil}';
 /** Reads operations into a builder, one at a time. */
 export class EdnEvents {
   /** The line of each event. */
-  readonly lines = new Growing(Int32Array);
+  readonly lines = new GrowableArray(Int32Array);
   /** Whether any `:index` differed from the event's position in the file. */
-  hasOtherIndices = false;
+  hasIndexMismatch = false;
   /** The events marked `:final? true`, and those marked `:seek-to-beginning? true`. */
   readonly finals = new Set<number>();
   readonly rewinds = new Set<number>();
@@ -70,7 +70,7 @@ export class EdnEvents {
   private f: string | undefined;
   private value = nullId;
   /** The value of a nonstandard field that may hold a read's result. */
-  private answer: Json = null;
+  private output: Json = null;
   private hasValue = false;
   private isTransaction = false;
   private timeNs = 0;
@@ -107,7 +107,7 @@ export class EdnEvents {
     this.type = noType;
     this.f = undefined;
     this.value = nullId;
-    this.answer = null;
+    this.output = null;
     this.hasValue = false;
     this.isTransaction = false;
     this.timeNs = this.builder.length;
@@ -146,7 +146,7 @@ export class EdnEvents {
       case timeField:
         return this.readTime();
       case indexField:
-        this.hasOtherIndices = reader.form() !== this.builder.length || this.hasOtherIndices;
+        this.hasIndexMismatch = reader.form() !== this.builder.length || this.hasIndexMismatch;
         return;
       case errorField:
         this.error = errorText(reader.form());
@@ -180,7 +180,7 @@ export class EdnEvents {
     }
     if (role === 'value' && !this.hasValue) this.readValue();
     else if (role === 'key' && this.key === undefined) this.key = reader.form();
-    else if (role === 'output') this.answer = reader.form();
+    else if (role === 'output') this.output = reader.form();
     else reader.form();
   }
 
@@ -232,12 +232,12 @@ export class EdnEvents {
       return;
     }
     // Slow path for rare spellings such as `:OK` and "ok".
-    const spelt = typeOf(isKeyword ? reader.tokens.get(token) : reader.form());
-    if (spelt === undefined)
+    const named = typeOf(isKeyword ? reader.tokens.get(token) : reader.form());
+    if (named === undefined)
       return reader.cursor.refuse(
         `expected a type (:invoke, :ok, :fail or :info), found ${reader.cursor.excerpt(place)}`,
       );
-    this.type = opTypes.indexOf(spelt);
+    this.type = opTypes.indexOf(named);
   }
 
   private readF(): void {
@@ -279,24 +279,24 @@ export class EdnEvents {
   private append(line: number): void {
     const { builder, process, node, error } = this;
     const key = this.key === undefined ? undefined : keyText(this.key);
-    if (key !== undefined && typeof this.key !== 'string') builder.countOtherKey(key);
+    if (key !== undefined && typeof this.key !== 'string') builder.countNonStringKey(key);
     if (this.type === noType)
       this.reader.cursor.refuse(`expected an operation with a :type, ${example}`, line);
-    const isSilent = this.type === okType && this.value === nullId && isObserver(this.f ?? '');
-    if (isSilent && this.answer !== null && !isOutcome(this.answer))
+    const isNilRead = this.type === okType && this.value === nullId && isObserver(this.f ?? '');
+    if (isNilRead && this.output !== null && !isOutcome(this.output))
       this.reader.cursor.refuse(
         'the result of a read belongs in :value, but :value is nil and there is ' +
-          `${JSON.stringify(this.answer)} in another field`,
+          `${JSON.stringify(this.output)} in another field`,
         line,
       );
-    const isAnswer = process !== nemesisProcess && (this.type === invokeType || this.type === okType);
-    const twoKinds = isAnswer ? this.reader.kinds.keep() : undefined;
-    if (twoKinds !== undefined) this.reader.cursor.refuse(twoKinds, line);
+    const isChecked = process !== nemesisProcess && (this.type === invokeType || this.type === okType);
+    const conflict = isChecked ? this.reader.kinds.keep() : undefined;
+    if (conflict !== undefined) this.reader.cursor.refuse(conflict, line);
     if (error !== undefined) builder.errors.add(builder.length, builder.errors.texts.idOf(error));
     builder.appendIds(
       process === nemesisProcess ? infoType : this.type,
       process,
-      builder.fNames.idOf(this.fOrRefused(line)),
+      builder.fNames.idOf(this.requireF(line)),
       key === undefined ? noName : builder.keyNames.idOf(key),
       this.value,
       this.timeNs,
@@ -305,7 +305,7 @@ export class EdnEvents {
     this.lines.push(line);
   }
 
-  private fOrRefused(line: number): string {
+  private requireF(line: number): string {
     if (this.process === nemesisProcess) return this.f ?? 'nemesis';
     if (this.isTransaction) return transactionF;
     return this.f ?? this.reader.cursor.refuse(`expected an operation with an :f, ${example}`, line);

@@ -37,7 +37,7 @@ import {
 import { isMicroName } from './transactions.ts';
 
 /** Integers with up to this many digits are exact in a double. */
-const easyDigits = 15;
+const exactDigits = 15;
 
 const aString = 'a string';
 
@@ -82,7 +82,7 @@ export class EdnReader {
       case quote:
         return this.string();
       case colon:
-        return this.noted(this.tokens.get(this.keyword()), 'a keyword');
+        return this.recordKind(this.tokens.get(this.keyword()), 'a keyword');
       case openBracket:
         return this.list(closeBracket);
       case openParenthesis:
@@ -90,7 +90,7 @@ export class EdnReader {
       case openBrace:
         return this.map();
       case hash:
-        return this.dispatched();
+        return this.dispatch();
       case backslash:
         return this.character();
       default:
@@ -115,7 +115,7 @@ export class EdnReader {
       const id = this.cursor.skipString()
         ? values.idOfCanonical(this.cursor.bytes, from, this.cursor.at)
         : values.idOf(this.unescaped(from + 1, this.cursor.at - 1));
-      this.noted(values.get(id) as string, aString);
+      this.recordKind(values.get(id) as string, aString);
       return id;
     }
     const value = this.form();
@@ -165,11 +165,11 @@ export class EdnReader {
   /** Reads a keyword at the head of a list. The name of a micro-operation does not count as a value. */
   private functionOrKeyword(): string {
     const name = this.tokens.get(this.keyword());
-    return isMicroName(name) ? name : this.noted(name, 'a keyword');
+    return isMicroName(name) ? name : this.recordKind(name, 'a keyword');
   }
 
   /** `space` is the namespace that `#:user{…}` applies to unqualified keys. */
-  private map(space?: string): Json {
+  private map(namespace?: string): Json {
     const object: Record<string, Json> = {};
     this.cursor.enter();
     this.cursor.at++;
@@ -182,7 +182,7 @@ export class EdnReader {
       const key = this.form();
       this.isInValue = wasInValue;
       const own = typeof key === 'string' ? key : nameOfValue(key);
-      const name = space !== undefined && isName && own === key ? inSpace(own, space) : own;
+      const name = namespace !== undefined && isName && own === key ? qualified(own, namespace) : own;
       if (Object.hasOwn(object, name))
         this.cursor.refuse(`expected unique keys in a map, found '${name}' twice`);
       if (wasInValue) this.kinds.key(name, isName ? 'a name' : first === quote ? aString : 'another value');
@@ -197,12 +197,12 @@ export class EdnReader {
   private set(): Json {
     const named = this.list(closeBrace).map((value) => ({ name: nameOfValue(value), value }));
     named.sort((a, b) => (a.name < b.name ? -1 : 1));
-    const twice = named.find(({ name }, at) => name === named[at + 1]?.name);
-    if (twice) this.cursor.refuse(`expected unique elements in a set, found ${twice.name} twice`);
+    const duplicate = named.find(({ name }, at) => name === named[at + 1]?.name);
+    if (duplicate) this.cursor.refuse(`expected unique elements in a set, found ${duplicate.name} twice`);
     return named.map(({ value }) => value);
   }
 
-  private dispatched(): Json {
+  private dispatch(): Json {
     const next = this.cursor.byteAt(this.cursor.at + 1);
     if (next === openBrace) {
       this.cursor.at++;
@@ -230,14 +230,14 @@ export class EdnReader {
     const from = cursor.at + 1;
     const isPlain = cursor.skipString();
     const to = cursor.at - 1;
-    return this.noted(
+    return this.recordKind(
       isPlain ? cursor.bytes.toString('latin1', from, to) : this.unescaped(from, to),
       aString,
     );
   }
 
   /** Records the EDN kind of a text that occurs in an operation's value. */
-  private noted(text: string, kind: string): string {
+  private recordKind(text: string, kind: string): string {
     if (this.isInValue) this.kinds.atom(text, kind);
     return text;
   }
@@ -262,7 +262,7 @@ export class EdnReader {
     const character = characterOf(token);
     if (character === undefined) this.cursor.refuse(`expected a character, found '\\${token}'`);
     this.cursor.at = to;
-    return this.noted(character, 'a character');
+    return this.recordKind(character, 'a character');
   }
 
   private number(): Json {
@@ -271,7 +271,7 @@ export class EdnReader {
     const from = this.cursor.at + (isNegative ? 1 : 0);
     let value = 0;
     let to = from;
-    for (; to - from < easyDigits; to++) {
+    for (; to - from < exactDigits; to++) {
       const digit = this.cursor.byteAt(to) - zero;
       if (digit < 0 || digit > 9) break;
       value = 10 * value + digit;
@@ -282,7 +282,7 @@ export class EdnReader {
       this.cursor.at = to;
       return isNegative && value > 0 ? -value : value;
     }
-    return this.unusualNumber();
+    return this.slowNumber();
   }
 
   /** Whether a keyword or symbol starts at this byte, which `peek` returned. */
@@ -290,13 +290,13 @@ export class EdnReader {
     return first === colon || (kinds[first] === 0 && first !== hash && !this.isNumberAhead(first));
   }
 
-  private unusualNumber(): Json {
+  private slowNumber(): Json {
     const to = this.cursor.tokenEnd(this.cursor.at);
     const token = this.cursor.text(this.cursor.at, to);
     const value = numberOf(token);
     if (value === undefined) this.cursor.refuse(`expected a number, found '${token.slice(0, 60)}'`);
     this.cursor.at = to;
-    return typeof value === 'string' ? this.noted(value, 'a number') : value;
+    return typeof value === 'string' ? this.recordKind(value, 'a number') : value;
   }
 
   private symbol(): Json {
@@ -307,14 +307,14 @@ export class EdnReader {
       this.cursor.refuse(`expected a value, found ${this.cursor.excerpt()}`);
     this.cursor.at = to;
     if (symbol === 'nil') return null;
-    return symbol === 'true' ? true : symbol === 'false' ? false : this.noted(symbol, 'a symbol');
+    return symbol === 'true' ? true : symbol === 'false' ? false : this.recordKind(symbol, 'a symbol');
   }
 }
 
 /** As in Clojure: a qualified name keeps its namespace, and `_/id` has none. */
-function inSpace(name: string, space: string): string {
+function qualified(name: string, namespace: string): string {
   if (name.startsWith('_/')) return name.slice(2);
-  return name.indexOf('/') > 0 ? name : `${space}/${name}`;
+  return name.indexOf('/') > 0 ? name : `${namespace}/${name}`;
 }
 
 /** Treats `__proto__` as an ordinary field. */

@@ -1,13 +1,13 @@
 /** Byte constants and character classes for EDN. */
 
-/** The class of each byte: 0 continues a token, and `space` and `border` end it. */
+/** The class of each byte: 0 continues a token, and `space` and `delimiter` end it. */
 export const space = 1;
-const border = 2;
+const delimiter = 2;
 export const kinds = new Uint8Array(256);
 // Control characters are never part of a token.
-kinds.fill(border, 0, 0x20);
+kinds.fill(delimiter, 0, 0x20);
 for (const byte of Buffer.from(' ,\t\n\r\f\v\x1c\x1d\x1e\x1f')) kinds[byte] = space;
-for (const byte of Buffer.from('()[]{}";\\@^`~\x7f')) kinds[byte] = border;
+for (const byte of Buffer.from('()[]{}";\\@^`~\x7f')) kinds[byte] = delimiter;
 
 const code = (character: string): number => character.charCodeAt(0);
 export const lineFeed = code('\n');

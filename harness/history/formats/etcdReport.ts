@@ -8,14 +8,14 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fieldsOf, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import type { EtcdCondition, EtcdOperation } from '../../specs/etcd.ts';
-import { usualReading } from '../columns/events.ts';
+import { defaultReading } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import { withPossibleRevisions } from './etcdRevisions.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { objectsOfJson } from './jsonValues.ts';
-import { sortedByTime } from './orderOfTimes.ts';
+import { sortedByTime } from './timeOrder.ts';
 
 /** The operations files of the report in this folder; none if it is not a report. */
 export function clientFilesIn(folder: string): string[] {
@@ -27,12 +27,12 @@ export function clientFilesIn(folder: string): string[] {
 }
 
 function readReport(file: string, onBytes?: OnBytes): HistoryRead {
-  const isOfReport =
+  const isInReport =
     basename(file) === 'operations.json' && /^client-\d+$/.test(basename(resolve(file, '..')));
-  const files = isOfReport ? clientFilesIn(join(dirname(file), '..')) : [file];
+  const files = isInReport ? clientFilesIn(join(dirname(file), '..')) : [file];
   const builder = new HistoryBuilder();
   const lines: number[] = [];
-  const warnings = isOfReport
+  const warnings = isInReport
     ? [
         `${file}: the operations of all ${files.length} clients were checked together; watches were not checked`,
       ]
@@ -174,7 +174,7 @@ function foundIn({ KVs: kvs, Count: count = 0 }: JsonObject): JsonObject {
 export const etcdReport: HistoryFormat = {
   name: 'etcd-report',
   meaning: "a report of etcd's robustness tests, or one of its client-N/operations.json",
-  readings: [{ of: 'operations', reading: usualReading }],
+  readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (_, head) =>
     /^\s*\{\s*"ClientId":\s*\d+,\s*"Input":\s*\{\s*"Type":\s*"\w+",\s*"(?:LeaseGrant|Range)":/.test(head),
   read: readReport,

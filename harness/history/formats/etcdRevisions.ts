@@ -21,7 +21,7 @@ export function withPossibleRevisions(history: History): History {
   const { operations, events } = history;
   const { values } = events;
   /** For each revision, the key and value that a read observed, or null if an acknowledged write created it. */
-  const made = new Map<Json, readonly Json[] | null>();
+  const creators = new Map<Json, readonly Json[] | null>();
   /** For each event, the highest revision in any response so far. */
   const latest = new Float64Array(events.length);
   const transact = events.fNames.find('transact');
@@ -38,17 +38,17 @@ export function withPossibleRevisions(history: History): History {
     const isChange =
       putsIn(request[succeeded ? 'success' : 'failure']).some(({ lease }) => lease === undefined) ||
       listOf(results).some((result) => fieldsOf(result)['deleted'] === 1);
-    if (isChange) made.set(revision, null);
+    if (isChange) creators.set(revision, null);
     for (const found of [response, ...listOf(results)])
       for (const [key = null, value = null, modified = 0] of listOf(fieldsOf(found)['kvs']).map(listOf))
-        if (value !== null && !made.has(modified)) made.set(modified, [key, value]);
+        if (value !== null && !creators.has(modified)) creators.set(modified, [key, value]);
   }
   for (let event = 1; event < latest.length; event++)
     latest[event] = Math.max(latest[event] ?? 0, latest[event - 1] ?? 0);
   // No history of this length reaches a higher revision.
   const last = Math.min(latest.at(-1) ?? 0, operations.length + 1);
   const unacknowledged = Array.from({ length: last }, (_, at) => at + 1).filter(
-    (revision) => revision > 1 && made.get(revision) !== null,
+    (revision) => revision > 1 && creators.get(revision) !== null,
   );
   const value = Int32Array.from(events.value);
   for (const event of open) {
@@ -56,7 +56,7 @@ export function withPossibleRevisions(history: History): History {
     const puts = [...putsIn(request['success']), ...putsIn(request['failure'])];
     const revisions = unacknowledged.filter((revision) => {
       if (revision <= (latest[event] ?? 0)) return false;
-      const seen = made.get(revision);
+      const seen = creators.get(revision);
       return !seen || puts.some((put) => put.key === seen[0] && sameValue(put.value, seen[1] ?? null));
     });
     value[event] = values.idOf({ ...request, revisions });

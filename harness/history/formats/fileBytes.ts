@@ -19,12 +19,12 @@ export const standardInput = '-';
 const headBytes = 1 << 16;
 /** Histories compress about 20 times. Decompression is synchronous, in memory, and cannot be interrupted. */
 const expansionMax = 200;
-const [unpackedMegabytesMin, unpackedMegabytesMax] = [64, 1024];
+const [decompressedMegabytesMin, decompressedMegabytesMax] = [64, 1024];
 
 /** Keeps a file open while `use` runs. Throws UsageError if it cannot be read. */
 export function withBytesOf<T>(file: string, use: (source: ByteSource) => T, onBytes?: OnBytes): T {
-  return withPacked(file, (packed) => {
-    const source = asUtf8(unpacked(file, packed));
+  return withRawBytes(file, (raw) => {
+    const source = asUtf8(decompressed(file, raw));
     let total = 0;
     return use((into) => {
       const count = source(into);
@@ -36,20 +36,20 @@ export function withBytesOf<T>(file: string, use: (source: ByteSource) => T, onB
 
 /** The first bytes of a file, decoded as Latin-1. Format detection needs only ASCII. */
 export function headOf(file: string, bytes = 4096): string {
-  return withPacked(file, (packed) => {
-    const { head } = peeked(packed, headBytes);
-    refuseOtherPacking(file, head);
+  return withRawBytes(file, (raw) => {
+    const { head } = peeked(raw, headBytes);
+    rejectUnsupportedArchive(file, head);
     const source = asUtf8(sourceOf(isGzip(head) ? gunzipped(file, head, constants.Z_SYNC_FLUSH) : head));
     return peeked(source, bytes).head.toString('latin1');
   });
 }
 
-function withPacked<T>(file: string, use: (source: ByteSource) => T): T {
-  const { fd, isCopy } = orRefused(file, () => opened(file));
+function withRawBytes<T>(file: string, use: (source: ByteSource) => T): T {
+  const { fd, isCopy } = orUsageError(file, () => opened(file));
   let at = 0;
   try {
     return use((into) => {
-      const count = orRefused(file, () => readSync(fd, into, 0, into.length, at));
+      const count = orUsageError(file, () => readSync(fd, into, 0, into.length, at));
       at += count;
       return count;
     });
@@ -59,22 +59,22 @@ function withPacked<T>(file: string, use: (source: ByteSource) => T): T {
 }
 
 /** The magic numbers of unsupported archive formats, with advice for each. */
-const packedOtherwise: readonly (readonly [magic: string, what: string])[] = [
+const unsupportedArchives: readonly (readonly [magic: string, what: string])[] = [
   ['PK\x03\x04', 'a zip archive or a spreadsheet; extract it or save it as CSV'],
   ['(\xb5/\xfd', 'compressed with zstd; decompress it with zstd -d'],
   ['\xfd7zX', 'compressed with xz; decompress it with xz -d'],
   ['BZh', 'compressed with bzip2; decompress it with bzip2 -d'],
 ];
 
-function unpacked(file: string, packed: ByteSource): ByteSource {
-  const { head, source } = peeked(packed, 4);
-  refuseOtherPacking(file, head);
-  return isGzip(head) ? sourceOf(gunzipped(file, wholeOf(source))) : source;
+function decompressed(file: string, raw: ByteSource): ByteSource {
+  const { head, source } = peeked(raw, 4);
+  rejectUnsupportedArchive(file, head);
+  return isGzip(head) ? sourceOf(gunzipped(file, readAll(source))) : source;
 }
 
-function refuseOtherPacking(file: string, head: Buffer): void {
+function rejectUnsupportedArchive(file: string, head: Buffer): void {
   const start = head.toString('latin1', 0, 4);
-  for (const [magic, what] of packedOtherwise)
+  for (const [magic, what] of unsupportedArchives)
     if (start.startsWith(magic)) throw new UsageError(`${file} is ${what}`);
 }
 
@@ -84,7 +84,7 @@ function isGzip(head: Buffer): boolean {
 
 function gunzipped(file: string, bytes: Buffer, finishFlush?: number): Buffer {
   const expected = Math.ceil((expansionMax * bytes.length) / 2 ** 20);
-  const megabytes = Math.min(unpackedMegabytesMax, Math.max(unpackedMegabytesMin, expected));
+  const megabytes = Math.min(decompressedMegabytesMax, Math.max(decompressedMegabytesMin, expected));
   try {
     return gunzipSync(bytes, {
       maxOutputLength: megabytes * 2 ** 20,
@@ -109,13 +109,13 @@ function sourceOf(bytes: Buffer): ByteSource {
   };
 }
 
-function wholeOf(source: ByteSource): Buffer {
-  const pieces: Buffer[] = [];
+function readAll(source: ByteSource): Buffer {
+  const chunks: Buffer[] = [];
   for (;;) {
-    const piece = Buffer.allocUnsafe(1 << 20);
-    const count = source(piece);
-    if (count === 0) return Buffer.concat(pieces);
-    pieces.push(piece.subarray(0, count));
+    const chunk = Buffer.allocUnsafe(1 << 20);
+    const count = source(chunk);
+    if (count === 0) return Buffer.concat(chunks);
+    chunks.push(chunk.subarray(0, count));
   }
 }
 
@@ -137,19 +137,19 @@ function copyOf(fd: number): number {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-input-'));
   const copy = openSync(join(folder, 'bytes'), 'w+');
   rmSync(folder, { recursive: true });
-  const piece = Buffer.allocUnsafe(1 << 20);
+  const chunk = Buffer.allocUnsafe(1 << 20);
   for (let count = -1; count !== 0;) {
-    count = readWaiting(fd, piece);
-    for (let written = 0; written < count;) written += writeSync(copy, piece, written, count - written);
+    count = readBlocking(fd, chunk);
+    for (let written = 0; written < count;) written += writeSync(copy, chunk, written, count - written);
   }
   return copy;
 }
 
 /** Retries on EAGAIN, because the writer may have made the pipe non-blocking. */
-function readWaiting(fd: number, piece: Buffer): number {
+function readBlocking(fd: number, chunk: Buffer): number {
   for (;;) {
     try {
-      return readSync(fd, piece);
+      return readSync(fd, chunk);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
@@ -157,7 +157,7 @@ function readWaiting(fd: number, piece: Buffer): number {
   }
 }
 
-function orRefused<T>(file: string, access: () => T): T {
+function orUsageError<T>(file: string, access: () => T): T {
   try {
     return access();
   } catch (error) {

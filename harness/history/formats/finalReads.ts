@@ -7,7 +7,7 @@ import { History } from '../columns/history.ts';
 import { nullId } from '../columns/interner.ts';
 
 /** The same history, in which other reads carry no information; undefined if no read is marked. O(events). */
-export function finalReadsAlone({ events, reading }: History): History | undefined {
+export function onlyFinalReads({ events, reading }: History): History | undefined {
   const { type, f, fNames, finalReads } = events;
   if (finalReads === undefined) return undefined;
   const read = fNames.find('read');

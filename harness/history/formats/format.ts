@@ -14,9 +14,9 @@ export interface HistoryRead {
   /** Set if invocation times are missing, so that only the order within each process is known. */
   readonly isTimeless?: boolean;
   /** Set if times have an unknown unit instead of nanoseconds. */
-  readonly hasOwnUnit?: boolean;
+  readonly hasUnknownUnit?: boolean;
   /** Set if times come from wall clocks, which may differ between clients. */
-  readonly hasClocks?: boolean;
+  readonly hasWallClocks?: boolean;
   /** Set if events are taken in file order although their times go backwards. */
   readonly isOutOfOrder?: boolean;
   /** Set if timestamps tie. Returns the same history with only the order that they prove. */
@@ -41,7 +41,7 @@ export interface HistoryFormat {
   /** The default interpretation of responses, for `--list`. */
   readonly readings: readonly { readonly of: string; readonly reading: Reading }[];
   /** Whether registers in such files may start at either nil or 0. */
-  readonly leavesStartOpen?: boolean;
+  readonly allowsInitialZero?: boolean;
   /** Whether a file appears to have this format, given its name and its first bytes as Latin-1. */
   recognises(file: string, head: string): boolean;
   /**

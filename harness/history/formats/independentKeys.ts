@@ -54,7 +54,7 @@ function hasTuples(events: Events, isTagged: boolean): boolean {
       hasProof = true;
     } else if (inner === null) hasProof ||= fId !== cas;
     else if (reads.includes(fId)) {
-      if (!asksForVersion(inner)) return false;
+      if (!requestsVersion(inner)) return false;
       hasProof = true;
     }
   }
@@ -62,8 +62,8 @@ function hasTuples(events: Events, isTagged: boolean): boolean {
 }
 
 /** `[nil nil]`: neither the version nor the value is known. */
-function asksForVersion(asked: Json): boolean {
-  const pair = tupleOf(asked);
+function requestsVersion(input: Json): boolean {
+  const pair = tupleOf(input);
   return pair !== undefined && pair[0] === null && pair[1] === null;
 }
 

@@ -1,5 +1,5 @@
 /** The registry of history formats. Every reader produces a columnar history. */
-import { refuseOtherCompletions } from '../columns/completions.ts';
+import { validateCompletions } from '../columns/completions.ts';
 import type { Reading } from '../columns/events.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { MalformedHistory } from '../../contract/event.ts';
@@ -18,12 +18,12 @@ import { withWorkloadConventions } from './jepsenWorkloads.ts';
 import { json } from './json.ts';
 import { jsonl } from './jsonl.ts';
 import { jsonLog } from './jsonLog.ts';
-import { asLogs, takenApart } from './logClients.ts';
-import { firstOutOfOrder, sortedByTime } from './orderOfTimes.ts';
+import { asLogs, splitWarning } from './logClients.ts';
+import { firstOutOfOrder, sortedByTime } from './timeOrder.ts';
 import { otherFile } from './otherFiles.ts';
 import { porcupineKv } from './porcupineKv.ts';
 import { sessions } from './sessions.ts';
-import { inUsualTransactions } from './transactions.ts';
+import { normalizeTransactions } from './transactions.ts';
 import type { Mapping } from '../tables/mapping.ts';
 
 /** If a file matches several formats, the first one wins. */
@@ -51,20 +51,20 @@ export function recognisedFormat(file: string): HistoryFormat {
     );
   const format = historyFormats.find((candidate) => candidate.recognises(file, head));
   if (format) return format;
-  refuseOther(file, head);
+  rejectNonHistory(file, head);
   const known = historyFormats.map(({ name, meaning }) => `\n  ${name}: ${meaning}`).join('');
   throw new UsageError(`${file}:1: the format was not recognised; choose one with --format:${known}`);
 }
 
-function refuseOther(file: string, head: string): void {
+function rejectNonHistory(file: string, head: string): void {
   const other = otherFile(head);
   if (other !== undefined) throw new UsageError(`${file}:1: ${other}`);
 }
 
-export type WholeRead = HistoryRead & Required<Pick<HistoryRead, 'isTimeless' | 'lineOf'>>;
+export type CompleteRead = HistoryRead & Required<Pick<HistoryRead, 'isTimeless' | 'lineOf'>>;
 
 /** Options for reading a file. */
-export interface HowRead {
+export interface ReadFileOptions {
   readonly onBytes?: OnBytes | undefined;
   /** How to read a table. */
   readonly mapping?: Mapping | undefined;
@@ -80,18 +80,18 @@ export function readHistoryFile(
   file: string,
   format: HistoryFormat,
   reading: Partial<Reading> = {},
-  { onBytes, mapping, sort = 'file' }: HowRead = {},
-): WholeRead {
-  const parsed = readOrExplained(file, () => format.read(file, onBytes, mapping));
+  { onBytes, mapping, sort = 'file' }: ReadFileOptions = {},
+): CompleteRead {
+  const parsed = readOrExplain(file, () => format.read(file, onBytes, mapping));
   const given = jepsenFormats.includes(format) ? withWorkloadConventions(file, parsed) : parsed;
   const { isTimeless = false, lineOf: lineOfGiven = (index: number) => index + 1 } = given;
   let lineOf = lineOfGiven;
   try {
-    const recorded = inOneForm(given.history).readAs({ ...given.history.reading, ...reading });
-    refuseOtherCompletions(recorded);
+    const recorded = normalizeHistory(given.history).readAs({ ...given.history.reading, ...reading });
+    validateCompletions(recorded);
     const logs = asLogs(recorded, given.rewinds);
     const history = logs?.history ?? recorded;
-    const read = { ...given, warnings: [...given.warnings, ...(logs ? [`${file}: ${takenApart}`] : [])] };
+    const read = { ...given, warnings: [...given.warnings, ...(logs ? [`${file}: ${splitWarning}`] : [])] };
     if (logs) lineOf = (index) => lineOfGiven(logs.origin[index] ?? index);
     const outOfOrder = isTimeless ? undefined : firstOutOfOrder(history.events);
     if (outOfOrder === undefined) return { ...read, history, isTimeless, lineOf };
@@ -114,13 +114,13 @@ export function readHistoryFile(
 /**
  * Checks for other kinds of file only after reading fails, because a history may start with its run's configuration.
  */
-function readOrExplained(file: string, read: () => HistoryRead): HistoryRead {
+function readOrExplain(file: string, read: () => HistoryRead): HistoryRead {
   try {
     return read();
   } catch (error) {
     // Merged files have a name that is not a path.
     if (error instanceof UsageError)
-      refuseOther(
+      rejectNonHistory(
         file,
         orElse(() => headOf(file), ''),
       );
@@ -131,9 +131,9 @@ function readOrExplained(file: string, read: () => HistoryRead): HistoryRead {
 /**
  * Extracts keys from values and normalizes transactions, because Jepsen histories are also saved as JSON and tables.
  */
-function inOneForm(history: History): History {
+function normalizeHistory(history: History): History {
   const { events } = history;
   const split = events.keyNames.size === 0 ? splitKeys(events, false) : events;
-  const usual = inUsualTransactions(split);
-  return usual === events ? history : new History(usual, history.reading);
+  const canonical = normalizeTransactions(split);
+  return canonical === events ? history : new History(canonical, history.reading);
 }

@@ -27,44 +27,44 @@ export function jepsenLines(
   example: string,
 ): JepsenLines {
   const seen: JepsenLines['seen'] = { operations: 0, other: undefined };
-  const refuse = (line: number, problem: string): never => {
+  const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
-  const lines = linesOf(given, refuse);
+  const lines = linesOf(given, reject);
   const ednOf = (line: Line): string => {
     const start = operation.exec(line.text);
     if (!start) {
       if (line.text.trim() !== '') seen.other ??= line;
       return '\n';
     }
-    if (line.isBroken) refuse(line.number, notUtf8);
+    if (line.isBroken) reject(line.number, notUtf8);
     seen.operations++;
     const text = line.text.slice(start.index + start[0].length);
     if (plain.test(text)) return `[${text}]\n`;
-    return `${mapOf(text, (what) => refuse(line.number, `expected ${what} in a line like ${example}, found '${text.slice(0, 80)}'`))}\n`;
+    return `${mapOf(text, (what) => reject(line.number, `expected ${what} in a line like ${example}, found '${text.slice(0, 80)}'`))}\n`;
   };
   /** An error is deferred until the preceding lines have been read. */
-  let refusal: { readonly error: unknown } | undefined;
+  let deferred: { readonly error: unknown } | undefined;
   /** The next batch of lines, or '' at the end. */
   const nextLines = (): string => {
     let text = '';
     try {
-      while (!refusal && text.length < pieceLength) {
+      while (!deferred && text.length < batchLength) {
         const next = lines.next();
         if (next.done) break;
         text += ednOf(next.value);
       }
     } catch (error) {
-      refusal = { error };
+      deferred = { error };
     }
-    if (text === '' && refusal) throw refusal.error;
+    if (text === '' && deferred) throw deferred.error;
     return text;
   };
   return { seen, source: sourceOfTexts(nextLines) };
 }
 
 /** The batch size, in characters. */
-const pieceLength = 1 << 16;
+const batchLength = 1 << 16;
 
 /** Most lines only need brackets to become EDN tuples. */
 const plain =
@@ -72,12 +72,12 @@ const plain =
 
 const fields = /^(\S+)[\s,]+(\S+)[\s,]+(\S+)(?:[\s,]+(.*))?$/s;
 
-function mapOf(text: string, refuse: (what: string) => never): string {
-  const [, process = '', type = '', f = '', rest = ''] = fields.exec(text) ?? refuse('an operation');
-  if (!/^:(?:invoke|ok|fail|info)$/.test(type)) refuse('a type (:invoke, :ok, :fail or :info)');
-  if (!/^:[^\s"[\]{}();#\\]+$/.test(f)) refuse('an operation name');
+function mapOf(text: string, reject: (what: string) => never): string {
+  const [, process = '', type = '', f = '', rest = ''] = fields.exec(text) ?? reject('an operation');
+  if (!/^:(?:invoke|ok|fail|info)$/.test(type)) reject('a type (:invoke, :ok, :fail or :info)');
+  if (!/^:[^\s"[\]{}();#\\]+$/.test(f)) reject('an operation name');
   const end = endOfForm(rest);
-  if (end === undefined) return refuse('a value');
+  if (end === undefined) return reject('a value');
   const value = rest.slice(0, end);
   const error = rest.slice(end).replace(/^[\s,]+|\s+$/g, '');
   // In a `:fail` or `:info` event, a keyword in the value position is the error.

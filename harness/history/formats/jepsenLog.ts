@@ -1,5 +1,5 @@
 /** Reads Jepsen logs, such as those in Porcupine's test data. Lines that are not operations are skipped. */
-import { usualReading } from '../columns/events.ts';
+import { defaultReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { readEdn } from './edn.ts';
@@ -18,7 +18,7 @@ const example = "'INFO  jepsen.util - 3 :invoke :read nil'";
 /** Reads the operations of a log. `file` is used in messages. O(bytes). */
 export function readJepsenLog(file: string, given: ByteSource): HistoryRead {
   const { source, seen } = jepsenLines(file, given, operation, example);
-  const read = readEdn(file, source, usualReading);
+  const read = readEdn(file, source, defaultReading);
   if (seen.operations > 0 || seen.other === undefined) return read;
   if (!logLine.test(seen.other.text))
     throw new HistoryFileError(
@@ -32,7 +32,7 @@ export function readJepsenLog(file: string, given: ByteSource): HistoryRead {
 export const jepsenLog: HistoryFormat = {
   name: 'jepsen-log',
   meaning: `Jepsen's logs: ${example}`,
-  readings: [{ of: 'operations', reading: usualReading }],
+  readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (file, head) => operation.test(head) || (logLine.test(head) && file.endsWith('.log')),
   read: (file, onBytes) => withBytesOf(file, (source) => readJepsenLog(file, source), onBytes),
 };

@@ -34,7 +34,7 @@ export const jepsenText: HistoryFormat = {
   name: 'jepsen-txt',
   meaning: `Jepsen's history.txt: ${example}`,
   readings: edn.readings,
-  leavesStartOpen: true,
+  allowsInitialZero: true,
   recognises: (_, head) => operation.test(head),
   read: (file, onBytes) => withBytesOf(file, (source) => readJepsenText(file, source), onBytes),
 };

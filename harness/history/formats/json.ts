@@ -2,8 +2,8 @@
 import { fieldsOf, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import { parseExactly } from '../../contract/exactJson.ts';
 import { messageOf } from '../../contract/exit.ts';
-import { usualReading } from '../columns/events.ts';
-import { Growing } from '../columns/growing.ts';
+import { defaultReading } from '../columns/events.ts';
+import { GrowableArray } from '../columns/growing.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { parseEvent } from '../eventText.ts';
 import { HistoryFileError } from '../historyWriter.ts';
@@ -11,10 +11,10 @@ import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { appendEvent } from './jsonEvent.ts';
-import { jsonObjects, listNames, type JsonPiece } from './jsonObjects.ts';
+import { jsonObjects, listNames, type ObjectText } from './jsonObjects.ts';
 import { isPorcupineCall, porcupineOperations } from './porcupineEvents.ts';
 import { isTransaction } from './transactions.ts';
-import { settledFromEitherEnd } from './settledEvents.ts';
+import { pairedInEitherOrder } from './pairedEvents.ts';
 import { describesTable, type Mapping } from '../tables/mapping.ts';
 import { flattened } from '../tables/nested.ts';
 import { readTable } from '../tables/readTable.ts';
@@ -33,27 +33,27 @@ export function readJson(file: string, source: ByteSource, mapping?: Mapping): H
   );
   const first = pieces.next();
   if (first.done) return { history: new HistoryBuilder().build(), warnings };
-  function* all(piece: JsonPiece): Generator<JsonPiece> {
+  function* all(piece: ObjectText): Generator<ObjectText> {
     yield piece;
     yield* pieces;
   }
-  const fields = fieldsOf(parsedPiece(file, first.value, parseEvent));
+  const fields = fieldsOf(parseObject(file, first.value, parseEvent));
   if (
     describesTable(mapping) ||
     isPorcupineCall(fields) ||
     isTableRow(fields) ||
     !('process' in fields || invocationField(fields))
   ) {
-    const read = readTable(Table.of(file, rowsOfPieces(file, all(first.value))), mapping);
+    const read = readTable(Table.of(file, rowsOfObjects(file, all(first.value))), mapping);
     return { ...read, warnings: [...warnings, ...read.warnings] };
   }
   const builder = new HistoryBuilder();
-  const lines = new Growing(Int32Array);
+  const lines = new GrowableArray(Int32Array);
   let lastIndex = -1;
   let isRenumbered = false;
   for (const piece of all(first.value)) {
     // Jepsen's indices have gaps once a history has been filtered.
-    let event = parsedPiece(file, piece, parseEvent);
+    let event = parseObject(file, piece, parseEvent);
     const { index } = fieldsOf(event);
     if (typeof index === 'number' && index > lastIndex) {
       lastIndex = index;
@@ -68,10 +68,10 @@ export function readJson(file: string, source: ByteSource, mapping?: Mapping): H
     warnings.push(
       `${file}: the index values do not match the positions of the events, so events were renumbered from 0`,
     );
-  return settledFromEitherEnd(file, builder.build(), (index) => lines.at(index) ?? 1, warnings);
+  return pairedInEitherOrder(file, builder.build(), (index) => lines.at(index) ?? 1, warnings);
 }
 
-function parsedPiece(file: string, piece: JsonPiece, parse: (text: string) => Json): Json {
+function parseObject(file: string, piece: ObjectText, parse: (text: string) => Json): Json {
   try {
     return parse(piece.text);
   } catch (error) {
@@ -80,10 +80,10 @@ function parsedPiece(file: string, piece: JsonPiece, parse: (text: string) => Js
   }
 }
 
-function* rowsOfPieces(file: string, pieces: Iterator<JsonPiece>): Generator<Row, undefined> {
-  const rowOf = (piece: JsonPiece): Row => ({
+function* rowsOfObjects(file: string, pieces: Iterator<ObjectText>): Generator<Row, undefined> {
+  const rowOf = (piece: ObjectText): Row => ({
     line: piece.line,
-    fields: fieldsOf(parsedPiece(file, piece, parseExactly)),
+    fields: fieldsOf(parseObject(file, piece, parseExactly)),
   });
   const first = pieces.next();
   if (first.done) return;
@@ -101,18 +101,18 @@ export function rowsOfJson(file: string, source: ByteSource): Iterable<Row> {
     throw new HistoryFileError(file, line, problem);
   };
   const pieces = jsonObjects(source, reject, () => undefined);
-  return rowsOfPieces(file, pieces);
+  return rowsOfObjects(file, pieces);
 }
 
 /** Whether an event has the fields of history.jsonl, and a numeric process. */
-function hasOwnNames({ process: client, type, f, value = null }: JsonObject): boolean {
+function hasNativeFields({ process: client, type, f, value = null }: JsonObject): boolean {
   const isNumber = typeof client === 'number' || client === 'nemesis' || client === undefined;
   return isNumber && typeOf(type) !== undefined && (f !== undefined || isTransaction(value));
 }
 
 /** Whether an object needs a mapping: it is a whole operation, or an invocation with other field names. */
 function isTableRow(fields: JsonObject): boolean {
-  if (invocationField(fields) !== undefined) return !hasOwnNames(fields);
+  if (invocationField(fields) !== undefined) return !hasNativeFields(fields);
   const { start, end, process, f } = rolesIn(fields);
   if (start !== undefined && end !== undefined) return true;
   return process !== undefined && f !== undefined && typeOf(fields['type']) === undefined;
@@ -134,7 +134,7 @@ export const json: HistoryFormat = {
   name: 'json',
   meaning:
     'a JSON array of events, or of operations: {"process":0,"f":"read","key":"x","output":1,"start":5,"end":9}',
-  readings: [{ of: 'operations', reading: usualReading }],
+  readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (_, head) =>
     /^\s*(?:\[\s*\{\s*"|\{\s*\n)/.test(head) ||
     (/^\s*\{/.test(head) && (list.test(head) || startsWithTableRow(head))),

@@ -6,7 +6,7 @@ import { fieldsOf, isObject, type Json, type JsonObject } from '../../../nodes/k
 import type { Op } from '../../contract/event.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { keyText } from '../../specs/describe.ts';
-import { UnfitValue } from '../columns/canonical.ts';
+import { InvalidValue } from '../columns/canonical.ts';
 import type { HistoryBuilder } from '../columns/history.ts';
 import { namesOf, rolesIn, type Role } from '../tables/roles.ts';
 import { flagIn, typeOf } from '../tables/statuses.ts';
@@ -17,55 +17,56 @@ import { wholeValue } from '../parts.ts';
 export const example = '{"process":3,"type":"invoke","f":"read","key":"k1","value":null}';
 
 /** Throws an error for the problem. The caller adds the location. */
-export type Refuse = (problem: string) => never;
+export type Reject = (problem: string) => never;
 
 /** Validates an event and appends it. `shown` is its source text, for messages. */
-export function appendEvent(builder: HistoryBuilder, found: unknown, refuse: Refuse, shown: string): void {
-  const event = usualForm(found, builder.length);
-  refuseLargeProcess(event, refuse);
+export function appendEvent(builder: HistoryBuilder, found: unknown, reject: Reject, shown: string): void {
+  const event = normalizeEvent(found, builder.length);
+  rejectLargeProcess(event, reject);
   const problems = schemaProblems('history', event);
   if (problems.length > 0)
-    refuse(`invalid event: ${problems.join('; ')}; found ${shown}. Example of a valid event: ${example}`);
+    reject(`invalid event: ${problems.join('; ')}; found ${shown}. Example of a valid event: ${example}`);
   const op = event as Op;
   if (op.index !== builder.length)
-    refuse(
+    reject(
       `expected index ${builder.length}, found ${op.index}: lines are missing or out of ` +
         "order. If 'index' is not the position of the event, remove or rename it",
     );
   if (op.process === 'nemesis' && op.type !== 'info')
-    refuse(`nemesis events must have type info, found ${op.type}`);
-  const beside = op.type === 'ok' && op.value === null && isObserver(op.f) ? answerBeside(found) : undefined;
-  if (beside !== undefined)
-    refuse(
-      `value is null but the field '${beside}' holds a result; put the result in value, or remove '${beside}' if it is not the result; found ${shown}`,
+    reject(`nemesis events must have type info, found ${op.type}`);
+  const resultField =
+    op.type === 'ok' && op.value === null && isObserver(op.f) ? otherResultField(found) : undefined;
+  if (resultField !== undefined)
+    reject(
+      `value is null but the field '${resultField}' holds a result; put the result in value, or remove '${resultField}' if it is not the result; found ${shown}`,
     );
   const { key } = fieldsOf(found);
-  if (op.key !== undefined && typeof key !== 'string') builder.countOtherKey(op.key);
+  if (op.key !== undefined && typeof key !== 'string') builder.countNonStringKey(op.key);
   try {
     builder.append(op);
   } catch (error) {
-    if (error instanceof UnfitValue) refuse(`${error.message}; found ${shown}`);
+    if (error instanceof InvalidValue) reject(`${error.message}; found ${shown}`);
     throw error;
   }
 }
 
 /** Normalizes the recognized fields to the schema's form. Non-objects are returned unchanged. */
-export function usualForm(found: unknown, place: number): unknown {
+export function normalizeEvent(found: unknown, position: number): unknown {
   if (!isObject(found)) return found;
   const { index, timeNs, time, process, type, f, error, node } = found;
-  const called = (...roles: readonly Role[]): Json => {
+  const fieldFor = (...roles: readonly Role[]): Json => {
     const columns = rolesIn(found);
     const name = roles.map((role) => columns[role]).find((one) => one !== undefined);
     return (name === undefined ? undefined : found[name]) ?? null;
   };
-  const { key = called('key'), value = called('value', 'output') } = found;
+  const { key = fieldFor('key'), value = fieldFor('value', 'output') } = found;
   const isOk = typeOf(type) === 'ok';
-  const isUnknown = isOk && flagIn(called('unknown')) === true;
-  const swapped = isOk && f === 'cas' ? flagIn(called('swapped')) : undefined;
+  const isUnknown = isOk && flagIn(fieldFor('unknown')) === true;
+  const swapped = isOk && f === 'cas' ? flagIn(fieldFor('swapped')) : undefined;
   return {
     ...(found['value'] === undefined || found['key'] === undefined ? misspelt(found) : {}),
-    index: index ?? place,
-    timeNs: timeNs ?? (typeof time === 'number' && time >= 0 ? time : place),
+    index: index ?? position,
+    timeNs: timeNs ?? (typeof time === 'number' && time >= 0 ? time : position),
     ...(process === undefined ? {} : { process }),
     ...(type === undefined ? {} : { type: isUnknown ? 'info' : (typeOf(type) ?? type) }),
     ...(f === undefined ? (isTransaction(value) ? { f: transactionF } : {}) : { f }),
@@ -77,24 +78,25 @@ export function usualForm(found: unknown, place: number): unknown {
 }
 
 /** Finds a field other than `value` that holds a result, ignoring mere success indicators. */
-function answerBeside(found: unknown): string | undefined {
+function otherResultField(found: unknown): string | undefined {
   const event = fieldsOf(found);
   return namesOf('output').find((name) => {
-    const answer = event[name];
-    return typeof answer === 'number'
-      ? answer !== 0 && answer !== 200
-      : typeof answer === 'string' &&
-          !/^(?:|ok|success|succeeded|done|completed?|null|nil|none|not ?found)$/i.test(answer);
+    const result = event[name];
+    return typeof result === 'number'
+      ? result !== 0 && result !== 200
+      : typeof result === 'string' &&
+          !/^(?:|ok|success|succeeded|done|completed?|null|nil|none|not ?found)$/i.test(result);
   });
 }
 
 /** Finds misspellings of `value` and `key`. They are kept, rather than ignored, so that the schema rejects them. */
 function misspelt(event: JsonObject): JsonObject {
-  const isMeant = (name: string): boolean =>
+  const isMisspelling = (name: string): boolean =>
     ['value', 'key'].some(
-      (meant) => name !== meant && !Object.hasOwn(event, meant) && lettersOf(name) === lettersOf(meant),
+      (intended) =>
+        name !== intended && !Object.hasOwn(event, intended) && lettersOf(name) === lettersOf(intended),
     );
-  return Object.fromEntries(Object.entries(event).filter(([name]) => isMeant(name)));
+  return Object.fromEntries(Object.entries(event).filter(([name]) => isMisspelling(name)));
 }
 
 const lettersOf = (name: string): string => [...name.toLowerCase()].sort().join('');
@@ -104,10 +106,10 @@ function textOf(value: Json): string {
 }
 
 /** Process numbers are doubles everywhere, so rounding could merge two processes. */
-function refuseLargeProcess(event: unknown, refuse: Refuse): void {
+function rejectLargeProcess(event: unknown, reject: Reject): void {
   const client = (event as { readonly process?: unknown } | null)?.process;
   if (typeof client === 'string' && /^-?\d.*[NM]$/.test(client))
-    refuse(
+    reject(
       `process number ${client.slice(0, -1)} cannot be represented exactly; number the processes from 0`,
     );
 }

@@ -10,7 +10,7 @@
  * Other lines are skipped, as are objects without an operation or a process.
  */
 import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
-import { usualReading } from '../columns/events.ts';
+import { defaultReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import type { Mapping } from '../tables/mapping.ts';
@@ -28,23 +28,22 @@ export function readJsonLog(file: string, source: ByteSource, mapping?: Mapping)
 
 /** The operations as JSON, each on its original line. */
 function operationsIn(file: string, source: ByteSource): ByteSource {
-  const refuse = (line: number, problem: string): never => {
+  const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
-  const lines = linesOf(source, refuse);
+  const lines = linesOf(source, reject);
   /**
    * The prefix of the first operation. A line with this prefix but invalid JSON is corrupt and must not be skipped.
    */
-  let beginning: string | undefined;
+  let prefix: string | undefined;
   return sourceOfTexts(() => {
     const next = lines.next();
     if (next.done) return '';
     const { text } = next.value;
-    const damaged =
-      beginning !== undefined && text.includes(beginning) ? text.slice(text.indexOf(beginning)) : '';
-    const operation = operationOf(text) || damaged;
-    beginning ??= /^\{"[^"]*"/.exec(operation)?.[0];
-    if (operation !== '' && next.value.isBroken) refuse(next.value.number, notUtf8);
+    const corrupt = prefix !== undefined && text.includes(prefix) ? text.slice(text.indexOf(prefix)) : '';
+    const operation = operationOf(text) || corrupt;
+    prefix ??= /^\{"[^"]*"/.exec(operation)?.[0];
+    if (operation !== '' && next.value.isBroken) reject(next.value.number, notUtf8);
     return `${operation}\n`;
   });
 }
@@ -76,7 +75,7 @@ export const jsonLog: HistoryFormat = {
   meaning:
     'log lines that end in an event: INFO ' +
     '{"process":0,"type":"invoke","f":"read"} or process=0 type=invoke f=read',
-  readings: [{ of: 'operations', reading: usualReading }],
+  readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (_, head) =>
     !/^\s*[[({]|\bjepsen\b/.test(head) && head.split('\n').some((line) => operationOf(line) !== ''),
   read: (file, onBytes, mapping) =>

@@ -7,14 +7,14 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { microIn } from './transactions.ts';
 
-export interface JsonPiece {
+export interface ObjectText {
   /** The text of an object. */
   readonly text: string;
   /** The 1-based line where it starts. */
   readonly line: number;
 }
 
-export type RefuseAt = (line: number, problem: string) => never;
+export type RejectAt = (line: number, problem: string) => never;
 
 export const listNames: ReadonlySet<string> = new Set([
   'history',
@@ -25,7 +25,7 @@ export const listNames: ReadonlySet<string> = new Set([
   'txns',
 ]);
 
-const pieceBytesMax = 64 * 1024 * 1024;
+const objectBytesMax = 64 * 1024 * 1024;
 
 const lineFeed = 0x0a;
 const quote = 0x22;
@@ -40,39 +40,39 @@ const objectEnd = 0x7d;
 /** Thrown at the end of the buffer. */
 const needsMore = new Error('more bytes are needed');
 
-/** O(bytes). A truncated entry at the end of the file is reported to `torn` and dropped. */
+/** O(bytes). A truncated entry at the end of the file is reported to `onTruncated` and dropped. */
 export function* jsonObjects(
   source: ByteSource,
-  refuse: RefuseAt,
-  torn: (line: number) => void,
-): Generator<JsonPiece> {
-  const cursor = new Cursor(new ByteWindow(source), refuse);
+  reject: RejectAt,
+  onTruncated: (line: number) => void,
+): Generator<ObjectText> {
+  const cursor = new Cursor(new ByteWindow(source), reject);
   /** The closing delimiters of the enclosing lists and objects. */
   const open: number[] = [];
   for (;;) {
-    const next = cursor.attempt(() => step(cursor, open, refuse));
+    const next = cursor.attempt(() => step(cursor, open, reject));
     if (next === undefined) break;
     if (typeof next === 'object') yield next;
   }
-  if (open.length > 0 || !cursor.isAtEnd()) torn(cursor.line);
+  if (open.length > 0 || !cursor.isAtEnd()) onTruncated(cursor.line);
 }
 
 /** Consumes one token, or a whole object, which it returns. */
-function step(cursor: Cursor, open: number[], refuse: RefuseAt): JsonPiece | 'between' {
+function step(cursor: Cursor, open: number[], reject: RejectAt): ObjectText | 'between' {
   const first = cursor.peek();
-  const around = open.at(-1);
-  if (first === around) {
+  const closing = open.at(-1);
+  if (first === closing) {
     cursor.at++;
     open.pop();
     return 'between';
   }
-  if (around === objectEnd) return member(cursor, open);
+  if (closing === objectEnd) return readField(cursor, open);
   if (first === arrayStart) {
     cursor.at++;
     open.push(arrayEnd);
     return 'between';
   }
-  if (first !== objectStart) return refuse(cursor.line, `expected JSON objects, found ${cursor.excerpt()}`);
+  if (first !== objectStart) return reject(cursor.line, `expected JSON objects, found ${cursor.excerpt()}`);
   if (open.length === 0 && cursor.holdsList()) {
     cursor.at++;
     open.push(objectEnd);
@@ -84,7 +84,7 @@ function step(cursor: Cursor, open: number[], refuse: RefuseAt): JsonPiece | 'be
 }
 
 /** Reads a field of the enclosing object: enters the event list, and skips anything else. */
-function member(cursor: Cursor, open: number[]): 'between' {
+function readField(cursor: Cursor, open: number[]): 'between' {
   const name = cursor.name();
   if (listNames.has(name) && cursor.peek() === arrayStart) {
     cursor.at++;
@@ -97,11 +97,11 @@ class Cursor {
   at = 0;
   line = 1;
   private readonly window: ByteWindow;
-  private readonly refuse: RefuseAt;
+  private readonly reject: RejectAt;
 
-  constructor(window: ByteWindow, refuse: RefuseAt) {
+  constructor(window: ByteWindow, reject: RejectAt) {
     this.window = window;
-    this.refuse = refuse;
+    this.reject = reject;
   }
 
   /**
@@ -116,8 +116,8 @@ class Cursor {
         if (error !== needsMore) throw error;
         this.line = line;
         this.at = at;
-        if (this.window.end - at > pieceBytesMax)
-          this.refuse(line, `expected objects of at most ${pieceBytesMax / 1024 / 1024} MB`);
+        if (this.window.end - at > objectBytesMax)
+          this.reject(line, `expected objects of at most ${objectBytesMax / 1024 / 1024} MB`);
         if (!this.window.advance(at)) return undefined;
         this.at = 0;
       }
@@ -142,7 +142,7 @@ class Cursor {
 
   text(from: number): string {
     const bytes = this.window.bytes.subarray(from, this.at);
-    if (!isUtf8(bytes)) this.refuse(this.line, 'expected UTF-8 text');
+    if (!isUtf8(bytes)) this.reject(this.line, 'expected UTF-8 text');
     return bytes.toString();
   }
 
@@ -154,11 +154,11 @@ class Cursor {
   /** Reads a field name and its colon. */
   name(): string {
     if (this.peek() !== quote)
-      this.refuse(this.line, `expected a quoted field name, found ${this.excerpt()}`);
+      this.reject(this.line, `expected a quoted field name, found ${this.excerpt()}`);
     const from = this.at + 1;
     this.skipString();
     const name = this.window.bytes.toString('utf8', from, this.at - 1);
-    if (this.peek() !== colon) this.refuse(this.line, `expected a colon, found ${this.excerpt()}`);
+    if (this.peek() !== colon) this.reject(this.line, `expected a colon, found ${this.excerpt()}`);
     this.at++;
     return name;
   }

@@ -6,7 +6,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { DuplicateName } from '../../contract/exactJson.ts';
-import { usualReading } from '../columns/events.ts';
+import { defaultReading } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { parseEvent } from '../eventText.ts';
 import { HistoryFileError } from '../historyWriter.ts';
@@ -19,12 +19,12 @@ import type { HistoryFormat, HistoryRead } from './format.ts';
 import { readJson, rowsOfJson } from './json.ts';
 import { appendEvent, example } from './jsonEvent.ts';
 import { JsonlScanner } from './jsonlScanner.ts';
-import { settledEvents } from './settledEvents.ts';
+import { pairedEvents } from './pairedEvents.ts';
 
 export const jsonl: HistoryFormat = {
   name: 'jsonl',
   meaning: "one JSON object per line, as in a run's history.jsonl",
-  readings: [{ of: 'operations', reading: usualReading }],
+  readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (file, head) => file.endsWith('.jsonl') || /^\s*(\{\s*"|$)/.test(head),
   read: (file, onBytes, mapping) => {
     if (describesTable(mapping))
@@ -60,7 +60,7 @@ export function readBytes(file: string, source: ByteSource): HistoryRead {
       warnings.push(`${file}:${lineOf(builder.length)}: the last line is incomplete and was ignored`);
     else readLine(file, builder, blanks, unfinished);
   }
-  return settledEvents(file, builder.build(), lineOf, warnings);
+  return pairedEvents(file, builder.build(), lineOf, warnings);
 }
 
 const lineFeed = 0x0a;
@@ -79,7 +79,7 @@ function readLines(file: string, source: ByteSource, builder: HistoryBuilder, bl
     const end = held + count;
     const lastLineFeed = bytes.subarray(held, end).lastIndexOf(lineFeed);
     const linesEnd = lastLineFeed === -1 ? 0 : held + lastLineFeed + 1;
-    takeLines(file, builder, blanks, scanner, bytes.subarray(0, linesEnd));
+    scanLines(file, builder, blanks, scanner, bytes.subarray(0, linesEnd));
     held = end - linesEnd;
     if (held > lineBytesMax)
       throw new HistoryFileError(file, blanks.lineOf(builder.length), 'expected lines of at most 64 MB');
@@ -89,7 +89,7 @@ function readLines(file: string, source: ByteSource, builder: HistoryBuilder, bl
   }
 }
 
-function takeLines(
+function scanLines(
   file: string,
   builder: HistoryBuilder,
   blanks: BlankLines,
@@ -112,15 +112,15 @@ function takeLines(
 /** The slow path: parses and validates a line that the scanner did not recognize. Blank lines are ignored. */
 function readLine(file: string, builder: HistoryBuilder, blanks: BlankLines, bytes: Buffer): void {
   const line = bytes.toString();
-  const refuse = (problem: string): never => {
+  const reject = (problem: string): never => {
     throw new HistoryFileError(file, blanks.lineOf(builder.length), problem);
   };
   if (line.trim() === '') return blanks.add(builder.length);
-  const found = eventIn(line, refuse);
-  if (found === notJson) refuse(`expected one JSON object per line; found ${excerpt(line)}`);
+  const found = eventIn(line, reject);
+  if (found === notJson) reject(`expected one JSON object per line; found ${excerpt(line)}`);
   if (line.includes(replacement) && !isUtf8(bytes) && holdsReplacement(found))
-    refuse(`expected UTF-8 text; found ${excerpt(line)}`);
-  appendEvent(builder, found, refuse, excerpt(line));
+    reject(`expected UTF-8 text; found ${excerpt(line)}`);
+  appendEvent(builder, found, reject, excerpt(line));
 }
 
 /** Empty lines, which shift the line numbers of later events. Memory grows with the gaps, not with their length. */
@@ -159,11 +159,11 @@ function isJson(text: string): boolean {
   }
 }
 
-function eventIn(line: string, refuse: (problem: string) => never): unknown {
+function eventIn(line: string, reject: (problem: string) => never): unknown {
   try {
     return parseEvent(line);
   } catch (error) {
-    if (error instanceof DuplicateName && isJson(line)) refuse(`${error.message}; found ${excerpt(line)}`);
+    if (error instanceof DuplicateName && isJson(line)) reject(`${error.message}; found ${excerpt(line)}`);
     return notJson;
   }
 }

@@ -13,23 +13,23 @@ import { falseId, noName, nullId, trueId } from '../columns/interner.ts';
 import { CanonicalJson, endOfConstant, endOfLiteral, unrecognised } from './canonicalJson.ts';
 
 const literal = (text: string): Uint8Array => Uint8Array.from(text, (c) => c.charCodeAt(0));
-const indexMember = literal('{"index":');
-const timeMember = literal(',"timeNs":');
-const processMember = literal(',"process":');
+const indexField = literal('{"index":');
+const timeField = literal(',"timeNs":');
+const processField = literal(',"process":');
 const nemesisName = literal('"nemesis"');
 const nemesis = -1;
-const typeMember = literal(',"type":"');
+const typeField = literal(',"type":"');
 const types = [
   { code: invokeType, text: literal('invoke"') },
   { code: okType, text: literal('ok"') },
   { code: failType, text: literal('fail"') },
   { code: infoType, text: literal('info"') },
 ] as const;
-const fMember = literal(',"f":"');
-const keyMember = literal(',"key":"');
-const valueMember = literal(',"value":');
-const errorMember = literal(',"error":"');
-const nodeMember = literal(',"node":"');
+const fField = literal(',"f":"');
+const keyField = literal(',"key":"');
+const valueField = literal(',"value":');
+const errorField = literal(',"error":"');
+const nodeField = literal(',"node":"');
 
 const quote = 0x22;
 const comma = 0x2c;
@@ -76,13 +76,13 @@ export class JsonlScanner {
   take(bytes: Uint8Array, from: number): number {
     const { json } = this;
     json.bytes = bytes;
-    json.isBeyondAscii = false;
+    json.hasNonAscii = false;
     let at = this.afterHead(bytes, from);
     if (at !== unrecognised) at = this.afterNames(bytes, at);
     if (at !== unrecognised) at = this.afterValue(bytes, at);
     if (at !== unrecognised) at = this.afterTail(bytes, at);
     if (at === unrecognised || bytes[at] !== objectEnd || bytes[at + 1] !== lineFeed) return unrecognised;
-    if (json.isBeyondAscii && !isUtf8(bytes.subarray(from, at))) return unrecognised;
+    if (json.hasNonAscii && !isUtf8(bytes.subarray(from, at))) return unrecognised;
     this.append(bytes);
     return at + 2;
   }
@@ -90,20 +90,20 @@ export class JsonlScanner {
   /** Scans the index, time, process and type. */
   private afterHead(bytes: Uint8Array, from: number): number {
     const { json } = this;
-    let at = endOfLiteral(bytes, from, indexMember);
+    let at = endOfLiteral(bytes, from, indexField);
     if (at === unrecognised) return unrecognised;
     at = json.endOfNatural(at);
     if (at === unrecognised || json.number !== this.builder.length) return unrecognised;
-    at = endOfLiteral(bytes, at, timeMember);
+    at = endOfLiteral(bytes, at, timeField);
     if (at === unrecognised) return unrecognised;
     at = json.endOfDecimal(at);
     this.timeNs = json.number;
     if (at === unrecognised) return unrecognised;
-    at = endOfLiteral(bytes, at, processMember);
+    at = endOfLiteral(bytes, at, processField);
     if (at === unrecognised) return unrecognised;
     at = this.afterProcess(bytes, at);
     if (at === unrecognised) return unrecognised;
-    at = endOfLiteral(bytes, at, typeMember);
+    at = endOfLiteral(bytes, at, typeField);
     return at === unrecognised ? unrecognised : this.afterType(bytes, at);
   }
 
@@ -130,13 +130,13 @@ export class JsonlScanner {
   /** Scans the operation name and key. */
   private afterNames(bytes: Uint8Array, from: number): number {
     const { json } = this;
-    let at = endOfLiteral(bytes, from, fMember);
+    let at = endOfLiteral(bytes, from, fField);
     if (at === unrecognised) return unrecognised;
     this.fStart = at;
     this.fEnd = at = json.endOfString(at);
     if (at === unrecognised || at === this.fStart) return unrecognised;
     this.keyStart = 0;
-    const start = endOfLiteral(bytes, ++at, keyMember);
+    const start = endOfLiteral(bytes, ++at, keyField);
     if (start === unrecognised) return at;
     this.keyStart = start;
     const end = json.endOfText(start - 1);
@@ -146,7 +146,7 @@ export class JsonlScanner {
 
   private afterValue(bytes: Uint8Array, from: number): number {
     const { json } = this;
-    const at = endOfLiteral(bytes, from, valueMember);
+    const at = endOfLiteral(bytes, from, valueField);
     if (at === unrecognised) return unrecognised;
     this.valueStart = 0;
     this.isNumber = false;
@@ -171,7 +171,7 @@ export class JsonlScanner {
     this.nodeStart = 0;
     let at = from;
     if (bytes[at] !== comma) return at;
-    const error = endOfLiteral(bytes, at, errorMember);
+    const error = endOfLiteral(bytes, at, errorField);
     if (error !== unrecognised) {
       this.errorStart = error;
       this.errorEnd = this.json.endOfString(error);
@@ -179,7 +179,7 @@ export class JsonlScanner {
       at = this.errorEnd + 1;
       if (bytes[at] !== comma) return at;
     }
-    const node = endOfLiteral(bytes, at, nodeMember);
+    const node = endOfLiteral(bytes, at, nodeField);
     if (node === unrecognised) return unrecognised;
     this.nodeStart = node;
     this.nodeEnd = this.json.endOfString(node);

@@ -21,10 +21,10 @@ function lineIn(bytes: Buffer, number: number): Line {
   return text.includes('\ufffd') && !isUtf8(bytes) ? { number, text, isBroken: true } : { number, text };
 }
 
-/** Yields lines without terminators, numbered from 1. Calls `refuse` if a line is too long. O(bytes). */
+/** Yields lines without terminators, numbered from 1. Calls `reject` if a line is too long. O(bytes). */
 export function* linesOf(
   source: ByteSource,
-  refuse: (line: number, problem: string) => never,
+  reject: (line: number, problem: string) => never,
   bytesMax = lineBytesMax,
 ): Generator<Line> {
   const window = new ByteWindow(source);
@@ -39,7 +39,7 @@ export function* linesOf(
     for (let to = 0; from < whole.length; from = to + 1)
       yield lineIn(whole.subarray(from, (to = whole.indexOf(lineFeed, from))), number++);
     if (window.end - from > bytesMax)
-      refuse(number, `expected lines of at most ${bytesMax / 1024 / 1024} MB`);
+      reject(number, `expected lines of at most ${bytesMax / 1024 / 1024} MB`);
     if (!window.advance(from)) return;
     filled = window.bytes.subarray(0, window.end);
   }

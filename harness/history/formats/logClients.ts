@@ -22,7 +22,7 @@ import { History, HistoryBuilder } from '../columns/history.ts';
 import { nullId } from '../columns/interner.ts';
 
 /** Client operations other than sends and polls. None of them changes a log. */
-const asides: ReadonlySet<string> = new Set(['assign', 'subscribe', 'crash', 'debug-topic-partitions']);
+const controlOps: ReadonlySet<string> = new Set(['assign', 'subscribe', 'crash', 'debug-topic-partitions']);
 
 export interface SingleLogs {
   readonly history: History;
@@ -51,14 +51,14 @@ function microsOf(value: Json): readonly Micro[] | undefined {
 }
 
 /** Whether the history has this form, judging by its first send, poll or transaction. */
-function isOfClients({ fNames, f, type, value, values }: Events): boolean {
+function isKafkaHistory({ fNames, f, type, value, values }: Events): boolean {
   const names = ['send', 'poll', 'txn'].map((name) => fNames.find(name));
   const first = f.findIndex((id, event) => type[event] === invokeType && names.includes(id));
   return first !== -1 && microsOf(values.get(value[first] ?? nullId)) !== undefined;
 }
 
 /** The warning for a history that was split. */
-export const takenApart =
+export const splitWarning =
   'operations were split into individual sends and polls, each on one log, so event numbers differ from those in the file';
 
 /**
@@ -66,12 +66,12 @@ export const takenApart =
  * `:seek-to-beginning?`. O(events).
  */
 export function asLogs(given: History, rewinds?: ReadonlySet<number>): SingleLogs | undefined {
-  if (!isOfClients(given.events)) return undefined;
-  const answers = new Map<number, Op>();
+  if (!isKafkaHistory(given.events)) return undefined;
+  const completions = new Map<number, Op>();
   let free = 0;
   for (const { invocation, completion } of given.pairs()) {
     free = Math.max(free, Number(invocation.process) + 1);
-    if (completion) answers.set(invocation.index, completion);
+    if (completion) completions.set(invocation.index, completion);
   }
   const builder = new HistoryBuilder(given.length);
   const origin: number[] = [];
@@ -90,13 +90,13 @@ export function asLogs(given: History, rewinds?: ReadonlySet<number>): SingleLog
     }
     const consumer = consumers.get(process) ?? new Consumer();
     consumers.set(process, consumer);
-    if (asides.has(op.f)) {
-      if (type !== 'invoke') consumer.moveAway(op.f === 'subscribe');
+    if (controlOps.has(op.f)) {
+      if (type !== 'invoke') consumer.forgetOffsets(op.f === 'subscribe');
       if (type === 'ok' && op.f === 'assign' && rewinds?.has(op.index)) consumer.rewind(op.value);
       continue;
     }
     if (type === 'invoke') {
-      const parts = consumer.partsOf(op, answers.get(op.index)).map((part, at): Part => ({
+      const parts = consumer.partsOf(op, completions.get(op.index)).map((part, at): Part => ({
         ...part,
         process: at === 0 ? process : free++,
       }));
@@ -111,7 +111,7 @@ export function asLogs(given: History, rewinds?: ReadonlySet<number>): SingleLog
     }
     inFlight.delete(process);
     // A poll that did not succeed may still have advanced the position.
-    if (type !== 'ok') consumer.moveAway(false);
+    if (type !== 'ok') consumer.forgetOffsets(false);
   }
   const { events } = builder.build();
   return {
@@ -128,7 +128,7 @@ class Consumer {
   private isSubscribed = false;
   hasRewound = false;
 
-  moveAway(subscribes: boolean): void {
+  forgetOffsets(subscribes: boolean): void {
     this.next.clear();
     this.isSubscribed ||= subscribes;
   }
@@ -140,21 +140,21 @@ class Consumer {
   }
 
   partsOf({ value }: Op, completion: Op | undefined): Omit<Part, 'process'>[] {
-    const asked = microsOf(value) ?? [];
-    const answers = completion?.type === 'ok' ? (microsOf(completion.value) ?? []) : [];
-    return asked.flatMap(([f, key = null, message = null], at) => {
-      const [, first = null, second = null] = answers[at] ?? [f];
+    const invoked = microsOf(value) ?? [];
+    const completed = completion?.type === 'ok' ? (microsOf(completion.value) ?? []) : [];
+    return invoked.flatMap(([f, key = null, message = null], at) => {
+      const [, first = null, second = null] = completed[at] ?? [f];
       if (f === 'poll') {
-        if ((answers[at]?.length ?? 0) > 1) return this.polled(isObject(first) ? first : {});
+        if ((completed[at]?.length ?? 0) > 1) return this.polled(isObject(first) ? first : {});
         // The result was not recorded, so the poll may have ended anywhere.
-        this.moveAway(false);
+        this.forgetOffsets(false);
         return [];
       }
-      const isPlaced =
+      const hasOffset =
         Array.isArray(second) &&
         second.length === 2 &&
         sameValue((second as readonly Json[])[1] ?? null, message);
-      const offset = isPlaced ? ((second as readonly Json[])[0] ?? null) : null;
+      const offset = hasOffset ? ((second as readonly Json[])[0] ?? null) : null;
       return [{ f: 'send', key: keyText(key), asked: message, answered: offset }];
     });
   }
@@ -164,10 +164,10 @@ class Consumer {
    * been read.
    */
   private polled(pages: Readonly<Record<string, Json>>): Omit<Part, 'process'>[] {
-    const shown = Object.entries(pages).filter(([, page]) => Array.isArray(page) && page.length > 0);
-    if (shown.length === 0)
+    const nonEmpty = Object.entries(pages).filter(([, page]) => Array.isArray(page) && page.length > 0);
+    if (nonEmpty.length === 0)
       return [...this.next].map(([key, from]) => ({ f: 'poll', key, asked: from, answered: [] }));
-    return shown.map(([key, page]) => {
+    return nonEmpty.map(([key, page]) => {
       const part = { f: 'poll', key, asked: this.next.get(key) ?? null, answered: page } as const;
       const last = pageOf(page)?.at(-1)?.[0];
       if (last !== undefined && !this.isSubscribed) this.next.set(key, jsonOf(moved(last, 1)));

@@ -14,7 +14,7 @@ import { Times } from '../tables/times.ts';
 import { csv } from './csv.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat } from './format.ts';
-import { sortedByTime } from './orderOfTimes.ts';
+import { sortedByTime } from './timeOrder.ts';
 
 /** A line number in the merged table is the file's index times this constant, plus the line in that file. */
 const linesPerFile = 2 ** 32;

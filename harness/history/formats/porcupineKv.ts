@@ -3,7 +3,7 @@
  * "4", :value "x 0 1 y"}`. They are EDN with a key in every operation, and an unwritten key reads as "". Other tools
  * use the same format with more operations and with failures.
  */
-import { usualReading } from '../columns/events.ts';
+import { defaultReading } from '../columns/events.ts';
 import { noName } from '../columns/interner.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
@@ -15,7 +15,7 @@ const example = '{:process 0, :type :invoke, :f :get, :key "0", :value nil}';
 
 /** Reads the operations of a log. `file` is used in messages. O(bytes). */
 export function readPorcupineKv(file: string, source: ByteSource): HistoryRead {
-  const read = readEdn(file, source, usualReading);
+  const read = readEdn(file, source, defaultReading);
   const keyless = read.history.events.key.indexOf(noName);
   if (keyless !== -1)
     throw new HistoryFileError(
@@ -29,7 +29,7 @@ export function readPorcupineKv(file: string, source: ByteSource): HistoryRead {
 export const porcupineKv: HistoryFormat = {
   name: 'porcupine-kv',
   meaning: `Porcupine's key-value logs: ${example}`,
-  readings: [{ of: 'operations', reading: usualReading }],
+  readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (_, head) => /^\s*\{:process \d+, :type :\w+, :f :(?:get|put|append), :key "/.test(head),
   read: (file, onBytes) => withBytesOf(file, (source) => readPorcupineKv(file, source), onBytes),
 };

@@ -10,16 +10,16 @@ const retired = -3;
  * New numbers follow the highest process number below this bound, which leaves more free numbers than any history
  * needs.
  */
-const roomAbove = 2 ** 52;
+const renumberingBound = 2 ** 52;
 
-export interface Settled {
+export interface Renumbered {
   readonly events: Events;
   /** One sentence each. */
   readonly warnings: readonly string[];
 }
 
 /** Whether some process acts after an `info`. O(events). */
-export function actsOnceRetired({ length, type, process }: Events): boolean {
+export function actsAfterInfo({ length, type, process }: Events): boolean {
   const gone = new Set<number>();
   for (let index = 0; index < length; index++) {
     const code = process[index] as number;
@@ -35,7 +35,7 @@ export function actsOnceRetired({ length, type, process }: Events): boolean {
  * later operations are not ordered after it. Operations without a process are assigned to one additional process.
  * O(events).
  */
-export function retireProcesses(events: Events): Settled {
+export function retireProcesses(events: Events): Renumbered {
   const { length, type, processes } = events;
   const process = Int32Array.from(events.process);
   const free = freeProcesses(events);
@@ -71,7 +71,7 @@ export function freeProcesses({ process, processes }: Events): () => number {
   let next = 0;
   for (const code of new Set(process)) {
     const number = code >= 0 ? Number(processes.processOf(code)) : 0;
-    if (number < roomAbove) next = Math.max(next, number + 1);
+    if (number < renumberingBound) next = Math.max(next, number + 1);
   }
   return () => next++;
 }

@@ -12,15 +12,15 @@ import { fieldsOf, isObject, type Json, type JsonObject } from '../../../nodes/k
 import { exactNumber, parseExactly } from '../../contract/exactJson.ts';
 import type { OpType } from '../../contract/event.ts';
 import { messageOf } from '../../contract/exit.ts';
-import { usualReading } from '../columns/events.ts';
-import { Growing } from '../columns/growing.ts';
+import { defaultReading } from '../columns/events.ts';
+import { GrowableArray } from '../columns/growing.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { linesOf, type Line } from './lines.ts';
-import { settledEvents } from './settledEvents.ts';
+import { pairedEvents } from './pairedEvents.ts';
 import { transactionF } from './transactions.ts';
 
 /** DBCop writes the whole history on one line. */
@@ -38,7 +38,7 @@ class Transactions {
   private readonly micros: Micro[][] = [];
   private readonly sessions: string[] = [];
   private readonly types: OpType[] = [];
-  private readonly lines = new Growing(Int32Array);
+  private readonly lines = new GrowableArray(Int32Array);
   private readonly written = new Set<string>();
 
   /** Starts a transaction and returns its number. */
@@ -50,7 +50,7 @@ class Transactions {
   }
 
   /** An aborted transaction is not part of its session's order. */
-  beginAborted(line: number): number {
+  startAborted(line: number): number {
     return this.begin(`aborted ${this.micros.length}`, 'fail', line);
   }
 
@@ -61,7 +61,7 @@ class Transactions {
 
   history(file: string): HistoryRead {
     const builder = new HistoryBuilder();
-    const lines = new Growing(Int32Array);
+    const lines = new GrowableArray(Int32Array);
     const processes = new Map<string, number>();
     for (const [at, micros] of this.micros.entries()) {
       if (micros.length === 0) continue;
@@ -74,56 +74,56 @@ class Transactions {
         process: client,
         type: this.types[at] ?? 'ok',
         f: transactionF,
-        value: micros.map(([f, key, value]) => [f, key, this.isAtFirst(f, key, value) ? null : value]),
+        value: micros.map(([f, key, value]) => [f, key, this.isInitialRead(f, key, value) ? null : value]),
       });
       lines.push(this.lines.at(at) ?? 1);
     }
-    return { ...settledEvents(file, builder.build(), (index) => lines.at(index) ?? 1, []), claim };
+    return { ...pairedEvents(file, builder.build(), (index) => lines.at(index) ?? 1, []), claim };
   }
 
-  private isAtFirst(f: 'r' | 'w', key: Json, value: Json): boolean {
+  private isInitialRead(f: 'r' | 'w', key: Json, value: Json): boolean {
     return f === 'r' && value === 0 && !this.written.has(JSON.stringify([key, value]));
   }
 }
 
 /** Reads any of these forms. `file` is used in messages. O(bytes). */
 export function readSessions(file: string, source: ByteSource): HistoryRead {
-  const refuse = (line: number, problem: string): never => {
+  const rejectAt = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
   const transactions = new Transactions();
-  const lines = linesOf(source, refuse, documentBytesMax);
+  const lines = linesOf(source, rejectAt, documentBytesMax);
   let read: ((line: Line) => void) | undefined;
   for (const line of lines) {
     const text = line.text.trim();
     if (text === '' || text.startsWith('//')) continue;
-    if (read === undefined && bracketed.test(text)) read = brackets(transactions, refuse);
+    if (read === undefined && bracketed.test(text)) read = brackets(transactions, rejectAt);
     if (read === undefined && /^[[{]/.test(text)) {
-      readJsonSessions(transactions, [line, ...lines], refuse);
+      readJsonSessions(transactions, [line, ...lines], rejectAt);
       break;
     }
-    read ??= text.includes('(') ? calls(transactions, refuse) : blocks(transactions, refuse);
+    read ??= text.includes('(') ? calls(transactions, rejectAt) : blocks(transactions, rejectAt);
     read({ ...line, text });
   }
   return transactions.history(file);
 }
 
-type RefuseAt = (line: number, problem: string) => never;
+type RejectAt = (line: number, problem: string) => never;
 
 /** `w(1,5,0,7)` */
-function calls(transactions: Transactions, refuse: RefuseAt): (line: Line) => void {
-  const begun = new Map<string, number>();
+function calls(transactions: Transactions, rejectAt: RejectAt): (line: Line) => void {
+  const started = new Map<string, number>();
   return ({ text, number }) => {
     const [, f, key = '', value = '', session = '', name = ''] =
       /^([rw])\(\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(-?\d+)\s*\)$/.exec(text) ??
-      refuse(number, `expected an operation like w(1,5,0,7), found '${text.slice(0, 60)}'`);
+      rejectAt(number, `expected an operation like w(1,5,0,7), found '${text.slice(0, 60)}'`);
     // Aborted operations are unordered, so each gets its own session.
     const isAborted = name === '-1';
     const id = isAborted ? `aborted ${number}` : `${session} ${name}`;
-    let transaction = begun.get(id);
+    let transaction = started.get(id);
     if (transaction === undefined) {
       transaction = transactions.begin(isAborted ? id : session, isAborted ? 'fail' : 'ok', number);
-      begun.set(id, transaction);
+      started.set(id, transaction);
     }
     if (isAborted && f === 'r') return;
     transactions.add(transaction, f === 'r' ? 'r' : 'w', exactNumber(key), exactNumber(value));
@@ -131,7 +131,7 @@ function calls(transactions: Transactions, refuse: RefuseAt): (line: Line) => vo
 }
 
 /** `w 1 5`, with separator lines between transactions and sessions. */
-function blocks(transactions: Transactions, refuse: RefuseAt): (line: Line) => void {
+function blocks(transactions: Transactions, rejectAt: RejectAt): (line: Line) => void {
   let session = 0;
   let transaction: number | undefined;
   return ({ text, number }) => {
@@ -142,7 +142,7 @@ function blocks(transactions: Transactions, refuse: RefuseAt): (line: Line) => v
     }
     const [, f, key = '', value = ''] =
       /^([rw])\s+(-?\d+)\s+(-?\d+)$/.exec(text) ??
-      refuse(number, `expected an operation like 'w 1 5', found '${text.slice(0, 60)}'`);
+      rejectAt(number, `expected an operation like 'w 1 5', found '${text.slice(0, 60)}'`);
     transaction ??= transactions.begin(String(session), 'ok', number);
     transactions.add(transaction, f === 'r' ? 'r' : 'w', exactNumber(key), exactNumber(value));
   };
@@ -151,15 +151,15 @@ function blocks(transactions: Transactions, refuse: RefuseAt): (line: Line) => v
 const bracketed = /^\[\s*\w+(?::=|==)/;
 
 /** `[x:=1 y==2] [z==?]!`, with dashes between sessions. */
-function brackets(transactions: Transactions, refuse: RefuseAt): (line: Line) => void {
+function brackets(transactions: Transactions, rejectAt: RejectAt): (line: Line) => void {
   let session = 0;
   return ({ text, number }) => {
     if (/^-+$/.test(text)) return void session++;
     const reject = (found: string): never =>
-      refuse(number, `expected transactions like [x:=1 y==2], found '${found.slice(0, 60)}'`);
+      rejectAt(number, `expected transactions like [x:=1 y==2], found '${found.slice(0, 60)}'`);
     const rest = text.replace(/\[([^[\]]*)\](!?)\s*/g, (_, events: string, abort: string) => {
       const transaction =
-        abort === '' ? transactions.begin(String(session), 'ok', number) : transactions.beginAborted(number);
+        abort === '' ? transactions.begin(String(session), 'ok', number) : transactions.startAborted(number);
       for (const event of events.trim().split(/\s+/)) {
         const [, key = '', operator, value] = /^(\w+)(?:(:=|==)(\d+)|==\?)$/.exec(event) ?? reject(event);
         transactions.add(
@@ -178,24 +178,24 @@ function brackets(transactions: Transactions, refuse: RefuseAt): (line: Line) =>
 const example = '[[{"events":[{"Write":{"variable":1,"version":5}}],"committed":true}]]';
 
 /** The sessions may be in one list, in the `data` field of an object, or one per line. */
-function readJsonSessions(transactions: Transactions, lines: readonly Line[], refuse: RefuseAt): void {
+function readJsonSessions(transactions: Transactions, lines: readonly Line[], rejectAt: RejectAt): void {
   const [first] = lines;
-  const isOneEach =
+  const isOnePerLine =
     first !== undefined &&
     isJson(first.text) &&
     lines.some(({ number, text }) => number > first.number && text.trim() !== '');
-  const texts = isOneEach
+  const texts = isOnePerLine
     ? lines.filter(({ text }) => text.trim() !== '')
     : [{ number: first?.number ?? 1, text: lines.map(({ text }) => text).join('\n') }];
   let session = 0;
   for (const { text, number } of texts) {
-    const refuseHere = (problem: string): never =>
-      refuse(number, `expected sessions like ${example}; ${problem}`);
+    const reject = (problem: string): never =>
+      rejectAt(number, `expected sessions like ${example}; ${problem}`);
     let value: Json;
     try {
       value = parseExactly(text);
     } catch (error) {
-      return refuseHere(messageOf(error));
+      return reject(messageOf(error));
     }
     const data =
       isObject(value) && !Object.hasOwn(value, 'events')
@@ -206,7 +206,7 @@ function readJsonSessions(transactions: Transactions, lines: readonly Line[], re
     for (const one of given.every(Array.isArray) ? given : [given]) {
       session++;
       for (const transaction of one as readonly Json[])
-        addJson(transactions, transaction, String(session), number, refuseHere);
+        addJson(transactions, transaction, String(session), number, reject);
     }
   }
 }
@@ -216,12 +216,12 @@ function addJson(
   given: Json,
   session: string,
   line: number,
-  refuse: (problem: string) => never,
+  reject: (problem: string) => never,
 ): void {
   const { events, committed = true, success = committed } = fieldsOf(given);
-  if (!Array.isArray(events)) return refuse(`found ${JSON.stringify(given).slice(0, 80)}`);
+  if (!Array.isArray(events)) return reject(`found ${JSON.stringify(given).slice(0, 80)}`);
   const transaction =
-    success === false ? transactions.beginAborted(line) : transactions.begin(session, 'ok', line);
+    success === false ? transactions.startAborted(line) : transactions.begin(session, 'ok', line);
   for (const event of events as readonly Json[]) {
     const {
       write,
@@ -230,7 +230,7 @@ function addJson(
       value = null,
       success: isDone = true,
     } = eventFields(event);
-    if (typeof write !== 'boolean') return refuse(`found ${JSON.stringify(event).slice(0, 80)}`);
+    if (typeof write !== 'boolean') return reject(`found ${JSON.stringify(event).slice(0, 80)}`);
     // Omit failed events from committed transactions: a failed read observed nothing, and a failed write had no
     // effect.
     if (isDone !== false || success === false) transactions.add(transaction, write ? 'w' : 'r', key, value);
@@ -266,7 +266,7 @@ const dbcopEvents =
 export const sessions: HistoryFormat = {
   name: 'sessions',
   meaning: 'transactions by session, from Plume, PolySI, IsoVista, AWDIT and DBCop: w(1,5,0,7)',
-  readings: [{ of: 'operations', reading: usualReading }],
+  readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (_, head) =>
     /^\s*[rw](?:\(\s*-?\d+\s*,|[ \t]+\d+[ \t]+\d+\s*$)/m.test(head.trimStart().split('\n', 1)[0] ?? '') ||
     (/^\s*[[{]/.test(head) && dbcopEvents.test(head)) ||

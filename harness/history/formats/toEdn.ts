@@ -18,34 +18,34 @@ export function* toEdn(history: History): Generator<string> {
 }
 
 function lineOf({ index, timeNs, type, process, f, key, value, error, node }: Op, isFinal: boolean): string {
-  const written = f === transactionF && isTransaction(value) ? ofTransaction(value) : ofValue(value);
+  const written = f === transactionF && isTransaction(value) ? formatTransaction(value) : formatValue(value);
   const fields = [
     `:index ${index}`,
-    `:time ${ofNumber(timeNs)}`,
+    `:time ${formatNumber(timeNs)}`,
     `:type :${type}`,
     `:process ${process === 'nemesis' ? ':nemesis' : process}`,
-    `:f ${ofName(f)}`,
+    `:f ${formatName(f)}`,
     ...(key === undefined
       ? [`:value ${written}`]
-      : [`:key ${ofValue(key)}`, `:value [${ofValue(key)} ${written}]`]),
-    ...(error === undefined ? [] : [`:error ${ofText(error)}`]),
-    ...(node === undefined ? [] : [`:node ${ofText(node)}`]),
+      : [`:key ${formatValue(key)}`, `:value [${formatValue(key)} ${written}]`]),
+    ...(error === undefined ? [] : [`:error ${formatString(error)}`]),
+    ...(node === undefined ? [] : [`:node ${formatString(node)}`]),
     ...(isFinal ? [':final? true'] : []),
   ];
   return `{${fields.join(', ')}}`;
 }
 
 /** A keyword if the name is a valid one, otherwise a string. */
-function ofName(name: string): string {
-  return /^[A-Za-z*!_?<>=$%&|][\w*+!?<>=$%&|.-]*$/.test(name) ? `:${name}` : ofText(name);
+function formatName(name: string): string {
+  return /^[A-Za-z*!_?<>=$%&|][\w*+!?<>=$%&|.-]*$/.test(name) ? `:${name}` : formatString(name);
 }
 
-function ofText(text: string): string {
+function formatString(text: string): string {
   // JSON's escapes are also valid in EDN.
   return JSON.stringify(text);
 }
 
-function ofNumber(value: number): string {
+function formatNumber(value: number): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? '##NaN' : `##${value < 0 ? '-' : ''}Inf`;
   // Integers beyond 2^53 are floats that happen to be whole.
   return Number.isInteger(value) && !Number.isSafeInteger(value) && !String(value).includes('e')
@@ -59,17 +59,19 @@ function isBigNumber(text: string): boolean {
 }
 
 /** The names of micro-operations are keywords. */
-function ofTransaction(transaction: readonly (readonly [string, Json, Json])[]): string {
-  const micros = transaction.map(([name, key, value]) => `[:${name} ${ofValue(key)} ${ofValue(value)}]`);
+function formatTransaction(transaction: readonly (readonly [string, Json, Json])[]): string {
+  const micros = transaction.map(
+    ([name, key, value]) => `[:${name} ${formatValue(key)} ${formatValue(value)}]`,
+  );
   return `[${micros.join(' ')}]`;
 }
 
-function ofValue(value: Json): string {
+function formatValue(value: Json): string {
   if (value === null) return 'nil';
-  if (typeof value === 'string') return isBigNumber(value) ? value : ofText(value);
-  if (typeof value === 'number') return ofNumber(value);
+  if (typeof value === 'string') return isBigNumber(value) ? value : formatString(value);
+  if (typeof value === 'number') return formatNumber(value);
   if (typeof value === 'boolean') return String(value);
-  if (Array.isArray(value)) return `[${(value as readonly Json[]).map(ofValue).join(' ')}]`;
+  if (Array.isArray(value)) return `[${(value as readonly Json[]).map(formatValue).join(' ')}]`;
   const fields = Object.entries(value as Readonly<Record<string, Json>>);
-  return `{${fields.map(([name, field]) => `${ofText(name)} ${ofValue(field)}`).join(', ')}}`;
+  return `{${fields.map(([name, field]) => `${formatString(name)} ${formatValue(field)}`).join(', ')}}`;
 }

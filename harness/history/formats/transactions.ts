@@ -87,29 +87,29 @@ export function normalized(transaction: readonly (readonly [string, Json, Json])
 }
 
 /** The number of invocations to sample. A file that uses non-canonical names does so from the start. */
-const lookedAt = 1000;
+const sampleSize = 1000;
 
 /**
  * Gives all transactions canonical names. Returns the events unchanged if a sampled one is not a transaction.
  * O(events).
  */
-export function inUsualTransactions(events: Events): Events {
+export function normalizeTransactions(events: Events): Events {
   const { length, type, process, f, value, fNames, values } = events;
-  let isSpeltOtherwise = false;
-  for (let index = 0, seen = 0; index < length && seen < lookedAt; index++) {
+  let needsNormalizing = false;
+  for (let index = 0, seen = 0; index < length && seen < sampleSize; index++) {
     if (process[index] === nemesisProcess || type[index] !== invokeType) continue;
     const found = values.get(value[index] ?? 0);
     const given = withMicros(found);
     if (!isTransaction(given)) return events;
-    isSpeltOtherwise ||= normalized(given) !== found || fNames.get(f[index] ?? 0) !== transactionF;
+    needsNormalizing ||= normalized(given) !== found || fNames.get(f[index] ?? 0) !== transactionF;
     seen++;
   }
-  if (!isSpeltOtherwise) return events;
+  if (!needsNormalizing) return events;
   const names = new Names();
   const txn = names.idOf(transactionF);
   /** Maps each value id to the id of its normalized value. */
-  const usual = new Map<number, number>();
-  const usualId = (id: number): number => {
+  const canonicalIds = new Map<number, number>();
+  const canonicalId = (id: number): number => {
     const given = withMicros(values.get(id));
     return isTransaction(given) ? values.idOf(normalized(given)) : id;
   };
@@ -118,8 +118,8 @@ export function inUsualTransactions(events: Events): Events {
     fNames: names,
     f: f.map((id, index) => (process[index] === nemesisProcess ? names.idOf(fNames.get(id)) : txn)),
     value: value.map((id) => {
-      const known = usual.get(id) ?? usualId(id);
-      usual.set(id, known);
+      const known = canonicalIds.get(id) ?? canonicalId(id);
+      canonicalIds.set(id, known);
       return known;
     }),
   };

@@ -2,7 +2,7 @@
 import { encodingOf, type Encoding } from '../../contract/encoding.ts';
 import type { ByteSource } from './byteWindow.ts';
 
-const pieceBytes = 1 << 16;
+const chunkBytes = 1 << 16;
 /** If this many bytes contain a carriage return but no line feed, assume that the file has no line feeds. */
 const lineBytes = 1 << 16;
 const lineFeed = 0x0a;
@@ -13,11 +13,11 @@ export function peeked(source: ByteSource, count: number): { head: Buffer; sourc
   const head = Buffer.allocUnsafe(count);
   let filled = 0;
   for (let more = -1; more !== 0 && filled < count; filled += more) more = source(head.subarray(filled));
-  return { head: head.subarray(0, filled), source: following(head.subarray(0, filled), source) };
+  return { head: head.subarray(0, filled), source: prepended(head.subarray(0, filled), source) };
 }
 
 /** Prepends bytes to a stream. */
-function following(bytes: Buffer, source: ByteSource): ByteSource {
+function prepended(bytes: Buffer, source: ByteSource): ByteSource {
   let rest = bytes;
   return (into) => {
     if (rest.length === 0) return source(into);
@@ -50,14 +50,14 @@ function decoded(given: ByteSource): ByteSource {
 
 function transcoded(source: ByteSource, encoding: Encoding['name']): ByteSource {
   const decoder = new TextDecoder(encoding, { ignoreBOM: true });
-  const piece = Buffer.alloc(pieceBytes);
+  const chunk = Buffer.alloc(chunkBytes);
   let rest = Buffer.alloc(0);
   let isAtEnd = false;
   return (into) => {
     while (rest.length === 0 && !isAtEnd) {
-      const count = source(piece);
+      const count = source(chunk);
       isAtEnd = count === 0;
-      rest = Buffer.from(decoder.decode(piece.subarray(0, count), { stream: !isAtEnd }));
+      rest = Buffer.from(decoder.decode(chunk.subarray(0, count), { stream: !isAtEnd }));
     }
     const count = rest.copy(into);
     rest = rest.subarray(count);

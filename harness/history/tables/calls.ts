@@ -1,7 +1,7 @@
 /** Splits whole calls in one cell, such as `SET x 1` or `read(x) -> 1`, into columns. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { keyText, sameValue } from '../../specs/describe.ts';
-import { usualWord } from '../usualWords.ts';
+import { canonicalName } from '../operationNames.ts';
 import { isObserver, valueOfCell } from './cells.ts';
 import { columnsOf, type Columns } from './roles.ts';
 import type { Table } from './table.ts';
@@ -24,15 +24,15 @@ const enclosed = /^(?:"(?:[^"\\]|\\.)*"|'[^']*'|\[.*\]|\{.*\})$/s;
 const decorated = /["'`]|^\w+=[^=]|^(?:key|val|value):|:\s|[:;]$|^ok\s/i;
 
 const valueIn = (text: string): Json => valueOfCell(text.replace(/^'([^']*)'$/, '$1'));
-const isOfLock = ({ word }: Call): boolean => word === 'acquire' || word === 'release';
+const isLockCall = ({ word }: Call): boolean => word === 'acquire' || word === 'release';
 
 function parseCall(cell: Json): Call | undefined {
   if (typeof cell !== 'string') return undefined;
-  const alone = usualWord(cell);
-  if (alone !== undefined) return { f: cell, word: alone, args: [], result: undefined };
+  const bareWord = canonicalName(cell);
+  if (bareWord !== undefined) return { f: cell, word: bareWord, args: [], result: undefined };
   const inBrackets = bracketed.exec(cell.trim());
   const [, f = '', list = '', result] = inBrackets ?? spaced.exec(cell.trim()) ?? [];
-  const word = usualWord(f);
+  const word = canonicalName(f);
   const args = (list.match(inBrackets ? betweenCommas : betweenSpaces) ?? []).map((text) => text.trim());
   if (
     word === undefined ||
@@ -45,7 +45,7 @@ function parseCall(cell: Json): Call | undefined {
 /** Whether the first argument is a key; undefined if the calls disagree. */
 function areKeyed(calls: readonly Call[]): boolean | undefined {
   const counts = new Set(
-    calls.filter((call) => isObserver(call.word) || isOfLock(call)).map(({ args }) => args.length),
+    calls.filter((call) => isObserver(call.word) || isLockCall(call)).map(({ args }) => args.length),
   );
   if (counts.size === 0) return calls.every(({ word, args }) => args.length > (word === 'cas' ? 2 : 1));
   return counts.size === 1 ? !counts.has(0) : undefined;
@@ -64,13 +64,13 @@ export function withCallsSplit(table: Table, chosen: Columns): Table {
   if (calls.length < table.length || hasKey === undefined) return table;
   // A joined key must include the key of the call.
   if (hasKey && chosen.key?.split('+').includes('key') === false) return table;
-  rejectUnclearCalls(table, calls, columns, hasKey);
+  rejectAmbiguousCalls(table, calls, columns, hasKey);
   const parts = calls.map((call, row) => {
-    const beside = (name: string | undefined): Json => {
+    const cellOf = (name: string | undefined): Json => {
       const cell = table.cell(name, row);
       return typeof cell === 'string' && /^(?:'[^']*'|".*")$/s.test(cell) ? valueIn(cell) : cell;
     };
-    return partsOf({ ...call, args: call.args.slice(Number(hasKey)) }, columns, beside);
+    return partsOf({ ...call, args: call.args.slice(Number(hasKey)) }, columns, cellOf);
   });
   if (parts.includes(undefined)) return table;
   return (hasKey ? table.with('key', (row) => calls[row]?.args[0] ?? null) : table)
@@ -83,28 +83,28 @@ export function withCallsSplit(table: Table, chosen: Columns): Table {
 function partsOf(
   { word, args, result = null }: Call,
   { value, output }: Columns,
-  beside: (name: string | undefined) => Json,
+  cellOf: (name: string | undefined) => Json,
 ): readonly [Json, Json] | undefined {
   // Redis deletes several keys at once.
   if (args.length > (word === 'cas' ? 2 : word === 'delete' ? 0 : 1)) return undefined;
   // In `write x: 1`, the 1 is not a result.
   const lacksValue = args.length === 0 && (result !== null || value === undefined);
   if (lacksValue && /^(?:write|put|append|enqueue|cas)$/.test(word)) return undefined;
-  const given = [args.length > 1 ? args : (args[0] ?? null), beside(value)];
+  const given = [args.length > 1 ? args : (args[0] ?? null), cellOf(value)];
   const isResult = isObserver(word) && output === undefined;
   const [input, response] = isResult
-    ? [null, agreed([result, ...given])]
-    : [agreed(given), agreed([result, beside(output)])];
+    ? [null, commonValue([result, ...given])]
+    : [commonValue(given), commonValue([result, cellOf(output)])];
   return input === undefined || response === undefined ? undefined : [input, response];
 }
 
 /** The common non-null value, or undefined if the non-null values differ. */
-function agreed(values: readonly Json[]): Json | undefined {
+function commonValue(values: readonly Json[]): Json | undefined {
   const [first = null, ...others] = values.filter((value) => value !== null);
   return others.every((other) => sameValue(other, first)) ? first : undefined;
 }
 
-function rejectUnclearCalls(
+function rejectAmbiguousCalls(
   table: Table,
   calls: readonly Call[],
   { process, value, output }: Columns,
@@ -129,7 +129,7 @@ function rejectUnclearCalls(
   if (
     clientOf.size > 1 &&
     arePrivate &&
-    (calls.every(isOfLock) || keys.every((key) => clientOf.get(key) === key))
+    (calls.every(isLockCall) || keys.every((key) => clientOf.get(key) === key))
   )
     table.reject(
       0,

@@ -4,7 +4,7 @@ import { keyText } from '../../specs/describe.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import type { HistoryRead } from '../formats/format.ts';
 import { appendEvent } from '../formats/jsonEvent.ts';
-import { settledFromEitherEnd } from '../formats/settledEvents.ts';
+import { pairedInEitherOrder } from '../formats/pairedEvents.ts';
 import { wholeValue } from '../parts.ts';
 import type { MappedTable } from './mapping.ts';
 import { ProcessNames } from './processNames.ts';
@@ -64,6 +64,6 @@ export function readEventRows({ table, mapping }: MappedTable): HistoryRead {
     earliest = Math.min(earliest, time ?? 0);
   }
   const history = new History({ ...builder.build().events, timeNs: timeNs.map((time) => time - earliest) });
-  const read = settledFromEitherEnd(table.file, history, (index) => table.lines[index] ?? 1, []);
-  return { ...read, repeatsArguments: false, hasOwnUnit: !times.isInNs };
+  const read = pairedInEitherOrder(table.file, history, (index) => table.lines[index] ?? 1, []);
+  return { ...read, repeatsArguments: false, hasUnknownUnit: !times.isInNs };
 }

@@ -15,10 +15,10 @@ import { nanosecondsIn, Times } from './times.ts';
  * `isText` means that the format has no native null. Throws UsageError if a column is missing or ambiguous. O(cells).
  */
 export function inferMapping(raw: Table, given: Mapping, isText: boolean): MappedTable {
-  const spelled = raw.names.flatMap((name) =>
+  const nullTokens = raw.names.flatMap((name) =>
     isText ? [...new Set(raw.values(name).filter(spellsNull))] : [],
   );
-  const { nulls = [...new Set(spelled)], columns: chosen = {} } = given;
+  const { nulls = [...new Set(nullTokens)], columns: chosen = {} } = given;
   const table = withJoinedKey(withCallsSplit(isText ? withNulls(raw, nulls) : raw, chosen), chosen);
   rejectMissingColumns(table.file, table.names, chosen);
   const event = chosen.event ?? eventColumn(table, chosen);
@@ -80,10 +80,10 @@ function eventColumn(table: Table, chosen: Columns): string | undefined {
 function eventColumns(table: Table, chosen: Columns): Columns {
   const named = columnsOf(table.names, chosen);
   const time = named.time ?? named.start ?? table.names.find((name) => /^(?:time|ts)/i.test(name));
-  const ofEvents = Object.entries(named).filter(
+  const eventRoles = Object.entries(named).filter(
     ([role]) => !['start', 'end', 'duration', 'txn'].includes(role),
   );
-  return { ...Object.fromEntries(ofEvents), ...(time !== undefined && { time }) };
+  return { ...Object.fromEntries(eventRoles), ...(time !== undefined && { time }) };
 }
 
 /**
@@ -115,7 +115,7 @@ function operationColumns(table: Table, chosen: Columns): Columns {
       `no column found for ${missing.map(([, meaning]) => meaning).join(', ')}; the columns are ` +
         `${table.names.join(', ')}. Map them with --columns ${missing.map(([role]) => `${role}=NAME`).join(',')}`,
     );
-  rejectUnclearTimes(table, columns, chosen);
+  rejectAmbiguousTimes(table, columns, chosen);
   return columns;
 }
 
@@ -143,7 +143,7 @@ function untimedColumns(table: Table, columns: Columns): Columns | undefined {
 }
 
 /** Part of a timestamp, or timestamps in different units, would put operations in the wrong order. */
-function rejectUnclearTimes(table: Table, columns: Columns, chosen: Columns): void {
+function rejectAmbiguousTimes(table: Table, columns: Columns, chosen: Columns): void {
   const unused = columnsOf(table.names.filter((name) => !Object.values(columns).includes(name)));
   for (const role of ['start', 'end'] as const) {
     const [column, finer] = [columns[role], unused[role]];

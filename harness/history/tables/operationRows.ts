@@ -1,12 +1,12 @@
 /** Applies a mapping to a table with one row per operation. Each row becomes two events, which are sorted by time. */
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { keyText, sameValue } from '../../specs/describe.ts';
-import { UnfitValue } from '../columns/canonical.ts';
+import { InvalidValue } from '../columns/canonical.ts';
 import { invokeType, opTypes } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';
 import type { HistoryRead } from '../formats/format.ts';
-import { sortedByTime } from '../formats/orderOfTimes.ts';
+import { sortedByTime } from '../formats/timeOrder.ts';
 import { isTransaction, normalized, transactionF } from '../formats/transactions.ts';
 import { hasParts, wholeValue } from '../parts.ts';
 import { isObserver, valueOfCell } from './cells.ts';
@@ -48,13 +48,13 @@ export function readOperationRows(mapped: MappedTable): HistoryRead {
     const keyId = key === null ? noName : builder.keyNames.idOf(keyText(key));
     const nodeId = node === null ? noName : builder.nodeNames.idOf(keyText(node));
     const process = builder.processes.codeOf(processes.numberOf(client, table.lines[row] ?? 0));
-    if (key !== null && typeof key !== 'string') builder.countOtherKey(keyText(key), 2);
+    if (key !== null && typeof key !== 'string') builder.countNonStringKey(keyText(key), 2);
     if (client === null) builder.processes.areKnown = false;
     const idOf = (value: Json): number => {
       try {
         return builder.values.idOf(isTransaction(value) ? normalized(value) : value);
       } catch (problem) {
-        if (problem instanceof UnfitValue) table.reject(row, problem.message);
+        if (problem instanceof InvalidValue) table.reject(row, problem.message);
         throw problem;
       }
     };
@@ -71,8 +71,8 @@ export function readOperationRows(mapped: MappedTable): HistoryRead {
     ...read,
     ...(looser && !isTimeless && { looser }),
     isTimeless,
-    hasOwnUnit: !times.isInNs,
-    hasClocks: times.isOfDay,
+    hasUnknownUnit: !times.isInNs,
+    hasWallClocks: times.isWallClock,
     lineOf: (index) => table.lines[(origin[index] ?? 0) >> 1] ?? 1,
     warnings: isTimeless ? [...read.warnings, `${table.file}: ${advice}`] : read.warnings,
   };
@@ -121,7 +121,8 @@ function callIn(mapped: MappedTable, row: number, columns: Columns): Call {
     ended === 'absent'
       ? { f, input, output: null, outcome: 'ok' }
       : { f, input, output, outcome: isPending && status === null ? 'info' : ended };
-  const problem = call.outcome === 'ok' ? unclearResponse(call, value, columns, status !== null) : undefined;
+  const problem =
+    call.outcome === 'ok' ? responseAmbiguity(call, value, columns, status !== null) : undefined;
   return problem === undefined ? call : table.reject(row, problem);
 }
 
@@ -136,7 +137,7 @@ function pairIn(cell: Json): Json | undefined {
 }
 
 /** Returns an error message if a successful call's response is ambiguous in a way that could change the verdict. */
-function unclearResponse(
+function responseAmbiguity(
   { f, input, output }: Call,
   value: Json,
   columns: Columns,

@@ -12,9 +12,9 @@ import type { Table } from './table.ts';
 export function readTable(table: Table, given: Mapping = {}, isText = false): HistoryRead {
   if (table.length === 0) return { history: new HistoryBuilder().build(), warnings: [] };
   const mapped = inferMapping(table, given, isText);
-  const isOfEvents = mapped.mapping.columns.event !== undefined;
+  const hasEventRows = mapped.mapping.columns.event !== undefined;
   return {
-    ...(isOfEvents ? readEventRows(mapped) : readOperationRows(groupedByTransaction(mapped))),
+    ...(hasEventRows ? readEventRows(mapped) : readOperationRows(groupedByTransaction(mapped))),
     mapped,
   };
 }

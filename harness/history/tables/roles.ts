@@ -73,11 +73,11 @@ export function columnsOf(header: readonly string[], given: Columns = {}): Colum
   const hasCall = bare.some((name) => /^call(?:time|edat)?$/.test(name));
   for (const role of hasCall ? [...timeRoles, ...roles] : roles) {
     const taken = Object.values(found);
-    const spelled = timeRoles.includes(role) ? bare : plain;
+    const candidates = timeRoles.includes(role) ? bare : plain;
     for (const known of namesOf(role)) {
       if (found[role] !== undefined) break;
       const column = header.find(
-        (name, at) => (plain[at] === known || spelled[at] === known) && !taken.includes(name),
+        (name, at) => (plain[at] === known || candidates[at] === known) && !taken.includes(name),
       );
       if (column !== undefined) found[role] = column;
     }

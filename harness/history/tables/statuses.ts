@@ -54,7 +54,7 @@ function isErrorResponse(f: string, output: Json): boolean {
 }
 
 /** The cells that say how an operation ended. `output` is null if it only repeats the input. */
-export interface Ending {
+export interface OutcomeCells {
   readonly status: Json;
   readonly error: Json;
   readonly output: Json;
@@ -63,7 +63,7 @@ export interface Ending {
 /** How an operation ended; undefined for a status that is not in the mapping. */
 export function statusOf(
   f: string,
-  { status, error, output }: Ending,
+  { status, error, output }: OutcomeCells,
   statuses: Readonly<Record<string, Status>>,
 ): Status | undefined {
   if (status === null) {

@@ -43,7 +43,7 @@ export function nanosecondsIn(cell: Json, unit: TimeUnit | undefined): number | 
 export class Times {
   private first: bigint | undefined;
   /** Whether the times come from wall clocks: dates or Unix times. */
-  isOfDay = false;
+  isWallClock = false;
   private hasUnit: boolean | undefined;
   private hasZone: boolean | undefined;
 
@@ -61,7 +61,7 @@ export class Times {
     const parts = number.exec(text) ?? withComma.exec(text);
     if (parts) {
       const [, whole = '0', fraction = ''] = parts;
-      this.isOfDay ||= whole.length >= 10;
+      this.isWallClock ||= whole.length >= 10;
       if (unit !== undefined) return this.sinceNs(nanoseconds(whole, fraction, unit));
       const isZero = /^[+-]?0*$/.test(whole + fraction);
       return isZero || this.isOfKind(false)
@@ -89,7 +89,7 @@ export class Times {
     // A time without a zone cannot be compared with one that has a zone.
     if ((this.hasZone ??= clock[6] !== undefined) !== (clock[6] !== undefined)) return undefined;
     const offset = zone.toUpperCase() === 'UTC' ? 'Z' : zone.replace(/^([+-]\d\d):?(\d\d)$/, '$1:$2');
-    this.isOfDay = true;
+    this.isWallClock = true;
     const ms = Date.parse(
       `${day?.replaceAll('/', '-') ?? '1970-01-01'}T${hours?.padStart(2, '0')}:${minutes}:${seconds}${offset.toUpperCase()}`,
     );

@@ -2,7 +2,7 @@
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { keyText } from '../../specs/describe.ts';
 import { inEnglish } from '../inEnglish.ts';
-import { usualWord } from '../usualWords.ts';
+import { canonicalName } from '../operationNames.ts';
 import { isObserver } from './cells.ts';
 import { ignoredColumns, type MappedTable } from './mapping.ts';
 import { columnsOf, keySpaces } from './roles.ts';
@@ -55,9 +55,10 @@ export function possibleErrors(mapped: MappedTable): string[] {
   });
 }
 
-export const isRead = (f: string): boolean => usualWord(f) === 'pop' || isObserver(usualWord(f) ?? '');
+export const isRead = (f: string): boolean =>
+  canonicalName(f) === 'pop' || isObserver(canonicalName(f) ?? '');
 
-const nothing = /^(?:|false|-|.*\b(?:not[ _-]?found|missing|empty|nothing|none)\b.*)$/is;
+const emptyResult = /^(?:|false|-|.*\b(?:not[ _-]?found|missing|empty|nothing|none)\b.*)$/is;
 
 /** A column that only reads fill in, or in which reads show values that were written. */
 export function possibleOutput(mapped: MappedTable): string | undefined {
@@ -72,7 +73,7 @@ export function possibleOutput(mapped: MappedTable): string | undefined {
     });
   const written = new Set(cells(mapping.columns.value, false));
   return unknownColumns(mapped).find((name) => {
-    const results = isRun(name) ? [] : cells(name, true).filter((cell) => !nothing.test(cell));
+    const results = isRun(name) ? [] : cells(name, true).filter((cell) => !emptyResult.test(cell));
     if (results.length > 0 && cells(name, false).every(isOutcome)) return true;
     return !metadata.test(name) && results.some((cell) => written.has(cell));
   });

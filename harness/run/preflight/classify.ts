@@ -11,14 +11,14 @@ import {
   type WireMethod,
   type WireRequest,
 } from '../../../nodes/kernel/wire.ts';
-import { meaningOf } from '../../client/answers.ts';
+import { meaningOf } from '../../client/responses.ts';
 import { attemptOutcome, isError, isSuccess, successStatuses } from '../../client/outcome.ts';
 import { valueFields } from '../../client/profile.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { OperationOverride } from '../../contract/submission.ts';
-import type { RawAnswer, WireOutcome } from '../../contract/world.ts';
-import type { SentRequest } from './conversation.ts';
-import { bodyWithFields, isLikely, missingFields, pathTo } from './guesses.ts';
+import type { RawResponse, WireOutcome } from '../../contract/runtime.ts';
+import type { SentRequest } from './requestTracker.ts';
+import { bodyWithFields, isLikelyField, missingFields, pathTo } from './guesses.ts';
 
 /** The program did not understand the request, or we do not understand its response. */
 export interface Rejection {
@@ -53,65 +53,65 @@ const nothing = { kind: 'nothing' } as const;
 
 /** `printed` returns the last lines that the node has printed. */
 export function classify(
-  asked: SentRequest,
+  sent: SentRequest,
   profile: ApiProfile,
   outcome: WireOutcome,
   printed: () => string,
 ): Classification {
-  const { action, request } = asked;
+  const { action, request } = sent;
   // An adapter makes its own requests, so there is no mapping to correct.
   if (profile.isTranslated === true)
     return attemptOutcome(profile, action, outcome).kind === 'ok' ? understood : nothing;
   const operation = profile.operations[action.kind];
   const bodyTemplate = operation?.body ?? null;
   if (outcome.kind === 'broken')
-    return brokenReading(outcome.why) ?? failureReading(request, bodyTemplate, printed());
+    return classifyBrokenConnection(outcome.why) ?? classifyFailure(request, bodyTemplate, printed());
   if (outcome.kind !== 'answer') return nothing;
   const { status, body, raw } = outcome;
   // Over gRPC, which has no raw text, 404 means a missing key.
   if (status === 404 && raw !== undefined) return { kind: 'no-route', why: 'the route does not exist' };
-  const ended = attemptOutcome(profile, action, outcome);
-  if (ended.kind === 'ok' || (ended.kind === 'noEffect' && ended.decided)) return understood;
-  if (ended.kind === 'noEffect' && ended.leader !== undefined) return elsewhere;
+  const attempt = attemptOutcome(profile, action, outcome);
+  if (attempt.kind === 'ok' || (attempt.kind === 'noEffect' && attempt.decided)) return understood;
+  if (attempt.kind === 'noEffect' && attempt.leader !== undefined) return elsewhere;
   const text = raw?.text ?? JSON.stringify(body ?? null);
-  const isUnparsed = status === 400 && namesParsing.test(text);
+  const isUnparsed = status === 400 && parseError.test(text);
   // The body reports a failure in a form that we know, so the request was understood.
   if (!isUnparsed && isObject(body) && meaningOf(profile, action.kind, body) !== null) return nothing;
   if (successStatuses.has(status) || operation?.statuses?.ok?.includes(status) === true)
-    return successReading(asked, body);
+    return classifySuccess(sent, body);
   if (operation?.statuses?.fail?.includes(status) === true) return nothing;
   if (status < 300)
     return misfit(`${status} does not count as success unless submission.json lists it`, {
       statuses: { ok: [status] },
     });
-  if (status < 400) return redirectReading(request, operation?.path ?? '', raw?.location);
+  if (status < 400) return classifyRedirect(request, operation?.path ?? '', raw?.location);
   switch (status) {
     case 403:
     case 421:
       return elsewhere;
     case 405:
     case 501:
-      return { ...methodReading(request, raw, profile.isOwnProto), isPlain: true };
+      return { ...classifyMethodRejection(request, raw, profile.isOwnProto), isPlain: true };
     case 400:
     case 415:
     case 422:
       // Some programs use these statuses for temporary failures.
-      if (namesReason.test(text)) return nothing;
-      return bodyReading(asked, profile, missingFields(text));
+      if (transientReason.test(text)) return nothing;
+      return classifyBodyRejection(sent, profile, missingFields(text));
     case 500:
-      return failureReading(request, bodyTemplate, `${text}\n${printed()}`);
+      return classifyFailure(request, bodyTemplate, `${text}\n${printed()}`);
     default:
       return nothing;
   }
 }
 
-const namesReason =
+const transientReason =
   /leader|l[ií]der|primary|master|qu[oó]rum|majorit|mayor[ií]a|elect|elecci|ready|available|disponible|timeout|peer/i;
 
-const namesParsing = /\bpars|unmarshal|decod|deserial|\bjson\b|\bstring\b/i;
+const parseError = /\bpars|unmarshal|decod|deserial|\bjson\b|\bstring\b/i;
 
 /** Never suggest treating these statuses as success. */
-const soundsBad =
+const failureWord =
   /err|fail|fall|pend|reject|rechaz|out|\bno|abort|cancel|conflict|busy|queue|retry|deni|refus|unavail|invalid|partial|locked/i;
 
 function misfit(why: string, fix?: OperationOverride): Rejection {
@@ -119,7 +119,11 @@ function misfit(why: string, fix?: OperationOverride): Rejection {
 }
 
 /** Typed languages reject a number where they expect a string, often without naming the field. */
-function bodyReading({ action }: SentRequest, profile: ApiProfile, missing: readonly string[]): Rejection {
+function classifyBodyRejection(
+  { action }: SentRequest,
+  profile: ApiProfile,
+  missing: readonly string[],
+): Rejection {
   const template = profile.operations[action.kind]?.body ?? null;
   const sendsNumber = valueFields.some((name) => JSON.stringify(template).includes(`"{${name}}"`));
   if (missing.length > 0 || !sendsNumber || profile.hasStringValues === true)
@@ -130,7 +134,11 @@ function bodyReading({ action }: SentRequest, profile: ApiProfile, missing: read
   };
 }
 
-function methodReading({ method }: WireRequest, raw: RawAnswer | undefined, isOwnProto = false): Rejection {
+function classifyMethodRejection(
+  { method }: WireRequest,
+  raw: RawResponse | undefined,
+  isOwnProto = false,
+): Rejection {
   if (raw === undefined)
     return misfit(
       isOwnProto
@@ -141,24 +149,24 @@ function methodReading({ method }: WireRequest, raw: RawAnswer | undefined, isOw
   return misfit(`this route does not accept ${method}`, other && { method: other });
 }
 
-function brokenReading(why: string): Rejection | null {
-  const misread = { kind: 'misfit', isPlain: true } as const;
+function classifyBrokenConnection(why: string): Rejection | null {
+  const mismatch = { kind: 'misfit', isPlain: true } as const;
   switch (why) {
     case 'not an HTTP response':
-      return { ...misread, why: 'the program does not speak HTTP' };
+      return { ...mismatch, why: 'the program does not speak HTTP' };
     case 'an HTTP/2 response':
-      return { ...misread, why: 'the program seems to speak gRPC', transport: 'grpc' };
+      return { ...mismatch, why: 'the program seems to speak gRPC', transport: 'grpc' };
     case 'the response was not HTTP/2, which gRPC requires':
-      return { ...misread, why: 'the program does not speak gRPC', transport: 'http' };
+      return { ...mismatch, why: 'the program does not speak gRPC', transport: 'http' };
     default:
       return null;
   }
 }
 
 /** A handler that reads a field which the body lacks fails on every request. */
-function failureReading({ body }: WireRequest, bodyTemplate: Json, text: string): Classification {
+function classifyFailure({ body }: WireRequest, bodyTemplate: Json, text: string): Classification {
   const missing = missingFields(text).filter(
-    (name) => isLikely(name) && !Object.hasOwn(fieldsOf(body), name),
+    (name) => isLikelyField(name) && !Object.hasOwn(fieldsOf(body), name),
   );
   if (missing.length === 0 || body === undefined) return nothing;
   const names = missing.map((name) => `'${name}'`).join(' and ');
@@ -167,7 +175,7 @@ function failureReading({ body }: WireRequest, bodyTemplate: Json, text: string)
   });
 }
 
-function successReading({ request, written }: SentRequest, body: Json | undefined): Classification {
+function classifySuccess({ request, written }: SentRequest, body: Json | undefined): Classification {
   const { error = null, status } = fieldsOf(body);
   if (isError(error)) return nothing;
   if (!isObject(body)) {
@@ -176,7 +184,7 @@ function successReading({ request, written }: SentRequest, body: Json | undefine
   }
   if (status !== undefined && !isSuccess(status)) {
     const why = `the status ${JSON.stringify(status)} does not count as success unless submission.json lists it`;
-    return typeof status === 'string' && !soundsBad.test(status) && !namesReason.test(status)
+    return typeof status === 'string' && !failureWord.test(status) && !transientReason.test(status)
       ? misfit(why, { answers: { ok: { status } } })
       : { ...misfit(why), mayBeStarting: true };
   }
@@ -191,13 +199,13 @@ function successReading({ request, written }: SentRequest, body: Json | undefine
 }
 
 /** A redirect to another path is a mismatch. A redirect to the same path points to another node. */
-function redirectReading({ path }: WireRequest, template: string, location = ''): Classification {
-  const [asked = ''] = path.split('?', 1);
+function classifyRedirect({ path }: WireRequest, template: string, location = ''): Classification {
+  const [requestedPath = ''] = path.split('?', 1);
   const target = location.replace(/^https?:\/\/[^/]*/, '').split('?', 1)[0] ?? '';
-  if (target === '' || target === asked) return elsewhere;
-  const [usual = ''] = template.split('?', 1);
+  if (target === '' || target === requestedPath) return elsewhere;
+  const [templatePath = ''] = template.split('?', 1);
   const why = `the program redirects to ${target}`;
-  return target === `${asked}/`
-    ? misfit(why, { path: `${usual}/` })
+  return target === `${requestedPath}/`
+    ? misfit(why, { path: `${templatePath}/` })
     : { ...misfit(why), mayBeStarting: true };
 }

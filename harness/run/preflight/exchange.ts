@@ -2,11 +2,11 @@
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import { exactText } from '../../contract/exactJson.ts';
 import type { Exchange } from '../../contract/results.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import { shellQuote } from '../../contract/shellQuote.ts';
 import type { Mismatch } from './preflight.ts';
 
-const answerLengthMax = 200;
+const responseLengthMax = 200;
 const requestLengthMax = 400;
 
 /** `url` is the node's address, or null for gRPC. */
@@ -18,9 +18,12 @@ export function exchangeOf(
   return {
     operation: action.kind,
     node,
-    request: cut(`${method} ${path}${body === undefined ? '' : ` ${exactText(body)}`}`, requestLengthMax),
+    request: truncate(
+      `${method} ${path}${body === undefined ? '' : ` ${exactText(body)}`}`,
+      requestLengthMax,
+    ),
     ...(url !== null && { curl: curlOf(request, url) }),
-    answer: answerOf(outcome),
+    answer: describeResponse(outcome),
     why: isCertain ? reading.why : `${reading.why}, or the key has not been written yet`,
   };
 }
@@ -34,14 +37,14 @@ function curlOf({ method, path, body }: WireRequest, url: string): string {
 }
 
 /** HTML error pages are reduced to their text. */
-function answerOf(outcome: WireOutcome): string {
+function describeResponse(outcome: WireOutcome): string {
   if (outcome.kind === 'broken') return `nothing: ${outcome.why}`;
   if (outcome.kind !== 'answer') return `nothing: ${outcome.kind}`;
   const text = outcome.raw?.text ?? JSON.stringify(outcome.body ?? null);
   const plain = /^\s*</.test(text) ? text.replace(/<(title|style|script)[^]*?<\/\1>|<[^>]*>/gi, ' ') : text;
-  return cut(`${outcome.status} ${plain.replace(/\s+/g, ' ').trim()}`.trim(), answerLengthMax);
+  return truncate(`${outcome.status} ${plain.replace(/\s+/g, ' ').trim()}`.trim(), responseLengthMax);
 }
 
-function cut(text: string, lengthMax: number): string {
+function truncate(text: string, lengthMax: number): string {
   return text.length > lengthMax ? `${text.slice(0, lengthMax)} …` : text;
 }

@@ -21,10 +21,10 @@ export function missingFields(text: string): readonly string[] {
   ];
 }
 
-const likeKey = /key|clave|llave|name|nombre|^id$|^k$/i;
+const keyNamePattern = /key|clave|llave|name|nombre|^id$|^k$/i;
 
-const named: readonly { readonly fields: readonly string[]; readonly like: RegExp }[] = [
-  { fields: ['{key}'], like: likeKey },
+const fieldPatterns: readonly { readonly fields: readonly string[]; readonly like: RegExp }[] = [
+  { fields: ['{key}'], like: keyNamePattern },
   {
     fields: ['{value}', '{amount}', '{element}'],
     like: /val|data|dato|amount|cantidad|monto|delta|element|cont|^v$|^n$/i,
@@ -32,38 +32,38 @@ const named: readonly { readonly fields: readonly string[]; readonly like: RegEx
 ];
 
 export function isKeyName(name: string): boolean {
-  return likeKey.test(name);
+  return keyNamePattern.test(name);
 }
 
 /** Whether this looks like a request field. Programs report missing keys of many other objects too. */
-export function isLikely(name: string): boolean {
-  return named.some(({ like }) => like.test(name));
+export function isLikelyField(name: string): boolean {
+  return fieldPatterns.some(({ like }) => like.test(name));
 }
 
 /** The body template, with the program's field names in place of ours. */
-export function bodyWithFields(usual: Json, missing: readonly string[]): Json {
-  if (!isObject(usual)) return usual;
+export function bodyWithFields(defaultBody: Json, missing: readonly string[]): Json {
+  if (!isObject(defaultBody)) return defaultBody;
   const nameOf = (name: string, template: Json): string => {
-    const kind = named.find(({ fields }) => fields.some((field) => field === template));
+    const kind = fieldPatterns.find(({ fields }) => fields.some((field) => field === template));
     return missing.find((candidate) => kind?.like.test(candidate)) ?? name;
   };
   // Contexts and options are optional, and would only clutter the suggestion.
-  const said = Object.entries(usual).filter(
+  const required = Object.entries(defaultBody).filter(
     ([, template]) => !/\{(context|option)\./.test(JSON.stringify(template)),
   );
-  return Object.fromEntries(said.map(([name, template]) => [nameOf(name, template), template]));
+  return Object.fromEntries(required.map(([name, template]) => [nameOf(name, template), template]));
 }
 
 const depthMax = 4;
 
 /** The path of a previously written value, or else of a field with a value-like name. Null if ambiguous. */
-export function pathTo(answer: JsonObject, written: readonly Json[]): string | null {
-  const leaves = leavesOf(answer, '', depthMax);
+export function pathTo(response: JsonObject, written: readonly Json[]): string | null {
+  const leaves = leavesOf(response, '', depthMax);
   const known = new Set(written.map((value) => JSON.stringify(value)));
   const found = leaves.filter(({ value }) => known.has(JSON.stringify(value)));
   const candidates = found.length > 0 ? found : leaves;
-  const called = candidates.filter(({ path }) => /val|dat|cont|total/i.test(path.split('.').at(-1) ?? ''));
-  const [only, other] = called.length > 0 ? called : candidates;
+  const valueLike = candidates.filter(({ path }) => /val|dat|cont|total/i.test(path.split('.').at(-1) ?? ''));
+  const [only, other] = valueLike.length > 0 ? valueLike : candidates;
   return only === undefined || (other !== undefined && found.length === 0) ? null : only.path;
 }
 
@@ -75,7 +75,7 @@ interface Leaf {
 function leavesOf(value: Json, path: string, depth: number): readonly Leaf[] {
   if (value === null || typeof value !== 'object') return [{ path, value }];
   if (depth === 0) return [];
-  return Object.entries(value).flatMap(([name, member]) =>
-    leavesOf(member, path === '' ? name : `${path}.${name}`, depth - 1),
+  return Object.entries(value).flatMap(([name, child]) =>
+    leavesOf(child, path === '' ? name : `${path}.${name}`, depth - 1),
   );
 }

@@ -17,8 +17,8 @@ import { isObserver, type Action, type ActionKind } from '../../contract/action.
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
 import { orElse } from '../../contract/orElse.ts';
-import type { Command, Report, Run, WireOutcome } from '../../contract/world.ts';
-import { Conversation, type SentRequest } from './conversation.ts';
+import type { Command, Report, Run, WireOutcome } from '../../contract/runtime.ts';
+import { RequestTracker, type SentRequest } from './requestTracker.ts';
 import { classify, type Rejection, type Classification } from './classify.ts';
 import { Silence, type SilenceKind } from './silence.ts';
 
@@ -54,7 +54,7 @@ interface Evidence {
 const none: Evidence = { sinceNs: 0, count: 0, byNode: new Map() };
 const certainAfterNs = 1e9;
 /** The check stops after this time if every kind of request so far has succeeded. */
-const looksForNs = 5e9;
+const watchDurationNs = 5e9;
 const countMin = 4;
 
 /** Optional operations: a program can be checked without them. */
@@ -77,10 +77,10 @@ const unknownPath = {
 
 export class Preflight implements Run {
   private readonly options: PreflightOptions;
-  private readonly conversation: Conversation;
+  private readonly tracker: RequestTracker;
   private readonly evidence = new Map<ActionKind, Evidence>();
   /** The nodes that received each kind of request. A directed test may use only one. */
-  private readonly asked = new Map<ActionKind, Set<NodeId>>();
+  private readonly recipients = new Map<ActionKind, Set<NodeId>>();
   private readonly understood = new Set<ActionKind>(optional);
   /** The program's response to an unknown path. */
   private unknownPathResponse: string | null = null;
@@ -93,7 +93,7 @@ export class Preflight implements Run {
   constructor(options: PreflightOptions) {
     this.options = options;
     this.silence = new Silence(options.entrances, options.readyMs);
-    this.conversation = new Conversation(options.profile, options.actionOf);
+    this.tracker = new RequestTracker(options.profile, options.actionOf);
   }
 
   /** One mismatch per failing kind of operation, updates first. Empty unless at least one is certain. */
@@ -102,14 +102,14 @@ export class Preflight implements Run {
     return all.some(([kind, evidence]) => this.isCertain(kind, evidence))
       ? all
           .map(([, evidence]) => evidence)
-          .flatMap((evidence) => mismatchesIn(evidence).sort(surestFirst).slice(0, 1))
+          .flatMap((evidence) => mismatchesIn(evidence).sort(certainFirst).slice(0, 1))
           .sort((one, other) => Number(isObserver(one.action.kind)) - Number(isObserver(other.action.kind)))
       : [];
   }
 
   on(report: Report, nowNs: number): readonly Command[] {
     const { run } = this.options;
-    if (this.hasEnded || (this.evidence.size === 0 && nowNs > looksForNs)) return run.on(report, nowNs);
+    if (this.hasEnded || (this.evidence.size === 0 && nowNs > watchDurationNs)) return run.on(report, nowNs);
     if (report.kind === 'exited') this.silence.exited(report.node);
     if (report.kind === 'outcome') {
       const { id, outcome } = report;
@@ -120,16 +120,16 @@ export class Preflight implements Run {
         this.hasProbed = this.unknownPathResponse !== null;
         return [];
       }
-      const asked = this.conversation.answered(id, outcome);
-      if (asked !== null) this.learn(asked, outcome, nowNs);
+      const sent = this.tracker.answered(id, outcome);
+      if (sent !== null) this.recordOutcome(sent, outcome, nowNs);
     }
     const commands = run.on(report, nowNs);
     for (const command of commands) {
-      const asked = this.conversation.hear(command);
-      if (asked === null) continue;
-      const { node, action } = asked;
+      const sent = this.tracker.hear(command);
+      if (sent === null) continue;
+      const { node, action } = sent;
       const { kind } = action;
-      this.asked.set(kind, (this.asked.get(kind) ?? new Set()).add(node));
+      this.recipients.set(kind, (this.recipients.get(kind) ?? new Set()).add(node));
       if (!this.understood.has(kind) && !this.evidence.has(kind)) this.evidence.set(kind, none);
     }
     // With no pending evidence, every kind of request has succeeded, so the program is responsive.
@@ -144,14 +144,14 @@ export class Preflight implements Run {
       : [...commands, ...this.probeUnknownPath()];
   }
 
-  private learn(asked: SentRequest, outcome: WireOutcome, nowNs: number): void {
+  private recordOutcome(sent: SentRequest, outcome: WireOutcome, nowNs: number): void {
     const { profile, printed } = this.options;
-    const { node, action } = asked;
+    const { node, action } = sent;
     const evidence = this.evidence.get(action.kind);
     // A missing response says nothing about the API.
     if (evidence === undefined || outcome.kind === 'refused' || outcome.kind === 'timeout') return;
-    const reading = classify(asked, profile, outcome, () => printed(node));
-    if (reading.kind === 'understood' || this.isAbsence(asked, outcome, reading)) {
+    const reading = classify(sent, profile, outcome, () => printed(node));
+    if (reading.kind === 'understood' || this.isMissingKey(sent, outcome, reading)) {
       this.understood.add(action.kind);
       this.evidence.delete(action.kind);
       return;
@@ -164,8 +164,8 @@ export class Preflight implements Run {
       byNode.set(node, null);
       this.evidence.set(action.kind, { ...evidence, byNode });
     } else {
-      const isCertain = this.counts(asked, reading);
-      byNode.set(node, { ...asked, outcome, reading, isCertain });
+      const isCertain = this.isConclusive(sent, reading);
+      byNode.set(node, { ...sent, outcome, reading, isCertain });
       const { sinceNs, count } = evidence;
       const counted = isCertain && { sinceNs: count === 0 ? nowNs : sinceNs, count: count + 1 };
       this.evidence.set(action.kind, { ...evidence, ...counted, byNode });
@@ -173,7 +173,7 @@ export class Preflight implements Run {
   }
 
   /** A 404 that differs from the response to an unknown path means that the route exists and the key does not. */
-  private isAbsence(
+  private isMissingKey(
     { action, request }: SentRequest,
     outcome: WireOutcome,
     { kind }: Classification,
@@ -186,7 +186,10 @@ export class Preflight implements Run {
     );
   }
 
-  private counts({ action, node, written }: SentRequest, { kind, isPlain = false }: Rejection): boolean {
+  private isConclusive(
+    { action, node, written }: SentRequest,
+    { kind, isPlain = false }: Rejection,
+  ): boolean {
     if (!isObserver(action.kind) || isPlain) return true;
     return (
       (kind !== 'no-route' || this.unknownPathResponse !== null) &&
@@ -195,7 +198,7 @@ export class Preflight implements Run {
   }
 
   private isCertain(kind: ActionKind, { count, byNode }: Evidence): boolean {
-    return count >= countMin && [...(this.asked.get(kind) ?? [])].every((node) => byNode.has(node));
+    return count >= countMin && [...(this.recipients.get(kind) ?? [])].every((node) => byNode.has(node));
   }
 
   private hasLasted(evidence: Evidence, nowNs: number): boolean {
@@ -216,19 +219,19 @@ export class Preflight implements Run {
   }
 }
 
-function surestFirst(one: Mismatch, other: Mismatch): number {
+function certainFirst(one: Mismatch, other: Mismatch): number {
   return Number(other.isCertain) - Number(one.isCertain);
 }
 
 function mismatchesIn({ byNode }: Evidence): Mismatch[] {
-  return [...byNode.values()].filter((said) => said !== null);
+  return [...byNode.values()].filter((mismatch) => mismatch !== null);
 }
 
 /** A response without the parts that vary between requests: path, method and numbers such as timestamps. */
 function fingerprint({ method, path }: WireRequest, outcome: WireOutcome): string {
   if (outcome.kind !== 'answer') return outcome.kind;
-  const [asked = ''] = path.split('?', 1);
-  const own = [path, asked, decoded(asked), method];
+  const [barePath = ''] = path.split('?', 1);
+  const own = [path, barePath, decoded(barePath), method];
   const text = own.reduce((rest, part) => rest.replaceAll(part, ''), outcome.raw?.text ?? '');
   return `${outcome.status} ${text.replace(/[\d.:TZ+-]+/g, '')}`;
 }

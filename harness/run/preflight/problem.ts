@@ -10,7 +10,7 @@ import type { Manifest, OperationOverride } from '../../contract/submission.ts';
 import { exchangeOf } from './exchange.ts';
 import type { Mismatch } from './preflight.ts';
 import { bodyWithFields } from './guesses.ts';
-import { asksByParameter, routeFor, type Route } from './routes.ts';
+import { takesKeyInQuery, routeFor, type Route } from './routes.ts';
 
 export interface ProblemContext {
   readonly manifest: Manifest;
@@ -55,7 +55,7 @@ export function apiProblem(
     ...(operations.length > 0 && { api: withOperations(api, operations) }),
   };
   const hasSuggestion = Object.keys(suggestion).length > 0;
-  const lacking = found.filter(({ reading, fix }) => reading.kind === 'no-route' && fix === null);
+  const unrouted = found.filter(({ reading, fix }) => reading.kind === 'no-route' && fix === null);
   return {
     kind: 'api',
     explanation: [
@@ -63,7 +63,7 @@ export function apiProblem(
       ...exchanges.flatMap(exchangeLines),
       ...(hasSuggestion ? suggestionLines(suggestion) : []),
       ...(found.some(({ reading }) => reading.mayBeStarting) ? [slowStartHint] : []),
-      ...lacking.flatMap(({ kind }) => routeLines(kind, routes)),
+      ...unrouted.flatMap(({ kind }) => routeLines(kind, routes)),
     ].join('\n'),
     exchanges,
     ...(hasSuggestion && { suggestion }),
@@ -84,7 +84,7 @@ function fixFor(
   if (reading.kind !== 'no-route') return reading.fix ?? null;
   const tried = triedPath(profile, kind);
   const others = routes.filter(
-    (route) => !tried.startsWith(route.path) || (kind === 'read' && asksByParameter(route)),
+    (route) => !tried.startsWith(route.path) || (kind === 'read' && takesKeyInQuery(route)),
   );
   const route = routeFor(kind, others);
   // If the route belongs to a named profile, its body is known too.
@@ -105,12 +105,12 @@ export function withOperations(
   operations: readonly (readonly [string, OperationOverride])[],
 ): JsonObject {
   const given = overridesIn(api);
-  const spelled = isObject(given['operations']) ? given['operations'] : {};
+  const existing = isObject(given['operations']) ? given['operations'] : {};
   const changed = operations.map(([kind, fix]) => {
-    const before = spelled[kind];
+    const before = existing[kind];
     return [kind, { ...(isObject(before) ? before : {}), ...fix }] as const;
   });
-  return { ...given, operations: { ...spelled, ...(Object.fromEntries(changed) as JsonObject) } };
+  return { ...given, operations: { ...existing, ...(Object.fromEntries(changed) as JsonObject) } };
 }
 
 function exchangeLines({ operation, node, request, answer, why, curl }: Exchange): readonly string[] {
@@ -125,10 +125,10 @@ function exchangeLines({ operation, node, request, answer, why, curl }: Exchange
 }
 
 export function suggestionLines(suggestion: JsonObject): readonly string[] {
-  const members = Object.entries(suggestion).map(
-    ([name, value]) => `${JSON.stringify(name)}: ${laidOut(value)}`,
+  const fields = Object.entries(suggestion).map(
+    ([name, value]) => `${JSON.stringify(name)}: ${formatJson(value)}`,
   );
-  return ['suggested fix for submission.json:', ...indented(members.join(',\n'))];
+  return ['suggested fix for submission.json:', ...indented(fields.join(',\n'))];
 }
 
 function routeLines(kind: string, routes: readonly Route[]): readonly string[] {
@@ -148,13 +148,13 @@ function indented(text: string): readonly string[] {
 const lineLengthMax = 90;
 
 /** Formats JSON, keeping short values on one line. */
-export function laidOut(value: Json): string {
+export function formatJson(value: Json): string {
   const short = JSON.stringify(value, null, 1)
     .replace(/\n\s*/g, ' ')
     .replace(/\[ | \]/g, (found) => found.trim());
   if (!isObject(value) || short.length < lineLengthMax) return short;
-  const members = Object.entries(value).map(
-    ([name, member]) => `${JSON.stringify(name)}: ${laidOut(member)}`,
+  const fields = Object.entries(value).map(
+    ([name, field]) => `${JSON.stringify(name)}: ${formatJson(field)}`,
   );
-  return `{\n${indented(members.join(',\n')).join('\n')}\n}`;
+  return `{\n${indented(fields.join(',\n')).join('\n')}\n}`;
 }

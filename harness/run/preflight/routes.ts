@@ -16,20 +16,20 @@ export interface Route {
 /** A string literal that looks like a path. In Go it may start with the method. */
 const quotedPath = /["'`](?:(GET|POST|PUT|PATCH|DELETE) )?(\/[\w\-./<>:{}]*)\??["'`]/g;
 /** `request.args.get('key')`, `url.searchParams.get("key")`, `req.query.key`, `@RequestParam String key` */
-const askedParameter =
+const queryParameter =
   /(?:args|params|query)(?:\.get\(\s*|\[\s*)["'](\w+)["']|\bquery\.(?!get\b)(\w+)|@RequestParam\s+\w+\s+(\w+)/gi;
 /** `@app.route(`, `app.post(`, `HandleFunc(`, `createContext(`, `@GetMapping(`, `self.path ==` … */
-const namesRoutes = /route|path|handle|createContext|mapping|url|\.\s*(?:get|post|put|patch|delete)\b/i;
-const asksOthers = /requests\.|fetch\(|axios|http\.request|urlopen|curl|f["']/i;
+const routeDefinition = /route|path|handle|createContext|mapping|url|\.\s*(?:get|post|put|patch|delete)\b/i;
+const outgoingRequest = /requests\.|fetch\(|axios|http\.request|urlopen|curl|f["']/i;
 const method = /\b(GET|POST|PUT|PATCH|DELETE)(?:Mapping)?\b/i;
 
 /** Runs in time linear in the size of the source. */
 export function routesIn(source: string): readonly Route[] {
-  const keyParameter = [...source.matchAll(askedParameter)]
-    .map(([, named, member, declared]) => named ?? member ?? declared ?? '')
+  const keyParameter = [...source.matchAll(queryParameter)]
+    .map(([, named, property, declared]) => named ?? property ?? declared ?? '')
     .find(isKeyName);
   return source.split('\n').flatMap((line) => {
-    if (line.length > 500 || !namesRoutes.test(line) || asksOthers.test(line)) return [];
+    if (line.length > 500 || !routeDefinition.test(line) || outgoingRequest.test(line)) return [];
     return [...line.matchAll(quotedPath)].map(([, own, path = '']) => ({
       method: ((own ?? method.exec(line)?.[1])?.toUpperCase() as WireMethod | undefined) ?? null,
       path: path.replaceAll(/<[^>]*>|\{[^}]*\}|:\w+/g, '{key}'),
@@ -57,12 +57,12 @@ export function routeFor(kind: ActionKind, routes: readonly Route[]): OperationO
 }
 
 /** Whether the key is passed in the query string. */
-export function asksByParameter({ path, keyParameter }: Route): boolean {
+export function takesKeyInQuery({ path, keyParameter }: Route): boolean {
   return keyParameter !== undefined && !path.includes('{key}');
 }
 
 function withKey(route: Route): string {
   const { path, keyParameter } = route;
   if (path.includes('{key}')) return path;
-  return asksByParameter(route) ? `${path}?${keyParameter}={key}` : `${path.replace(/\/$/, '')}/{key}`;
+  return takesKeyInQuery(route) ? `${path}?${keyParameter}={key}` : `${path.replace(/\/$/, '')}/{key}`;
 }

@@ -3,7 +3,7 @@
  * timeout. Pure.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 
 /** `ended`: every node has exited. `mute`: nodes are running but do not respond. */
 export type SilenceKind = 'ended' | 'mute';
@@ -11,8 +11,8 @@ export type SilenceKind = 'ended' | 'mute';
 export class Silence {
   private readonly entrances: readonly NodeId[];
   private readonly readyMs: number;
-  private readonly gone = new Set<NodeId>();
-  private isBroken = false;
+  private readonly exitedNodes = new Set<NodeId>();
+  private hasResponse = false;
 
   /** `readyMs`: how long a node that accepts connections may take to respond. */
   constructor(entrances: readonly NodeId[], readyMs: number) {
@@ -21,16 +21,16 @@ export class Silence {
   }
 
   heard(outcome: WireOutcome): void {
-    this.isBroken ||= outcome.kind === 'answer';
+    this.hasResponse ||= outcome.kind === 'answer';
   }
 
   exited(node: NodeId): void {
-    this.gone.add(node);
+    this.exitedNodes.add(node);
   }
 
   /** Null if a node has responded or still may. */
   at(nowNs: number): SilenceKind | null {
-    if (this.entrances.every((node) => this.gone.has(node))) return 'ended';
-    return !this.isBroken && nowNs >= this.readyMs * 1e6 ? 'mute' : null;
+    if (this.entrances.every((node) => this.exitedNodes.has(node))) return 'ended';
+    return !this.hasResponse && nowNs >= this.readyMs * 1e6 ? 'mute' : null;
   }
 }

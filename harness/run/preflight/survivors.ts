@@ -3,27 +3,27 @@
  * started with a workload that it does not implement. Pure.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Command, Report, Run } from '../../contract/world.ts';
+import type { Command, Report, Run } from '../../contract/runtime.ts';
 
 export class Survivors implements Run {
   private readonly run: Run;
-  private readonly left: Set<NodeId>;
-  private isHeard = false;
+  private readonly alive: Set<NodeId>;
+  private hasResponse = false;
 
   constructor(run: Run, nodes: readonly NodeId[]) {
     this.run = run;
-    this.left = new Set(nodes);
+    this.alive = new Set(nodes);
   }
 
-  get areNone(): boolean {
-    return this.left.size === 0;
+  get haveAllExited(): boolean {
+    return this.alive.size === 0;
   }
 
   on(report: Report, nowNs: number): readonly Command[] {
-    if (this.isHeard || this.areNone) return this.run.on(report, nowNs);
-    this.isHeard = report.kind === 'outcome' && report.outcome.kind === 'answer';
-    if (report.kind === 'exited') this.left.delete(report.node);
+    if (this.hasResponse || this.haveAllExited) return this.run.on(report, nowNs);
+    this.hasResponse = report.kind === 'outcome' && report.outcome.kind === 'answer';
+    if (report.kind === 'exited') this.alive.delete(report.node);
     const commands = this.run.on(report, nowNs);
-    return this.areNone ? [...commands, ...this.run.on({ kind: 'interrupt' }, nowNs)] : commands;
+    return this.haveAllExited ? [...commands, ...this.run.on({ kind: 'interrupt' }, nowNs)] : commands;
   }
 }

@@ -13,7 +13,7 @@ import { bodyWithFields } from './guesses.ts';
 import { withOperations } from './problem.ts';
 
 /** `datos.get("clave")`, `body['valor']` */
-const lookedUp = /(?:\.get\(|\[)\s*["'](\w+)["']/g;
+const fieldLookup = /(?:\.get\(|\[)\s*["'](\w+)["']/g;
 
 /** Null if any read returned a value, or the source mentions our fields, or it mentions no similar ones. */
 export function unreadBody(
@@ -29,15 +29,15 @@ export function unreadBody(
   const writes = succeeded.filter(({ f }) => f === 'write').length;
   if (!isObject(body) || writes === 0 || reads.length === 0 || reads.some(({ value }) => value !== null))
     return null;
-  const unnamed = Object.keys(body).filter(
-    (member) =>
-      ['{key}', '{value}'].some((template) => template === body[member]) &&
-      /^\w+$/.test(member) &&
+  const unmentioned = Object.keys(body).filter(
+    (field) =>
+      ['{key}', '{value}'].some((template) => template === body[field]) &&
+      /^\w+$/.test(field) &&
       // Go and C# match field names case-insensitively.
-      !sources.some((source) => new RegExp(`\\b${member}\\b`, 'i').test(source)),
+      !sources.some((source) => new RegExp(`\\b${field}\\b`, 'i').test(source)),
   );
-  if (sources.length === 0 || unnamed.length === 0) return null;
-  const found = sources.flatMap((source) => [...source.matchAll(lookedUp)].map(([, member = '']) => member));
+  if (sources.length === 0 || unmentioned.length === 0) return null;
+  const found = sources.flatMap((source) => [...source.matchAll(fieldLookup)].map(([, field = '']) => field));
   const likely = bodyWithFields(body, found);
   if (JSON.stringify(likely) === JSON.stringify(bodyWithFields(body, []))) return null;
   const suggestion: JsonObject = { api: withOperations(api, [['write', { body: likely }]]) };
@@ -45,7 +45,7 @@ export function unreadBody(
     kind: 'api',
     explanation: [
       `${name} acknowledged ${writes} writes, but every read returned nothing`,
-      `  write requests contain ${unnamed.map((member) => `'${member}'`).join(' and ')}, which the source code never mentions`,
+      `  write requests contain ${unmentioned.map((field) => `'${field}'`).join(' and ')}, which the source code never mentions`,
       'suggested fix for submission.json:',
       `  ${JSON.stringify(suggestion).slice(1, -1)}`,
     ].join('\n'),

@@ -9,7 +9,7 @@ import type { Op } from '../../contract/event.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { suggestionLines, withOperations } from './problem.ts';
-import { asksByParameter, type Route } from './routes.ts';
+import { takesKeyInQuery, type Route } from './routes.ts';
 
 const shownLengthMax = 100;
 
@@ -23,8 +23,8 @@ export interface Values {
 }
 
 export function valuesIn(history: readonly Op[], actionOf: (invocation: Op) => Action): Values {
-  const ofClients = history.filter(({ process }) => process !== 'nemesis');
-  const actions = ofClients
+  const clientOps = history.filter(({ process }) => process !== 'nemesis');
+  const actions = clientOps
     .filter(({ type, f }) => type === 'invoke' && (f === 'write' || f === 'cas'))
     .map(actionOf);
   return {
@@ -93,7 +93,7 @@ export function keyNotSent(
 ): Problem | null {
   const [path = '', query = ''] = operations.read?.path.split('?', 2) ?? [];
   const [prefix = ''] = path.split('/{key}', 1);
-  const route = routes.find((one) => asksByParameter(one) && one.path.replace(/\/$/, '') === prefix);
+  const route = routes.find((one) => takesKeyInQuery(one) && one.path.replace(/\/$/, '') === prefix);
   if (!neverFound(values) || route === undefined || prefix === path || query.includes('{key}')) return null;
   const fix = { path: `${route.path}?${route.keyParameter}={key}` };
   const suggestion = { api: withOperations(manifest.api, [['read', fix]]) };

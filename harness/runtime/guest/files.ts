@@ -80,7 +80,8 @@ export class VirtualFiles {
   }
 
   get(path: string): Entry | null {
-    if (!this.entries.has(path)) this.entries.set(path, this.isOwn(path) ? realEntry(path) : null);
+    if (!this.entries.has(path))
+      this.entries.set(path, this.isInProgramFolder(path) ? realEntry(path) : null);
     return this.entries.get(path) ?? null;
   }
 
@@ -90,7 +91,7 @@ export class VirtualFiles {
    */
   hides(path: string): boolean {
     const isScratch = this.directories.some((directory) => path.startsWith(directory + sep));
-    return !isScratch && !this.isOwn(path) && existsSync(path);
+    return !isScratch && !this.isInProgramFolder(path) && existsSync(path);
   }
 
   set(path: string, entry: Entry | null): void {
@@ -103,7 +104,7 @@ export class VirtualFiles {
 
   /** Sorted. */
   list(directory: string): string[] {
-    const real = this.isOwn(directory) ? orElse(() => readdirSync(directory), []) : [];
+    const real = this.isInProgramFolder(directory) ? orElse(() => readdirSync(directory), []) : [];
     const known = [...this.entries.keys()].filter(
       (path) => path !== directory && dirname(path) === directory,
     );
@@ -118,7 +119,7 @@ export class VirtualFiles {
       .length;
   }
 
-  private isOwn(path: string): boolean {
+  private isInProgramFolder(path: string): boolean {
     return path === this.folder || path.startsWith(this.folder + sep);
   }
 }

@@ -7,10 +7,10 @@ import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
 import { exactText } from '../../contract/exactJson.ts';
 import { orElse } from '../../contract/orElse.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import { outcomeOf } from '../process/httpClient.ts';
 import type { Endpoint } from '../process/nodeClient.ts';
-import { drawUs } from '../sim/latency.ts';
+import { sampleUs } from '../sim/latency.ts';
 import { SimNetwork } from '../sim/network.ts';
 import type { HttpHandler, HttpRequest, HttpResult } from './machine.ts';
 import type { GuestProcess, HttpCall, Transport, TransportParts } from './transport.ts';
@@ -104,10 +104,10 @@ export class HttpTransport implements Transport {
     const { scheduler, hash } = this.parts.simulation;
     hash.text(request.path);
     hash.number(request.body.length);
-    let isOver = false;
+    let isDone = false;
     const end: Done = (result) => {
-      if (!isOver) done(result);
-      isOver = true;
+      if (!isDone) done(result);
+      isDone = true;
     };
     const failLater = (result: HttpResult) => (): void => scheduler.after(this.clientUs(), end, result);
     const to = this.nodeAt(from, host, port);
@@ -125,10 +125,10 @@ export class HttpTransport implements Transport {
   ask(node: NodeId, request: WireRequest, timeoutMs: number, done: (outcome: WireOutcome) => void): void {
     const { scheduler } = this.parts.simulation;
     const { host, port } = this.endpoints.get(node) ?? { host: '', port: 0 };
-    let isOver = false;
+    let isDone = false;
     const end = (outcome: WireOutcome): void => {
-      if (!isOver) done(outcome);
-      isOver = true;
+      if (!isDone) done(outcome);
+      isDone = true;
     };
     const respond: Done = (result) => scheduler.after(this.clientUs(), () => end(wireOutcome(result)));
     scheduler.after(this.clientUs(), () =>
@@ -164,7 +164,7 @@ export class HttpTransport implements Transport {
   }
 
   private clientUs(): number {
-    return drawUs(this.parts.personality.client, this.clientPrng);
+    return sampleUs(this.parts.personality.client, this.clientPrng);
   }
 }
 

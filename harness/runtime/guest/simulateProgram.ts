@@ -46,13 +46,13 @@ export class ProgramSimulator {
     const { readyMs } = this.program;
     const waves = this.program.startWaves?.(config) ?? [nodes];
     let transport: Transport | undefined;
-    const simulation = new Simulation({ ...setup, limitMs: setup.limitMs + 3 * readyMs }, (own) => {
-      transport = this.program.connect({ config, simulation: own, personality, prng, trace });
-      const shared = { simulation: own, transport, turns, trace, workingDirectory: this.program.folder };
+    const simulation = new Simulation({ ...setup, limitMs: setup.limitMs + 3 * readyMs }, (sim) => {
+      transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
+      const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
       const processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, prng: prng.fork(one.node) }),
       );
-      return clusterOf(processes, transport, own, { ...setup, readyMs, waves });
+      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves });
     });
     const eventsMax = eventsPerSecondMax * Math.max(8, config.timeLimitSeconds);
     await turns.run(() => {

@@ -1,7 +1,7 @@
 /** One node that runs a user's program: its incarnations, clocks and files, and the effects of faults. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { Damage } from '../../contract/world.ts';
+import type { Damage } from '../../contract/runtime.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Trace } from '../sim/trace.ts';
 import type { VirtualNode } from '../sim/virtualCluster.ts';
@@ -23,7 +23,7 @@ export interface ProcessSetup extends Launch, Pick<Machine, 'env' | 'workingDire
 }
 
 /** The state of one incarnation, from a start to the next exit. */
-interface Life {
+interface Instance {
   guest?: Guest;
   /** Callbacks that became due during a pause, in order; null while the process runs. */
   backlog: (() => void)[] | null;
@@ -46,7 +46,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   clockOffsetMs = 0;
   private readonly setup: ProcessSetup;
   private readonly files: VirtualFiles;
-  private life: Life | null = null;
+  private instance: Instance | null = null;
   private incarnations = 0;
 
   constructor(setup: ProcessSetup) {
@@ -56,13 +56,13 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   }
 
   start(ready: (problem: string | null) => void): void {
-    if (this.life?.isTerminating === false) return ready(null);
+    if (this.instance?.isTerminating === false) return ready(null);
     this.end();
     const { create, transport, stdin } = this.setup;
-    const life: Life = { backlog: null, unread: '', isTerminating: false };
-    this.life = life;
-    life.guest = create(this.machineOf(life));
-    this.schedule(0, () => life.guest?.run());
+    const instance: Instance = { backlog: null, unread: '', isTerminating: false };
+    this.instance = instance;
+    instance.guest = create(this.machineOf(instance));
+    this.schedule(0, () => instance.guest?.run());
     if (stdin !== undefined) this.input(stdin);
     transport.started(this, ready);
   }
@@ -73,11 +73,11 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   }
 
   stop(): void {
-    const { life } = this;
-    if (life === null) return;
-    life.isTerminating = true;
-    this.schedule(0, () => life.guest?.terminate() === true || this.end());
-    this.setup.simulation.scheduler.after(graceUs, () => this.life === life && this.end());
+    const { instance } = this;
+    if (instance === null) return;
+    instance.isTerminating = true;
+    this.schedule(0, () => instance.guest?.terminate() === true || this.end());
+    this.setup.simulation.scheduler.after(graceUs, () => this.instance === instance && this.end());
   }
 
   discard(): void {
@@ -85,61 +85,67 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   }
 
   pause(): void {
-    if (this.life !== null) this.life.backlog ??= [];
+    if (this.instance !== null) this.instance.backlog ??= [];
   }
 
   resume(): void {
-    const { life } = this;
-    if (life === null) return;
-    const { backlog } = life;
-    life.backlog = null;
+    const { instance } = this;
+    if (instance === null) return;
+    const { backlog } = instance;
+    instance.backlog = null;
     for (const run of backlog ?? []) this.schedule(0, run);
   }
 
   input(text: string): boolean {
-    const { life } = this;
-    if (life === null) return false;
+    const { instance } = this;
+    if (instance === null) return false;
     const read = (): void => {
-      const bytes = Buffer.from(life.unread);
-      life.unread = '';
+      const bytes = Buffer.from(instance.unread);
+      instance.unread = '';
       for (let at = chunkBytesMax; at < bytes.length; at += chunkBytesMax)
-        this.schedule(0, () => life.guest?.input(bytes.subarray(at, at + chunkBytesMax)));
-      life.guest?.input(bytes.subarray(0, chunkBytesMax));
+        this.schedule(0, () => instance.guest?.input(bytes.subarray(at, at + chunkBytesMax)));
+      instance.guest?.input(bytes.subarray(0, chunkBytesMax));
     };
-    if (life.unread === '') this.schedule(readDelayUs, read);
-    life.unread += text;
+    if (instance.unread === '') this.schedule(readDelayUs, read);
+    instance.unread += text;
     return true;
   }
 
   schedule(delayUs: number, run: () => void): void {
-    if (this.life !== null)
-      this.setup.simulation.scheduler.after(delayUs, this.enter, { life: this.life, run });
+    if (this.instance !== null)
+      this.setup.simulation.scheduler.after(delayUs, this.enter, { life: this.instance, run });
   }
 
-  private readonly enter = ({ life, run }: { readonly life: Life; readonly run: () => void }): void => {
-    if (this.life !== life || life.guest === undefined) return;
-    if (life.backlog !== null) return void life.backlog.push(run);
+  private readonly enter = ({
+    life: instance,
+    run,
+  }: {
+    readonly life: Instance;
+    readonly run: () => void;
+  }): void => {
+    if (this.instance !== instance || instance.guest === undefined) return;
+    if (instance.backlog !== null) return void instance.backlog.push(run);
     const { simulation, turns } = this.setup;
     simulation.steps++;
     simulation.hash.number(simulation.scheduler.nowUs);
     simulation.hash.text(this.node);
-    turns.enter(this.node, life.guest, run);
+    turns.enter(this.node, instance.guest, run);
   };
 
   private end(): void {
-    if (this.life === null) return;
-    this.life = null;
+    if (this.instance === null) return;
+    this.instance = null;
     this.setup.transport.ended(this);
   }
 
-  private machineOf(life: Life): Machine {
+  private machineOf(instance: Instance): Machine {
     const { node, script, args, env, workingDirectory, simulation, transport, turns, trace } = this.setup;
     const { scheduler } = simulation;
     const incarnation = ++this.incarnations;
     const whileAlive =
-      <Arguments extends unknown[]>(act: (...given: Arguments) => void) =>
-      (...given: Arguments): void => {
-        if (this.life === life) act(...given);
+      <Arguments extends unknown[]>(action: (...callArgs: Arguments) => void) =>
+      (...callArgs: Arguments): void => {
+        if (this.instance === instance) action(...callArgs);
       };
     const isMessage = (stream: string): boolean => stream === 'stdout' && transport.stdout !== undefined;
     return {
@@ -148,7 +154,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       pid: 1000 * incarnation + Number(node.slice(1)),
       prng: this.setup.prng.fork(`incarnation-${incarnation}`),
       files: () => {
-        if (this.life !== life) throw new Error('the process has exited');
+        if (this.instance !== instance) throw new Error('the process has exited');
         return this.files;
       },
       monotonicUs: () => scheduler.nowUs,
@@ -170,7 +176,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       ),
       exit: whileAlive((why) => {
         this.end();
-        if (!life.isTerminating) simulation.fail('crash', node, `${node} ${why}`);
+        if (!instance.isTerminating) simulation.fail('crash', node, `${node} ${why}`);
       }),
       unsupported: (feature) => turns.unsupported(feature),
     };

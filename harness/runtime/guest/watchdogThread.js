@@ -10,7 +10,7 @@ const intervalMs = 50;
 const cpuMs = () => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
 
 /** @param {import('./watchdog.ts').WatchdogReport['kind']} kind */
-function end(kind) {
+function killProcess(kind) {
   try {
     writeSync(2, `\nwatchdog: ${kind} n${Atomics.load(shared, 1)}\n`);
   } finally {
@@ -22,8 +22,8 @@ let seen = { step: 0, cpuMs: 0, ticks: 0, grownBytes: 0 };
 setInterval(() => {
   const step = Atomics.load(shared, 0);
   const grownBytes = process.memoryUsage.rss() - Atomics.load(shared, 2) * 1024;
-  if (step !== 0 && grownBytes > limits.memoryBytes) end('out-of-memory');
+  if (step !== 0 && grownBytes > limits.memoryBytes) killProcess('out-of-memory');
   if (step === 0 || step !== seen.step) seen = { step, cpuMs: cpuMs(), ticks: 0, grownBytes };
   else if (cpuMs() - seen.cpuMs > limits.stepCpuMs || ++seen.ticks * intervalMs > limits.stepWallMs)
-    end(grownBytes - seen.grownBytes > limits.stepBytes ? 'out-of-memory' : 'endless-loop');
+    killProcess(grownBytes - seen.grownBytes > limits.stepBytes ? 'out-of-memory' : 'endless-loop');
 }, intervalMs);

@@ -15,7 +15,7 @@ import type { NodePlace } from '../process/program.ts';
 import type { Wiring } from '../process/wiring.ts';
 import { addressOf } from './veth.ts';
 import { Namespaces } from './namespaces.ts';
-import { countSwallowed, cuts, routing, type Direction } from './routing.ts';
+import { dropCounterCommand, setCuts, routing, type Direction } from './routing.ts';
 import { systemPath } from './systemPath.ts';
 
 export class DirectNetwork implements Wiring {
@@ -59,14 +59,14 @@ export class DirectNetwork implements Wiring {
     for (const { from, to, rule } of settings)
       if (rule.mode === 'pass') this.cut.delete(`${from} ${to}`);
       else this.cut.set(`${from} ${to}`, { from, to });
-    await this.namespaces.run('harness', cuts([...this.cut.values()]));
+    await this.namespaces.run('harness', setCuts([...this.cut.values()]));
   }
 
   /** A single drop counter covers all directions. It is reported under the first pair of nodes. */
   async traffic(): Promise<readonly LinkTraffic[]> {
     const [from, to = from] = this.ports.keys();
     if (from === undefined || to === undefined) return [];
-    const [program, ...args] = countSwallowed;
+    const [program, ...args] = dropCounterCommand;
     const { stdout } = await promisify(execFile)(program, args, { env: { PATH: systemPath() } });
     const dropped = Number(/packets (\d+)/.exec(stdout)?.[1] ?? 0);
     return [{ from, to, passed: 0, held: 0, dropped, delayed: 0, duplicated: 0, reset: 0 }];

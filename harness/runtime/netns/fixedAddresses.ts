@@ -17,7 +17,7 @@ export interface FixedAddress {
 export type FixedAddresses = ReadonlyMap<NodeId, FixedAddress>;
 
 /** Script for a node's namespace: assigns the node's address and forwards incoming connections to its port. */
-export function takeAddress(own: FixedAddress, all: FixedAddresses): string {
+export function assignAddress(own: FixedAddress, all: FixedAddresses): string {
   const addresses = new Set([...all.values()].map(({ address }) => address));
   const remote = [...addresses].filter((address) => address !== own.address && !isLoopback(address));
   return [

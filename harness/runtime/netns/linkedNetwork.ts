@@ -9,13 +9,13 @@ import type { NodeNetwork } from '../process/nodeIsolation.ts';
 import {
   hasHosts,
   hostsFileText,
-  takeAddress,
+  assignAddress,
   uniqueAddress,
   withHostName,
   type FixedAddresses,
 } from './fixedAddresses.ts';
 import { Namespaces } from './namespaces.ts';
-import { nodePorts, openLinks, translation, ways, type PortMapping } from './translation.ts';
+import { nodePorts, openLinks, translation, forwardPorts, type PortMapping } from './translation.ts';
 
 /**
  * The layout for programs with hard-coded addresses. The harness still reaches each node at a separate port on
@@ -46,8 +46,8 @@ export class LinkedNetwork implements NodeNetwork {
     await namespaces.run('harness', [nodePorts(ports), openLinks(links)].join('\n'));
     const scriptOf = (node: NodeId): string => {
       const own = ports.has(node) ? this.fixed?.addresses.get(node) : undefined;
-      const address = own && this.fixed ? takeAddress(own, this.fixed.addresses) : ':';
-      return [address, ways(this.mappingsOf(links.filter(({ from }) => from === node)))].join('\n');
+      const address = own && this.fixed ? assignAddress(own, this.fixed.addresses) : ':';
+      return [address, forwardPorts(this.mappingsOf(links.filter(({ from }) => from === node)))].join('\n');
     };
     await Promise.all(namespaces.nodes.map((node) => namespaces.run(node, scriptOf(node))));
   }
@@ -59,8 +59,9 @@ export class LinkedNetwork implements NodeNetwork {
     }
     const { fixed } = this;
     const own = fixed?.addresses.get(node);
-    const naming = fixed && own && hasHosts(fixed.addresses) ? withHostName(node, own, fixed.hostsFile) : [];
-    return [...this.namespaces.enter(node), ...naming];
+    const hostNamePrefix =
+      fixed && own && hasHosts(fixed.addresses) ? withHostName(node, own, fixed.hostsFile) : [];
+    return [...this.namespaces.enter(node), ...hostNamePrefix];
   }
 
   tablesOf(node: NodeId): string {

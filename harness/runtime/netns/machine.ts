@@ -20,19 +20,19 @@ const packages: Readonly<Record<string, string>> = {
   bwrap: 'bubblewrap',
   prlimit: 'util-linux',
 };
-const ofNamespaces = ['setpriv', 'unshare', 'nsenter', 'ip', 'nft'];
-const ofSandboxes = ['bwrap', 'prlimit'];
+const namespaceTools = ['setpriv', 'unshare', 'nsenter', 'ip', 'nft'];
+const sandboxTools = ['bwrap', 'prlimit'];
 
 /** The name that reports use for the isolation provided by `--network netns --sandbox`. */
 export const sandboxName = 'bubblewrap, network namespaces';
 
-const probeMs = 10_000;
+const probeTimeoutMs = 10_000;
 /** Exercises every kernel feature that a cluster needs. */
-const probe = `${translation.ofHarness}
+const probe = `${translation.harnessScript}
 ip link add n1 type veth peer name n2`;
 
 /** Sysctls that block unprivileged namespaces, with the value that allows them. */
-const forbidding = [
+const blockingSysctls = [
   { name: 'kernel.unprivileged_userns_clone', allowed: '1' },
   { name: 'kernel.apparmor_restrict_unprivileged_userns', allowed: '0' },
 ] as const;
@@ -50,13 +50,13 @@ let sandboxes: string | null | undefined;
 
 /** Why network namespaces are unavailable and how to fix that; null if they work. */
 export function whyNoNamespaces(): string | null {
-  return (namespaces ??= missingPrograms(ofNamespaces) ?? refusal(probe));
+  return (namespaces ??= missingPrograms(namespaceTools) ?? probeFailure(probe));
 }
 
 /** Why sandboxes are unavailable and how to fix that; null if they work. */
 export function whyNoSandbox(): string | null {
   return (sandboxes ??=
-    missingPrograms([...ofNamespaces, ...ofSandboxes]) ?? refusal(`${probe}\n${sandboxProbe}`));
+    missingPrograms([...namespaceTools, ...sandboxTools]) ?? probeFailure(`${probe}\n${sandboxProbe}`));
 }
 
 /** A message with the install command for missing tools; null if none is missing. */
@@ -68,21 +68,21 @@ function missingPrograms(programs: readonly string[]): string | null {
   return `${missing.join(', ')} cannot be found: apt-get install ${needed}`;
 }
 
-function refusal(script: string): string | null {
+function probeFailure(script: string): string | null {
   const [program = '', ...args] = isolatedCommand(['sh', '-e', '-c', script]);
   const env = { ...process.env, PATH: systemPath() };
-  const { status, stderr } = spawnSync(program, args, { env, encoding: 'utf8', timeout: probeMs });
+  const { status, stderr } = spawnSync(program, args, { env, encoding: 'utf8', timeout: probeTimeoutMs });
   if (status === 0) return null;
-  const said = stderr.trim().split('\n')[0] ?? '';
-  if (said.includes('--size'))
-    return `bubblewrap is too old or setuid (${said}): install bubblewrap 0.7.0 or later, without setuid`;
-  return `this system does not allow creating namespaces (${said}): ${permission()}`;
+  const firstLine = stderr.trim().split('\n')[0] ?? '';
+  if (firstLine.includes('--size'))
+    return `bubblewrap is too old or setuid (${firstLine}): install bubblewrap 0.7.0 or later, without setuid`;
+  return `this system does not allow creating namespaces (${firstLine}): ${permissionHint()}`;
 }
 
-function permission(): string {
+function permissionHint(): string {
   if (process.getuid?.() === 0) return 'in a container, start it with --privileged';
-  const setting = forbidding.find(({ name, allowed }) => {
-    const value = valueOf(name);
+  const setting = blockingSysctls.find(({ name, allowed }) => {
+    const value = readSysctl(name);
     return value !== null && value !== allowed;
   });
   return setting === undefined
@@ -90,6 +90,6 @@ function permission(): string {
     : `sudo sysctl -w ${setting.name}=${setting.allowed}, or run the command as root`;
 }
 
-function valueOf(setting: string): string | null {
+function readSysctl(setting: string): string | null {
   return orElse(() => readFileSync(`/proc/sys/${setting.replaceAll('.', '/')}`, 'utf8').trim(), null);
 }

@@ -4,12 +4,12 @@ import { HarnessError } from '../../contract/exit.ts';
 import { systemPath } from './systemPath.ts';
 
 /** The marker after a script's output, with its exit status. */
-const ending = /(?:^|\n)ended with (\d+)\n$/;
+const endMarker = /(?:^|\n)ended with (\d+)\n$/;
 
 export class NamespaceShell {
   private readonly child: ChildProcess;
-  private printed = '';
-  private onPrinted: () => void = () => undefined;
+  private output = '';
+  private onOutput: () => void = () => undefined;
   private hasEnded = false;
   /** The most recently queued script. The next script waits for it. */
   private tail: Promise<unknown> = Promise.resolve();
@@ -23,13 +23,13 @@ export class NamespaceShell {
     });
     this.child.stdin?.on('error', () => undefined);
     this.child.stdout?.setEncoding('utf8').on('data', (text: string) => {
-      this.printed += text;
-      this.onPrinted();
+      this.output += text;
+      this.onOutput();
     });
     for (const event of ['error', 'exit'])
       this.child.once(event, () => {
         this.hasEnded = true;
-        this.onPrinted();
+        this.onOutput();
       });
   }
 
@@ -50,19 +50,19 @@ export class NamespaceShell {
   }
 
   private async execute(script: string): Promise<void> {
-    this.printed = '';
+    this.output = '';
     const ended = new Promise<string>((resolve) => {
-      this.onPrinted = () => {
-        const [, status] = ending.exec(this.printed) ?? [];
+      this.onOutput = () => {
+        const [, status] = endMarker.exec(this.output) ?? [];
         if (status !== undefined) resolve(status);
         else if (this.hasEnded) resolve('its shell exited');
       };
     });
     this.child.stdin?.write(`(set -e\n${script}\n) </dev/null 2>&1\necho "\nended with $?"\n`);
-    if (this.hasEnded) this.onPrinted();
+    if (this.hasEnded) this.onOutput();
     const status = await ended;
     if (status === '0') return;
-    const said = this.printed.replace(ending, '').trim();
-    throw new HarnessError(`could not configure the cluster network (${status}): ${said}\n${script}`);
+    const message = this.output.replace(endMarker, '').trim();
+    throw new HarnessError(`could not configure the cluster network (${status}): ${message}\n${script}`);
   }
 }

@@ -5,8 +5,8 @@ import { nodeVeth, hostVeth } from './veth.ts';
 
 /** Setup scripts for each kind of namespace. */
 export interface Rules {
-  readonly ofHarness: string;
-  readonly ofNode: string;
+  readonly harnessScript: string;
+  readonly nodeScript: string;
 }
 
 export class Namespaces {
@@ -26,7 +26,7 @@ export class Namespaces {
   async add(nodes: readonly NodeId[]): Promise<void> {
     if (this.harness === undefined) {
       this.harness = new NamespaceShell();
-      await this.harness.run(this.rules.ofHarness);
+      await this.harness.run(this.rules.harnessScript);
     }
     await Promise.all(nodes.map((node) => this.open(node)));
   }
@@ -60,6 +60,6 @@ export class Namespaces {
     // The namespace exists once the shell responds.
     await shell.run(':');
     await this.run('harness', hostVeth(node, shell.processId));
-    await shell.run([nodeVeth(node), this.rules.ofNode].join('\n'));
+    await shell.run([nodeVeth(node), this.rules.nodeScript].join('\n'));
   }
 }

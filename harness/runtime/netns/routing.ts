@@ -25,7 +25,7 @@ if [ -e tcp_rto_max_ms ]; then
 fi`;
 
 export const routing: Rules = {
-  ofHarness: `echo 1 >/proc/sys/net/ipv4/ip_forward
+  harnessScript: `echo 1 >/proc/sys/net/ipv4/ip_forward
 nft -f - <<'END'
 table inet ordeal {
   counter swallowed {}
@@ -37,15 +37,15 @@ table inet ordeal {
 }
 END
 ${settings}`,
-  ofNode: `ip route add 10.77.0.0/24 via ${harnessAddress}
+  nodeScript: `ip route add 10.77.0.0/24 via ${harnessAddress}
 ${settings}`,
 };
 
 /** Command for the harness's namespace: prints the drop counter in the form `packets 12 bytes 720`. */
-export const countSwallowed = ['nft', 'list', 'counter', 'inet', 'ordeal', 'swallowed'] as const;
+export const dropCounterCommand = ['nft', 'list', 'counter', 'inet', 'ordeal', 'swallowed'] as const;
 
 /** Script for the harness's namespace: atomically replaces the set of cut directions. */
-export function cuts(directions: readonly Direction[]): string {
+export function setCuts(directions: readonly Direction[]): string {
   const pairs = directions.map(({ from, to }) => `${addressOf(from)} . ${addressOf(to)}`);
   const added = pairs.length === 0 ? '' : `\nadd element inet ordeal cut { ${pairs.join(', ')} }`;
   return `nft -f - <<'END'\nflush set inet ordeal cut${added}\nEND`;

@@ -4,9 +4,9 @@ import { delimiter, join } from 'node:path';
 
 export const systemPath = (): string => `${process.env['PATH'] ?? ''}:/usr/sbin:/sbin`;
 
-/** The path of a program on the system path or in `further`; null if it is not found. */
-export function findProgram(name: string, further: readonly string[] = []): string | null {
-  const folders = [...systemPath().split(delimiter), ...further];
+/** The path of a program on the system path or in `extraFolders`; null if it is not found. */
+export function findProgram(name: string, extraFolders: readonly string[] = []): string | null {
+  const folders = [...systemPath().split(delimiter), ...extraFolders];
   return folders.map((folder) => join(folder, name)).find(isExecutable) ?? null;
 }
 

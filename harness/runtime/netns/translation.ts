@@ -29,7 +29,7 @@ done 2>/dev/null
 echo 1 2>/dev/null >/proc/sys/net/netfilter/nf_conntrack_tcp_be_liberal || true`;
 
 /** A node can connect to its own links and nothing else. */
-const ofHarness = `nft -f - <<'END'
+const harnessScript = `nft -f - <<'END'
 table inet ordeal {
   map nodes { type inet_service : ipv4_addr; }
   set links { type ifname . inet_service; }
@@ -57,7 +57,7 @@ table inet ordeal {
 END
 ${settings}`;
 
-const ofNode = `nft -f - <<'END'
+const nodeScript = `nft -f - <<'END'
 table inet ordeal {
   map links { type ipv4_addr . inet_service : ipv4_addr . inet_service; }
   chain to_links {
@@ -83,11 +83,11 @@ table inet ordeal {
 END
 ${settings}`;
 
-export const translation: Rules = { ofHarness, ofNode };
+export const translation: Rules = { harnessScript, nodeScript };
 
 /** Script for the harness's namespace: forwards each port to its node. */
 export function nodePorts(ports: ReadonlyMap<NodeId, number>): string {
-  return added(
+  return addElements(
     'nodes',
     [...ports].map(([node, port]) => `${port} : ${addressOf(node)}`),
   );
@@ -95,20 +95,20 @@ export function nodePorts(ports: ReadonlyMap<NodeId, number>): string {
 
 /** Script for the harness's namespace: lets each link's source node connect to the link. */
 export function openLinks(links: readonly Pick<LinkAddress, 'from' | 'port'>[]): string {
-  return added(
+  return addElements(
     'links',
     links.map(({ from, port }) => `"${from}" . ${port}`),
   );
 }
 
 /** Script for a node's namespace: forwards local ports to the harness. */
-export function ways(found: readonly PortMapping[]): string {
-  return added(
+export function forwardPorts(mappings: readonly PortMapping[]): string {
+  return addElements(
     'links',
-    found.map(({ address, from, to }) => `${address} . ${from} : ${harnessAddress} . ${to}`),
+    mappings.map(({ address, from, to }) => `${address} . ${from} : ${harnessAddress} . ${to}`),
   );
 }
 
-function added(set: string, elements: readonly string[]): string {
+function addElements(set: string, elements: readonly string[]): string {
   return elements.length === 0 ? ':' : `nft add element inet ordeal ${set} '{ ${elements.join(', ')} }'`;
 }

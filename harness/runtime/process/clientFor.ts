@@ -10,9 +10,9 @@ export async function clientOf(
   proto?: { readonly folder: string; readonly file: string },
 ): Promise<NodeClient> {
   if (transportOf(options) === 'http') return new HttpClient();
-  const [{ GrpcClient }, { ownMethods, kvMethods }] = await Promise.all([
+  const [{ GrpcClient }, { protoMethods, kvMethods }] = await Promise.all([
     import('./grpcClient.ts'),
     import('./grpcMethods.ts'),
   ]);
-  return new GrpcClient(proto === undefined ? kvMethods() : ownMethods(proto.folder, proto.file));
+  return new GrpcClient(proto === undefined ? kvMethods() : protoMethods(proto.folder, proto.file));
 }

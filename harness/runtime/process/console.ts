@@ -3,7 +3,7 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { MembershipRequests } from '../../../nodes/kernel/model.ts';
 import { fieldsOf, type Json, type WireRequest } from '../../../nodes/kernel/wire.ts';
 import { toWire } from '../../client/profile.ts';
-import { openLink, type ClusterAction, type LinkRule, type WireOutcome } from '../../contract/world.ts';
+import { openLink, type ClusterAction, type LinkRule, type WireOutcome } from '../../contract/runtime.ts';
 import { continuePrompt, helpText, parseLine, type ConsoleCommand, type Prompt } from './consoleLine.ts';
 import { HttpClient } from './httpClient.ts';
 import { describeOutcome } from './hostRequests.ts';
@@ -11,8 +11,8 @@ import type { NodeClient } from './nodeClient.ts';
 import type { ProcessCluster } from './processCluster.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 
-const askMs = 3_000;
-const statusMs = 500;
+const requestTimeoutMs = 3_000;
+const statusTimeoutMs = 500;
 /** An election may be in progress, so the search for a leader is retried. */
 const leaderAttempts = 20;
 const leaderPauseMs = 100;
@@ -72,8 +72,8 @@ export class ClusterConsole {
         const { profile, client, entrances = [] } = this.service;
         const { kind } = command.action;
         if (profile.operations[kind] === undefined) return `this model does not support ${kind}`;
-        const among = command.asClient === true && entrances.length > 0 ? entrances : undefined;
-        return this.ask(toWire(profile, command.action), command.at, client, among);
+        const candidates = command.asClient === true && entrances.length > 0 ? entrances : undefined;
+        return this.query(toWire(profile, command.action), command.at, client, candidates);
       }
       case 'prompt':
         return `${command.missing}:`;
@@ -82,7 +82,7 @@ export class ClusterConsole {
       case 'start':
       case 'pause':
       case 'resume':
-        return this.act([command], () => `${command.node} is ${this.cluster.state(command.node)}`);
+        return this.perform([command], () => `${command.node} is ${this.cluster.state(command.node)}`);
       case 'cut':
         return this.cut(command);
       case 'heal':
@@ -90,9 +90,9 @@ export class ClusterConsole {
       case 'add':
         return this.add();
       case 'remove':
-        return this.ask({ method: 'POST', path: '/members/remove', body: { node: command.node } }, null);
+        return this.query({ method: 'POST', path: '/members/remove', body: { node: command.node } }, null);
       case 'transfer':
-        return this.ask({ method: 'POST', path: '/transfer', body: { to: command.node } }, null);
+        return this.query({ method: 'POST', path: '/transfer', body: { to: command.node } }, null);
       case 'status':
         return this.status();
       case 'help':
@@ -108,21 +108,21 @@ export class ClusterConsole {
    * `done` is called afterwards so that it can report the actual state: resuming a dead node or starting a paused
    * node does nothing.
    */
-  private async act(actions: readonly ClusterAction[], done: () => string): Promise<string> {
+  private async perform(actions: readonly ClusterAction[], done: () => string): Promise<string> {
     const problems = await this.cluster.perform(actions);
     return problems.length === 0 ? done() : problems.join('\n');
   }
 
   private cut({ left, right, mode, oneWay }: Extract<ConsoleCommand, { kind: 'cut' }>): Promise<string> {
-    const there = left.flatMap((from) => right.map((to) => ({ from, to })));
-    const back = oneWay ? [] : there.map(({ from, to }) => ({ from: to, to: from }));
-    const links = [...there, ...back];
+    const outbound = left.flatMap((from) => right.map((to) => ({ from, to })));
+    const inbound = oneWay ? [] : outbound.map(({ from, to }) => ({ from: to, to: from }));
+    const links = [...outbound, ...inbound];
     for (const { from, to } of links) {
       this.cluster.linkUrl(from, to);
       this.cuts.set(`${from}→${to}`, mode);
     }
     const rule = { ...openLink, mode };
-    return this.act(
+    return this.perform(
       links.map((link) => ({ kind: 'link', ...link, rule })),
       () => `cut: ${left.join(',')} ${oneWay ? '→' : '↔'} ${right.join(',')} (${mode})`,
     );
@@ -132,7 +132,7 @@ export class ClusterConsole {
     this.cuts.clear();
     const { nodes } = this.cluster;
     const pairs = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => ({ from, to })));
-    return this.act(
+    return this.perform(
       pairs.map((link) => ({ kind: 'link', ...link, rule: openLink })),
       () => 'all links are open',
     );
@@ -143,7 +143,7 @@ export class ClusterConsole {
     if (!membership) return 'this cluster does not support membership changes';
     const { node, problems } = await this.cluster.addNode();
     const started = [`${node} is up at ${this.cluster.url(node)}`, ...problems];
-    const member = await this.ask(membership.add(node), null);
+    const member = await this.query(membership.add(node), null);
     return [...started, member].join('\n');
   }
 
@@ -151,49 +151,50 @@ export class ClusterConsole {
     const lines = await Promise.all(
       this.cluster.nodes.map(async (node) => {
         const state = this.cluster.state(node);
-        const outcome = state === 'up' ? await this.send(node, leaderRequest, statusMs, this.http) : null;
-        const says = outcome === null || isLeaderless(outcome) ? '' : `  ${describeLeader(outcome)}`;
-        return `${node}  ${this.cluster.url(node)}  ${state}${says}`;
+        const outcome =
+          state === 'up' ? await this.send(node, leaderRequest, statusTimeoutMs, this.http) : null;
+        const leaderText = outcome === null || isLeaderless(outcome) ? '' : `  ${describeLeader(outcome)}`;
+        return `${node}  ${this.cluster.url(node)}  ${state}${leaderText}`;
       }),
     );
     const cuts = [...this.cuts].map(([link, mode]) => `${link} (${mode})`);
     return [...lines, ...(cuts.length > 0 ? [`cut: ${cuts.join(' ')}`] : [])].join('\n');
   }
 
-  private async ask(
+  private async query(
     request: WireRequest,
     at: NodeId | null,
     client: NodeClient = this.http,
-    among?: readonly NodeId[],
+    candidates?: readonly NodeId[],
   ): Promise<string> {
     if (at !== null) this.cluster.place(at);
     const { node, outcome } =
       at === null
-        ? await this.askLeader(request, client, among)
-        : { node: at, outcome: await this.send(at, request, askMs, client) };
+        ? await this.queryLeader(request, client, candidates)
+        : { node: at, outcome: await this.send(at, request, requestTimeoutMs, client) };
     return `${node}: ${describeOutcome(outcome)}`;
   }
 
   /** Follows redirects (421 names the leader), and tries the next node after a definite failure. */
-  private async askLeader(
+  private async queryLeader(
     request: WireRequest,
     client: NodeClient,
-    among: readonly NodeId[] | undefined,
+    candidates: readonly NodeId[] | undefined,
   ): Promise<NodeOutcome> {
-    const up = (among ?? this.cluster.nodes).filter((node) => this.cluster.state(node) === 'up');
+    const up = (candidates ?? this.cluster.nodes).filter((node) => this.cluster.state(node) === 'up');
     let node = this.leader !== null && up.includes(this.leader) ? this.leader : up[0];
     for (let attempt = 1; ; attempt++) {
       if (node === undefined) throw new Error('no node is up');
-      const outcome = await this.send(node, request, askMs, client);
+      const outcome = await this.send(node, request, requestTimeoutMs, client);
       const shouldRetry = isRetryable(outcome) && attempt < leaderAttempts;
       if (!shouldRetry) {
-        if (among === undefined) this.leader = node;
+        if (candidates === undefined) this.leader = node;
         return { node, outcome };
       }
-      const named = leaderOf(outcome);
-      const isNew = named !== null && named !== node && up.includes(named);
+      const leaderHint = leaderOf(outcome);
+      const isNew = leaderHint !== null && leaderHint !== node && up.includes(leaderHint);
       if (!isNew) await new Promise((resolve) => setTimeout(resolve, leaderPauseMs));
-      node = isNew ? named : up[(up.indexOf(node) + 1) % up.length];
+      node = isNew ? leaderHint : up[(up.indexOf(node) + 1) % up.length];
     }
   }
 

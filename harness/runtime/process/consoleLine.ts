@@ -3,7 +3,7 @@ import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import { closest } from '../../../nodes/kernel/options.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { orElse } from '../../contract/orElse.ts';
-import type { LinkRule } from '../../contract/world.ts';
+import type { LinkRule } from '../../contract/runtime.ts';
 import type { Action } from '../../contract/action.ts';
 
 export type ConsoleCommand =
@@ -51,40 +51,48 @@ const verbs: Readonly<Record<string, Verb>> = {
   1: {
     usage: '1 [KEY VALUE]',
     meaning: 'write as a client would, through a proxy if any; prompts for missing arguments',
-    parse: (words) => chosen('write', words),
+    parse: (words) => menuCommand('write', words),
   },
-  2: { usage: '2 [KEY]', meaning: 'read as a client would', parse: (words) => chosen('read', words) },
+  2: { usage: '2 [KEY]', meaning: 'read as a client would', parse: (words) => menuCommand('read', words) },
   read: {
     usage: 'read KEY [@NODE]',
     meaning: 'read a key from the leader, or from NODE',
-    parse: (words) => ask(words, 1, ([key = '']) => ({ kind: 'read', key })),
+    parse: (words) => requestCommand(words, 1, ([key = '']) => ({ kind: 'read', key })),
   },
   write: {
     usage: 'write KEY VALUE [@NODE]',
     meaning: 'write a key; VALUE is JSON or plain text',
-    parse: (words) => ask(words, 2, ([key = '', value = '']) => ({ kind: 'write', key, value: json(value) })),
+    parse: (words) =>
+      requestCommand(words, 2, ([key = '', value = '']) => ({
+        kind: 'write',
+        key,
+        value: parseValue(value),
+      })),
   },
   cas: {
     usage: 'cas KEY FROM TO [@NODE]',
     meaning: 'compare-and-set',
     parse: (words) =>
-      ask(words, 3, ([key = '', from = '', to = '']) => ({
+      requestCommand(words, 3, ([key = '', from = '', to = '']) => ({
         kind: 'cas',
         key,
-        from: json(from),
-        to: json(to),
+        from: parseValue(from),
+        to: parseValue(to),
       })),
   },
   append: {
     usage: 'append KEY VALUE [@NODE]',
     meaning: 'append to a list',
     parse: (words) =>
-      ask(words, 2, ([key = '', value = '']) => ({ kind: 'txn', txn: [['append', key, json(value)]] })),
+      requestCommand(words, 2, ([key = '', value = '']) => ({
+        kind: 'txn',
+        txn: [['append', key, parseValue(value)]],
+      })),
   },
   delete: {
     usage: 'delete KEY [@NODE]',
     meaning: 'delete a key',
-    parse: (words) => ask(words, 1, ([key = '']) => ({ kind: 'delete', key })),
+    parse: (words) => requestCommand(words, 1, ([key = '']) => ({ kind: 'delete', key })),
   },
   increment: {
     usage: 'increment AMOUNT [@NODE]',
@@ -92,13 +100,13 @@ const verbs: Readonly<Record<string, Verb>> = {
     parse: (words) => {
       const amount = Number(words[0]);
       if (!Number.isSafeInteger(amount)) return null;
-      return ask(words, 1, () => ({ kind: 'increment', key: counterKey, amount }));
+      return requestCommand(words, 1, () => ({ kind: 'increment', key: counterKey, amount }));
     },
   },
   count: {
     usage: 'count [@NODE]',
     meaning: 'read the counter',
-    parse: (words) => ask(words, 0, () => ({ kind: 'count', key: counterKey })),
+    parse: (words) => requestCommand(words, 0, () => ({ kind: 'count', key: counterKey })),
   },
   kill: { usage: 'kill NODE', meaning: 'send SIGKILL', parse: onNode('kill') },
   stop: { usage: 'stop NODE', meaning: 'send SIGTERM, then SIGKILL', parse: onNode('stop') },
@@ -110,17 +118,25 @@ const verbs: Readonly<Record<string, Verb>> = {
     meaning: 'partition two groups (cut 1 2,3); oneway blocks only traffic from the first to the second',
     parse: parseCut,
   },
-  heal: { usage: 'heal', meaning: 'remove all partitions', parse: alone('heal') },
-  add: { usage: 'add', meaning: 'start a new node and add it to the cluster', parse: alone('add') },
+  heal: { usage: 'heal', meaning: 'remove all partitions', parse: withoutArguments('heal') },
+  add: {
+    usage: 'add',
+    meaning: 'start a new node and add it to the cluster',
+    parse: withoutArguments('add'),
+  },
   remove: { usage: 'remove NODE', meaning: 'remove a node from the cluster', parse: onNode('remove') },
   transfer: { usage: 'transfer NODE', meaning: 'transfer leadership to a node', parse: onNode('transfer') },
   status: {
     usage: 'status',
     meaning: "show each node's state and leader, and the cut links",
-    parse: alone('status'),
+    parse: withoutArguments('status'),
   },
-  help: { usage: 'help', meaning: 'show this list', parse: alone('help') },
-  quit: { usage: 'quit', meaning: 'stop the cluster (or press Ctrl-D or Ctrl-C)', parse: alone('quit') },
+  help: { usage: 'help', meaning: 'show this list', parse: withoutArguments('help') },
+  quit: {
+    usage: 'quit',
+    meaning: 'stop the cluster (or press Ctrl-D or Ctrl-C)',
+    parse: withoutArguments('quit'),
+  },
 };
 
 export const helpText: string = Object.values(verbs)
@@ -146,29 +162,29 @@ export function parseLine(line: string): ConsoleCommand {
   const name = synonyms.get(lower) ?? lower;
   const verb = Object.hasOwn(verbs, name) ? verbs[name] : undefined;
   if (verb !== undefined) return verb.parse(words) ?? { kind: 'problem', why: `expected: ${verb.usage}` };
-  const meant = closest(name, Object.keys(verbs));
-  const hint = meant === null ? '' : ` Did you mean '${meant}'?`;
+  const suggestion = closest(name, Object.keys(verbs));
+  const hint = suggestion === null ? '' : ` Did you mean '${suggestion}'?`;
   return { kind: 'problem', why: `unknown command '${typed}'.${hint} 'help' lists the commands.` };
 }
 
 /** Adds a line to an incomplete command. An empty line cancels it. */
 export function continuePrompt({ choice, words }: Prompt, line: string): ConsoleCommand {
   const word = line.trim();
-  return (word === '' ? null : chosen(choice, [...words, word])) ?? { kind: 'nothing' };
+  return (word === '' ? null : menuCommand(choice, [...words, word])) ?? { kind: 'nothing' };
 }
 
-function chosen(choice: MenuChoice, words: readonly string[]): ConsoleCommand | null {
+function menuCommand(choice: MenuChoice, words: readonly string[]): ConsoleCommand | null {
   const needed = menuWords[choice];
   const missing = needed[words.length];
   if (missing !== undefined) return { kind: 'prompt', choice, words, missing };
   if (words.length > needed.length) return null;
   const [key = '', value = ''] = words;
   const action: Action =
-    choice === 'write' ? { kind: 'write', key, value: json(value) } : { kind: 'read', key };
+    choice === 'write' ? { kind: 'write', key, value: parseValue(value) } : { kind: 'read', key };
   return { kind: 'ask', action, at: null, asClient: true };
 }
 
-function ask(
+function requestCommand(
   words: readonly string[],
   count: number,
   toAction: (words: readonly string[]) => Action,
@@ -186,7 +202,7 @@ function onNode(kind: 'kill' | 'stop' | 'start' | 'pause' | 'resume' | 'remove' 
   };
 }
 
-function alone(kind: 'heal' | 'add' | 'status' | 'help' | 'quit'): Verb['parse'] {
+function withoutArguments(kind: 'heal' | 'add' | 'status' | 'help' | 'quit'): Verb['parse'] {
   return (words) => (words.length > 0 ? null : { kind });
 }
 
@@ -211,6 +227,6 @@ function parseNode(text: string): NodeId | null {
   return number === undefined ? null : nodeId(Number(number));
 }
 
-function json(text: string): Json {
+function parseValue(text: string): Json {
   return orElse(() => JSON.parse(text) as Json, text);
 }

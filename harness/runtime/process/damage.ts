@@ -5,16 +5,16 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { folderDisk } from '../../../nodes/host/disk.ts';
-import { journalFile, promisedBytes } from '../../../nodes/host/journal.ts';
+import { journalFile, durableLength } from '../../../nodes/host/journal.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { Damage } from '../../contract/world.ts';
+import type { Damage } from '../../contract/runtime.ts';
 
 const flipsMax = 3;
 
 /** The number of journal bytes that were written but not yet synced. */
 export function unsyncedBytes(folder: string): number {
-  const promised = promisedBytes(folderDisk(folder));
-  return promised === null ? 0 : Math.max(0, statSync(join(folder, journalFile)).size - promised);
+  const durableBytes = durableLength(folderDisk(folder));
+  return durableBytes === null ? 0 : Math.max(0, statSync(join(folder, journalFile)).size - durableBytes);
 }
 
 /** Damages the journal and describes the damage; null if everything was synced. */
@@ -27,14 +27,14 @@ export function damageJournal(folder: string, damage: Damage, prng: Prng): strin
   return `${damage}: the last ${unsynced} of ${bytes.length} bytes were not synced`;
 }
 
-/** A damaged copy whose first `promised` bytes are intact. Requires promised < bytes.length. O(bytes). */
-export function damaged(bytes: Buffer, promised: number, damage: Damage, prng: Prng): Buffer {
-  const from = prng.int(promised, bytes.length);
+/** A damaged copy whose first `durableBytes` bytes are intact. Requires promised < bytes.length. O(bytes). */
+export function damaged(bytes: Buffer, durableBytes: number, damage: Damage, prng: Prng): Buffer {
+  const from = prng.int(durableBytes, bytes.length);
   if (damage === 'cut') return bytes.subarray(0, from);
   const changed = Buffer.from(bytes);
   if (damage === 'tear') return changed.fill(0, from, prng.int(from, bytes.length) + 1);
   for (let flips = prng.int(1, flipsMax + 1); flips > 0; flips--) {
-    const at = prng.int(promised, bytes.length);
+    const at = prng.int(durableBytes, bytes.length);
     // Flip from the original byte, so that two flips of one bit do not cancel out.
     changed[at] = (bytes[at] ?? 0) ^ (1 << prng.int(0, 8));
   }

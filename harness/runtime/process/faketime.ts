@@ -18,13 +18,13 @@ import { membersOf } from './supervisor/processGroup.ts';
 const faketimeName = 'libfaketime';
 
 /** Install locations on Debian and Fedora. The multi-threaded build is preferred. */
-const places = [
+const libraryFolders = [
   '/usr/lib/x86_64-linux-gnu/faketime',
   '/usr/lib/aarch64-linux-gnu/faketime',
   '/usr/lib64/faketime',
 ];
-const libraries = places.flatMap((place) =>
-  ['libfaketimeMT.so.1', 'libfaketime.so.1'].map((name) => join(place, name)),
+const libraries = libraryFolders.flatMap((libraryFolder) =>
+  ['libfaketimeMT.so.1', 'libfaketime.so.1'].map((name) => join(libraryFolder, name)),
 );
 
 /** Resolved lazily, because bundles such as simulation jobs do not have this file next to them. */
@@ -39,7 +39,7 @@ export function faketimeLibrary(): string | null {
 }
 
 /** The missing prerequisites, each with its Debian install command. */
-export function lackingForFaketime(): readonly string[] {
+export function missingForFaketime(): readonly string[] {
   if (!isLinux) return ['Linux'];
   const hasCompiler = (process.env['PATH'] ?? '')
     .split(delimiter)
@@ -51,7 +51,7 @@ export function lackingForFaketime(): readonly string[] {
 }
 
 /** LD_PRELOAD splits on these characters and has no quoting. */
-const splits = /[\s:]/;
+const separators = /[\s:]/;
 
 /** Used when the run folder's path contains spaces, as when it is named after a student. Removed on exit. */
 function temporaryFolder(): string {
@@ -63,20 +63,20 @@ function temporaryFolder(): string {
 /** Compiles monotonic.c and returns the value for LD_PRELOAD. */
 export async function prepareFaketime(folder: string): Promise<string> {
   const library = faketimeLibrary();
-  const ours = join(splits.test(folder) ? temporaryFolder() : folder, 'monotonic.so');
-  if (library === null) throw new UsageError(`clock faults need ${lackingForFaketime().join(', ')}`);
-  if (splits.test(ours))
+  const shim = join(separators.test(folder) ? temporaryFolder() : folder, 'monotonic.so');
+  if (library === null) throw new UsageError(`clock faults need ${missingForFaketime().join(', ')}`);
+  if (separators.test(shim))
     throw new UsageError(
       `clock faults cannot run in ${folder}: a preloaded library needs a path without spaces or colons; choose another --out, or another TMPDIR`,
     );
   try {
-    const options = ['-shared', '-fPIC', '-O1', '-o', ours, sourceFile(), '-ldl'];
+    const options = ['-shared', '-fPIC', '-O1', '-o', shim, sourceFile(), '-ldl'];
     await promisify(execFile)(compiler, options, { timeout: compileTimeoutMs });
   } catch (error) {
     throw new HarnessError(`${sourceFile()} could not be compiled: ${(error as Error).message}`);
   }
   // jemalloc and libfaketime call each other during initialization. Preloading the C library keeps its malloc in use.
-  return `${ours}:${library}:libc.so.6`;
+  return `${shim}:${library}:libc.so.6`;
 }
 
 /** Why clock faults cannot affect some process in this group; null if they affect every process. */

@@ -25,7 +25,7 @@ const reservations = new Map<number, Server>();
 
 /** Makes `server` listen on a free port, and reserves and returns the port. */
 export async function listenOnFreePort(server: Server): Promise<number> {
-  const end = firstOutgoingPort();
+  const end = firstEphemeralPort();
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     // If there are too few ports below the ephemeral range, use that range too.
     const port = randomInt(lowestPort, end > lowestPort * 2 ? end : 65_536);
@@ -99,10 +99,10 @@ async function tryListen(server: Server, port: number): Promise<boolean> {
   }
 }
 
-let outgoing: number | undefined;
+let ephemeralStart: number | undefined;
 
 /** The start of the ephemeral range; 32768 if it cannot be read. */
-function firstOutgoingPort(): number {
+function firstEphemeralPort(): number {
   const read = (): string => readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8');
-  return (outgoing ??= Number.parseInt(orElse(read, '32768'), 10));
+  return (ephemeralStart ??= Number.parseInt(orElse(read, '32768'), 10));
 }

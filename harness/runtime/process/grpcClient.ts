@@ -9,12 +9,12 @@
  */
 import { connect, constants, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';
 import { NotJson } from '../../../nodes/host/grpc/messages.ts';
-import { answerOf, statuses } from '../../../nodes/host/grpc/statuses.ts';
-import { unkeepable } from '../../../nodes/host/jsonBounds.ts';
+import { httpResponseOf, statuses } from '../../../nodes/host/grpc/statuses.ts';
+import { boundsProblem } from '../../../nodes/host/jsonBounds.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
 import { orElse } from '../../contract/orElse.ts';
-import type { WireOutcome } from '../../contract/world.ts';
-import { answerBytesMax } from './responseParser.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
+import { responseBytesMax } from './responseParser.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 
@@ -30,7 +30,7 @@ export type GrpcMethods = ReadonlyMap<string, GrpcMethod>;
 /** Each message is prefixed with a compression flag and its length (gRPC over HTTP/2, "Length-Prefixed-Message"). */
 const prefixBytes = 5;
 /** The error reported when an HTTP/1.1 server responds to the HTTP/2 preface. */
-const otherProtocol = 'the response was not HTTP/2, which gRPC requires';
+const notHttp2 = 'the response was not HTTP/2, which gRPC requires';
 
 export class GrpcClient implements NodeClient {
   private readonly methods: GrpcMethods;
@@ -68,14 +68,14 @@ export class GrpcClient implements NodeClient {
 
 class Connection {
   private readonly session: ClientHttp2Session;
-  private hasStood = false;
+  private hasConnected = false;
   /** Set when the server's SETTINGS frame arrives. */
   private speaksHttp2 = false;
   private error: string | null = null;
 
   constructor(url: string, onClosed: () => void) {
     this.session = connect(url);
-    this.session.on('connect', () => (this.hasStood = true));
+    this.session.on('connect', () => (this.hasConnected = true));
     this.session.on('remoteSettings', () => (this.speaksHttp2 = true));
     this.session.on('error', (error: NodeJS.ErrnoException) => (this.error = error.code ?? error.message));
     this.session.on('close', onClosed);
@@ -95,7 +95,7 @@ class Connection {
       const stream = this.session.request(headersOf(request, timeoutMs), { endStream: false });
       const call = new Call(stream, method, {
         // A request that fails before the connection opens cannot have reached the node.
-        lost: (why, error) => (this.hasStood ? this.broken(why, error) : { kind: 'refused' }),
+        lost: (why, error) => (this.hasConnected ? this.broken(why, error) : { kind: 'refused' }),
         resolve,
       });
       call.start(message, timeoutMs);
@@ -104,8 +104,8 @@ class Connection {
 
   /** The stream reports the error before the connection does. */
   private broken(why: string, error: string | undefined): WireOutcome {
-    const isOther = !this.speaksHttp2 && error === 'ERR_HTTP2_ERROR';
-    return { kind: 'broken', why: isOther ? otherProtocol : (this.error ?? why) };
+    const isNotHttp2 = !this.speaksHttp2 && error === 'ERR_HTTP2_ERROR';
+    return { kind: 'broken', why: isNotHttp2 ? notHttp2 : (this.error ?? why) };
   }
 }
 
@@ -128,7 +128,7 @@ class Call {
   private trailers: Headers | null = null;
   private error: string | undefined;
   private timer: NodeJS.Timeout | undefined;
-  private isOver = false;
+  private isDone = false;
 
   constructor(stream: ClientHttp2Stream, method: GrpcMethod, events: CallEvents) {
     this.stream = stream;
@@ -138,7 +138,7 @@ class Call {
 
   start(message: Buffer, timeoutMs: number): void {
     const { stream } = this;
-    this.timer = setTimeout(() => this.give({ kind: 'timeout' }), timeoutMs);
+    this.timer = setTimeout(() => this.cancel({ kind: 'timeout' }), timeoutMs);
     stream.on('response', (headers) => (this.head = headers));
     stream.on('trailers', (headers: Headers) => (this.trailers = headers));
     stream.on('data', (chunk: Buffer) => this.onData(chunk));
@@ -149,19 +149,19 @@ class Call {
 
   private onData(chunk: Buffer): void {
     this.bytes += chunk.length;
-    if (this.bytes <= answerBytesMax) this.chunks.push(chunk);
-    else this.give({ kind: 'broken', why: `more than ${answerBytesMax} bytes` });
+    if (this.bytes <= responseBytesMax) this.chunks.push(chunk);
+    else this.cancel({ kind: 'broken', why: `more than ${responseBytesMax} bytes` });
   }
 
   /** Cancels the call. */
-  private give(outcome: WireOutcome): void {
+  private cancel(outcome: WireOutcome): void {
     this.finish(outcome);
     this.stream.close(constants.NGHTTP2_CANCEL);
   }
 
   private finish(outcome: WireOutcome): void {
-    if (this.isOver) return;
-    this.isOver = true;
+    if (this.isDone) return;
+    this.isDone = true;
     clearTimeout(this.timer);
     this.events.resolve(outcome);
   }
@@ -179,13 +179,13 @@ class Call {
         ? this.events.lost(`the stream was closed without a status (code ${stream.rstCode})`, this.error)
         : { kind: 'broken', why: `HTTP ${textOf(http)} is not a gRPC response` };
     }
-    return status === statuses.OK ? this.success() : refusal(status, trailers);
+    return status === statuses.OK ? this.success() : errorOutcome(status, trailers);
   }
 
   private success(): WireOutcome {
     try {
       const body = this.method.answer(unframed(Buffer.concat(this.chunks)));
-      const reason = unkeepable(body);
+      const reason = boundsProblem(body);
       return reason === null ? { kind: 'answer', status: 200, body } : { kind: 'broken', why: reason };
     } catch (error) {
       const why =
@@ -196,15 +196,15 @@ class Call {
 }
 
 /** The outcome for a status other than OK. */
-function refusal(status: number, trailers: Headers): WireOutcome {
+function errorOutcome(status: number, trailers: Headers): WireOutcome {
   const { code, leader, context, session } = trailers;
   // The server enforced the deadline, which is the same as a timeout here.
   if (status === statuses.DEADLINE_EXCEEDED && code === undefined) return { kind: 'timeout' };
-  const told = Object.entries({ code, leader, context, session }).flatMap(([name, value]) =>
+  const fields = Object.entries({ code, leader, context, session }).flatMap(([name, value]) =>
     typeof value === 'string' ? [[name, value] as const] : [],
   );
   const message = decoded(textOf(trailers['grpc-message'] ?? ''));
-  return { kind: 'answer', ...answerOf({ status, message, trailers: Object.fromEntries(told) }) };
+  return { kind: 'answer', ...httpResponseOf({ status, message, trailers: Object.fromEntries(fields) }) };
 }
 
 function headersOf({ path, requestId }: WireRequest, timeoutMs: number): Record<string, string> {

@@ -3,37 +3,38 @@ import { Long } from '@grpc/proto-loader';
 import protobuf from 'protobufjs';
 import { fieldsOf, messageOf, type Fields } from '../../../nodes/host/grpc/messages.ts';
 import { loadService } from '../../../nodes/host/kvProto.ts';
-import { exactText, parseAnswer } from '../../contract/exactJson.ts';
+import { exactText, parseResponse } from '../../contract/exactJson.ts';
 import type { GrpcMethods } from './grpcClient.ts';
 import { readProto } from './protoFile.ts';
-import { decoded, encoded } from './protoMessages.ts';
+import { decodeMessage, encodeMessage } from './protoMessages.ts';
 
 // Without this, protobufjs rounds 64-bit integers when it cannot load `long` at run time.
 protobuf.util.Long = Long;
 protobuf.configure();
 
 /** Large numbers must round-trip exactly. */
-const exactly = { parse: parseAnswer, stringify: exactText };
+const exactJson = { parse: parseResponse, stringify: exactText };
 
 export function kvMethods(): GrpcMethods {
   return new Map(
     Object.values(loadService()).map(({ path, requestSerialize, responseDeserialize }) => [
       path,
       {
-        request: (body) => requestSerialize(messageOf(body as Fields, exactly)),
-        answer: (message) => fieldsOf(responseDeserialize(message), exactly),
+        request: (body) => requestSerialize(messageOf(body as Fields, exactJson)),
+        answer: (message) => fieldsOf(responseDeserialize(message), exactJson),
       },
     ]),
   );
 }
 
 /** Throws ProtoError. */
-export function ownMethods(folder: string, proto: string): GrpcMethods {
+export function protoMethods(folder: string, proto: string): GrpcMethods {
   return new Map(
     [...readProto(folder, proto)].flatMap(([path, { resolvedRequestType, resolvedResponseType }]) => {
       if (resolvedRequestType === null || resolvedResponseType === null) return [];
-      const request = (body: Parameters<typeof encoded>[1]): Buffer => encoded(resolvedRequestType, body);
-      return [[path, { request, answer: (message: Buffer) => decoded(resolvedResponseType, message) }]];
+      const request = (body: Parameters<typeof encodeMessage>[1]): Buffer =>
+        encodeMessage(resolvedRequestType, body);
+      return [[path, { request, answer: (message: Buffer) => decodeMessage(resolvedResponseType, message) }]];
     }),
   );
 }

@@ -1,6 +1,6 @@
 /** Requests to the host of a running reference node (nodes/host/hostApi.ts). */
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint } from './nodeClient.ts';
 

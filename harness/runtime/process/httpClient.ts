@@ -10,11 +10,11 @@
  */
 import { STATUS_CODES } from 'node:http';
 import { connect, type Socket } from 'node:net';
-import { unkeepable } from '../../../nodes/host/jsonBounds.ts';
+import { boundsProblem } from '../../../nodes/host/jsonBounds.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
-import { exactText, parseAnswer } from '../../contract/exactJson.ts';
-import type { RawAnswer, WireOutcome } from '../../contract/world.ts';
-import { ResponseParser, type Answer } from './responseParser.ts';
+import { exactText, parseResponse } from '../../contract/exactJson.ts';
+import type { RawResponse, WireOutcome } from '../../contract/runtime.ts';
+import { ResponseParser, type ParsedResponse } from './responseParser.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 
 /** How long a connection must stay open after a response to prove keep-alive, allowing for a busy machine. */
@@ -29,7 +29,7 @@ interface Pool {
    * Whether the node keeps connections open. While one connection is being tested for this, the others are closed
    * after use.
    */
-  habit: 'unknown' | 'onTrial' | 'keeps';
+  keepAlive: 'unknown' | 'onTrial' | 'keeps';
 }
 /** How much of a response is kept for error messages. */
 const rawLengthMax = 2000;
@@ -54,7 +54,7 @@ export class HttpClient implements NodeClient {
   private take(endpoint: Endpoint): Connection {
     const key = `${endpoint.host}:${endpoint.port}`;
     let pool = this.pools.get(key);
-    if (pool === undefined) this.pools.set(key, (pool = { idle: [], habit: 'unknown' }));
+    if (pool === undefined) this.pools.set(key, (pool = { idle: [], keepAlive: 'unknown' }));
     // Take the most recently used connection, so that surplus connections expire.
     const last = pool.idle.pop();
     if (last === undefined || last.idleMs() < idleMsMax) return last ?? this.open(endpoint, pool);
@@ -67,17 +67,17 @@ export class HttpClient implements NodeClient {
     let trial: NodeJS.Timeout | undefined;
     const keep = (): void => {
       trial = undefined;
-      pool.habit = 'keeps';
+      pool.keepAlive = 'keeps';
       idle.push(connection);
     };
     const connection: Connection = new Connection(endpoint, {
-      onIdle: (isPromised) => {
-        if (isPromised || pool.habit === 'keeps') return keep();
-        if (pool.habit === 'onTrial')
+      onIdle: (isKeepAlive) => {
+        if (isKeepAlive || pool.keepAlive === 'keeps') return keep();
+        if (pool.keepAlive === 'onTrial')
           return connection.break(
             'closed while another connection tests whether the server supports keep-alive',
           );
-        pool.habit = 'onTrial';
+        pool.keepAlive = 'onTrial';
         trial = setTimeout(keep, trialMs);
       },
       onClosed: () => {
@@ -85,7 +85,7 @@ export class HttpClient implements NodeClient {
         const at = idle.indexOf(connection);
         if (at >= 0) idle.splice(at, 1);
         const hasEndedEarly = at >= 0 && connection.idleMs() < idleMsMax;
-        if (trial !== undefined || hasEndedEarly) pool.habit = 'unknown';
+        if (trial !== undefined || hasEndedEarly) pool.keepAlive = 'unknown';
         clearTimeout(trial);
       },
     });
@@ -100,8 +100,8 @@ interface Pending {
 }
 
 interface ConnectionEvents {
-  /** The connection can take another request. `isPromised`: the node announced keep-alive. */
-  readonly onIdle: (isPromised: boolean) => void;
+  /** The connection can take another request. `isKeepAlive`: the node announced keep-alive. */
+  readonly onIdle: (isKeepAlive: boolean) => void;
   readonly onClosed: () => void;
 }
 
@@ -160,7 +160,7 @@ class Connection {
     else this.finish({ kind: 'refused' }, 'close');
   }
 
-  private finish(outcome: WireOutcome, next: Answer['next']): void {
+  private finish(outcome: WireOutcome, next: ParsedResponse['next']): void {
     const { pending } = this;
     this.pending = null;
     this.idleSinceMs = performance.now();
@@ -183,7 +183,7 @@ class Connection {
  * A body that cannot be stored in a history, for example because it is nested too deeply, is treated as invalid JSON.
  */
 export function outcomeOf(
-  { status, body: text }: Pick<Answer, 'status' | 'body'>,
+  { status, body: text }: Pick<ParsedResponse, 'status' | 'body'>,
   head: string,
 ): WireOutcome {
   // Frameworks use the status text as the body of an empty response.
@@ -200,14 +200,14 @@ export function outcomeOf(
 
 function jsonIn(text: string): Json | undefined {
   try {
-    const value = parseAnswer(text);
-    return unkeepable(value) === null ? value : undefined;
+    const value = parseResponse(text);
+    return boundsProblem(value) === null ? value : undefined;
   } catch {
     return undefined;
   }
 }
 
-function rawOf(text: string, head: string): RawAnswer {
+function rawOf(text: string, head: string): RawResponse {
   const header = (name: string): string | undefined =>
     new RegExp(`\\r\\n${name}:[ \\t]*([^\\r\\n]*)`, 'i').exec(head)?.[1]?.trim();
   const allow = header('allow');

@@ -40,7 +40,7 @@ export async function runJob(
 ): Promise<JobEnd> {
   const node = job.name as NodeId;
   const { command, env, workingDirectory, output, timeoutMs, signal } = job;
-  let end: (how: JobEnd) => void = () => undefined;
+  let end: (outcome: JobEnd) => void = () => undefined;
   const ended = new Promise<JobEnd>((resolve) => (end = resolve));
   waiting.set(node, (exit) => end({ kind: 'exited', exit }));
   const onAbort = (): void => end({ kind: 'aborted' });
@@ -49,16 +49,16 @@ export async function runJob(
   try {
     const files = { stdout: output, stderr: output };
     const { sandbox = null } = job;
-    const nothing = { port: null, model: null, stdin: '' };
-    const launch = { node, command, env, workingDirectory, sandbox, ...nothing, ...files };
+    const defaults = { port: null, model: null, stdin: '' };
+    const launch = { node, command, env, workingDirectory, sandbox, ...defaults, ...files };
     await supervisor.order({ kind: 'launch', launch }).catch((error: unknown) => {
       if (error instanceof HarnessError) throw error;
       throw new NotStarted(`${shellCommand(command)} could not be started: ${(error as Error).message}`);
     });
     if (signal?.aborted === true) onAbort();
-    const how = await ended;
-    if (how.kind !== 'exited') await supervisor.order({ kind: 'kill', node });
-    return how;
+    const outcome = await ended;
+    if (outcome.kind !== 'exited') await supervisor.order({ kind: 'kill', node });
+    return outcome;
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener('abort', onAbort);

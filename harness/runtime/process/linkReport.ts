@@ -22,7 +22,7 @@ export function linkWarnings(
   injected: (fault: string) => number,
 ): readonly string[] {
   const faults = faultsOf('partitions', 'poor-links').filter((fault) => injected(fault) > 0);
-  const met = Object.entries(probes).some(([name, count]) => name !== 'messages-passed' && count > 0);
-  if (faults.length === 0 || met) return [];
+  const isAffected = Object.entries(probes).some(([name, count]) => name !== 'messages-passed' && count > 0);
+  if (faults.length === 0 || isAffected) return [];
   return [`the network faults (${faults.join(', ')}) never affected a message between nodes`];
 }

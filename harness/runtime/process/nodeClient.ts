@@ -1,6 +1,6 @@
 /** A client that makes one attempt per request and reports its outcome. */
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 
 export interface NodeClient {
   /** Receives the run's start time, from `process.hrtime`. */

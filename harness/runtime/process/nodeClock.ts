@@ -15,7 +15,7 @@ export class NodeClock {
   /** The offset in effect; null if unknown. */
   private currentMs: number | null = 0;
   /** The requested offset. */
-  private wantedMs = 0;
+  private targetMs = 0;
   /** Whether the program was started with libfaketime. */
   private isPreloaded = false;
 
@@ -25,14 +25,14 @@ export class NodeClock {
   }
 
   get offsetMs(): number {
-    return this.wantedMs;
+    return this.targetMs;
   }
 
   /** Requests an offset. Under libfaketime it applies at once; a reference node needs `settle`. */
-  want(offsetMs: number, program: Pick<NodeProgram, 'clock'>): void {
-    if (offsetMs === this.wantedMs) return;
+  setTarget(offsetMs: number, program: Pick<NodeProgram, 'clock'>): void {
+    if (offsetMs === this.targetMs) return;
     if (program.clock === undefined) throw new Error('this program does not support clock faults');
-    this.wantedMs = offsetMs;
+    this.targetMs = offsetMs;
     if (program.clock === 'told') return;
     this.write();
     this.currentMs = offsetMs;
@@ -40,19 +40,19 @@ export class NodeClock {
 
   /** Sends the offset to a running node. Throws if the node does not confirm it. */
   async settle(endpoint: Endpoint): Promise<void> {
-    const { wantedMs } = this;
-    if (wantedMs === this.currentMs) return;
+    const { targetMs } = this;
+    if (targetMs === this.currentMs) return;
     // After a timeout the node's offset is unknown, so the next offset must be sent even if it is unchanged.
     this.currentMs = null;
-    const problem = await postToHost(endpoint, '/host/clock', { offsetMs: wantedMs });
+    const problem = await postToHost(endpoint, '/host/clock', { offsetMs: targetMs });
     if (problem !== null) throw new Error(`the node did not change its clock: ${problem}`);
-    this.currentMs = wantedMs;
+    this.currentMs = targetMs;
   }
 
   /** The environment variables for a program that is about to start. */
   environment(program: Pick<NodeProgram, 'clock'>): Readonly<Record<string, string>> {
     // A reference node reads the offset from its command line.
-    this.currentMs = this.wantedMs;
+    this.currentMs = this.targetMs;
     this.isPreloaded = typeof program.clock === 'object';
     if (program.clock === undefined || program.clock === 'told') return {};
     this.write();
@@ -75,8 +75,8 @@ export class NodeClock {
 
   /** Written atomically, because libfaketime reads it on every call. */
   private write(): void {
-    const sign = this.wantedMs < 0 ? '-' : '+';
-    writeFileSync(`${this.file}.new`, `${sign}${(Math.abs(this.wantedMs) / 1000).toFixed(3)}\n`);
+    const sign = this.targetMs < 0 ? '-' : '+';
+    writeFileSync(`${this.file}.new`, `${sign}${(Math.abs(this.targetMs) / 1000).toFixed(3)}\n`);
     renameSync(`${this.file}.new`, this.file);
   }
 }

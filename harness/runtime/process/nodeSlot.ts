@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import type { Damage } from '../../contract/world.ts';
+import type { Damage } from '../../contract/runtime.ts';
 import { shellCommand } from '../../contract/shellQuote.ts';
 import { damageJournal, unsyncedBytes } from './damage.ts';
 import { whyClockIgnored } from './faketime.ts';
@@ -16,8 +16,14 @@ import { freePort, releasePort } from './freePort.ts';
 import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, NodeProgram, ProgramOf } from './program.ts';
-import { foundPortTaken, listeningPorts, portTrouble, WrongPort } from './portTrouble.ts';
-import { accepts, describeNeverReady, listensUnprobed, listensWithin, NotStarted } from './readiness.ts';
+import { reportsPortInUse, listeningPorts, portProblem, WrongPortDetector } from './portProblem.ts';
+import {
+  accepts,
+  describeNeverReady,
+  listensPerSocketTable,
+  listensWithin,
+  NotStarted,
+} from './readiness.ts';
 import { spawnHint } from './spawnHint.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
 import { nodeVariable } from './supervisor/marked.ts';
@@ -46,10 +52,10 @@ export interface SlotOptions {
 const portsMax = 5;
 const portRetryMs = 250;
 /** How many times a node is paused to check for unsynced data, and how long it runs between checks. */
-const looksMax = 40;
-const betweenLooksMs = 3;
+const pollsMax = 40;
+const pollIntervalMs = 3;
 /** How long to wait for the exit event of a killed process. */
-const newsMs = 2_000;
+const exitEventTimeoutMs = 2_000;
 
 /** Resolves to whether the node responded in time. */
 export type Handshake = (place: NodePlace, readyMs: number, isOver: () => boolean) => Promise<boolean>;
@@ -92,7 +98,7 @@ export class NodeSlot {
    * acts like a timeout.
    */
   start(signal?: AbortSignal): Promise<void> {
-    return this.next(async () => {
+    return this.enqueue(async () => {
       if (this.isUp) return;
       if (this.options.handshake === undefined) return this.startOnFreePort(signal);
       const failure = await this.launchOnce(signal);
@@ -101,7 +107,7 @@ export class NodeSlot {
   }
 
   kill(): Promise<void> {
-    return this.next(async () => {
+    return this.enqueue(async () => {
       this.isUp = false;
       await this.supervisor.order({ kind: 'kill', node: this.place.node });
     });
@@ -109,7 +115,7 @@ export class NodeSlot {
 
   /** Kills the node and damages its unsynced data. Returns a description, or null if everything was synced. */
   losePower(damage: Damage, prng: Prng): Promise<string | null> {
-    return this.next(async () => {
+    return this.enqueue(async () => {
       const hasJournal = this.options.program(this.place).hasJournal === true;
       if (hasJournal) await this.awaitUnsynced();
       this.isUp = false;
@@ -128,16 +134,16 @@ export class NodeSlot {
    */
   private async awaitUnsynced(): Promise<void> {
     const { node, dataDirectory } = this.place;
-    for (let look = 0; look < looksMax && this.state === 'up'; look++) {
+    for (let poll = 0; poll < pollsMax && this.state === 'up'; poll++) {
       await this.supervisor.order({ kind: 'pause', node });
       if (unsyncedBytes(dataDirectory) > 0) return;
       await this.supervisor.order({ kind: 'resume', node });
-      await sleep(betweenLooksMs);
+      await sleep(pollIntervalMs);
     }
   }
 
   stop(): Promise<void> {
-    return this.next(async () => {
+    return this.enqueue(async () => {
       this.isUp = false;
       const { stopGraceMs: graceMs } = this.options;
       await this.supervisor.order({ kind: 'stop', node: this.place.node, graceMs });
@@ -151,14 +157,14 @@ export class NodeSlot {
   }
 
   pause(): Promise<void> {
-    return this.next(async () => {
+    return this.enqueue(async () => {
       await this.supervisor.order({ kind: 'pause', node: this.place.node });
       this.isPaused = true;
     });
   }
 
   resume(): Promise<void> {
-    return this.next(async () => {
+    return this.enqueue(async () => {
       await this.supervisor.order({ kind: 'resume', node: this.place.node });
       this.isPaused = false;
       if (this.isUp) await this.clock.settle(this.place);
@@ -167,9 +173,9 @@ export class NodeSlot {
 
   /** Sets the wall-clock offset, now or when the node next starts or resumes. */
   setClock(offsetMs: number): Promise<void> {
-    return this.next(async () => {
+    return this.enqueue(async () => {
       const program = this.options.program(this.place);
-      this.clock.want(offsetMs, program);
+      this.clock.setTarget(offsetMs, program);
       if (this.state === 'up') await this.clock.settle(this.place);
       if (!this.isUp || offsetMs === 0 || typeof program.clock !== 'object') return;
       const why = whyClockIgnored(this.group, this.place.node);
@@ -202,7 +208,7 @@ export class NodeSlot {
     return this.exit()?.stderrTail ?? '';
   }
 
-  private next<T>(action: () => Promise<T>): Promise<T> {
+  private enqueue<T>(action: () => Promise<T>): Promise<T> {
     const done = this.tail.then(action);
     this.tail = done.catch(() => undefined);
     return done;
@@ -222,7 +228,7 @@ export class NodeSlot {
       const mayRetry = this.wasReady
         ? performance.now() < end
         : attempt < portsMax && !this.options.isPortFixed && signal?.aborted !== true;
-      if (!(isTaken || foundPortTaken(this.stderrTail)) || !mayRetry) throw failure;
+      if (!(isTaken || reportsPortInUse(this.stderrTail)) || !mayRetry) throw failure;
       if (this.wasReady) await sleep(portRetryMs);
       else {
         releasePort(this.place.port);
@@ -244,8 +250,8 @@ export class NodeSlot {
     this.exits.clear();
     const { node, port } = this.place;
     try {
-      const entering = (await this.options.network?.enter(node, port)) ?? [];
-      const launch = this.launchOf(program, entering);
+      const networkPrefix = (await this.options.network?.enter(node, port)) ?? [];
+      const launch = this.launchOf(program, networkPrefix);
       this.group = await this.supervisor.order({ kind: 'launch', launch });
     } catch (error) {
       if (error instanceof HarnessError) throw error;
@@ -253,12 +259,12 @@ export class NodeSlot {
     }
     const { readyMs } = this.options;
     const isOver = (): boolean => this.exit() !== null || signal?.aborted === true;
-    const wrongPort = new WrongPort(program.listens?.port ?? port, readyMs);
-    const isHopeless = (): boolean => wrongPort.isCertain(performance.now(), () => this.listensOn());
+    const wrongPort = new WrongPortDetector(program.listens?.port ?? port, readyMs);
+    const isOnWrongPort = (): boolean => wrongPort.isCertain(performance.now(), () => this.listensOn());
     const { handshake } = this.options;
     const isReady = handshake
       ? handshake(this.place, readyMs, isOver)
-      : listensWithin(readyMs, () => this.isListening(program), isOver, isHopeless);
+      : listensWithin(readyMs, () => this.isListening(program), isOver, isOnWrongPort);
     if (await isReady) {
       this.wasReady = true;
       this.isUp = true;
@@ -271,7 +277,7 @@ export class NodeSlot {
   private isListening({ watchedAddress: host, listens = this.place }: NodeProgram): Promise<boolean> {
     const { place, options } = this;
     if (host === undefined) return accepts(place);
-    return listensUnprobed(place, { host, port: listens.port }, options.network?.tablesOf(place.node));
+    return listensPerSocketTable(place, { host, port: listens.port }, options.network?.tablesOf(place.node));
   }
 
   private async neverReady(program: NodeProgram): Promise<HarnessError> {
@@ -281,7 +287,7 @@ export class NodeSlot {
     const listensOn = exit === null ? this.listensOn() : [];
     if (exit === null) {
       await this.supervisor.order({ kind: 'kill', node });
-      await within(newsMs, () => this.exit() !== null);
+      await within(exitEventTimeoutMs, () => this.exit() !== null);
     }
     const errors = join(this.options.folder, 'stderr.log');
     const output = join(this.options.folder, 'stdout.log');
@@ -295,7 +301,7 @@ export class NodeSlot {
           this.stderrTail === ''
             ? { text: tailOf(output), file: output }
             : { text: this.stderrTail, file: errors },
-        portTrouble: portTrouble(this.stderrTail, port, this.options.network?.tablesOf(node)),
+        portProblem: portProblem(this.stderrTail, port, this.options.network?.tablesOf(node)),
         listensOn,
         isUnderFaketime: typeof program.clock === 'object',
       }),
@@ -315,18 +321,18 @@ export class NodeSlot {
     );
   }
 
-  private launchOf(program: NodeProgram, entering: readonly string[]): Launch {
+  private launchOf(program: NodeProgram, networkPrefix: readonly string[]): Launch {
     const { node, port, dataDirectory } = this.place;
     const { sandbox, folder } = this.options;
     const { command, workingDirectory = dataDirectory, reads = [], env = {} } = program;
     const writable = [dataDirectory, workingDirectory];
-    const shut =
+    const sandboxPrefix =
       sandbox?.enter({ command, env, workingDirectory, writable, readable: [folder, ...reads] }) ?? [];
     return {
       node,
       port,
       model: program.model ?? null,
-      command: [...entering, ...shut, ...command],
+      command: [...networkPrefix, ...sandboxPrefix, ...command],
       sandbox: sandbox === undefined ? null : { limits: sandbox.limits, writable },
       env: {
         HOME: dataDirectory,

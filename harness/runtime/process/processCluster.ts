@@ -10,7 +10,7 @@ import { assertNever } from '../../../nodes/kernel/assert.ts';
 import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
-import type { ClusterAction, Damage } from '../../contract/world.ts';
+import type { ClusterAction, Damage } from '../../contract/runtime.ts';
 import { processProgram } from '../../build/processes.ts';
 import { freePort, isPortFree } from './freePort.ts';
 import type { LinkTraffic } from './links/link.ts';
@@ -172,7 +172,7 @@ export class ProcessCluster implements DrivenCluster {
     await this.slot(node).start();
     // Nodes that are down or paused get the new peer list when they start or resume.
     const running = this.nodes.filter((other) => this.slot(other).state === 'up');
-    const problems = await Promise.all(running.map((other) => this.introducePeers(other)));
+    const problems = await Promise.all(running.map((other) => this.announcePeers(other)));
     return problems.filter((problem) => problem !== null);
   }
 
@@ -214,14 +214,14 @@ export class ProcessCluster implements DrivenCluster {
   }
 
   private get supervisor(): SupervisorClient {
-    return this.whole.supervisor;
+    return this.parts.supervisor;
   }
 
   get wiring(): Wiring {
-    return this.whole.wiring;
+    return this.parts.wiring;
   }
 
-  private get whole(): { readonly supervisor: SupervisorClient; readonly wiring: Wiring } {
+  private get parts(): { readonly supervisor: SupervisorClient; readonly wiring: Wiring } {
     if (this.opened === undefined) throw new HarnessError('the cluster is not open');
     return this.opened;
   }
@@ -232,7 +232,7 @@ export class ProcessCluster implements DrivenCluster {
       await this.execute(action);
       const isBack = action.kind === 'start' || action.kind === 'resume';
       return isBack && this.hasGrown && this.slot(action.node).state === 'up'
-        ? await this.introducePeers(action.node)
+        ? await this.announcePeers(action.node)
         : null;
     } catch (error) {
       // A failed node action is reported to the run. An unresponsive supervisor is fatal.
@@ -274,7 +274,7 @@ export class ProcessCluster implements DrivenCluster {
   }
 
   /** Sends a node the current peer list. A restarted node only has the peers from its command line. */
-  private async introducePeers(node: NodeId): Promise<string | null> {
+  private async announcePeers(node: NodeId): Promise<string | null> {
     const urls = Object.fromEntries(this.wiring.peersOf(node).map(({ number, url }) => [number, url]));
     const problem = await postToHost(this.endpoint(node), '/host/peers', urls);
     return problem === null ? null : `the new peers could not be announced to ${node}: ${problem}`;
@@ -333,10 +333,10 @@ export class ProcessCluster implements DrivenCluster {
 
   private onExit(exit: Exit): void {
     this.jobs.get(exit.node)?.(exit);
-    const isNews = this.slots.get(exit.node)?.onExit(exit) === true;
-    if (!isNews) return;
-    const complaint = errorLineIn(exit.stderrTail);
-    const why = describeExit(exit) + (complaint === '' ? '' : `: ${complaint}`);
+    const isUnexpected = this.slots.get(exit.node)?.onExit(exit) === true;
+    if (!isUnexpected) return;
+    const errorLine = errorLineIn(exit.stderrTail);
+    const why = describeExit(exit) + (errorLine === '' ? '' : `: ${errorLine}`);
     for (const watcher of this.watchers) watcher.onExited(exit.node, why);
   }
 }

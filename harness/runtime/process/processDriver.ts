@@ -6,8 +6,8 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Op } from '../../contract/event.ts';
-import type { ClusterAction, Command, Report, Run } from '../../contract/world.ts';
-import { AlarmClock } from './alarmClock.ts';
+import type { ClusterAction, Command, Report, Run } from '../../contract/runtime.ts';
+import { PreciseTimer } from './preciseTimer.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 import type { Wiring } from './wiring.ts';
@@ -44,7 +44,7 @@ export interface DriverOptions {
   /** Interrupts the run when aborted: it heals and ends early. */
   readonly signal?: AbortSignal;
   /** Use sub-millisecond timers, for benchmarks. Costs a thread. */
-  readonly isPunctual?: boolean;
+  readonly usesPreciseTimer?: boolean;
   /** Called after the run has processed each report, for live views. */
   readonly onReport?: (report: Report, nowNs: number) => void;
 }
@@ -79,7 +79,7 @@ class ProcessDriver {
   private readonly options: DriverOptions;
   private readonly client: NodeClient;
   private readonly startedNs = process.hrtime.bigint();
-  private readonly alarmClock: AlarmClock | null;
+  private readonly preciseTimer: PreciseTimer | null;
   private readonly deadline: NodeJS.Timeout;
   private readonly onAbort = (): void => this.interrupt('interrupted');
   private resolve: (result: DriverResult) => void = () => undefined;
@@ -94,7 +94,8 @@ class ProcessDriver {
   constructor(options: DriverOptions) {
     this.options = options;
     this.client = options.client ?? new HttpClient();
-    this.alarmClock = options.isPunctual === true ? new AlarmClock(() => this.onRing()) : null;
+    this.preciseTimer =
+      options.usesPreciseTimer === true ? new PreciseTimer(() => this.onPreciseTimer()) : null;
     this.finished = new Promise((resolve, reject) => {
       this.resolve = resolve;
       this.reject = reject;
@@ -118,7 +119,7 @@ class ProcessDriver {
     this.isOver = true;
     clearTimeout(this.deadline);
     clearTimeout(this.wakeTimer);
-    this.alarmClock?.close();
+    this.preciseTimer?.close();
     this.options.signal?.removeEventListener('abort', this.onAbort);
     this.client.close();
   }
@@ -205,7 +206,7 @@ class ProcessDriver {
   /** Timers may fire up to a millisecond early; `onTimer` waits out the rest with setImmediate. */
   private setWake(atNs: number): void {
     this.wakeAtNs = atNs;
-    if (this.alarmClock !== null) return this.alarmClock.set(this.startedNs + BigInt(Math.ceil(atNs)));
+    if (this.preciseTimer !== null) return this.preciseTimer.set(this.startedNs + BigInt(Math.ceil(atNs)));
     clearTimeout(this.wakeTimer);
     const leftMs = (atNs - this.nowNs()) / 1e6;
     if (leftMs <= 0) setImmediate(() => this.onTimer(atNs));
@@ -213,7 +214,7 @@ class ProcessDriver {
   }
 
   /** The alarm may have fired for an earlier deadline that has since been replaced. */
-  private onRing(): void {
+  private onPreciseTimer(): void {
     if (this.wakeAtNs !== null && this.nowNs() >= this.wakeAtNs) this.onTimer(this.wakeAtNs);
   }
 

@@ -39,25 +39,25 @@ export function readProto(folder: string, name: string): ProtoMethods {
     ),
   );
 
-  function read(file: string, shown: string): void {
+  function read(file: string, displayName: string): void {
     if (sources.has(file)) return;
     if (sources.size >= filesMax) throw new ProtoError(`${name} imports more than ${filesMax} files`);
-    const source = { name: shown, text: textOf(file, shown) };
+    const source = { name: displayName, text: textOf(file, displayName) };
     sources.set(file, source);
     const { imports = [], weakImports = [] } = parsed(source, root);
-    for (const wanted of [...imports, ...weakImports]) {
-      const known = protobuf.common.get(wanted);
+    for (const importPath of [...imports, ...weakImports]) {
+      const known = protobuf.common.get(importPath);
       if (known !== null) root.addJSON(known.nested ?? {});
-      else read(...imported(source, file, wanted));
+      else read(...resolveImport(source, file, importPath));
     }
   }
 
-  function imported(source: Source, file: string, wanted: string): [file: string, name: string] {
-    const places = [resolve(dirname(file), wanted), resolve(folder, wanted)];
+  function resolveImport(source: Source, file: string, importPath: string): [file: string, name: string] {
+    const places = [resolve(dirname(file), importPath), resolve(folder, importPath)];
     const found = places.find((place) => isFile(place));
     if (found !== undefined) return [found, relative(folder, found)];
     throw new ProtoError(
-      `${source.name}, line ${lineNaming(source.text, wanted)}: cannot find the import ${wanted}`,
+      `${source.name}, line ${lineMentioning(source.text, importPath)}: cannot find the import ${importPath}`,
     );
   }
 }
@@ -87,12 +87,12 @@ function parsed({ name, text }: Source, root: Root): protobuf.IParserResult {
       throw new ProtoError(`${name} ends unexpectedly: a } or ; may be missing`);
     const { message } = error as Error;
     const [, what = message, line] = /^(.*?) \((?:.*, )?line (\d+)\)$/.exec(message) ?? [];
-    throw new ProtoError(`${name}, line ${line ?? lineFailing(text, message)}: ${what}`);
+    throw new ProtoError(`${name}, line ${line ?? failingLine(text, message)}: ${what}`);
   }
 }
 
 /** The number of lines in the shortest prefix that fails with this message. */
-function lineFailing(text: string, message: string): number | string {
+function failingLine(text: string, message: string): number | string {
   const lines = text.split('\n');
   if (lines.length > searchedLinesMax) return '?';
   return 1 + lines.findIndex((_, at) => failure(lines.slice(0, at + 1).join('\n')) === message);
@@ -119,25 +119,25 @@ function resolveTypes(root: Root, sources: readonly Source[]): void {
       throw new ProtoError(`${sources[0]?.name ?? ''}: ${message}`);
     const nearest = closest(missing, [...Object.keys(protobuf.types.basic), ...typesIn(root)]);
     const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
-    const line = lineNaming(source.text, missing);
+    const line = lineMentioning(source.text, missing);
     throw new ProtoError(`${source.name}, line ${line}: there is no type ${missing}${hint}`);
   }
 }
 
-function lineNaming(text: string, word: string): number {
+function lineMentioning(text: string, word: string): number {
   const isNamed = new RegExp(`(?<![\\w.])${word.replaceAll(/[^\w]/g, String.raw`\$&`)}(?![\\w.])`);
   return 1 + text.split('\n').findIndex((line) => isNamed.test(line));
 }
 
-function servicesIn(space: protobuf.NamespaceBase): Service[] {
-  return space.nestedArray.flatMap((item) => {
+function servicesIn(namespace: protobuf.NamespaceBase): Service[] {
+  return namespace.nestedArray.flatMap((item) => {
     if (item instanceof protobuf.Service) return [item];
     return item instanceof protobuf.Namespace ? servicesIn(item) : [];
   });
 }
 
-function typesIn(space: protobuf.NamespaceBase): string[] {
-  return space.nestedArray.flatMap((item) => [
+function typesIn(namespace: protobuf.NamespaceBase): string[] {
+  return namespace.nestedArray.flatMap((item) => [
     ...(item instanceof protobuf.Type || item instanceof protobuf.Enum ? [item.name] : []),
     ...(item instanceof protobuf.Namespace ? typesIn(item) : []),
   ]);

@@ -6,10 +6,10 @@ import type { Long } from '@grpc/proto-loader';
 import protobuf, { type Field, type Type } from 'protobufjs';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import { exactNumber, exactString, exactText, parseAnswer, plainText } from '../../contract/exactJson.ts';
+import { exactNumber, exactString, exactText, parseResponse, plainText } from '../../contract/exactJson.ts';
 import { closest } from '../../../nodes/kernel/options.ts';
 
-type Members = Readonly<Record<string, Json>>;
+type Fields = Readonly<Record<string, Json>>;
 
 /** A body does not match its message type. */
 export class EncodingError extends HarnessError {
@@ -23,7 +23,7 @@ export class EncodingError extends HarnessError {
 }
 
 /** Encodes a body. Throws EncodingError. */
-export function encoded(type: Type, body: Json): Buffer {
+export function encodeMessage(type: Type, body: Json): Buffer {
   const problems: string[] = [];
   const message = messageOf(type, body, '', problems);
   if (problems.length > 0) throw new EncodingError(problems);
@@ -31,8 +31,8 @@ export function encoded(type: Type, body: Json): Buffer {
 }
 
 /** Decodes a message. Absent fields get their default values. */
-export function decoded(type: Type, bytes: Uint8Array): Members {
-  return membersOf(type, type.decode(bytes) as unknown as Record<string, unknown>, []);
+export function decodeMessage(type: Type, bytes: Uint8Array): Fields {
+  return fieldsOf(type, type.decode(bytes) as unknown as Record<string, unknown>, []);
 }
 
 /** The named field, or an error message that lists the valid field names. */
@@ -51,7 +51,7 @@ function messageOf(type: Type, body: Json, where: string, problems: string[]): u
     return {};
   }
   return Object.fromEntries(
-    Object.entries(body as Members).flatMap(([name, value]) => {
+    Object.entries(body as Fields).flatMap(([name, value]) => {
       const field = fieldNamed(type, name);
       if (typeof field === 'string') problems.push(field);
       if (typeof field === 'string' || value === null) return [];
@@ -64,26 +64,30 @@ function fieldOf(field: Field, value: Json, where: string, problems: string[]): 
   if (field.map) {
     if (typeof value === 'object' && !Array.isArray(value))
       return Object.fromEntries(
-        Object.entries(value as Members).map(([key, item]) => [key, one(field, item, where, problems)]),
+        Object.entries(value as Fields).map(([key, item]) => [
+          key,
+          singleValue(field, item, where, problems),
+        ]),
       );
     problems.push(`${where} is a map, so it needs an object`);
     return {};
   }
-  if (!field.repeated) return one(field, value, where, problems);
+  if (!field.repeated) return singleValue(field, value, where, problems);
   if (Array.isArray(value))
-    return (value as readonly Json[]).map((item) => one(field, item, where, problems));
+    return (value as readonly Json[]).map((item) => singleValue(field, item, where, problems));
   problems.push(`${where} is repeated, so it needs a list`);
   return [];
 }
 
 /** Converts a single value: a plain field, or one element of a repeated or map field. */
-function one({ type, resolvedType }: Field, value: Json, where: string, problems: string[]): unknown {
+function singleValue({ type, resolvedType }: Field, value: Json, where: string, problems: string[]): unknown {
   if (resolvedType instanceof protobuf.Type) return messageOf(resolvedType, value, where, problems);
   const isEnum = resolvedType instanceof protobuf.Enum;
-  const carried = isEnum ? nameOf(resolvedType, value) : scalarOf(type, value);
+  const converted = isEnum ? nameOf(resolvedType, value) : scalarOf(type, value);
   const expected = isEnum ? `one of ${Object.keys(resolvedType.values).join(', ')}` : type;
-  if (carried === undefined) problems.push(`${where} is ${expected}, which cannot hold ${plainText(value)}`);
-  return carried;
+  if (converted === undefined)
+    problems.push(`${where} is ${expected}, which cannot hold ${plainText(value)}`);
+  return converted;
 }
 
 function nameOf({ values }: protobuf.Enum, value: Json): Json | undefined {
@@ -131,7 +135,7 @@ const mayBeJson = /^[-\d"[{tfn]/;
 function valueOf(text: string): Json {
   if (mayBeJson.test(text)) {
     try {
-      return parseAnswer(text);
+      return parseResponse(text);
     } catch {
       // Not JSON, so a plain string.
     }
@@ -139,7 +143,7 @@ function valueOf(text: string): Json {
   return exactString(text);
 }
 
-function membersOf(type: Type, message: Record<string, unknown>, outer: readonly Type[]): Members {
+function fieldsOf(type: Type, message: Record<string, unknown>, outer: readonly Type[]): Fields {
   const types = [...outer, type];
   return Object.fromEntries(
     type.fieldsArray.map((field): [string, Json] => {
@@ -152,7 +156,7 @@ function membersOf(type: Type, message: Record<string, unknown>, outer: readonly
   );
 }
 
-function mapped(map: Record<string, unknown>, read: (item: unknown) => Json): Members {
+function mapped(map: Record<string, unknown>, read: (item: unknown) => Json): Fields {
   return Object.fromEntries(Object.entries(map).map(([key, item]) => [key, read(item)]));
 }
 
@@ -160,7 +164,7 @@ function read({ type, resolvedType }: Field, value: unknown, outer: readonly Typ
   if (resolvedType instanceof protobuf.Type) {
     // Expanding the defaults of a recursive message type would never terminate.
     if (value === null && outer.includes(resolvedType)) return null;
-    return membersOf(resolvedType, (value ?? resolvedType.create()) as Record<string, unknown>, outer);
+    return fieldsOf(resolvedType, (value ?? resolvedType.create()) as Record<string, unknown>, outer);
   }
   if (value === null || value === undefined) return null;
   if (resolvedType instanceof protobuf.Enum)

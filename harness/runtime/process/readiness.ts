@@ -5,7 +5,7 @@
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isLinux, tcpSockets } from '../platform.ts';
-import { startHint, type Unready } from './startHint.ts';
+import { startHint, type StartEvidence } from './startHint.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { shellCommand } from '../../contract/shellQuote.ts';
 import type { NodePlace, NodeProgram } from './program.ts';
@@ -21,17 +21,17 @@ const pollMs = 4;
 const tablePollMs = 50;
 const attemptMs = 1_000;
 
-/** Polls until `isListening` holds. Gives up at the deadline, or when `isOver` or `isHopeless` holds. */
+/** Polls until `isListening` holds. Gives up at the deadline, or when `isOver` or `shouldGiveUp` holds. */
 export async function listensWithin(
   deadlineMs: number,
   isListening: () => Promise<boolean>,
   isOver: () => boolean,
-  isHopeless: () => boolean,
+  shouldGiveUp: () => boolean,
 ): Promise<boolean> {
   const end = performance.now() + deadlineMs;
   while (performance.now() < end && !isOver()) {
     if (await isListening()) return !isOver();
-    if (isHopeless()) return false;
+    if (shouldGiveUp()) return false;
     await sleep(pollMs);
   }
   return false;
@@ -41,7 +41,7 @@ export async function listensWithin(
  * Like `accepts`, but connects only if the socket tables of the node's `network` are inconclusive. `inside` is the
  * node's IPv4 address and port in that network.
  */
-export async function listensUnprobed(
+export async function listensPerSocketTable(
   place: Pick<NodePlace, 'host' | 'port'>,
   inside: Pick<NodePlace, 'host' | 'port'>,
   network?: string,
@@ -58,16 +58,16 @@ export async function listensUnprobed(
 export function accepts({ host, port }: Pick<NodePlace, 'host' | 'port'>): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host, port });
-    const end = (answer: boolean): void => {
+    const end = (isAccepted: boolean): void => {
       socket.destroy();
-      resolve(answer);
+      resolve(isAccepted);
     };
     socket.setTimeout(attemptMs, () => end(false));
     socket.once('connect', () => {
-      const isOther = !isSelfConnected(socket);
+      const isRealPeer = !isSelfConnected(socket);
       // A normal close would leave the port in TIME_WAIT for a minute.
-      if (!isOther) socket.resetAndDestroy();
-      end(isOther);
+      if (!isRealPeer) socket.resetAndDestroy();
+      end(isRealPeer);
     });
     socket.once('error', () => end(false));
   });
@@ -78,7 +78,7 @@ export function isSelfConnected({ localPort, remotePort, localAddress, remoteAdd
   return localPort === remotePort && localAddress === remoteAddress;
 }
 
-export interface NeverReady extends Unready {
+export interface NeverReady extends StartEvidence {
   readonly program: NodeProgram;
   readonly readyMs: number;
 }
@@ -94,29 +94,29 @@ export function describeNeverReady(failure: NeverReady): string {
     ...(program.workingDirectory === undefined ? [] : [`  in: ${program.workingDirectory}`]),
     `  last lines of output (${printed.file}):`,
     ...lines,
-    `  hint: ${isPortUnspecified(failure) ? untold : startHint(failure)}`,
+    `  hint: ${isPortUnspecified(failure) ? portUnspecifiedHint : startHint(failure)}`,
   ].join('\n');
 }
 
-const untold = 'the program is never given its port: add {port} to "run", "env" or "stdin"';
+const portUnspecifiedHint = 'the program is never given its port: add {port} to "run", "env" or "stdin"';
 
 /** Whether the program uses the wrong port because its command, environment and stdin never mention the right one. */
-function isPortUnspecified({ place: { port }, program, portTrouble, listensOn }: NeverReady): boolean {
+function isPortUnspecified({ place: { port }, program, portProblem, listensOn }: NeverReady): boolean {
   const isElsewhere = listensOn.length > 0 && !listensOn.includes(port);
   const { command, env, stdin } = program;
-  const told = JSON.stringify([command, env, stdin]);
-  return (isElsewhere || portTrouble === 'another-port') && !told.includes(String(port));
+  const inputs = JSON.stringify([command, env, stdin]);
+  return (isElsewhere || portProblem === 'another-port') && !inputs.includes(String(port));
 }
 
 /** Maelstrom's start-up messages. */
-const greeting = 'init (or topology, if the workload sends it)';
+const startupMessages = 'init (or topology, if the workload sends it)';
 
 function describeFailure({ place: { host, port }, exit, readyMs, listensOn }: NeverReady): string {
   // Port 0 means that the node communicates over stdin and stdout.
   if (port === 0)
     return exit === null
-      ? `did not respond to ${greeting} within ${readyMs} ms`
-      : `${describeExit(exit)} before responding to ${greeting}`;
+      ? `did not respond to ${startupMessages} within ${readyMs} ms`
+      : `${describeExit(exit)} before responding to ${startupMessages}`;
   if (exit !== null) return `${describeExit(exit)} before it listened on ${host}:${port}`;
   return listensOn.length === 0 || listensOn.includes(port)
     ? `did not listen on ${host}:${port} within ${readyMs} ms`

@@ -2,23 +2,23 @@
  * Parses HTTP/1.1 responses, one at a time since the client does not pipeline. Bodies are delimited by
  * Content-Length, chunked encoding or the end of the connection (RFC 9112 §6).
  */
-import { headEnd, isBodyless, parseHead, statusOf, type Next } from './links/httpHead.ts';
+import { headEnd, isBodyless, parseHead, statusOf, type KeepAlive } from './links/httpHead.ts';
 
-export const answerBytesMax = 4 * 1024 * 1024;
+export const responseBytesMax = 4 * 1024 * 1024;
 const headBytesMax = 64 * 1024;
 
-export interface Answer {
+export interface ParsedResponse {
   readonly status: number;
   readonly body: string;
-  readonly next: Next;
+  readonly next: KeepAlive;
 }
 
 /** `null`: more bytes are needed. `malformed`: the response is not valid HTTP, or is too large. */
-export type Parsed = Answer | { readonly malformed: string } | null;
+export type Parsed = ParsedResponse | { readonly malformed: string } | null;
 
-interface OpenAnswer {
+interface ResponseHead {
   readonly status: number;
-  readonly next: Next;
+  readonly next: KeepAlive;
   /** The length of the head, including the terminating empty line. */
   readonly headBytes: number;
   readonly body: number | 'chunked' | 'until-close';
@@ -31,13 +31,13 @@ export class ResponseParser {
   /** The status line and headers of the last response; empty for a 200, whose headers are never needed. */
   head = '';
   private bytes: Buffer | null = null;
-  private open: OpenAnswer | null = null;
+  private open: ResponseHead | null = null;
 
   /** Consumes bytes, copying `chunk` if it must be kept. After a response the parser is ready for the next. */
   push(chunk: Buffer): Parsed {
     let bytes = this.bytes === null ? chunk : Buffer.concat([this.bytes, chunk]);
-    if (bytes.length > answerBytesMax + headBytesMax)
-      return { malformed: `more than ${answerBytesMax} bytes` };
+    if (bytes.length > responseBytesMax + headBytesMax)
+      return { malformed: `more than ${responseBytesMax} bytes` };
     while (this.open === null) {
       const head = readHead(bytes);
       if (head === null) return this.keep(bytes, chunk);
@@ -56,7 +56,7 @@ export class ResponseParser {
    */
   end(): Parsed {
     const { open, bytes } = this;
-    if (open === null && bytes !== null) return { malformed: whatElse(bytes) };
+    if (open === null && bytes !== null) return { malformed: describeIncomplete(bytes) };
     if (open?.body !== 'until-close')
       return { malformed: 'the connection closed before a complete response' };
     return this.finish(open, bytes?.toString('utf8', open.headBytes) ?? '', 'close');
@@ -67,7 +67,7 @@ export class ResponseParser {
     return needMore;
   }
 
-  private parseBody(open: OpenAnswer, bytes: Buffer): Parsed {
+  private parseBody(open: ResponseHead, bytes: Buffer): Parsed {
     if (open.body === 'until-close') return needMore;
     if (open.body === 'chunked') {
       const chunks = readChunks(bytes, open.headBytes);
@@ -81,7 +81,7 @@ export class ResponseParser {
   }
 
   /** Callers pass `close` when there are trailing bytes, which belong to no request. */
-  private finish(open: OpenAnswer, body: string, next: Next): Answer {
+  private finish(open: ResponseHead, body: string, next: KeepAlive): ParsedResponse {
     this.bytes = null;
     this.open = null;
     return { status: open.status, body, next };
@@ -89,7 +89,7 @@ export class ResponseParser {
 }
 
 /** Describes bytes that are not a complete header. An HTTP/2 server starts with SETTINGS (RFC 9113 §3.4). */
-function whatElse(bytes: Buffer): string {
+function describeIncomplete(bytes: Buffer): string {
   const settingsFrame = 4;
   if (bytes.length >= 9 && bytes[3] === settingsFrame && bytes.readUInt32BE(5) === 0)
     return 'an HTTP/2 response';
@@ -103,7 +103,7 @@ function isInterim(status: number): boolean {
   return status < 200 && status !== 101;
 }
 
-function readHead(bytes: Buffer): OpenAnswer | { malformed: string } | null {
+function readHead(bytes: Buffer): ResponseHead | { malformed: string } | null {
   // Hand-written servers may end lines with a bare LF, which clients may accept (RFC 9112 §2.2).
   const isBare = bytes[bytes.indexOf('\n', 0, 'latin1') - 1] !== carriageReturn;
   const mark = isBare ? '\n\n' : headEnd;
@@ -114,8 +114,8 @@ function readHead(bytes: Buffer): OpenAnswer | { malformed: string } | null {
   const status = statusOf(head.startLine);
   if (Number.isNaN(status)) return { malformed: 'not an HTTP response' };
   if (head.body === 'opaque') return { malformed: 'invalid or conflicting length headers' };
-  if (typeof head.body === 'number' && head.body > answerBytesMax)
-    return { malformed: `more than ${answerBytesMax} bytes` };
+  if (typeof head.body === 'number' && head.body > responseBytesMax)
+    return { malformed: `more than ${responseBytesMax} bytes` };
   const body = isBodyless(status, '') ? 0 : (head.body ?? 'until-close');
   const next = body === 'until-close' ? 'close' : head.next;
   return { status, next, headBytes: end + mark.length, body };

@@ -10,23 +10,23 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { assertNever } from '../../../nodes/kernel/assert.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
-import type { Stores } from './links/datagrams.ts';
+import type { WritePredicate } from './links/datagrams.ts';
 import { Mesh } from './links/mesh.ts';
 import { RealTime } from './links/realTime.ts';
 import { MessageGate } from '../messageGate.ts';
 import { Journal } from '../switchboard/journal.ts';
-import { seatProcess } from '../switchboard/pipes.ts';
+import { attachProcess } from '../switchboard/pipes.ts';
 import { Switchboard } from '../switchboard/switchboard.ts';
 import {
   lineReader,
   lineWriter,
   type Launch,
-  type NewsLine,
+  type SupervisorMessage,
   type Order,
   type OrderLine,
 } from './supervisor/control.ts';
 import { LimitWatch } from './supervisor/limits.ts';
-import { Marked } from './supervisor/marked.ts';
+import { MarkedProcesses } from './supervisor/marked.ts';
 import { NodeProcess } from './supervisor/nodeProcess.ts';
 import { within } from './supervisor/processGroup.ts';
 
@@ -36,9 +36,9 @@ const sweepMs = 3_000;
 class Supervisor {
   private readonly mesh: Mesh;
   /** Identifies write messages, by reference model. Empty without `--latency`. */
-  private readonly storing: ReadonlyMap<string, Stores>;
+  private readonly writePredicates: ReadonlyMap<string, WritePredicate>;
   private readonly processes = new Map<NodeId, NodeProcess>();
-  private readonly marked: Marked;
+  private readonly marked: MarkedProcesses;
   private readonly limits = new LimitWatch();
   private readonly newSwitchboard: () => Switchboard;
   /** Created for the first Maelstrom node. It replaces the links. */
@@ -48,13 +48,13 @@ class Supervisor {
   constructor(
     mesh: Mesh,
     mark: string,
-    storing: ReadonlyMap<string, Stores>,
+    writePredicates: ReadonlyMap<string, WritePredicate>,
     newSwitchboard: () => Switchboard,
   ) {
     this.newSwitchboard = newSwitchboard;
     this.mesh = mesh;
-    this.marked = new Marked(mark);
-    this.storing = storing;
+    this.marked = new MarkedProcesses(mark);
+    this.writePredicates = writePredicates;
   }
 
   async execute(order: Order): Promise<unknown> {
@@ -68,7 +68,7 @@ class Supervisor {
       case 'breakpoint':
         this.mesh.setGate(
           order.breakpoint &&
-            new MessageGate(order.breakpoint, (message) => tell({ kind: 'message', message })),
+            new MessageGate(order.breakpoint, (message) => emit({ kind: 'message', message })),
         );
         return null;
       case 'traffic':
@@ -117,25 +117,25 @@ class Supervisor {
     if (this.isClosing) throw new Error('the cluster is closing');
     if (this.processes.get(launch.node)?.isRunning) throw new Error(`${launch.node} is already running`);
     if (launch.port !== null) this.mesh.setPort(launch.node, launch.port);
-    const stores = launch.model === null ? undefined : this.storing.get(launch.model);
-    if (stores !== undefined) this.mesh.introduce(launch.node, stores);
+    const stores = launch.model === null ? undefined : this.writePredicates.get(launch.model);
+    if (stores !== undefined) this.mesh.registerNode(launch.node, stores);
     return new Promise((resolve, reject) => {
       const node = new NodeProcess(
         launch,
         this.limits,
-        (exit) => tell({ kind: 'exited', exit }),
+        (exit) => emit({ kind: 'exited', exit }),
         (why) => reject(new Error(why)),
       );
       this.processes.set(launch.node, node);
       if (node.group === 0) return;
-      if (launch.speaksLines === true) this.speakWith(launch.node, node);
+      if (launch.speaksLines === true) this.attachToSwitchboard(launch.node, node);
       resolve(node.group);
     });
   }
 
-  private speakWith(node: NodeId, { pipes: { stdin, stdout } }: NodeProcess): void {
+  private attachToSwitchboard(node: NodeId, { pipes: { stdin, stdout } }: NodeProcess): void {
     this.switchboard ??= this.newSwitchboard();
-    if (stdin && stdout) seatProcess(this.switchboard, node, stdin, stdout);
+    if (stdin && stdout) attachProcess(this.switchboard, node, stdin, stdout);
   }
 
   private running(node: NodeId): NodeProcess {
@@ -147,12 +147,14 @@ class Supervisor {
 
 const write = lineWriter(process.stdout);
 
-function tell(line: NewsLine): void {
+function emit(line: SupervisorMessage): void {
   write(JSON.stringify(line));
 }
 
 /** The models are loaded only with `--latency`, where writes may have their own latency. */
-async function storingOf(latency: NetworkLatency | null): Promise<ReadonlyMap<string, Stores>> {
+async function loadWritePredicates(
+  latency: NetworkLatency | null,
+): Promise<ReadonlyMap<string, WritePredicate>> {
   if (latency === null) return new Map();
   const { models } = await import('../../../nodes/index.ts');
   return new Map(models.map((model) => [model.name, (message) => model.stores?.(message) ?? false]));
@@ -178,8 +180,8 @@ async function main(): Promise<void> {
     const time = new RealTime(latency !== null);
     return new Switchboard({ prng: createPrng(seed).fork('switchboard'), time, latency });
   };
-  const storing = await storingOf(latency);
-  const supervisor = new Supervisor(new Mesh(seed, latency), mark, storing, newSwitchboard);
+  const writePredicates = await loadWritePredicates(latency);
+  const supervisor = new Supervisor(new Mesh(seed, latency), mark, writePredicates, newSwitchboard);
   const end = (exitCode: number): void => {
     void supervisor.sweep().finally(() => process.exit(exitCode));
   };
@@ -194,14 +196,14 @@ async function main(): Promise<void> {
     const { id, order } = JSON.parse(text) as OrderLine;
     supervisor
       .execute(order)
-      .then((result) => tell({ kind: 'done', id, result }))
-      .catch((error: unknown) => tell({ kind: 'failed', id, why: (error as Error).message }));
+      .then((result) => emit({ kind: 'done', id, result }))
+      .catch((error: unknown) => emit({ kind: 'failed', id, why: (error as Error).message }));
   };
   process.stdin.setEncoding('utf8');
   process.stdin.on('data', lineReader(onOrder));
   process.stdin.on('end', () => end(0));
   process.stdin.on('error', () => end(0));
-  tell({ kind: 'ready' });
+  emit({ kind: 'ready' });
 }
 
 void main();

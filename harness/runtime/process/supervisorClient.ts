@@ -13,13 +13,13 @@ import {
   lineReader,
   lineWriter,
   type Exit,
-  type NewsLine,
+  type SupervisorMessage,
   type Order,
   type OrderLine,
   type OrderResult,
 } from './supervisor/control.ts';
 import { requirePosix } from '../platform.ts';
-import { Marked } from './supervisor/marked.ts';
+import { MarkedProcesses } from './supervisor/marked.ts';
 import { within } from './supervisor/processGroup.ts';
 import { tailOf } from './tailOf.ts';
 
@@ -38,12 +38,12 @@ export interface SupervisorOptions {
 }
 
 /** The timeout of every order, in addition to the order's own grace period or timeout. */
-const orderMs = 10_000;
-const startMs = 10_000;
-const endMs = 5_000;
+const orderTimeoutMs = 10_000;
+const startTimeoutMs = 10_000;
+const exitTimeoutMs = 5_000;
 const sweepMs = 3_000;
 
-interface Waiting {
+interface PendingOrder {
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: Error) => void;
   readonly timer: NodeJS.Timeout;
@@ -54,7 +54,7 @@ export class SupervisorClient {
   onMessage: ((message: ObservedMessage) => void) | undefined;
   private readonly options: SupervisorOptions;
   private readonly child: ChildProcessByStdio<Writable, Readable, null>;
-  private readonly waiting = new Map<number, Waiting>();
+  private readonly waiting = new Map<number, PendingOrder>();
   private readonly started: Promise<void>;
   private readonly write: (line: string) => void;
   private onReady: () => void = () => undefined;
@@ -78,7 +78,7 @@ export class SupervisorClient {
     this.write = lineWriter(stdin);
     stdout.setEncoding('utf8').on(
       'data',
-      lineReader((line) => this.onNews(JSON.parse(line) as NewsLine)),
+      lineReader((line) => this.onLine(JSON.parse(line) as SupervisorMessage)),
     );
     this.child.on('error', (error) => this.onEnd(error.message));
     this.child.on('exit', (code, signal) => this.onEnd(signal ?? `exit code ${code}`));
@@ -88,7 +88,7 @@ export class SupervisorClient {
   static async start(options: SupervisorOptions): Promise<SupervisorClient> {
     requirePosix('running a cluster');
     const client = new SupervisorClient(options);
-    const late = setTimeout(() => client.child.kill('SIGKILL'), startMs);
+    const timer = setTimeout(() => client.child.kill('SIGKILL'), startTimeoutMs);
     const ended = new Promise<never>((_, reject) => {
       client.child.once('exit', () => reject(client.deathError('it did not start')));
       client.child.once('error', (error) => reject(client.deathError(error.message)));
@@ -96,7 +96,7 @@ export class SupervisorClient {
     try {
       await Promise.race([client.started, ended]);
     } finally {
-      clearTimeout(late);
+      clearTimeout(timer);
     }
     return client;
   }
@@ -107,7 +107,9 @@ export class SupervisorClient {
     const id = ++this.lastId;
     const line: OrderLine = { id, order };
     const deadlineMs =
-      orderMs + ('graceMs' in order ? order.graceMs : 0) + ('timeoutMs' in order ? order.timeoutMs : 0);
+      orderTimeoutMs +
+      ('graceMs' in order ? order.graceMs : 0) +
+      ('timeoutMs' in order ? order.timeoutMs : 0);
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
         this.waiting.delete(id);
@@ -124,28 +126,28 @@ export class SupervisorClient {
     this.isClosing = true;
     await this.order({ kind: 'close' }).catch(() => undefined);
     this.child.stdin.end();
-    if (!(await within(endMs, () => this.hasEnded))) this.child.kill('SIGKILL');
+    if (!(await within(exitTimeoutMs, () => this.hasEnded))) this.child.kill('SIGKILL');
     await this.sweep();
   }
 
-  private onNews(news: NewsLine): void {
-    switch (news.kind) {
+  private onLine(message: SupervisorMessage): void {
+    switch (message.kind) {
       case 'ready':
         return this.onReady();
       case 'exited':
-        return this.options.onExit(news.exit);
+        return this.options.onExit(message.exit);
       case 'message':
-        return this.onMessage?.(news.message);
+        return this.onMessage?.(message.message);
       case 'done':
-        return this.settle(news.id)?.resolve(news.result);
+        return this.settle(message.id)?.resolve(message.result);
       case 'failed':
-        return this.settle(news.id)?.reject(new Error(news.why));
+        return this.settle(message.id)?.reject(new Error(message.why));
       default:
-        assertNever(news);
+        assertNever(message);
     }
   }
 
-  private settle(id: number): Waiting | undefined {
+  private settle(id: number): PendingOrder | undefined {
     const waiting = this.waiting.get(id);
     clearTimeout(waiting?.timer);
     this.waiting.delete(id);
@@ -163,7 +165,7 @@ export class SupervisorClient {
 
   /** Kills processes that carry this cluster's mark until none remain. */
   private async sweep(): Promise<void> {
-    const marked = new Marked(this.options.mark);
+    const marked = new MarkedProcesses(this.options.mark);
     await within(sweepMs, () => marked.kill());
   }
 

@@ -7,10 +7,10 @@ import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import type { Limits } from '../process/supervisor/limits.ts';
 import type { Sandbox, SandboxedProgram } from '../process/nodeIsolation.ts';
-import { holds, packagesAbove, programFolders, toolFolders, type Machine } from './toolFolders.ts';
+import { contains, packagesAbove, programFolders, toolFolders, type Machine } from './toolFolders.ts';
 
 /** Generous for one node; meant to stop runaway programs. */
-export const limitsOfNodes: Limits = {
+export const nodeLimits: Limits = {
   memoryMiB: 1024,
   processes: 256,
   cpuSeconds: 3600,
@@ -19,14 +19,14 @@ export const limitsOfNodes: Limits = {
 };
 
 /** Compilers and package managers need more. */
-export const limitsOfBuilds: Limits = { ...limitsOfNodes, memoryMiB: 4096, processes: 1024, diskMiB: 4096 };
+export const buildLimits: Limits = { ...nodeLimits, memoryMiB: 4096, processes: 1024, diskMiB: 4096 };
 
 /** Where these are symlinks into /usr, they are recreated as symlinks. */
 const systemFolders = ['bin', 'sbin', 'lib', 'lib32', 'lib64', 'libx32', 'nix', 'gnu'];
 /** The parts of /etc that are exposed: name resolution, time zone and language settings. No keys or passwords. */
-const settings =
+const etcAllowlist =
   /^(alternatives|crypto-policies|fonts|group|host\.conf|hosts|java.*|ld\.so\..*|locale.*|localtime|magic|mime\.types|mono|nsswitch\.conf|os-release|perl|php|protocols|python.*|R|resolv\.conf|services|timezone)$/;
-const further = [
+const otherPaths = [
   '/etc/ssl/certs',
   '/etc/ssl/openssl.cnf',
   '/etc/pki/tls/certs',
@@ -41,20 +41,20 @@ const secrets = ['credentials', 'credentials.toml'];
 const user = { id: '1000', entry: 'node:x:1000:1000::/:/bin/sh\n' };
 /** If memory runs out between polls, the OOM killer picks this program first. */
 const firstOomVictim = ['sh', '-c', 'echo 1000 >/proc/self/oom_score_adj; exec "$@"', 'sh'];
-const alone = ['user', 'pid', 'ipc', 'uts'].map((kind) => `--unshare-${kind}`);
+const unshareFlags = ['user', 'pid', 'ipc', 'uts'].map((kind) => `--unshare-${kind}`);
 
 export class Bubblewrap implements Sandbox {
   readonly limits: Limits;
   private readonly machine: Machine;
-  private readonly users: string;
+  private readonly passwdFile: string;
 
   /** `folder` receives the sandbox's passwd file. */
   constructor(folder: string, machine: Machine, limits: Limits) {
     this.machine = machine;
     this.limits = limits;
-    this.users = join(folder, 'passwd');
+    this.passwdFile = join(folder, 'passwd');
     mkdirSync(folder, { recursive: true });
-    writeFileSync(this.users, user.entry);
+    writeFileSync(this.passwdFile, user.entry);
   }
 
   enter(program: SandboxedProgram): readonly string[] {
@@ -62,18 +62,18 @@ export class Bubblewrap implements Sandbox {
     const { memoryMiB, fileMiB } = this.limits;
     const tools = [...toolFolders(this.machine), ...programFolders(command[0] ?? '', this.machine)];
     const packages = [workingDirectory, ...readable].flatMap(packagesAbove);
-    const covered = this.coveredFolders();
-    const isThere = (path: string): boolean =>
-      isOfSystem(path) && !covered.some((folder) => holds(folder, path));
-    const reads = new Set([...tools, ...packages, ...readable].filter((path) => !isThere(path)));
+    const masked = this.maskedFolders();
+    const isAlreadyExposed = (path: string): boolean =>
+      isSystemPath(path) && !masked.some((folder) => contains(folder, path));
+    const reads = new Set([...tools, ...packages, ...readable].filter((path) => !isAlreadyExposed(path)));
     const inMemory = (folder: string): string[] => ['--size', bytes(memoryMiB), '--tmpfs', folder];
     return [
       ...firstOomVictim,
       ...['prlimit', `--fsize=${bytes(fileMiB)}`, '--core=0'],
-      ...['bwrap', ...alone, '--uid', user.id, '--gid', user.id, '--die-with-parent'],
+      ...['bwrap', ...unshareFlags, '--uid', user.id, '--gid', user.id, '--die-with-parent'],
       ...systemMounts(),
-      ...covered.flatMap((folder) => ['--tmpfs', folder]),
-      ...['--ro-bind', this.users, '/etc/passwd'],
+      ...masked.flatMap((folder) => ['--tmpfs', folder]),
+      ...['--ro-bind', this.passwdFile, '/etc/passwd'],
       ...['--proc', '/proc', '--dev', '/dev', ...inMemory('/dev/shm'), ...inMemory('/tmp')],
       ...[...reads].flatMap(readOnly),
       ...tools.flatMap(secretsIn).flatMap((file) => ['--ro-bind', '/dev/null', file]),
@@ -86,10 +86,10 @@ export class Bubblewrap implements Sandbox {
   /**
    * Private folders to mask. In container images a project is often under /usr, all of which is otherwise exposed.
    */
-  private coveredFolders(): readonly string[] {
+  private maskedFolders(): readonly string[] {
     const path = (this.machine.env['PATH'] ?? '').split(delimiter);
     return this.machine.hidden.filter(
-      (place) => isOfSystem(place) && !path.some((folder) => holds(place, folder)),
+      (place) => isSystemPath(place) && !path.some((folder) => contains(place, folder)),
     );
   }
 }
@@ -103,8 +103,8 @@ export function sandboxFor(folder: string, limits: Limits, submission?: string):
 }
 
 /** Whether the path is in a system folder, which every sandbox exposes. */
-export function isOfSystem(path: string): boolean {
-  return ['usr', ...systemFolders].some((name) => holds(`/${name}`, path));
+export function isSystemPath(path: string): boolean {
+  return ['usr', ...systemFolders].some((name) => contains(`/${name}`, path));
 }
 
 function systemMounts(): readonly string[] {
@@ -115,11 +115,11 @@ function systemMounts(): readonly string[] {
       ? ['--symlink', readlinkSync(`/${name}`), `/${name}`]
       : readOnly(`/${name}`);
   });
-  const ofEtc = readdirSync('/etc').flatMap((name) => (settings.test(name) ? [`/etc/${name}`] : []));
+  const etcPaths = readdirSync('/etc').flatMap((name) => (etcAllowlist.test(name) ? [`/etc/${name}`] : []));
   return [
     ...readOnly('/usr'),
     ...links,
-    ...[...ofEtc, ...further].filter((path) => existsSync(path)).flatMap(readOnly),
+    ...[...etcPaths, ...otherPaths].filter((path) => existsSync(path)).flatMap(readOnly),
   ];
 }
 

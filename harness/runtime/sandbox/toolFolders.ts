@@ -21,17 +21,17 @@ export function toolFolders(machine: Machine): readonly string[] {
   const packages = Object.values(userPackages(env, home))
     .flatMap((value) => value.split(delimiter))
     .flatMap((folder) => partsOf(folder, machine));
-  return shown([...onPath, ...packages], machine);
+  return exposable([...onPath, ...packages], machine);
 }
 
 /** The installation that a program belongs to, following symlinks. */
 export function programFolders(program: string, machine: Machine): readonly string[] {
   const path = (machine.env['PATH'] ?? '').split(delimiter);
-  const places = isAbsolute(program) ? [program] : path.map((folder) => join(folder, program));
-  const found = places.find((place) => existsSync(place));
+  const candidates = isAbsolute(program) ? [program] : path.map((folder) => join(folder, program));
+  const found = candidates.find((place) => existsSync(place));
   if (found === undefined) return [];
   const folders = [found, realpathSync(found)].map(dirname);
-  return shown(
+  return exposable(
     folders.flatMap((folder) => toolOf(folder, machine)),
     machine,
   );
@@ -46,9 +46,9 @@ export function packagesAbove(folder: string): readonly string[] {
 
 /** `~/.nvm/versions/node/v20/bin` needs its sibling folders; `~/bin` does not. */
 function toolOf(folder: string, machine: Machine): readonly string[] {
-  const whole = dirname(folder);
-  const isTool = /^(s?bin|shims)$/.test(basename(folder)) && !isPrivate(whole, machine);
-  return isTool ? partsOf(whole, machine) : [folder];
+  const prefix = dirname(folder);
+  const isTool = /^(s?bin|shims)$/.test(basename(folder)) && !isPrivate(prefix, machine);
+  return isTool ? partsOf(prefix, machine) : [folder];
 }
 
 /** `~/.local` and GOPATH also contain private data, so only parts are exposed. */
@@ -60,18 +60,18 @@ function partsOf(folder: string, { env, home }: Machine): readonly string[] {
   return parts[folder]?.map((part) => join(folder, part)) ?? [folder];
 }
 
-function shown(folders: readonly string[], machine: Machine): readonly string[] {
-  const isShown = (folder: string): boolean =>
+function exposable(folders: readonly string[], machine: Machine): readonly string[] {
+  const isExposable = (folder: string): boolean =>
     isAbsolute(folder) && !isPrivate(folder, machine) && existsSync(folder);
-  return [...new Set(folders.filter(isShown).map((folder) => resolve(folder)))];
+  return [...new Set(folders.filter(isExposable).map((folder) => resolve(folder)))];
 }
 
 function isPrivate(folder: string, { hidden }: Machine): boolean {
-  return hidden.some((place) => holds(folder, place));
+  return hidden.some((place) => contains(folder, place));
 }
 
 /** Whether `place` is `folder` or is inside it. */
-export function holds(folder: string, place: string): boolean {
+export function contains(folder: string, place: string): boolean {
   const [first] = relative(folder, place).split('/', 1);
   return first !== '..';
 }

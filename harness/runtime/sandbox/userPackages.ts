@@ -8,7 +8,7 @@ import { delimiter, join } from 'node:path';
 import { pythonUserBase } from '../platform.ts';
 
 /** Each variable with its default under the home folder. The caches listed here are safe to share. */
-const places: Readonly<Record<string, string | null>> = {
+const defaultLocations: Readonly<Record<string, string | null>> = {
   PYTHONUSERBASE: null,
   PYTHONPATH: null,
   VIRTUAL_ENV: null,
@@ -41,10 +41,10 @@ export function userPackages(
   env: Readonly<Record<string, string | undefined>>,
   home: string,
 ): Record<string, string> {
-  const found = Object.entries(places).flatMap(([name, place]): [string, string][] => {
+  const found = Object.entries(defaultLocations).flatMap(([name, location]): [string, string][] => {
     const value = env[name];
     if (value !== undefined) return [[name, value]];
-    return place !== null && existsSync(join(home, place)) ? [[name, join(home, place)]] : [];
+    return location !== null && existsSync(join(home, location)) ? [[name, join(home, location)]] : [];
   });
   const gemFolders = gems
     .map((folder) => join(home, folder))

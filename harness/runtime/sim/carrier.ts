@@ -5,9 +5,9 @@
  * null.
  */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { WireAnswer, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../../nodes/kernel/wire.ts';
 import type { Leg } from '../../contract/latency.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import type { SimHost } from './host.ts';
 import type { SimNetwork } from './network.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -18,8 +18,8 @@ export interface CarrierParts {
   readonly scheduler: Scheduler;
   /** Undefined if the node does not exist. */
   readonly hostOf: (node: NodeId) => SimHost | undefined;
-  /** Delivers a request to a node as if it came from a client. Calls `back` at most once. */
-  readonly arrive: (host: SimHost, request: WireRequest, back: (outcome: WireOutcome) => void) => void;
+  /** Delivers a request to a node as if it came from a client. Calls `respond` at most once. */
+  readonly arrive: (host: SimHost, request: WireRequest, respond: (outcome: WireOutcome) => void) => void;
 }
 
 /** The same timeout as in the real host. */
@@ -33,42 +33,46 @@ export class SimCarrier {
   }
 
   /** Sends the message as a request if the model says so. Returns false for an ordinary message. */
-  takes(from: SimHost, to: NodeId, message: unknown): boolean {
+  trySend(from: SimHost, to: NodeId, message: unknown): boolean {
     const request = from.model.carried?.(message) ?? null;
-    if (request !== null) this.ask(from, to, message, request);
+    if (request !== null) this.send(from, to, message, request);
     return request !== null;
   }
 
-  private ask(from: SimHost, to: NodeId, message: unknown, request: WireRequest): void {
+  private send(from: SimHost, to: NodeId, message: unknown, request: WireRequest): void {
     const { network, legOf, scheduler, hostOf, arrive } = this.parts;
-    const end = this.endOf(from, to, message);
-    const back = (answer: WireAnswer | null): void => {
-      network.dispatch(to, from.id, answer, () => end(answer));
+    const complete = this.completionOf(from, to, message);
+    const respond = (response: WireResponse | null): void => {
+      network.dispatch(to, from.id, response, () => complete(response));
     };
-    scheduler.after(timeoutUs, () => end(null));
+    scheduler.after(timeoutUs, () => complete(null));
     const onArrival = (): void => {
       const host = hostOf(to);
-      if (host !== undefined) arrive(host, request, (outcome) => back(answerOf(outcome)));
+      if (host !== undefined) arrive(host, request, (outcome) => respond(responseOf(outcome)));
     };
     network.dispatch(from.id, to, request, onArrival, legOf(from, message));
   }
 
   /** Returns a callback that reports the outcome to the sending core: only once, and never to a later incarnation. */
-  private endOf(sender: SimHost, to: NodeId, message: unknown): (answer: WireAnswer | null) => void {
+  private completionOf(
+    sender: SimHost,
+    to: NodeId,
+    message: unknown,
+  ): (response: WireResponse | null) => void {
     const { model, incarnation } = sender;
-    let isOver = false;
-    return (answer) => {
-      if (isOver) return;
-      isOver = true;
+    let isDone = false;
+    return (response) => {
+      if (isDone) return;
+      isDone = true;
       if (sender.incarnation !== incarnation) return;
-      const told = model.answered?.(message, answer) ?? null;
-      if (told !== null) sender.message(to, told);
+      const result = model.answered?.(message, response) ?? null;
+      if (result !== null) sender.message(to, result);
     };
   }
 }
 
 /** A refused or broken connection becomes null, which travels back over the link like a response. */
-function answerOf(outcome: WireOutcome): WireAnswer | null {
+function responseOf(outcome: WireOutcome): WireResponse | null {
   if (outcome.kind !== 'answer' || outcome.body === undefined) return null;
   return { status: outcome.status, body: outcome.body };
 }

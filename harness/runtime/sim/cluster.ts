@@ -5,19 +5,19 @@
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
-import { rosterOf, seatOf, type Roster, type Seat } from '../../../nodes/kernel/roster.ts';
+import { rosterOf, processConfigOf, type Roster, type ProcessConfig } from '../../../nodes/kernel/roster.ts';
 import type { NodeEvent, Protocol } from '../../../nodes/kernel/protocol.ts';
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import type { Leg } from '../../contract/latency.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import { SimCarrier } from './carrier.ts';
 import type { HostFlaw } from './flaws.ts';
 import { type HostPorts, SimHost } from './host.ts';
-import { drawUs } from './latency.ts';
+import { sampleUs } from './latency.ts';
 import { SimNetwork } from './network.ts';
 import type { Personality } from './personality.ts';
 import type { Scheduler } from './scheduler.ts';
-import { answerOfHost, toCore } from './requests.ts';
+import { hostRouteOf, toCore } from './requests.ts';
 import type { Trace } from './trace.ts';
 import { ClusterActions, type VirtualCluster } from './virtualCluster.ts';
 
@@ -96,7 +96,7 @@ export class SimCluster implements VirtualCluster {
     });
     this.ports = {
       send: (from: SimHost, to: NodeId, message: unknown): void => {
-        if (!carrier.takes(from, to, message)) network.send(from.id, to, message, legOf(from, message));
+        if (!carrier.trySend(from, to, message)) network.send(from.id, to, message, legOf(from, message));
       },
       stepping: observer.stepping.bind(observer),
       released: observer.released.bind(observer),
@@ -150,33 +150,33 @@ export class SimCluster implements VirtualCluster {
 
   /** The one-way latency between a client and a node. */
   private clientUs(): number {
-    return drawUs(this.setup.personality.client, this.clientPrng);
+    return sampleUs(this.setup.personality.client, this.clientPrng);
   }
 
-  private arrive(host: SimHost, request: WireRequest, back: Done): void {
+  private arrive(host: SimHost, request: WireRequest, respond: Done): void {
     if (!host.isUp) {
-      back({ kind: 'refused' });
+      respond({ kind: 'refused' });
       return;
     }
     const { model } = host;
     // The host's own route is handled like any other request: a paused node does not respond.
-    const ofHost = answerOfHost(model, request);
-    if (ofHost !== null) {
+    const hostRoute = hostRouteOf(model, request);
+    if (hostRoute !== null) {
       host.inspect((status) => {
-        back({ kind: 'answer', ...ofHost(status) });
+        respond({ kind: 'answer', ...hostRoute(status) });
       });
       return;
     }
     const routed = toCore(model, request);
     if (routed.kind === 'refused') {
-      back({ kind: 'answer', ...routed.answer });
+      respond({ kind: 'answer', ...routed.answer });
       return;
     }
     host.request(routed.request, (response, isBroken) => {
-      if (isBroken) back({ kind: 'broken', why: `${host.id} crashed` });
+      if (isBroken) respond({ kind: 'broken', why: `${host.id} crashed` });
       else {
         const { status, body } = model.toAnswer(response);
-        back({ kind: 'answer', status, body });
+        respond({ kind: 'answer', status, body });
       }
     });
   }
@@ -187,8 +187,8 @@ export class SimCluster implements VirtualCluster {
     return travel !== undefined && model.stores?.(message) === true ? 'write' : 'other';
   }
 
-  private seatOf(node: NodeId): Seat {
-    return seatOf(this.setup.model, this.setup, this.roster, node);
+  private seatOf(node: NodeId): ProcessConfig {
+    return processConfigOf(this.setup.model, this.setup, this.roster, node);
   }
 
   private hostSetup(id: NodeId): ConstructorParameters<typeof SimHost>[0] {

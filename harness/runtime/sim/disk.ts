@@ -32,33 +32,33 @@ export class SimDisk {
   }
 
   endSync(): void {
-    this.keep(this.syncing);
+    this.makeDurable(this.syncing);
   }
 
   /** Makes all writes durable, as in a graceful shutdown. */
   flush(): void {
-    this.keep(this.unsynced.length);
+    this.makeDurable(this.unsynced.length);
   }
 
   /** A power loss: a random prefix of the unsynced writes survives, or none if `prng` is null. */
   crash(prng: Prng | null): void {
-    if (this.unsynced.length > 0) this.keep(prng?.int(0, this.unsynced.length + 1) ?? 0);
+    if (this.unsynced.length > 0) this.makeDurable(prng?.int(0, this.unsynced.length + 1) ?? 0);
     this.unsynced = [];
     this.syncing = 0;
   }
 
   /**
-   * A power loss that corrupts one unsynced record. That record and all later ones are lost, unless `readsOn`
+   * A power loss that corrupts one unsynced record. That record and all later ones are lost, unless `skipsCorrupt`
    * simulates a flawed journal that keeps the intact records after it. Returns the number of unsynced records.
    */
-  damage(prng: Prng, readsOn: boolean): number {
+  damage(prng: Prng, skipsCorrupt: boolean): number {
     const { length } = this.unsynced;
     if (length === 0) return 0;
     const damagedAt = prng.int(0, length);
-    const rest = readsOn ? this.unsynced.slice(damagedAt + 1) : [];
-    this.keep(damagedAt);
+    const rest = skipsCorrupt ? this.unsynced.slice(damagedAt + 1) : [];
+    this.makeDurable(damagedAt);
     this.unsynced = rest;
-    this.keep(rest.length);
+    this.makeDurable(rest.length);
     return length;
   }
 
@@ -72,7 +72,7 @@ export class SimDisk {
     return this.durable.slice();
   }
 
-  private keep(writes: number): void {
+  private makeDurable(writes: number): void {
     for (let at = 0; at < writes; at++) {
       const write = this.unsynced[at] as Write;
       if ('journal' in write) this.durable = write.journal.slice();

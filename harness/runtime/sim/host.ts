@@ -8,10 +8,10 @@ import type { CoreInit, NodeModel } from '../../../nodes/kernel/model.ts';
 import { OutputCommit } from '../../../nodes/kernel/outputCommit.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Effects, NodeEvent, Protocol, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
-import type { Damage } from '../../contract/world.ts';
+import type { Damage } from '../../contract/runtime.ts';
 import { SimDisk } from './disk.ts';
 import type { HostFlaw } from './flaws.ts';
-import { type Latency, drawUs } from './latency.ts';
+import { type Latency, sampleUs } from './latency.ts';
 import type { Scheduler } from './scheduler.ts';
 import { SimTimers } from './timers.ts';
 import type { VirtualNode } from './virtualCluster.ts';
@@ -45,7 +45,7 @@ export interface HostPorts {
 }
 
 /** Receives the outcome of a request to a core: its response, or a broken connection. */
-export type Answered = (response: unknown, isBroken: boolean) => void;
+export type OnResponse = (response: unknown, isBroken: boolean) => void;
 
 interface Batch {
   readonly sends: Effects<Protocol>['sends'];
@@ -54,11 +54,11 @@ interface Batch {
 }
 
 /** The state of one incarnation, from a start to the next crash. */
-interface Life {
+interface Instance {
   readonly core: ProtocolCore<Protocol>;
   readonly incarnation: number;
   readonly timers: SimTimers;
-  readonly open: Map<RequestId, Answered>;
+  readonly open: Map<RequestId, OnResponse>;
   readonly commit: OutputCommit<Batch>;
   lastRequest: number;
   /** The status of the last step that was released; null before the first. */
@@ -74,13 +74,13 @@ export class SimHost implements VirtualNode {
   private readonly setup: HostSetup;
   private readonly ports: HostPorts;
   private readonly diskPrng: Prng;
-  private life: Life | null = null;
+  private instance: Instance | null = null;
   private incarnations = 0;
   /** Events that arrived while the node was paused, in order; null while it runs. */
-  private arrivals: (() => void)[] | null = null;
+  private backlog: (() => void)[] | null = null;
   private isStepping = false;
   /** The incarnations whose syncs are blocked by `holdSyncs`; null while syncs complete normally. */
-  private heldSync: Life[] | null = null;
+  private heldSync: Instance[] | null = null;
   /** The wall clock error injected by a fault, on top of the constant skew. It persists while the node is down. */
   clockOffsetMs = 0;
   private syncs = 0;
@@ -94,16 +94,16 @@ export class SimHost implements VirtualNode {
   }
 
   get isUp(): boolean {
-    return this.life !== null;
+    return this.instance !== null;
   }
 
   get incarnation(): number | undefined {
-    return this.life?.incarnation;
+    return this.instance?.incarnation;
   }
 
   /** The last released status of the running incarnation; null if it has released none. */
   get status(): unknown {
-    return this.life?.released ?? null;
+    return this.instance?.released ?? null;
   }
 
   /** How many syncs the running incarnation has completed. */
@@ -119,22 +119,22 @@ export class SimHost implements VirtualNode {
   releaseSyncs(): void {
     const held = this.heldSync;
     this.heldSync = null;
-    for (const life of held ?? []) this.endSync(life);
+    for (const instance of held ?? []) this.endSync(instance);
   }
 
   /** Fires a timer now, regardless of when it is due. */
   fire(timer: string): void {
-    this.life?.timers.set(timer, null);
-    this.hear({ kind: 'timeout', timer });
+    this.instance?.timers.set(timer, null);
+    this.handle({ kind: 'timeout', timer });
   }
 
   /** Delays all timers of the running incarnation. */
   postponeTimers(byMs: number): void {
-    this.life?.timers.postpone(byMs);
+    this.instance?.timers.postpone(byMs);
   }
 
   start(ready?: (problem: null) => void): void {
-    if (this.life === null) this.recover();
+    if (this.instance === null) this.recover();
     ready?.(null);
   }
 
@@ -149,7 +149,7 @@ export class SimHost implements VirtualNode {
         recovered: this.disk.recover(),
         ...setup.init,
       });
-      this.life = this.newLife(core, incarnation);
+      this.instance = this.newInstance(core, incarnation);
     } catch (error) {
       return this.ports.failed(this.id, error);
     }
@@ -161,7 +161,7 @@ export class SimHost implements VirtualNode {
    * of unsynced records, otherwise 0.
    */
   kill(damage?: Damage): number {
-    this.endLife();
+    this.endInstance();
     const { crashKeeps, flaw } = this.setup;
     let damaged = 0;
     if (damage !== undefined) damaged = this.disk.damage(this.diskPrng, flaw === 'reads-past-damage');
@@ -172,143 +172,143 @@ export class SimHost implements VirtualNode {
 
   /** Removes the node for good and wipes its disk. */
   discard(): void {
-    this.endLife();
+    this.endInstance();
     this.disk.corrupt(0);
   }
 
   /** SIGTERM: all writes are kept, and unreleased outputs are never sent. */
   stop(): void {
     this.disk.flush();
-    this.endLife();
+    this.endInstance();
   }
 
   /** Queues all events until `resume`. */
   pause(): void {
-    if (this.life !== null) this.arrivals ??= [];
+    if (this.instance !== null) this.backlog ??= [];
   }
 
   /** Handles everything that arrived during the pause, in order, at the current time. */
   resume(): void {
-    const arrivals = this.arrivals;
-    this.arrivals = null;
-    for (const take of arrivals ?? []) take();
+    const backlog = this.backlog;
+    this.backlog = null;
+    for (const run of backlog ?? []) run();
   }
 
   message(from: NodeId, message: unknown): void {
-    this.hear({ kind: 'message', from, message });
+    this.handle({ kind: 'message', from, message });
   }
 
-  /** A client request. `answered` is called once, unless the request never completes. */
-  request(request: unknown, answered: Answered): void {
-    const { life } = this;
-    if (life === null) return answered(null, true);
-    const id = requestId(++life.lastRequest);
-    life.open.set(id, answered);
-    this.hear({ kind: 'request', id, request });
+  /** A client request. `onResponse` is called once, unless the request never completes. */
+  request(request: unknown, onResponse: OnResponse): void {
+    const { instance } = this;
+    if (instance === null) return onResponse(null, true);
+    const id = requestId(++instance.lastRequest);
+    instance.open.set(id, onResponse);
+    this.handle({ kind: 'request', id, request });
   }
 
-  /** Passes the last released status to `show`, as soon as the node is not paused. */
-  inspect(show: (status: unknown) => void): void {
-    this.take(() => show(this.status));
+  /** Passes the last released status to `onStatus`, as soon as the node is not paused. */
+  inspect(onStatus: (status: unknown) => void): void {
+    this.whenFree(() => onStatus(this.status));
   }
 
   /** Handles an event like `take`, but allocates no closure in the common case. */
-  private hear(event: NodeEvent<Protocol>): void {
+  private handle(event: NodeEvent<Protocol>): void {
     if (this.isFree) this.step(event);
-    else this.take(() => this.step(event));
+    else this.whenFree(() => this.step(event));
   }
 
   /** Neither paused nor in the middle of a step. */
   private get isFree(): boolean {
-    return this.arrivals === null && (!this.isStepping || this.setup.flaw === 'reentrant');
+    return this.backlog === null && (!this.isStepping || this.setup.flaw === 'reentrant');
   }
 
-  /** Runs `act` now, or after the pause or the current step; never after the current incarnation has ended. */
-  private take(act: () => void): void {
-    const { life } = this;
-    if (life === null) return;
-    if (this.isFree) return act();
+  /** Runs `action` now, or after the pause or the current step; never after the current incarnation has ended. */
+  private whenFree(action: () => void): void {
+    const { instance } = this;
+    if (instance === null) return;
+    if (this.isFree) return action();
     const ifAlive = (): void => {
-      if (this.life === life) act();
+      if (this.instance === instance) action();
     };
-    if (this.arrivals !== null) this.arrivals.push(ifAlive);
+    if (this.backlog !== null) this.backlog.push(ifAlive);
     else this.setup.scheduler.after(0, ifAlive);
   }
 
   private step(event: NodeEvent<Protocol>): void {
-    const { life } = this;
-    if (life === null) return;
+    const { instance } = this;
+    if (instance === null) return;
     this.ports.stepping(this.id, event);
     const monotonicMs = this.setup.scheduler.nowUs / 1000;
     let effects: Effects<Protocol>;
     let status: unknown;
     this.isStepping = true;
     try {
-      effects = life.core.step(event, {
+      effects = instance.core.step(event, {
         monotonicMs,
         wallMs: epochMs + this.setup.wallOffsetMs + this.clockOffsetMs + monotonicMs,
       });
-      status = life.core.status();
+      status = instance.core.status();
     } catch (error) {
-      this.endLife();
+      this.endInstance();
       return this.ports.failed(this.id, error);
     } finally {
       this.isStepping = false;
     }
-    this.execute(life, effects, status);
+    this.execute(instance, effects, status);
   }
 
-  private execute(life: Life, effects: Effects<Protocol>, status: unknown): void {
+  private execute(instance: Instance, effects: Effects<Protocol>, status: unknown): void {
     const { disk } = this;
     if (effects.compacted !== undefined) disk.compact(effects.compacted);
     for (const record of effects.journal) disk.append(record);
     for (const { timer, delayMs } of effects.timers) {
-      if (this.setup.flaw === 'timers-pile-up' && delayMs !== null) this.pileUp(life, timer, delayMs);
-      else life.timers.set(timer, delayMs);
+      if (this.setup.flaw === 'timers-pile-up' && delayMs !== null) this.pileUp(instance, timer, delayMs);
+      else instance.timers.set(timer, delayMs);
     }
     for (const probe of effects.probes) this.ports.probe(probe);
     const batch: Batch = { sends: effects.sends, replies: effects.replies, status };
     const hasRecords = effects.compacted !== undefined || effects.journal.length > 0;
-    const isFree = life.commit.add(batch, hasRecords);
-    if (isFree || this.setup.flaw === 'early-output') this.release(life, batch);
-    if (life.commit.wantsSync) this.beginSync(life);
+    const isFree = instance.commit.add(batch, hasRecords);
+    if (isFree || this.setup.flaw === 'early-output') this.release(instance, batch);
+    if (instance.commit.wantsSync) this.beginSync(instance);
   }
 
-  private beginSync(life: Life): void {
-    life.commit.beginSync();
+  private beginSync(instance: Instance): void {
+    instance.commit.beginSync();
     this.disk.beginSync();
-    this.setup.scheduler.after(drawUs(this.setup.fsync, this.diskPrng), this.endSync, life);
+    this.setup.scheduler.after(sampleUs(this.setup.fsync, this.diskPrng), this.endSync, instance);
   }
 
-  private readonly endSync = (life: Life): void => {
-    if (this.life !== life) return;
+  private readonly endSync = (instance: Instance): void => {
+    if (this.instance !== instance) return;
     if (this.heldSync !== null) {
-      this.heldSync.push(life);
+      this.heldSync.push(instance);
       return;
     }
     this.disk.endSync();
     this.syncs++;
-    if (this.isFree) this.onSynced(life);
-    else this.take(() => this.onSynced(life));
+    if (this.isFree) this.onSynced(instance);
+    else this.whenFree(() => this.onSynced(instance));
   };
 
-  private onSynced(life: Life): void {
-    const released = life.commit.endSync();
-    if (this.setup.flaw !== 'early-output') for (const batch of released) this.release(life, batch);
-    if (life.commit.wantsSync) this.beginSync(life);
+  private onSynced(instance: Instance): void {
+    const released = instance.commit.endSync();
+    if (this.setup.flaw !== 'early-output') for (const batch of released) this.release(instance, batch);
+    if (instance.commit.wantsSync) this.beginSync(instance);
   }
 
-  private release(life: Life, batch: Batch): void {
-    const isNews = life.released !== batch.status;
-    life.released = batch.status;
+  private release(instance: Instance, batch: Batch): void {
+    const hasChanged = instance.released !== batch.status;
+    instance.released = batch.status;
     for (const { to, message } of batch.sends) this.send(to, message);
     for (const { id, response } of batch.replies) {
-      const answered = life.open.get(id);
-      if (answered === undefined) continue;
-      life.open.delete(id);
-      answered(response, false);
+      const onResponse = instance.open.get(id);
+      if (onResponse === undefined) continue;
+      instance.open.delete(id);
+      onResponse(response, false);
     }
-    if (isNews) this.ports.released(this.id, life.incarnation, batch.status);
+    if (hasChanged) this.ports.released(this.id, instance.incarnation, batch.status);
   }
 
   private send(to: NodeId, message: unknown): void {
@@ -317,9 +317,9 @@ export class SimHost implements VirtualNode {
     this.setup.scheduler.after(100_000, () => this.ports.send(this, to, message));
   }
 
-  private newLife(core: ProtocolCore<Protocol>, incarnation: number): Life {
+  private newInstance(core: ProtocolCore<Protocol>, incarnation: number): Instance {
     const timers = new SimTimers(this.setup.scheduler, (timer) => {
-      this.take(() => {
+      this.whenFree(() => {
         if (timers.take(timer)) this.step({ kind: 'timeout', timer });
       });
     });
@@ -327,22 +327,22 @@ export class SimHost implements VirtualNode {
     return { core, incarnation, timers, open: new Map(), commit, lastRequest: 0, released: null };
   }
 
-  private endLife(): void {
-    const { life } = this;
-    if (life === null) return;
-    this.life = null;
-    this.arrivals = null;
+  private endInstance(): void {
+    const { instance } = this;
+    if (instance === null) return;
+    this.instance = null;
+    this.backlog = null;
     this.heldSync = null;
     this.syncs = 0;
-    if (this.setup.flaw !== 'timers-survive') life.timers.kill();
+    if (this.setup.flaw !== 'timers-survive') instance.timers.kill();
     if (this.setup.flaw === 'requests-linger') return;
-    for (const answered of life.open.values()) answered(null, true);
-    life.open.clear();
+    for (const onResponse of instance.open.values()) onResponse(null, true);
+    instance.open.clear();
   }
 
-  private pileUp(life: Life, timer: string, delayMs: number): void {
+  private pileUp(instance: Instance, timer: string, delayMs: number): void {
     this.setup.scheduler.after(Math.round(delayMs * 1000), () => {
-      if (this.life === life) this.step({ kind: 'timeout', timer });
+      if (this.instance === instance) this.step({ kind: 'timeout', timer });
     });
   }
 }

@@ -22,7 +22,7 @@ const exponential = [
 const tailFactor = 20;
 
 /** Samples a latency of at least one microsecond: network and disk operations always take time. */
-export function drawUs(latency: Latency, prng: Prng): number {
+export function sampleUs(latency: Latency, prng: Prng): number {
   const quantile = exponential[prng.int(0, exponential.length)] ?? 0;
   const isLong = latency.tailRatio > 0 && prng.chance(latency.tailRatio);
   const mean = isLong ? latency.meanUs * tailFactor : latency.meanUs;

@@ -6,17 +6,17 @@
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import { fieldsOf } from '../../../nodes/kernel/wire.ts';
-import type { CarriedMessage } from '../../contract/carriedMessage.ts';
+import type { MessageRecord } from '../../contract/messageRecord.ts';
 import type { Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
-import { type LinkRule, openLink } from '../../contract/world.ts';
-import { drawUs as drawTravelUs } from '../../latency/draw.ts';
+import { type LinkRule, openLink } from '../../contract/runtime.ts';
+import { sampleUs as sampleTravelUs } from '../../latency/sample.ts';
 import { legsBetween } from '../../latency/networks.ts';
 import type { MessageGate } from '../messageGate.ts';
-import { type Latency, drawUs } from './latency.ts';
+import { type Latency, sampleUs } from './latency.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { Trace } from './trace.ts';
 
-export interface NetworkPersonality {
+export interface NetworkConditions {
   readonly latency: Latency;
   readonly lossRatio: number;
   readonly duplicateRatio: number;
@@ -32,7 +32,7 @@ export interface NetworkPersonality {
 }
 
 /** A quiet local network. */
-export const quietNetwork: NetworkPersonality = {
+export const quietNetwork: NetworkConditions = {
   latency: { minUs: 100, meanUs: 300, tailRatio: 0 },
   lossRatio: 0,
   duplicateRatio: 0,
@@ -49,7 +49,7 @@ export type OnFault = (
 ) => void;
 
 /** A message in flight, with its delivery callback. */
-interface Parcel {
+interface Packet {
   readonly link: Link;
   readonly content: unknown;
   readonly leg: Leg;
@@ -65,7 +65,7 @@ interface Link {
   /** The link's latency distributions; null if the personality's `latency` applies. */
   readonly legs: Legs | null;
   /** Messages stalled by a rule in `hold` mode, in order. */
-  held: Parcel[];
+  held: Packet[];
   /** With limited bandwidth: the time until which earlier messages occupy the link. */
   busyUntilUs: number;
   /** When the last message of an ordered link arrives. */
@@ -75,7 +75,7 @@ interface Link {
 export class SimNetwork {
   private readonly links = new Map<NodeId, Map<NodeId, Link>>();
   private readonly scheduler: Scheduler;
-  private personality: NetworkPersonality;
+  private personality: NetworkConditions;
   private readonly prng: Prng;
   private readonly deliver: Deliver;
   private readonly onFault: OnFault;
@@ -87,7 +87,7 @@ export class SimNetwork {
 
   constructor(
     scheduler: Scheduler,
-    personality: NetworkPersonality,
+    personality: NetworkConditions,
     prng: Prng,
     deliver: Deliver,
     onFault: OnFault = () => undefined,
@@ -107,21 +107,21 @@ export class SimNetwork {
   /** Sends arbitrary content. `arrive` is called for each copy that is delivered. */
   dispatch(from: NodeId, to: NodeId, content: unknown, arrive: Deliver, leg: Leg = 'other'): void {
     const link = this.link(from, to);
-    const parcel: Parcel = { link, content, leg, sentUs: this.scheduler.nowUs, arrive };
+    const packet: Packet = { link, content, leg, sentUs: this.scheduler.nowUs, arrive };
     const { prng, rule } = link;
-    if (this.scheduler.nowUs >= this.quietFromUs) this.quieten();
+    if (this.scheduler.nowUs >= this.quietFromUs) this.stabilize();
     const { lossRatio, duplicateRatio } = this.personality;
-    if (lossRatio > 0 && prng.chance(lossRatio)) return this.note('dropped', parcel);
-    if (rule.resetRatio > 0 && prng.chance(rule.resetRatio)) return this.stop('dropped', parcel);
-    this.carry(parcel);
-    if (duplicateRatio > 0 && prng.chance(duplicateRatio)) this.carry(parcel);
+    if (lossRatio > 0 && prng.chance(lossRatio)) return this.record('dropped', packet);
+    if (rule.resetRatio > 0 && prng.chance(rule.resetRatio)) return this.stop('dropped', packet);
+    this.transmit(packet);
+    if (duplicateRatio > 0 && prng.chance(duplicateRatio)) this.transmit(packet);
     if (rule.duplicateRatio > 0 && prng.chance(rule.duplicateRatio)) {
       this.onFault(from, to, 'duplicated', content);
-      this.carry(parcel);
+      this.transmit(packet);
     }
   }
 
-  private quieten(): void {
+  private stabilize(): void {
     this.quietFromUs = Infinity;
     this.personality = { ...this.personality, ...quietNetwork };
   }
@@ -135,18 +135,18 @@ export class SimNetwork {
     if (rule.mode === 'hold') return;
     const held = link.held;
     link.held = [];
-    for (const parcel of held) {
-      if (rule.mode === 'pass') this.carry(parcel);
-      else this.stop('dropped', parcel);
+    for (const packet of held) {
+      if (rule.mode === 'pass') this.transmit(packet);
+      else this.stop('dropped', packet);
     }
   }
 
-  private stop(fate: 'held' | 'dropped', parcel: Parcel): void {
-    this.note(fate, parcel);
-    this.onFault(parcel.link.from, parcel.link.to, fate, parcel.content);
+  private stop(fate: 'held' | 'dropped', packet: Packet): void {
+    this.record(fate, packet);
+    this.onFault(packet.link.from, packet.link.to, fate, packet.content);
   }
 
-  private note(fate: CarriedMessage['fate'], { link, sentUs, content }: Parcel): void {
+  private record(fate: MessageRecord['fate'], { link, sentUs, content }: Packet): void {
     this.trace?.message(fate, link.from, link.to, sentUs, content);
   }
 
@@ -157,30 +157,31 @@ export class SimNetwork {
       for (const { from, to, rule } of outgoing.values()) this.setRule(from, to, rule);
   }
 
-  private carry(parcel: Parcel): void {
-    this.scheduler.at(this.arrivalUs(parcel), this.arrive, parcel);
+  private transmit(packet: Packet): void {
+    this.scheduler.at(this.arrivalUs(packet), this.arrive, packet);
   }
 
   /** The rule applies on arrival, so a partition also affects messages in flight. */
-  private readonly arrive = (parcel: Parcel): void => {
-    const { link, content } = parcel;
+  private readonly arrive = (packet: Packet): void => {
+    const { link, content } = packet;
     const { mode } = link.rule;
     if (mode === 'pass') {
-      if (this.gate?.holds(link.from, link.to) === true) return void link.held.push(parcel);
+      if (this.gate?.holds(link.from, link.to) === true) return void link.held.push(packet);
       this.gate?.count(link.from, link.to, { name: nameOf(content) });
-      this.note('arrived', parcel);
-      parcel.arrive(link.from, link.to, content);
+      this.record('arrived', packet);
+      packet.arrive(link.from, link.to, content);
       return;
     }
     this.cutCount++;
-    this.stop(mode === 'hold' ? 'held' : 'dropped', parcel);
-    if (mode === 'hold') link.held.push(parcel);
+    this.stop(mode === 'hold' ? 'held' : 'dropped', packet);
+    if (mode === 'hold') link.held.push(packet);
   };
 
-  private arrivalUs({ link, content, leg }: Parcel): number {
+  private arrivalUs({ link, content, leg }: Packet): number {
     const { prng, rule, legs } = link;
     const { nowUs } = this.scheduler;
-    const travelUs = legs === null ? drawUs(this.personality.latency, prng) : drawTravelUs(legs[leg], prng);
+    const travelUs =
+      legs === null ? sampleUs(this.personality.latency, prng) : sampleTravelUs(legs[leg], prng);
     let atUs = nowUs + travelUs;
     if (rule.delayMs > 0) atUs += Math.round(rule.delayMs * 1000);
     if (rule.jitterMs > 0) atUs += prng.int(0, Math.round(rule.jitterMs * 1000) + 1);

@@ -1,9 +1,9 @@
 /** The environment of a simulated cluster: its network, disks and clocks. Generated once per run from the seed. */
 import type { Latency } from './latency.ts';
-import { quietNetwork, type NetworkPersonality } from './network.ts';
+import { quietNetwork, type NetworkConditions } from './network.ts';
 
 export interface Personality {
-  readonly network: NetworkPersonality;
+  readonly network: NetworkConditions;
   /** The one-way latency between a client and a node. */
   readonly client: Latency;
   /** The latency of one disk sync. */
@@ -17,7 +17,7 @@ export interface Personality {
 }
 
 /** A quiet local network and a typical disk. */
-export const calm: Personality = {
+export const quietPersonality: Personality = {
   network: quietNetwork,
   client: { minUs: 100, meanUs: 200, tailRatio: 0 },
   fsync: { minUs: 200, meanUs: 800, tailRatio: 0.01 },

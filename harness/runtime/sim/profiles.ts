@@ -9,12 +9,12 @@ import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { Fault } from '../../faults/fault.ts';
 import { faults } from '../../faults/index.ts';
 import { faultyPhase } from '../../faults/schedule.ts';
-import type { NetworkPersonality } from './network.ts';
+import type { NetworkConditions } from './network.ts';
 import type { Personality } from './personality.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 
 /** The parameters of a run that the seed picks, unless the command line sets them. */
-export interface Character {
+export interface RunParameters {
   readonly nodes: number;
   readonly faults: readonly string[];
   readonly faultIntervalSeconds: number;
@@ -26,15 +26,15 @@ export interface Character {
 }
 
 /** Enough operations for a verdict, few enough for many seeds. */
-const usualRate = 45;
-const usualConcurrency = 6;
+const defaultRate = 45;
+const defaultConcurrency = 6;
 
 export interface SimProfile {
   readonly name: string;
   readonly meaning: string;
   /** Only for models that support membership changes. */
   readonly changesMembers?: true;
-  draw(prng: Prng): Character;
+  draw(prng: Prng): RunParameters;
   /** Makes the random schedule harsher, in ways that are practical only in simulation. */
   tune?(entries: readonly ScheduleEntry[], prng: Prng, options: TuneOptions): readonly ScheduleEntry[];
 }
@@ -51,11 +51,11 @@ const swarm: SimProfile = {
   meaning: 'a random subset of all faults, on a random network',
   draw: (prng) => ({
     nodes: prng.chance(0.4) ? 3 : 5,
-    faults: [...someFaults(prng, simulated('often')), ...seldomFaults(prng.fork('seldom'))],
+    faults: [...randomSubset(prng, simulated('often')), ...rareFaults(prng.fork('seldom'))],
     faultIntervalSeconds: between(prng, 0.3, 1.5),
-    rate: usualRate,
-    concurrency: usualConcurrency,
-    personality: { ...anyDisk(prng), network: anyNetwork(prng), client: quick, wallSkewMs: 500 },
+    rate: defaultRate,
+    concurrency: defaultConcurrency,
+    personality: { ...randomDisk(prng), network: randomNetwork(prng), client: fastClient, wallSkewMs: 500 },
   }),
   tune: shortenKills,
 };
@@ -68,12 +68,12 @@ const crash: SimProfile = {
     nodes: 3,
     faults: ['kill'],
     faultIntervalSeconds: between(prng, 0.3, 1.2),
-    rate: usualRate,
-    concurrency: usualConcurrency,
+    rate: defaultRate,
+    concurrency: defaultConcurrency,
     personality: {
-      ...anyDisk(prng),
-      network: prng.chance(0.5) ? calmNetwork(prng) : anyNetwork(prng),
-      client: quick,
+      ...randomDisk(prng),
+      network: prng.chance(0.5) ? reliableNetwork(prng) : randomNetwork(prng),
+      client: fastClient,
       start: { minUs: 1_000, meanUs: prng.pick([2_000, 20_000]), tailRatio: 0 },
       wallSkewMs: 0,
     },
@@ -89,9 +89,9 @@ const partition: SimProfile = {
     nodes: prng.chance(0.3) ? 3 : 5,
     faults: ['partition'],
     faultIntervalSeconds: between(prng, 0.4, 1.5),
-    rate: usualRate,
-    concurrency: usualConcurrency,
-    personality: { ...anyDisk(prng), network: calmNetwork(prng), client: quick, wallSkewMs: 0 },
+    rate: defaultRate,
+    concurrency: defaultConcurrency,
+    personality: { ...randomDisk(prng), network: reliableNetwork(prng), client: fastClient, wallSkewMs: 0 },
   }),
 };
 
@@ -101,11 +101,11 @@ const slow: SimProfile = {
   meaning: 'lost, duplicated, reordered and delayed messages, and paused nodes',
   draw: (prng) => ({
     nodes: prng.chance(0.5) ? 3 : 5,
-    faults: someFaults(prng, ['slow', 'flaky', 'pause']),
+    faults: randomSubset(prng, ['slow', 'flaky', 'pause']),
     faultIntervalSeconds: between(prng, 0.5, 2),
-    rate: usualRate,
-    concurrency: usualConcurrency,
-    personality: { ...anyDisk(prng), network: badNetwork(prng), client: slowClient, wallSkewMs: 500 },
+    rate: defaultRate,
+    concurrency: defaultConcurrency,
+    personality: { ...randomDisk(prng), network: badNetwork(prng), client: slowClient, wallSkewMs: 500 },
   }),
 };
 
@@ -118,11 +118,11 @@ const leaders: SimProfile = {
     faults: ['kill', 'partition'],
     faultIntervalSeconds: between(prng, 0.12, 0.28),
     // A leader that receives no operation in its own term has only entries from earlier terms to commit.
-    rate: prng.pick([8, 20, usualRate]),
-    concurrency: prng.pick([1, 3, usualConcurrency]),
-    personality: { ...anyDisk(prng), network: anyNetwork(prng), client: quick, wallSkewMs: 0 },
+    rate: prng.pick([8, 20, defaultRate]),
+    concurrency: prng.pick([1, 3, defaultConcurrency]),
+    personality: { ...randomDisk(prng), network: randomNetwork(prng), client: fastClient, wallSkewMs: 0 },
   }),
-  tune: (_entries, prng, options) => leadersFall(prng, options),
+  tune: (_entries, prng, options) => leaderFaults(prng, options),
 };
 
 /** Several membership changes are requested at once, while the cluster is partitioned or its leader fails. */
@@ -134,17 +134,17 @@ const members: SimProfile = {
     nodes: prng.chance(0.3) ? 3 : 5,
     faults: ['membership', 'rejoin-empty', 'partition', 'kill'],
     faultIntervalSeconds: between(prng, 0.3, 1.2),
-    rate: usualRate,
-    concurrency: usualConcurrency,
-    personality: { ...anyDisk(prng), network: anyNetwork(prng), client: quick, wallSkewMs: 0 },
+    rate: defaultRate,
+    concurrency: defaultConcurrency,
+    personality: { ...randomDisk(prng), network: randomNetwork(prng), client: fastClient, wallSkewMs: 0 },
   }),
-  tune: (_entries, prng, options) => membersChange(prng, options),
+  tune: (_entries, prng, options) => membershipBursts(prng, options),
 };
 
 /** All profiles. A campaign rotates, in this order, through those that its model supports. */
 export const simProfiles: readonly SimProfile[] = [swarm, crash, partition, slow, leaders, members];
 
-const quick = { minUs: 100, meanUs: 300, tailRatio: 0 };
+const fastClient = { minUs: 100, meanUs: 300, tailRatio: 0 };
 const slowClient = { minUs: 200, meanUs: 2_000, tailRatio: 0.01 };
 
 function between(prng: Prng, from: number, to: number): number {
@@ -152,7 +152,7 @@ function between(prng: Prng, from: number, to: number): number {
 }
 
 /** A random non-empty subset. */
-function someFaults(prng: Prng, faults: readonly string[]): readonly string[] {
+function randomSubset(prng: Prng, faults: readonly string[]): readonly string[] {
   const some = faults.filter(() => prng.chance(0.5));
   return some.length > 0 ? some : [prng.pick(faults)];
 }
@@ -161,15 +161,15 @@ function someFaults(prng: Prng, faults: readonly string[]): readonly string[] {
  * These faults use their own random stream, so that they perturb nothing else, and are rare, so that they do not
  * crowd out the others.
  */
-function seldomFaults(prng: Prng): readonly string[] {
+function rareFaults(prng: Prng): readonly string[] {
   return simulated('seldom').filter(() => prng.chance(0.2));
 }
 
-function simulated(often: Fault['simulated']): readonly string[] {
-  return faults.filter((fault) => fault.simulated === often).map(({ name }) => name);
+function simulated(frequency: Fault['simulated']): readonly string[] {
+  return faults.filter((fault) => fault.simulated === frequency).map(({ name }) => name);
 }
 
-function anyDisk(prng: Prng): Pick<Personality, 'fsync' | 'crashKeeps' | 'start'> {
+function randomDisk(prng: Prng): Pick<Personality, 'fsync' | 'crashKeeps' | 'start'> {
   return {
     fsync: { minUs: 50, meanUs: prng.pick([100, 500, 3_000]), tailRatio: prng.pick([0, 0.01, 0.05]) },
     crashKeeps: prng.chance(0.5) ? 'nothing' : 'prefix',
@@ -177,7 +177,7 @@ function anyDisk(prng: Prng): Pick<Personality, 'fsync' | 'crashKeeps' | 'start'
   };
 }
 
-function calmNetwork(prng: Prng): NetworkPersonality {
+function reliableNetwork(prng: Prng): NetworkConditions {
   return {
     latency: { minUs: 100, meanUs: prng.pick([200, 1_000, 5_000]), tailRatio: 0 },
     lossRatio: 0,
@@ -186,7 +186,7 @@ function calmNetwork(prng: Prng): NetworkPersonality {
   };
 }
 
-function badNetwork(prng: Prng): NetworkPersonality {
+function badNetwork(prng: Prng): NetworkConditions {
   return {
     latency: { minUs: 200, meanUs: prng.pick([1_000, 5_000, 15_000]), tailRatio: prng.pick([0, 0.02, 0.1]) },
     lossRatio: prng.pick([0, 0.01, 0.05, 0.15]),
@@ -195,8 +195,8 @@ function badNetwork(prng: Prng): NetworkPersonality {
   };
 }
 
-function anyNetwork(prng: Prng): NetworkPersonality {
-  return prng.chance(0.4) ? calmNetwork(prng) : badNetwork(prng);
+function randomNetwork(prng: Prng): NetworkConditions {
+  return prng.chance(0.4) ? reliableNetwork(prng) : badNetwork(prng);
 }
 
 /** Most kills last 20 to 150 ms: a node that restarts before its peers notice can lose state undetected. */
@@ -229,7 +229,7 @@ function withPowerLoss(
 }
 
 /** Every entry targets the current leader, and several nodes may be down or isolated at once. */
-function leadersFall(
+function leaderFaults(
   prng: Prng,
   { timeLimitSeconds, faultIntervalSeconds }: TuneOptions,
 ): readonly ScheduleEntry[] {
@@ -255,7 +255,7 @@ function leadersFall(
  * Bursts: the cluster is partitioned or loses its leader, and several membership changes follow within a few
  * heartbeats.
  */
-function membersChange(
+function membershipBursts(
   prng: Prng,
   { timeLimitSeconds, faultIntervalSeconds }: TuneOptions,
 ): readonly ScheduleEntry[] {

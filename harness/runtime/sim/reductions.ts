@@ -45,7 +45,7 @@ export function* endEarlier(current: Current): Iterable<Scenario> {
 }
 
 /** Delta debugging (Zeller and Hildebrandt 2002): removes the whole list, then halves, quarters and so on. */
-function* without<Item>(
+function* deltaDebug<Item>(
   itemsOf: () => readonly Item[],
   keep: (items: readonly Item[]) => Scenario,
 ): Iterable<Scenario> {
@@ -58,7 +58,7 @@ function* without<Item>(
 }
 
 export const fewerFaults: Reduction = (current) =>
-  without(
+  deltaDebug(
     () => current.scenario.schedule,
     (schedule) => ({ ...current.scenario, schedule }),
   );
@@ -86,14 +86,14 @@ export function* simplerFaults(current: Current): Iterable<Scenario> {
 }
 
 export const fewerOperations: Reduction = (current) =>
-  without(
+  deltaDebug(
     () => current.scenario.operations ?? [],
     (operations) => ({ ...current.scenario, operations }),
   );
 
 export const fewerKeys: Reduction = (current) => {
   const operationsOf = (): readonly ScriptedOperation[] => current.scenario.operations ?? [];
-  return without(
+  return deltaDebug(
     () => [...new Set(operationsOf().map(({ key }) => key))],
     (keys) => ({ ...current.scenario, operations: operationsOf().filter(({ key }) => keys.includes(key)) }),
   );
@@ -157,12 +157,12 @@ export function* fewerClients(current: Current): Iterable<Scenario> {
     const { operations, concurrency } = tried;
     if (operations === null || concurrency === 1) return;
     const last = concurrency - 1;
-    const heirs = operations.some(({ thread }) => thread === last) ? last : 1;
-    for (let heir = 0; heir < heirs && current.scenario === tried; heir++)
+    const targetCount = operations.some(({ thread }) => thread === last) ? last : 1;
+    for (let target = 0; target < targetCount && current.scenario === tried; target++)
       yield {
         ...tried,
         concurrency: last,
-        operations: operations.map((op) => (op.thread === last ? { ...op, thread: heir } : op)),
+        operations: operations.map((op) => (op.thread === last ? { ...op, thread: target } : op)),
       };
   }
 }

@@ -3,11 +3,11 @@
  */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { routeOf } from '../../../nodes/kernel/model.ts';
-import { type WireAnswer, type WireRequest, errorAnswer } from '../../../nodes/kernel/wire.ts';
+import { type WireResponse, type WireRequest, errorResponse } from '../../../nodes/kernel/wire.ts';
 
 export type ToCore =
   | { readonly kind: 'request'; readonly request: unknown }
-  | { readonly kind: 'refused'; readonly answer: WireAnswer };
+  | { readonly kind: 'refused'; readonly answer: WireResponse };
 
 /**
  * Finds the route and converts the request. Bodies are not validated, because generators never produce malformed
@@ -19,9 +19,9 @@ export function toCore(model: NodeModel, request: WireRequest): ToCore {
     case 'not-found':
       return { kind: 'refused', answer: { status: 404, body: null } };
     case 'wrong-method':
-      return { kind: 'refused', answer: errorAnswer('not-supported', `not with ${request.method}`) };
+      return { kind: 'refused', answer: errorResponse('not-supported', `not with ${request.method}`) };
     case 'malformed':
-      return { kind: 'refused', answer: errorAnswer('malformed-request', 'the path is malformed') };
+      return { kind: 'refused', answer: errorResponse('malformed-request', 'the path is malformed') };
     default: {
       const { route, params } = routing;
       const { body = null, requestId } = request;
@@ -31,15 +31,15 @@ export function toCore(model: NodeModel, request: WireRequest): ToCore {
 }
 
 /** For one of the host's own routes, a function from the last released status to the response. Otherwise null. */
-export function answerOfHost(
+export function hostRouteOf(
   model: NodeModel,
   request: WireRequest,
-): ((status: unknown) => WireAnswer) | null {
+): ((status: unknown) => WireResponse) | null {
   if (request.method !== 'GET' || request.path !== '/leader') return null;
   return (status) => {
-    if (status === null) return errorAnswer('temporarily-unavailable', 'the node is still starting');
+    if (status === null) return errorResponse('temporarily-unavailable', 'the node is still starting');
     const leader = model.leader(status);
-    if (leader === null) return errorAnswer('not-supported', 'this model has no leader');
+    if (leader === null) return errorResponse('not-supported', 'this model has no leader');
     return { status: 200, body: { leader: leader.leader, term: leader.term } };
   };
 }

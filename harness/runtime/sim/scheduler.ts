@@ -5,7 +5,7 @@
  * Time is in whole microseconds since the start of the run. Unlike nanoseconds, these fit V8's small integers.
  */
 
-interface Planned {
+interface ScheduledEvent {
   readonly atUs: number;
   readonly sequence: number;
   readonly run: (subject: unknown) => void;
@@ -13,8 +13,8 @@ interface Planned {
 }
 
 export class Scheduler {
-  private readonly heap: Planned[] = [];
-  private planned = 0;
+  private readonly heap: ScheduledEvent[] = [];
+  private scheduled = 0;
   private time = 0;
 
   get nowUs(): number {
@@ -23,7 +23,7 @@ export class Scheduler {
 
   /** The total number of events ever scheduled. */
   get count(): number {
-    return this.planned;
+    return this.scheduled;
   }
 
   /**
@@ -33,13 +33,13 @@ export class Scheduler {
   at(atUs: number, run: () => void): void;
   at<Subject>(atUs: number, run: (subject: Subject) => void, subject: Subject): void;
   at(atUs: number, run: (subject: unknown) => void, subject?: unknown): void {
-    const item: Planned = {
+    const item: ScheduledEvent = {
       atUs: atUs > this.time ? atUs : this.time,
-      sequence: this.planned++,
+      sequence: this.scheduled++,
       run,
       subject,
     };
-    this.rise(item, this.heap.length);
+    this.siftUp(item, this.heap.length);
   }
 
   after(delayUs: number, run: () => void): void;
@@ -57,8 +57,8 @@ export class Scheduler {
   step(): boolean {
     const first = this.heap[0];
     if (first === undefined) return false;
-    const last = this.heap.pop() as Planned;
-    if (last !== first) this.rise(last, this.openLeaf());
+    const last = this.heap.pop() as ScheduledEvent;
+    if (last !== first) this.siftUp(last, this.removeRoot());
     this.time = first.atUs;
     const { run, subject } = first;
     run(subject);
@@ -72,25 +72,26 @@ export class Scheduler {
   }
 
   /** Removes the root by moving the earlier child up at each level. Returns the leaf that becomes free. */
-  private openLeaf(): number {
+  private removeRoot(): number {
     const { heap } = this;
     const size = heap.length;
     let hole = 0;
     for (let child = 1; child < size; child = 2 * hole + 1) {
-      if (child + 1 < size && isBefore(heap[child + 1] as Planned, heap[child] as Planned)) child++;
-      heap[hole] = heap[child] as Planned;
+      if (child + 1 < size && isBefore(heap[child + 1] as ScheduledEvent, heap[child] as ScheduledEvent))
+        child++;
+      heap[hole] = heap[child] as ScheduledEvent;
       hole = child;
     }
     return hole;
   }
 
   /** Sifts `item` up from a free leaf. */
-  private rise(item: Planned, leaf: number): void {
+  private siftUp(item: ScheduledEvent, leaf: number): void {
     const { heap } = this;
     let hole = leaf;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
-      const above = heap[parent] as Planned;
+      const above = heap[parent] as ScheduledEvent;
       if (!isBefore(item, above)) break;
       heap[hole] = above;
       hole = parent;
@@ -99,6 +100,6 @@ export class Scheduler {
   }
 }
 
-function isBefore(a: Planned, b: Planned): boolean {
+function isBefore(a: ScheduledEvent, b: ScheduledEvent): boolean {
   return a.atUs < b.atUs || (a.atUs === b.atUs && a.sequence < b.sequence);
 }

@@ -96,8 +96,8 @@ export async function shrink(
 
 /** Every second timing also retargets the faults, since the cluster or its leader may have changed. */
 function retimed(scenario: Scenario, timing: number): Scenario {
-  const reaimed = scenario.schedule.map((entry) => ({ ...entry, seed: `${timing}/${entry.id}` }));
-  return { ...scenario, timing, schedule: timing % 2 === 0 ? reaimed : scenario.schedule };
+  const retargeted = scenario.schedule.map((entry) => ({ ...entry, seed: `${timing}/${entry.id}` }));
+  return { ...scenario, timing, schedule: timing % 2 === 0 ? retargeted : scenario.schedule };
 }
 
 function sizeOf({ scenario, history }: Current): number {

@@ -6,7 +6,7 @@ import type { NodeEvent, Protocol } from '../../../nodes/kernel/protocol.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import type { Op } from '../../contract/event.ts';
 import type { InternalFailure } from '../../contract/results.ts';
-import type { Run } from '../../contract/world.ts';
+import type { Run } from '../../contract/runtime.ts';
 import { type ClusterObserver, SimCluster } from './cluster.ts';
 import type { HostFlaw } from './flaws.ts';
 import { type InvariantWatch, watchInvariants } from './invariants.ts';
@@ -15,7 +15,7 @@ import { Scheduler } from './scheduler.ts';
 import type { Trace } from './trace.ts';
 import { TraceHash } from './traceHash.ts';
 import type { VirtualCluster } from './virtualCluster.ts';
-import { SimWorld } from './world.ts';
+import { SimDriver } from './simDriver.ts';
 
 export interface RunSetup {
   readonly run: Run;
@@ -27,7 +27,7 @@ export interface RunSetup {
   /** Records what happens, for a report. It does not change the run. */
   readonly trace?: Trace | undefined;
   /** Skips invariants and the hash, which latency measurements do not need. */
-  readonly isUnwatched?: true;
+  readonly isUnmonitored?: true;
 }
 
 export interface SimulationSetup extends RunSetup {
@@ -58,7 +58,7 @@ export interface Simulated {
 }
 
 /** Thousands of times the event rate of a busy cluster. Only a loop in which no time passes reaches it. */
-const plannedPerMsMax = 50;
+const eventsPerMsMax = 50;
 
 /** A run that neither finished nor failed within its limit: a bug in the harness, not in the system under test. */
 export class StuckRun extends Error {
@@ -74,43 +74,43 @@ export class Simulation {
   failure: InternalFailure | null = null;
   private readonly limitMs: number;
   private readonly cluster: VirtualCluster;
-  private readonly world: SimWorld;
+  private readonly driver: SimDriver;
 
   constructor(setup: RunSetup, createCluster: (simulation: Simulation) => VirtualCluster) {
-    const { run, limitMs, trace, isUnwatched } = setup;
+    const { run, limitMs, trace, isUnmonitored } = setup;
     this.limitMs = limitMs;
     this.cluster = createCluster(this);
-    this.world = new SimWorld(run, this.cluster, this.scheduler, (op) => {
-      if (isUnwatched !== true) this.hash.value(op, 4);
+    this.driver = new SimDriver(run, this.cluster, this.scheduler, (op) => {
+      if (isUnmonitored !== true) this.hash.value(op, 4);
     });
-    trace?.attach(this.scheduler, this.world);
-    this.world.start();
+    trace?.attach(this.scheduler, this.driver);
+    this.driver.start();
   }
 
   get isOver(): boolean {
-    return this.world.isFinished || this.failure !== null;
+    return this.driver.isFinished || this.failure !== null;
   }
 
   /** Handles the next event. Throws StuckRun. */
   step(): void {
     const { scheduler, limitMs } = this;
     if (!scheduler.step()) throw new StuckRun('the run has not finished, but no events are scheduled');
-    if (scheduler.count > limitMs * plannedPerMsMax)
-      throw new StuckRun(`the run has not finished after ${limitMs * plannedPerMsMax} events`);
+    if (scheduler.count > limitMs * eventsPerMsMax)
+      throw new StuckRun(`the run has not finished after ${limitMs * eventsPerMsMax} events`);
     if (scheduler.nowUs > limitMs * 1000) throw new StuckRun(`the run has not finished after ${limitMs} ms`);
   }
 
   /** Ends the run. Only the first failure counts. */
   fail(kind: string, node: NodeId, explanation: string): void {
     if (this.failure !== null) return;
-    this.failure = { kind, node, timeNs: this.world.nowNs, explanation };
+    this.failure = { kind, node, timeNs: this.driver.nowNs, explanation };
     this.hash.text(kind);
     this.hash.text(explanation);
   }
 
   result(): Simulated {
-    const { world, failure, probes, steps } = this;
-    const { history, nowNs: timeNs } = world;
+    const { driver, failure, probes, steps } = this;
+    const { history, nowNs: timeNs } = driver;
     const cutMessages = this.cluster.network.cutCount;
     return { history, failure, probes, steps, hash: this.hash.digest(), timeNs, cutMessages };
   }
@@ -120,7 +120,7 @@ export class Simulation {
 export function simulate(setup: SimulationSetup): Simulated {
   const simulation = new Simulation(
     setup,
-    (own) => new SimCluster({ scheduler: own.scheduler, flaw: null, ...setup }, new Monitor(setup, own)),
+    (sim) => new SimCluster({ scheduler: sim.scheduler, flaw: null, ...setup }, new Monitor(setup, sim)),
   );
   while (!simulation.isOver) simulation.step();
   return simulation.result();
@@ -132,8 +132,8 @@ class Monitor implements ClusterObserver {
   private readonly simulation: Simulation;
   private readonly trace: Trace | undefined;
 
-  constructor({ model, options, nodes, isUnwatched, trace }: SimulationSetup, simulation: Simulation) {
-    this.watch = isUnwatched ? null : watchInvariants(model, rosterOf(model, options, nodes.length).fronts);
+  constructor({ model, options, nodes, isUnmonitored, trace }: SimulationSetup, simulation: Simulation) {
+    this.watch = isUnmonitored ? null : watchInvariants(model, rosterOf(model, options, nodes.length).fronts);
     this.simulation = simulation;
     this.trace = trace;
   }
@@ -151,8 +151,8 @@ class Monitor implements ClusterObserver {
   released(node: NodeId, incarnation: number, status: unknown): void {
     if (this.simulation.failure !== null || this.watch === null) return;
     this.trace?.state(node, status);
-    const broken = this.watch(node, incarnation, status);
-    if (broken !== null) this.simulation.fail(broken.name, node, broken.explanation);
+    const violation = this.watch(node, incarnation, status);
+    if (violation !== null) this.simulation.fail(violation.name, node, violation.explanation);
   }
 
   probe(name: string): void {

@@ -25,7 +25,7 @@ export interface Summary {
 export class Tally {
   private readonly hashes = new Map<number, string>();
   private readonly failures: Trial[] = [];
-  private readonly undecided: Trial[] = [];
+  private readonly unknown: Trial[] = [];
   private readonly probes = new Map<string, number>();
   private vacuous = 0;
   private operations = 0;
@@ -34,7 +34,7 @@ export class Tally {
     this.hashes.set(trial.seed, trial.hash);
     this.operations += trial.operations;
     if (trial.kind !== null) this.failures.push(trial);
-    else if (trial.unknown !== null) this.undecided.push(trial);
+    else if (trial.unknown !== null) this.unknown.push(trial);
     else if (trial.vacuous) this.vacuous++;
     for (const [name, count] of Object.entries(trial.probes))
       this.probes.set(name, (this.probes.get(name) ?? 0) + count);
@@ -50,11 +50,11 @@ export class Tally {
 
   summary(): Summary {
     const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
-    const [first] = this.undecided.sort(bySeed);
+    const [first] = this.unknown.sort(bySeed);
     return {
       seeds: this.hashes.size,
       failures: this.failures.sort(bySeed),
-      unknown: this.undecided.length,
+      unknown: this.unknown.length,
       vacuous: this.vacuous,
       operations: this.operations,
       hash: combined(this.hashes),

@@ -10,7 +10,7 @@ interface Timer {
   /** When it fires; null if it is not set. */
   dueUs: number | null;
   /** The time of its scheduler event; null if there is none. */
-  plannedUs: number | null;
+  scheduledUs: number | null;
 }
 
 export class SimTimers {
@@ -28,9 +28,9 @@ export class SimTimers {
   /** Sets or replaces the named timer. A null delay cancels it. */
   set(name: string, delayMs: number | null): void {
     let timer = this.timers.get(name);
-    if (timer === undefined) this.timers.set(name, (timer = { name, dueUs: null, plannedUs: null }));
+    if (timer === undefined) this.timers.set(name, (timer = { name, dueUs: null, scheduledUs: null }));
     timer.dueUs = delayMs === null ? null : this.scheduler.nowUs + Math.max(0, Math.round(delayMs * 1000));
-    this.plan(timer);
+    this.schedule(timer);
   }
 
   /** Returns whether the timer is due, and if so clears it. */
@@ -51,19 +51,19 @@ export class SimTimers {
     this.isDead = true;
   }
 
-  private plan(timer: Timer): void {
-    const { dueUs, plannedUs } = timer;
-    if (dueUs === null || (plannedUs !== null && plannedUs <= dueUs)) return;
-    timer.plannedUs = dueUs;
-    this.scheduler.at(dueUs, this.look, timer);
+  private schedule(timer: Timer): void {
+    const { dueUs, scheduledUs } = timer;
+    if (dueUs === null || (scheduledUs !== null && scheduledUs <= dueUs)) return;
+    timer.scheduledUs = dueUs;
+    this.scheduler.at(dueUs, this.check, timer);
   }
 
-  private readonly look = (timer: Timer): void => {
+  private readonly check = (timer: Timer): void => {
     const { nowUs } = this.scheduler;
-    if (this.isDead || timer.plannedUs !== nowUs) return;
-    timer.plannedUs = null;
+    if (this.isDead || timer.scheduledUs !== nowUs) return;
+    timer.scheduledUs = null;
     if (timer.dueUs === null) return;
-    if (timer.dueUs > nowUs) this.plan(timer);
+    if (timer.dueUs > nowUs) this.schedule(timer);
     else this.onDue(timer.name);
   };
 }

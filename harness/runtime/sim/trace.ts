@@ -1,15 +1,15 @@
 /** Records what happens inside one simulated run, for its run folder and report. */
 import type { Descriptions } from '../../../nodes/kernel/protocol.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import type { CarriedMessage } from '../../contract/carriedMessage.ts';
-import type { NodeLog, NodeState, Traced } from '../../contract/trace.ts';
+import type { MessageRecord } from '../../contract/messageRecord.ts';
+import type { NodeLog, NodeState, SimTrace } from '../../contract/trace.ts';
 import type { Scheduler } from './scheduler.ts';
 
 /** The limit for each kind of entry; later ones are dropped. A shrunk run has a few hundred. */
 const entriesMax = 100_000;
 
 export class Trace {
-  private readonly messages: CarriedMessage[] = [];
+  private readonly messages: MessageRecord[] = [];
   private readonly logs: NodeLog[] = [];
   private readonly states: NodeState[] = [];
   private readonly describe: Descriptions | undefined;
@@ -23,12 +23,12 @@ export class Trace {
     this.sinceNs = (atUs = scheduler.nowUs) => clock.timeNsOf(atUs);
   }
 
-  recorded(): Traced {
+  recorded(): SimTrace {
     return { messages: this.messages, logs: this.logs, states: this.states };
   }
 
   /** `sentUs` is on the scheduler's clock. */
-  message(fate: CarriedMessage['fate'], from: string, to: string, sentUs: number, content: unknown): void {
+  message(fate: MessageRecord['fate'], from: string, to: string, sentUs: number, content: unknown): void {
     if (this.messages.length === entriesMax) return;
     const message = jsonOf(content);
     const label = this.describe?.message?.(message);

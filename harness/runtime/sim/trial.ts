@@ -8,13 +8,13 @@ import { nodeBudget } from '../../checkers/budget.ts';
 import { rosterOf } from '../../../nodes/kernel/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
-import { judge } from '../../run/judgeRun.ts';
+import { checkRun } from '../../run/checkRun.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { Results } from '../../contract/results.ts';
 import { Runner } from '../../run/runner.ts';
 import type { RunnerOptions, RunTimings } from '../../run/runnerOptions.ts';
 import { survivedBy } from '../../faults/index.ts';
-import { drawSchedule, withoutLeader, type ScheduleOptions } from '../../faults/schedule.ts';
+import { generateSchedule, withoutLeader, type ScheduleOptions } from '../../faults/schedule.ts';
 import type { Workload } from '../../generator/workload.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import type { HostFlaw } from './flaws.ts';
@@ -74,7 +74,7 @@ const searchNodesMax = 2_000_000;
 const timings: Partial<RunTimings> = { attemptTimeoutMs: 400, operationTimeoutMs: 1200, leaderPollMs: 1000 };
 
 /** How long recovery and final reads may take on top of the time limit. */
-const afterwardsMs = 60_000;
+const recoveryMs = 60_000;
 
 /** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
 const quietAfterMs = 5_000;
@@ -95,21 +95,21 @@ export function profileOf(campaign: Campaign<System>, seed: number): SimProfile 
   const isIdle = ({ name }: SimProfile): boolean =>
     name === 'crash' && program !== undefined && !model.survives(options).includes('crashes');
   const profiles = simProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
-  const turn = profiles[seed % profiles.length];
-  if (turn === undefined) throw new RangeError('there are no profiles');
-  return campaign.profile ?? turn;
+  const rotated = profiles[seed % profiles.length];
+  if (rotated === undefined) throw new RangeError('there are no profiles');
+  return campaign.profile ?? rotated;
 }
 
 export function planTrial(campaign: Campaign<System>, seed: number): Plan {
   const profile = profileOf(campaign, seed);
   const prng = streamOf(seed, profile);
-  const character = profile.draw(prng.fork('character'));
-  const nodeCount = campaign.nodes ?? character.nodes;
-  const options = drawOptions(campaign, nodeCount, prng.fork('options'));
+  const parameters = profile.draw(prng.fork('character'));
+  const nodeCount = campaign.nodes ?? parameters.nodes;
+  const options = randomOptions(campaign, nodeCount, prng.fork('options'));
   const survived = new Set(survivedBy(campaign.model, options));
   // Faults that the user chose are injected whether or not the model claims to survive them.
-  const faults = campaign.faults ?? character.faults.filter((fault) => survived.has(fault));
-  const faultIntervalSeconds = campaign.faultIntervalSeconds ?? character.faultIntervalSeconds;
+  const faults = campaign.faults ?? parameters.faults.filter((fault) => survived.has(fault));
+  const faultIntervalSeconds = campaign.faultIntervalSeconds ?? parameters.faultIntervalSeconds;
   const { timeLimitSeconds } = campaign;
   const { all: nodes } = rosterOf(campaign.model, options, nodeCount);
   const exchangeMs = campaign.model.claim(options).converges?.intervalMs;
@@ -127,8 +127,8 @@ export function planTrial(campaign: Campaign<System>, seed: number): Plan {
     model: campaign.model.name,
     workload: campaign.workload.name,
     nodes: nodeCount,
-    concurrency: campaign.concurrency ?? character.concurrency,
-    rate: campaign.rate === 'drawn' ? character.rate : campaign.rate,
+    concurrency: campaign.concurrency ?? parameters.concurrency,
+    rate: campaign.rate === 'drawn' ? parameters.rate : campaign.rate,
     timeLimitSeconds,
     faults,
     faultIntervalSeconds,
@@ -141,7 +141,7 @@ export function planTrial(campaign: Campaign<System>, seed: number): Plan {
     ...campaign.program,
     schedule,
   };
-  const personality = campaign.program ? forPrograms(character.personality) : character.personality;
+  const personality = campaign.program ? forPrograms(parameters.personality) : parameters.personality;
   const network = {
     ...personality.network,
     quietFromMs: timeLimitSeconds * 1000 + quietAfterMs,
@@ -166,13 +166,13 @@ function scheduleOf(
   prng: Prng,
   options: ScheduleOptions,
 ): readonly ScheduleEntry[] {
-  const drawn = drawSchedule(prng.fork('schedule'), {
+  const generated = generateSchedule(prng.fork('schedule'), {
     ...options,
     duplicates: campaign.program === undefined,
   });
   // Faults that the user chose are scheduled as in a real run, without tuning.
   const isTuned = campaign.faults === null && profile.tune !== undefined;
-  const schedule = isTuned ? (profile.tune?.(drawn, prng.fork('tune'), options) ?? drawn) : drawn;
+  const schedule = isTuned ? (profile.tune?.(generated, prng.fork('tune'), options) ?? generated) : generated;
   return campaign.model.leaderless ? withoutLeader(schedule) : schedule;
 }
 
@@ -196,7 +196,7 @@ export function trialOf(campaign: Campaign<System>, plan: Plan, simulated: Simul
     const explanation = [`${first} (at ${Math.round(failure.timeNs / 1e6)} ms)`, ...more].join('\n');
     return { ...shared, kind: failure.kind, explanation, unknown: null, vacuous: false };
   }
-  const verdict = verdictOf(judgePlan(campaign, plan, history));
+  const verdict = verdictOf(checkPlan(campaign, plan, history));
   // A prefix of a history can show a violation, but not the absence of one.
   const isUnknown = abandoned !== undefined && verdict.kind === null;
   return { ...shared, ...verdict, ...(isUnknown && { unknown: abandoned, vacuous: false }) };
@@ -220,18 +220,18 @@ export function runSetupOf(
   clients: Pick<RunnerOptions, 'profile' | 'timings' | 'leader'>,
 ): RunSetup {
   const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
-  const limitMs = config.timeLimitSeconds * 1000 + afterwardsMs + settlingMs;
+  const limitMs = config.timeLimitSeconds * 1000 + recoveryMs + settlingMs;
   return { run: new Runner({ config, workload, model, ...clients }), personality, prng, limitMs };
 }
 
-export function judgePlan(
+export function checkPlan(
   { model }: Campaign<System>,
   { config, workload }: Plan,
   history: readonly Op[],
 ): Results {
   const claim = model.claim(config.options);
   const budget = nodeBudget(searchNodesMax);
-  return judge({ history, config, claim, workload, budget, isBrief: true, faults: {}, model });
+  return checkRun({ history, config, claim, workload, budget, isBrief: true, faults: {}, model });
 }
 
 function verdictOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'unknown' | 'vacuous'> {
@@ -247,7 +247,7 @@ function verdictOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'unkn
 }
 
 /** Picks random values for the options that the model allows to vary, unless they were given. */
-function drawOptions(
+function randomOptions(
   { model, workload, options }: Campaign<System>,
   nodes: number,
   prng: Prng,

@@ -3,8 +3,8 @@ import { assertNever } from '../../../nodes/kernel/assert.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
-import type { ClusterAction, Damage, WireOutcome } from '../../contract/world.ts';
-import { drawUs, type Latency } from './latency.ts';
+import type { ClusterAction, Damage, WireOutcome } from '../../contract/runtime.ts';
+import { sampleUs, type Latency } from './latency.ts';
 import type { SimNetwork } from './network.ts';
 import type { Scheduler } from './scheduler.ts';
 
@@ -111,7 +111,7 @@ export class ClusterActions {
     const { scheduler, start, prng, nodeOf } = this.parts;
     const token = ++this.startCount;
     this.starts.set(node, token);
-    scheduler.after(drawUs(start, prng), () => {
+    scheduler.after(sampleUs(start, prng), () => {
       if (this.starts.get(node) !== token) return finish(`${node} was killed before it was ready`);
       this.starts.delete(node);
       nodeOf(node).start(finish);

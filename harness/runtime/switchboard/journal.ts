@@ -1,12 +1,12 @@
 /**
- * Logs the fate of every message as a JSON line (contract/carriedMessage.ts), to show how a value was lost.
+ * Logs the fate of every message as a JSON line (contract/messageRecord.ts), to show how a value was lost.
  * The log is bounded, and a write error does not stop the run.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
-import type { CarriedMessage } from '../../contract/carriedMessage.ts';
+import type { MessageRecord } from '../../contract/messageRecord.ts';
 
 /** A message in transit. */
-export interface Letter extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs'> {
+export interface Envelope extends Pick<MessageRecord, 'from' | 'to' | 'sentNs'> {
   /** The message's original JSON text. */
   readonly line: string;
 }
@@ -14,7 +14,7 @@ export interface Letter extends Pick<CarriedMessage, 'from' | 'to' | 'sentNs'> {
 const fileBytesMax = 64 * 1024 * 1024;
 /** Longer messages are truncated in the middle, because the newest entries are usually near the end. */
 const messageLengthMax = 2048;
-const beginningLength = 256;
+const prefixLength = 256;
 const flushAtLength = 64 * 1024;
 const flushAfterMs = 500;
 
@@ -41,7 +41,7 @@ export class Journal {
     return Number(process.hrtime.bigint() - this.startedNs);
   }
 
-  note(fate: CarriedMessage['fate'], { from, to, sentNs, line }: Letter): void {
+  note(fate: MessageRecord['fate'], { from, to, sentNs, line }: Envelope): void {
     if (this.file === undefined) return;
     const message = line.length <= messageLengthMax ? line : JSON.stringify(withoutMiddle(line));
     this.lines += `{"timeNs":${this.nowNs()},"from":"${from}","to":"${to}","sentNs":${sentNs},"fate":"${fate}","message":${message}}\n`;
@@ -74,5 +74,5 @@ export class Journal {
 }
 
 function withoutMiddle(line: string): string {
-  return `${line.slice(0, beginningLength)} … ${line.slice(beginningLength - messageLengthMax)}`;
+  return `${line.slice(0, prefixLength)} … ${line.slice(prefixLength - messageLengthMax)}`;
 }

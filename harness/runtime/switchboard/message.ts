@@ -19,7 +19,7 @@ export interface ClientRequest {
 }
 
 /** The response body; null on timeout, or `refused` if the request could not be delivered. */
-export type Answer = JsonObject | 'refused' | null;
+export type ClientResponse = JsonObject | 'refused' | null;
 
 /** Parses a line, or returns an error message. Large numbers may be rounded; see `exactBody`. */
 export function messageIn(line: string): Message | string {

@@ -10,17 +10,22 @@ const unreadBytesMax = 64 * 1024 * 1024;
 /** Longer lines are split, and so reported as invalid. */
 const lineLengthMax = 64 * 1024 * 1024;
 
-export function seatProcess(switchboard: Switchboard, node: NodeId, stdin: Writable, stdout: Readable): void {
+export function attachProcess(
+  switchboard: Switchboard,
+  node: NodeId,
+  stdin: Writable,
+  stdout: Readable,
+): void {
   const write = lineWriter(stdin);
-  switchboard.seat(node, (line) => {
+  switchboard.attach(node, (line) => {
     if (!stdin.writable) return null;
     if (stdin.writableLength > unreadBytesMax) return false;
     write(line);
     return true;
   });
   const text = new StringDecoder('utf8');
-  const take = lineReader((line) => switchboard.hear(node, line), lineLengthMax);
-  stdout.on('data', (chunk: Buffer) => take(text.write(chunk)));
+  const feed = lineReader((line) => switchboard.hear(node, line), lineLengthMax);
+  stdout.on('data', (chunk: Buffer) => feed(text.write(chunk)));
   // The last line may lack its newline.
-  stdout.on('end', () => take('\n'));
+  stdout.on('end', () => feed('\n'));
 }

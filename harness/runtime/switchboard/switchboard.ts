@@ -9,20 +9,20 @@ import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { JsonObject } from '../../../nodes/kernel/wire.ts';
 import type { Legs, NetworkLatency } from '../../contract/latency.ts';
-import type { LinkRule } from '../../contract/world.ts';
-import { drawUs } from '../../latency/draw.ts';
+import type { LinkRule } from '../../contract/runtime.ts';
+import { sampleUs } from '../../latency/sample.ts';
 import type { LinkTraffic } from '../process/links/link.ts';
 import type { RealTime } from '../process/links/realTime.ts';
-import { drawUs as drawSimulatedUs } from '../sim/latency.ts';
-import { SimNetwork, type NetworkPersonality } from '../sim/network.ts';
-import { calm } from '../sim/personality.ts';
-import type { Journal, Letter } from './journal.ts';
-import { exactBody, lineFor, messageIn, type Answer, type ClientRequest } from './message.ts';
+import { sampleUs as sampleSimulatedUs } from '../sim/latency.ts';
+import { SimNetwork, type NetworkConditions } from '../sim/network.ts';
+import { quietPersonality } from '../sim/personality.ts';
+import type { Journal, Envelope } from './journal.ts';
+import { exactBody, lineFor, messageIn, type ClientResponse, type ClientRequest } from './message.ts';
 import { services } from './services/index.ts';
 import type { Service } from './services/service.ts';
 
 /** Writes a line to a process. Returns false if its input buffer is full, null if it has exited. */
-export type Tell = (line: string) => boolean | null;
+export type WriteLine = (line: string) => boolean | null;
 
 export interface SwitchboardParts {
   readonly prng: Prng;
@@ -30,7 +30,7 @@ export interface SwitchboardParts {
   /** Null for no latency. */
   readonly latency: NetworkLatency | null;
   /** Set in the simulator: the network chosen by the seed. Timeouts then use virtual time. */
-  readonly simulated?: NetworkPersonality;
+  readonly simulated?: NetworkConditions;
 }
 
 export interface SwitchboardReport {
@@ -44,8 +44,8 @@ export interface SwitchboardReport {
   readonly cpuMs: number;
 }
 
-interface Seat {
-  readonly tell: Tell;
+interface NodePipe {
+  readonly tell: WriteLine;
   /** Messages held until `init`, which must be the first message that a node reads. */
   held: string[] | null;
 }
@@ -60,16 +60,19 @@ const unreadMax = 100_000;
 export class Switchboard {
   readonly network: SimNetwork;
   private readonly parts: SwitchboardParts;
-  private readonly seats = new Map<string, Seat>();
+  private readonly pipes = new Map<string, NodePipe>();
   private readonly services: ReadonlyMap<string, Service>;
   /** The latest request of each client. `end` is set while the request is pending. */
-  private readonly requests = new Map<string, { readonly id: number; end?: (answer: Answer) => void }>();
+  private readonly requests = new Map<
+    string,
+    { readonly id: number; end?: (response: ClientResponse) => void }
+  >();
   private lastId = 0;
-  private asked = 0;
+  private requestCount = 0;
   private between = 0;
-  private firstBetween: string | undefined;
+  private firstInternalLine: string | undefined;
   private journal: Pick<Journal, 'nowNs' | 'note'> | undefined;
-  private readonly done = { held: 0, dropped: 0, duplicated: 0, delayed: 0, reset: 0 };
+  private readonly faultCounts = { held: 0, dropped: 0, duplicated: 0, delayed: 0, reset: 0 };
   private readonly problems = new Map<string, { count: number; first: string }>();
 
   constructor(parts: SwitchboardParts) {
@@ -78,13 +81,17 @@ export class Switchboard {
     const travel = latency === null ? {} : { travel: latency };
     this.network = new SimNetwork(
       time.scheduler,
-      parts.simulated ?? { ...calm.network, latency: { minUs: 0, meanUs: 0, tailRatio: 0 }, ...travel },
+      parts.simulated ?? {
+        ...quietPersonality.network,
+        latency: { minUs: 0, meanUs: 0, tailRatio: 0 },
+        ...travel,
+      },
       prng.fork('messages'),
-      (_from, _to, letter) => this.deliver(letter as Letter),
-      (_from, _to, what, letter) => {
-        this.done[what] += 1;
+      (_from, _to, envelope) => this.deliver(envelope as Envelope),
+      (_from, _to, what, envelope) => {
+        this.faultCounts[what] += 1;
         // A duplicate is logged when it arrives.
-        if (what !== 'duplicated') this.journal?.note(what, letter as Letter);
+        if (what !== 'duplicated') this.journal?.note(what, envelope as Envelope);
       },
     );
     this.services = new Map(Object.entries(services).map(([name, make]) => [name, make(prng.fork(name))]));
@@ -96,51 +103,51 @@ export class Switchboard {
   }
 
   /** Connects a node's process, replacing the previous incarnation. */
-  seat(node: NodeId, tell: Tell): void {
-    const { held } = this.seats.get(node) ?? {};
-    this.seats.set(node, { tell, held: held ?? [] });
+  attach(node: NodeId, tell: WriteLine): void {
+    const { held } = this.pipes.get(node) ?? {};
+    this.pipes.set(node, { tell, held: held ?? [] });
   }
 
   /** Sends a client request. The client must have no other request pending. */
-  ask({ src: client, dest: node, body }: ClientRequest, timeoutMs: number): Promise<Answer> {
+  ask({ src: client, dest: node, body }: ClientRequest, timeoutMs: number): Promise<ClientResponse> {
     const id = body.msg_id;
-    this.asked += 1;
+    this.requestCount += 1;
     return new Promise((resolve) => {
-      const end = (answer: Answer): void => {
+      const end = (response: ClientResponse): void => {
         cancel();
         this.requests.set(client, { id });
-        resolve(answer);
+        resolve(response);
       };
       const cancel = this.timeout(timeoutMs, () => end(null));
       this.requests.set(client, { id, end });
       const line = lineFor(++this.lastId, client, node, body);
-      const seat = this.seats.get(node);
-      if (seat !== undefined && body['type'] === 'init') {
+      const pipe = this.pipes.get(node);
+      if (pipe !== undefined && body['type'] === 'init') {
         this.expect((body['node_ids'] ?? []) as readonly NodeId[]);
-        seat.tell(line);
-        for (const held of seat.held ?? []) seat.tell(held);
-        seat.held = null;
-      } else if (!this.deliver(this.letter(client, node, line))) end('refused');
+        pipe.tell(line);
+        for (const held of pipe.held ?? []) pipe.tell(held);
+        pipe.held = null;
+      } else if (!this.deliver(this.envelope(client, node, line))) end('refused');
     });
   }
 
   /** Routes a line that a node has printed. */
   hear(node: NodeId, line: string): void {
     const message = messageIn(line);
-    if (typeof message === 'string') return this.complain(message, `${node} printed ${line}`);
+    if (typeof message === 'string') return this.reportProblem(message, `${node} printed ${line}`);
     const { dest } = message;
-    const letter = this.letter(node, dest, line);
-    if (this.seats.has(dest)) {
+    const envelope = this.envelope(node, dest, line);
+    if (this.pipes.has(dest)) {
       this.between += 1;
-      this.firstBetween ??= line;
-      this.parts.time.now(() => this.network.send(node, dest as NodeId, letter));
+      this.firstInternalLine ??= line;
+      this.parts.time.now(() => this.network.send(node, dest as NodeId, envelope));
       // Deliver zero-latency messages now.
       return this.parts.time.now();
     }
     const service = this.services.get(dest);
-    if (service !== undefined) return this.serve(service, letter, node, exactBody(line, message));
-    if (/^c\d+$/.test(dest)) return this.answerTo(letter, exactBody(line, message));
-    this.complain('a message has an unknown "dest"', `${node} printed ${line}`);
+    if (service !== undefined) return this.serve(service, envelope, node, exactBody(line, message));
+    if (/^c\d+$/.test(dest)) return this.completeRequest(envelope, exactBody(line, message));
+    this.reportProblem('a message has an unknown "dest"', `${node} printed ${line}`);
   }
 
   setRule(from: NodeId, to: NodeId, rule: LinkRule): void {
@@ -148,8 +155,8 @@ export class Switchboard {
   }
 
   report(): SwitchboardReport {
-    const [from, to = from] = [...this.seats.keys()] as NodeId[];
-    const traffic = from && to ? [{ from, to, ...this.done, passed: this.between }] : [];
+    const [from, to = from] = [...this.pipes.keys()] as NodeId[];
+    const traffic = from && to ? [{ from, to, ...this.faultCounts, passed: this.between }] : [];
     this.detectStorm();
     const { user, system } = process.cpuUsage();
     return {
@@ -170,24 +177,24 @@ export class Switchboard {
 
   /** Registers nodes that have not started yet. Messages to them are held until their `init`. */
   private expect(nodes: readonly NodeId[]): void {
-    for (const node of nodes) if (!this.seats.has(node)) this.seat(node, () => null);
+    for (const node of nodes) if (!this.pipes.has(node)) this.attach(node, () => null);
   }
 
-  private letter(from: string, to: string, line: string): Letter {
+  private envelope(from: string, to: string, line: string): Envelope {
     return { from, to, sentNs: this.journal?.nowNs() ?? 0, line };
   }
 
-  private serve(service: Service, request: Letter, node: NodeId, body: JsonObject): void {
+  private serve(service: Service, request: Envelope, node: NodeId, body: JsonObject): void {
     const name = request.to;
     this.between += 1;
     this.travel(() => {
       this.journal?.note('arrived', request);
-      const answer = service.answer(node, body);
+      const response = service.answer(node, body);
       const { msg_id: id } = body;
       if (id === undefined || id === null) return;
       this.between += 1;
-      const line = lineFor(++this.lastId, name, node, { ...answer, in_reply_to: id });
-      const reply = this.letter(name, node, line);
+      const line = lineFor(++this.lastId, name, node, { ...response, in_reply_to: id });
+      const reply = this.envelope(name, node, line);
       this.travel(() => this.deliver(reply));
     });
   }
@@ -196,50 +203,50 @@ export class Switchboard {
   private travel(arrive: () => void): void {
     const { time, latency, prng, simulated } = this.parts;
     if (simulated && latency === null)
-      return time.scheduler.after(drawSimulatedUs(simulated.latency, prng), arrive);
+      return time.scheduler.after(sampleSimulatedUs(simulated.latency, prng), arrive);
     const legs = latency === null ? undefined : anyLegs(latency);
     if (legs === undefined) return arrive();
-    time.now(() => time.scheduler.at(time.scheduler.nowUs + drawUs(legs.other, prng), arrive));
+    time.now(() => time.scheduler.at(time.scheduler.nowUs + sampleUs(legs.other, prng), arrive));
   }
 
   /** Completes a client request. Late responses are ignored. */
-  private answerTo(letter: Letter, body: JsonObject): void {
-    this.journal?.note('arrived', letter);
+  private completeRequest(envelope: Envelope, body: JsonObject): void {
+    this.journal?.note('arrived', envelope);
     const { in_reply_to: id = null } = body;
-    const example = `${letter.from} printed ${letter.line}`;
-    if (id === null) return this.complain('a response to a client has no "in_reply_to"', example);
+    const example = `${envelope.from} printed ${envelope.line}`;
+    if (id === null) return this.reportProblem('a response to a client has no "in_reply_to"', example);
     // Some programs send the id as a string.
-    const request = this.requests.get(letter.to);
+    const request = this.requests.get(envelope.to);
     if (Number(id) === request?.id) return request.end?.(body);
     const isLate = request !== undefined && Number(id) < request.id;
     if (!isLate)
-      this.complain('the "in_reply_to" of a response matches no request from that client', example);
+      this.reportProblem('the "in_reply_to" of a response matches no request from that client', example);
   }
 
   /** Returns whether the message was written or queued. */
-  private deliver(letter: Letter): boolean {
-    const { to, line } = letter;
-    const seat = this.seats.get(to);
-    if (seat === undefined) return false;
-    const isTaken = seat.held === null ? seat.tell(line) : seat.held.length < unreadMax;
-    this.journal?.note(isTaken === true ? 'arrived' : 'dropped', letter);
-    if (isTaken === false)
-      this.complain('messages were dropped because a node does not read its stdin', `to ${to}: ${line}`);
-    if (isTaken === true) seat.held?.push(line);
-    return isTaken === true;
+  private deliver(envelope: Envelope): boolean {
+    const { to, line } = envelope;
+    const pipe = this.pipes.get(to);
+    if (pipe === undefined) return false;
+    const isAccepted = pipe.held === null ? pipe.tell(line) : pipe.held.length < unreadMax;
+    this.journal?.note(isAccepted === true ? 'arrived' : 'dropped', envelope);
+    if (isAccepted === false)
+      this.reportProblem('messages were dropped because a node does not read its stdin', `to ${to}: ${line}`);
+    if (isAccepted === true) pipe.held?.push(line);
+    return isAccepted === true;
   }
 
   private detectStorm(): void {
-    const most = stormRatio * this.seats.size ** 2 * this.asked;
-    if (this.between < stormMin || this.between < most) return;
+    const threshold = stormRatio * this.pipes.size ** 2 * this.requestCount;
+    if (this.between < stormMin || this.between < threshold) return;
     const what = 'message storm: check whether nodes forward values that they have already seen';
     this.problems.set(what, {
       count: this.between,
-      first: (this.firstBetween ?? '').slice(0, exampleLength),
+      first: (this.firstInternalLine ?? '').slice(0, exampleLength),
     });
   }
 
-  private complain(what: string, example: string): void {
+  private reportProblem(what: string, example: string): void {
     const known = this.problems.get(what);
     if (known === undefined) this.problems.set(what, { count: 1, first: example.slice(0, exampleLength) });
     else known.count += 1;

@@ -4,7 +4,7 @@ import { nodeId, nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { ClusterClient, type RoleClient } from '../database/clusterClient.ts';
-import type { RoleNode } from '../database/places.ts';
+import type { RoleNode } from '../database/roleNodes.ts';
 import { asProgramError, type RunningRoles } from '../database/start.ts';
 import type { RunningCluster } from '../systemUnderTest.ts';
 import { withFreshKeys } from './freshKeys.ts';
@@ -59,24 +59,24 @@ function nodesAt(
   urls: readonly string[],
   config: Pick<RunConfig, 'options' | 'concurrency'>,
 ): readonly RoleNode[] {
-  const places = urls.map((url) => {
+  const endpoints = urls.map((url) => {
     const { hostname, port, protocol } = new URL(url);
     return { url: String(url), address: hostname, port: Number(port) || (defaultPorts[protocol] ?? 0) };
   });
-  if (new Set(places.map(({ address, port }) => `${address}:${port}`)).size < places.length)
+  if (new Set(endpoints.map(({ address, port }) => `${address}:${port}`)).size < endpoints.length)
     throw new UsageError('each URL in `nodes` must have a different host or port');
   const unavailable = (): never => {
     throw new Error('node.run and node.program are unavailable, because Ordeal did not start this node');
   };
-  const nodes = places.map((place, at): RoleNode => ({
-    ...place,
+  const nodes = endpoints.map((endpoint, at): RoleNode => ({
+    ...endpoint,
     ...{ name: nodeId(at + 1), role: '', number: at + 1, folder: '', program: unavailable, run: unavailable },
     ...{
-      addresses: places.map(({ address }) => address),
+      addresses: endpoints.map(({ address }) => address),
       options: config.options,
       clients: config.concurrency,
     },
-    urlOf: () => places[0]?.url ?? '',
+    urlOf: () => endpoints[0]?.url ?? '',
     nodesOf: () => nodes,
   }));
   return nodes;

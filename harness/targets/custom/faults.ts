@@ -1,6 +1,6 @@
 /** Performs the faults that a user's test defines. */
 import { messageOf } from '../../contract/exit.ts';
-import type { ClusterAction } from '../../contract/world.ts';
+import type { ClusterAction } from '../../contract/runtime.ts';
 import { withPerform, type RunningRoles } from '../database/start.ts';
 import type { RunningCluster } from '../systemUnderTest.ts';
 import type { CustomFault, TestNode } from './defineTest.ts';
@@ -20,14 +20,14 @@ export function withCustomFaults(
     const fault = faults.find((one) => one.name === name) as CustomFault;
     const hooks = guarded(fault, ['start', 'stop'], asUsageError);
     let timer: NodeJS.Timeout | undefined;
-    const overdue = new Promise((_, reject) => {
+    const timeout = new Promise((_, reject) => {
       timer = setTimeout(
         () => reject(new Error(`your ${step} on ${node} took more than ${limitMs} ms`)),
         limitMs,
       );
     });
     try {
-      await Promise.race([hooks[step]?.(nodes.find((one) => one.name === node) as TestNode), overdue]);
+      await Promise.race([hooks[step]?.(nodes.find((one) => one.name === node) as TestNode), timeout]);
       return [];
     } catch (error) {
       return [`${name}: ${messageOf(error)}`];

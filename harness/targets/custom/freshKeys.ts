@@ -34,9 +34,10 @@ function restored({ kind, txn }: JsonObject, result: unknown, prefix: string): u
   if (kind !== 'txn' && kind !== 'balances') return result;
   // Look up the original key instead of stripping the prefix, because transaction keys may be numbers.
   const keys = new Map(((txn ?? []) as Json[][]).map(([, key]) => [`${prefix}${key as string}`, key]));
-  const plain = (key: unknown): unknown =>
+  const unprefixed = (key: unknown): unknown =>
     typeof key === 'string' && key.startsWith(prefix) ? (keys.get(key) ?? key.slice(prefix.length)) : key;
-  if (Array.isArray(result)) return result.map((row: unknown) => (Array.isArray(row) ? row.map(plain) : row));
+  if (Array.isArray(result))
+    return result.map((row: unknown) => (Array.isArray(row) ? row.map(unprefixed) : row));
   if (!isObject(result)) return result;
-  return Object.fromEntries(Object.entries(result).map(([key, value]) => [plain(key), value]));
+  return Object.fromEntries(Object.entries(result).map(([key, value]) => [unprefixed(key), value]));
 }

@@ -16,7 +16,7 @@ export interface LoadedTest {
 
 export type Loaded = (LoadedTest | { readonly system: Database }) & { readonly warnings: readonly string[] };
 
-const entries = ['index.js', 'index.mjs', 'index.cjs', 'index.ts'];
+const indexFiles = ['index.js', 'index.mjs', 'index.cjs', 'index.ts'];
 
 /** Executes the file. Throws UsageError. */
 export async function loadDefinition(path: string): Promise<Loaded> {
@@ -53,13 +53,13 @@ export function definitionOf(exported: unknown, file: string): Loaded {
 /** The file itself, or the index file of a folder. */
 export function fileAt(path: string): string {
   if (!existsSync(path) || !statSync(path).isDirectory()) return path;
-  const file = entries.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
+  const file = indexFiles.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
   if (file !== undefined) return file;
-  throw new UsageError(`${path} contains no database definition; expected one of ${entries.join(', ')}`);
+  throw new UsageError(`${path} contains no database definition; expected one of ${indexFiles.join(', ')}`);
 }
 
 /** Whether the file defines a test of an already running cluster. False if the file cannot be loaded. */
-export function namesRunningCluster(path: string): Promise<boolean> {
+export function targetsRunningCluster(path: string): Promise<boolean> {
   return loadDefinition(path).then(
     (loaded) => 'test' in loaded && Array.isArray(loaded.test.nodes),
     () => false,

@@ -5,7 +5,7 @@ import { UsageError } from '../../contract/exit.ts';
 import { systemOf } from '../database/asSystem.ts';
 import type { Database } from '../database/database.ts';
 import { databases } from '../database/index.ts';
-import type { Role } from '../database/places.ts';
+import type { Role } from '../database/roleNodes.ts';
 import { optionsForWorkload, sizedFor } from '../modelOptions.ts';
 import type { DatabaseName, DatabaseRole, ServerRole } from './defineTest.ts';
 import { asStartFailure, guarded } from './guard.ts';

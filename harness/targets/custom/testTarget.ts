@@ -21,7 +21,7 @@ import { countOf, declaredRoles, sizedRoles, type DeclaredRole } from './roles.t
 import { checkersOf, claimOf, customWorkload, customWorkloadName, withCheckers } from './workload.ts';
 
 /** The minimum timeout for the `start` and `stop` of a user-defined fault. */
-const faultMs = 5000;
+const faultTimeoutMsMin = 5000;
 
 /** Throws UsageError. */
 export function testTarget(loaded: LoadedTest, given: string, settings: RunSettings): SystemUnderTest {
@@ -75,7 +75,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
         : attach(urls, client, config, context.signal));
       return {
         ...running,
-        cluster: withCustomFaults(running, custom, Math.max(faultMs, test.timeoutMs ?? 0)),
+        cluster: withCustomFaults(running, custom, Math.max(faultTimeoutMsMin, test.timeoutMs ?? 0)),
       };
     },
     runnerOptions: (config) => ({
@@ -120,12 +120,12 @@ function membersOf(
 /** A test's custom operations are all dispatched through a single action, `call`. */
 function clientOf({ test, name }: LoadedTest): RoleClient {
   const client = guardedClient(test, test.workload === undefined);
-  const own = client.operations as CustomOperations<unknown>;
+  const custom = client.operations as CustomOperations<unknown>;
   const call = (
     connection: unknown,
     action: { f: string; key: string; value: unknown },
     node: TestNode,
-  ): unknown => own[action.f]?.(connection, structuredClone(action.value), action.key, node);
+  ): unknown => custom[action.f]?.(connection, structuredClone(action.value), action.key, node);
   const operations = test.workload === undefined ? { call } : client.operations;
   // The cast is safe because the functions receive a `RoleNode`, which has every field of `TestNode`.
   return { ...client, name, operations, operate: undefined } as unknown as RoleClient;
@@ -173,7 +173,7 @@ function optionsOf({ options = {} }: TestDefinition): readonly OptionSpec[] {
 }
 
 function validateSize(roles: readonly DeclaredRole[], nodes: number): void {
-  const [least, most] = [countOf(roles.slice(0, -1)) + 1, runLimits.nodes[1]];
-  if (nodes < least || nodes > most)
-    throw new UsageError(`this test needs from ${least} to ${most} nodes across all its roles, not ${nodes}`);
+  const [min, max] = [countOf(roles.slice(0, -1)) + 1, runLimits.nodes[1]];
+  if (nodes < min || nodes > max)
+    throw new UsageError(`this test needs from ${min} to ${max} nodes across all its roles, not ${nodes}`);
 }

@@ -1,6 +1,6 @@
 /** Checks the shape of a user's test or system definition, which may come from untyped JavaScript. */
 import { closest } from '../../../nodes/kernel/options.ts';
-import { membersOf } from '../../contract/action.ts';
+import { actionFields } from '../../contract/action.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { Database } from '../database/database.ts';
 import type { CustomFault, CustomTest, DatabaseRole, ServerRole, WorkloadTest } from './defineTest.ts';
@@ -157,7 +157,7 @@ function checkFaults(faults: readonly unknown[], roles: readonly string[], findi
 }
 
 function checkBuiltInOperations({ operations }: Fields, { warnings }: Findings): void {
-  const known = Object.keys(membersOf).filter((kind) => kind !== 'call');
+  const known = Object.keys(actionFields).filter((kind) => kind !== 'call');
   for (const name of Object.keys(operations ?? {}).filter((one) => !known.includes(one)))
     warnings.push(
       `the operation '${name}' is never called: no built-in workload uses it${suggestion(name, known)}`,

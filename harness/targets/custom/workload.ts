@@ -111,8 +111,8 @@ export function checkersOf({ checkers = [] }: TestDefinition): readonly Checker[
     : Object.entries(checkers).map(([name, check]) => asChecker(name, check as HistoryCheck));
   // Verdicts are stored by name, so a second checker of the same name would never run.
   const names: readonly string[] = [...guarantees, 'stats', 'staleness', ...all.map(({ name }) => name)];
-  const taken = names.find((name, at) => names.indexOf(name) !== at);
-  if (taken !== undefined) throw new UsageError(`the checker name '${taken}' is already in use`);
+  const duplicate = names.find((name, at) => names.indexOf(name) !== at);
+  if (duplicate !== undefined) throw new UsageError(`the checker name '${duplicate}' is already in use`);
   return all;
 }
 
@@ -134,8 +134,8 @@ export function claimOf(test: TestDefinition, workload: Workload | undefined): C
 /** Verdicts are stored by name, so a checker that shares a name with a workload checker would never run. */
 export function withCheckers(workload: Workload, checkers: readonly Checker[]): Workload {
   const builtIn = [...workload.always, ...Object.values(workload.entails ?? {}).flat()];
-  const taken = checkers.find(({ name }) => builtIn.some((other) => other.name === name));
-  if (taken !== undefined) throw new UsageError(`the checker name '${taken.name}' is already in use`);
+  const duplicate = checkers.find(({ name }) => builtIn.some((other) => other.name === name));
+  if (duplicate !== undefined) throw new UsageError(`the checker name '${duplicate.name}' is already in use`);
   return { ...workload, always: [...workload.always, ...checkers] };
 }
 

@@ -52,9 +52,10 @@ export function systemOf(database: Database, network: NetworkKind): System {
     },
     claim: (chosen) => database.claim(chosen),
     survives: (chosen) => {
-      const isAlone = (database.nodesWith?.(chosen) ?? nodesDefault) === 1;
+      const isSingleNode = (database.nodesWith?.(chosen) ?? nodesDefault) === 1;
       return kinds.filter(
-        (kind) => whyImmune(database, network, kind) === undefined && !(isAlone && kind === 'partitions'),
+        (kind) =>
+          whyImmune(database, network, kind) === undefined && !(isSingleNode && kind === 'partitions'),
       );
     },
     ...(status === undefined && { leaderless: true }),

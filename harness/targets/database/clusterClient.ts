@@ -4,16 +4,16 @@ import type { WireRequest } from '../../../nodes/kernel/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { ClientDefinition, NodeAddress } from '../../contract/clientDefinition.ts';
 import { Interrupted } from '../../contract/exit.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import type { Database } from './database.ts';
-import type { RoleNode } from './places.ts';
+import type { RoleNode } from './roleNodes.ts';
 
 export type RoleClient = ClientDefinition<unknown, RoleNode> &
   Pick<Database, 'name' | 'readySeconds' | 'timeoutMs' | 'operate'>;
 
-interface Served {
+interface Backend {
   readonly definition: RoleClient;
   readonly nodes: readonly RoleNode[];
   readonly client: UserClient<unknown, RoleNode>;
@@ -21,7 +21,7 @@ interface Served {
 
 const readySecondsDefault = 20;
 const pollMs = 50;
-const statusMs = 1_000;
+const statusTimeoutMs = 1_000;
 
 export function readyMsOf({ readySeconds = readySecondsDefault }: Pick<Database, 'readySeconds'>): number {
   return readySeconds * 1000;
@@ -29,24 +29,24 @@ export function readyMsOf({ readySeconds = readySecondsDefault }: Pick<Database,
 
 export class ClusterClient implements NodeClient {
   /** Most recently added first. The first definition runs the workload. */
-  private readonly served: Served[] = [];
+  private readonly backends: Backend[] = [];
 
   /** Runs the definition's `setup`, and waits until all its nodes are ready. Throws NotStarted or Interrupted. */
   async add(definition: RoleClient, nodes: readonly RoleNode[], signal: AbortSignal): Promise<void> {
-    const served = { definition, nodes, client: new UserClient(definition, nodes) };
-    this.served.unshift(served);
-    await awaitReady(served, signal);
-    served.client.onClose = definition.operate?.(nodes);
+    const backends = { definition, nodes, client: new UserClient(definition, nodes) };
+    this.backends.unshift(backends);
+    await awaitReady(backends, signal);
+    backends.client.onClose = definition.operate?.(nodes);
   }
 
   async send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
-    const [main] = this.served;
+    const [main] = this.backends;
     if (main !== undefined && request.method !== 'GET') return main.client.send(endpoint, request, timeoutMs);
-    const serves = ({ nodes }: Served): boolean =>
+    const serves = ({ nodes }: Backend): boolean =>
       nodes.some(({ address, port }) => address === endpoint.host && port === endpoint.port);
-    const query = ({ client, definition }: Served): Promise<WireOutcome> =>
+    const query = ({ client, definition }: Backend): Promise<WireOutcome> =>
       client.send(endpoint, request, Math.max(timeoutMs, definition.timeoutMs ?? 0));
-    const candidates = this.served.filter(serves);
+    const candidates = this.backends.filter(serves);
     if (request.path === '/ready') {
       const outcomes = await Promise.all(candidates.map(query));
       return outcomes.find((outcome) => !isOk(outcome)) ?? leaderless;
@@ -57,7 +57,7 @@ export class ClusterClient implements NodeClient {
   }
 
   close(): void {
-    for (const { client } of this.served) client.close();
+    for (const { client } of this.backends) client.close();
   }
 }
 
@@ -69,7 +69,7 @@ function isOk(outcome: WireOutcome): boolean {
 
 type NamedNode = NodeAddress & { readonly name: string };
 
-interface Starting<Node extends NamedNode> {
+interface StartingRole<Node extends NamedNode> {
   readonly definition: Pick<Database, 'name' | 'readySeconds' | 'timeoutMs'>;
   readonly nodes: readonly Node[];
   readonly client: UserClient<unknown, Node>;
@@ -77,7 +77,7 @@ interface Starting<Node extends NamedNode> {
 
 /** Retries the client's `setup` on the first node, then polls its `status` on all. Throws NotStarted or Interrupted. */
 export async function awaitReady<Node extends NamedNode>(
-  starting: Starting<Node>,
+  starting: StartingRole<Node>,
   signal: AbortSignal,
 ): Promise<void> {
   await setUp(starting, signal);
@@ -85,7 +85,7 @@ export async function awaitReady<Node extends NamedNode>(
 }
 
 async function setUp<Node extends NamedNode>(
-  { definition, nodes: [node], client }: Starting<Node>,
+  { definition, nodes: [node], client }: StartingRole<Node>,
   signal: AbortSignal,
 ): Promise<void> {
   if (node === undefined) return;
@@ -104,25 +104,25 @@ async function setUp<Node extends NamedNode>(
 }
 
 async function awaitFormed<Node extends NamedNode>(
-  { definition, nodes, client }: Starting<Node>,
+  { definition, nodes, client }: StartingRole<Node>,
   signal: AbortSignal,
 ): Promise<void> {
   const { name, timeoutMs = 0 } = definition;
   const readyMs = readyMsOf(definition);
   const query = ({ address: host, port }: Node): Promise<WireOutcome> =>
-    client.send({ host, port }, { method: 'GET', path: '/ready' }, Math.max(statusMs, timeoutMs));
-  let left = nodes;
+    client.send({ host, port }, { method: 'GET', path: '/ready' }, Math.max(statusTimeoutMs, timeoutMs));
+  let pending = nodes;
   const isFormed = await poll(readyMs, signal, async () => {
     const outcomes = await Promise.all(nodes.map(query));
-    left = nodes.filter((_, at) => !isOk(outcomes[at] as WireOutcome));
-    return left.length === 0;
+    pending = nodes.filter((_, at) => !isOk(outcomes[at] as WireOutcome));
+    return pending.length === 0;
   });
   if (isFormed) return;
-  const errors = left.map((node) => `  ${node.name}: ${client.lastError(node)}`);
+  const errors = pending.map((node) => `  ${node.name}: ${client.lastError(node)}`);
   const hint = errors.some((error) => error.includes(' took more than '))
     ? 'If the nodes normally take this long to respond, raise timeoutMs'
     : 'See the logs under nodes/ in the run folder';
-  const names = left.map((node) => node.name).join(', ');
+  const names = pending.map((node) => node.name).join(', ');
   throw new NotStarted(
     [
       `the ${name} cluster did not form within ${readyMs / 1000} s: ${names} never became ready`,

@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 
 const nobody = 65_534;
-const mapped = ['unshare', '--user', `--map-user=${nobody}`, `--map-group=${nobody}`];
+const viaUserNamespace = ['unshare', '--user', `--map-user=${nobody}`, `--map-group=${nobody}`];
 /** For containers, which usually forbid user namespaces. The capability keeps the run folder accessible. */
-const switched = [
+const viaSetpriv = [
   ...['setpriv', `--reuid=${nobody}`, `--regid=${nobody}`, '--clear-groups'],
   ...['--inh-caps=+dac_override', '--ambient-caps=+dac_override'],
 ];
@@ -14,5 +14,8 @@ let prefix: readonly string[] | undefined;
 /** A command prefix that turns root into an unprivileged user with access to the caller's files. Empty for other users. */
 export function dropRoot(): readonly string[] {
   if (process.getuid?.() !== 0) return [];
-  return (prefix ??= spawnSync('unshare', [...mapped.slice(1), 'true']).status === 0 ? mapped : switched);
+  return (prefix ??=
+    spawnSync('unshare', [...viaUserNamespace.slice(1), 'true']).status === 0
+      ? viaUserNamespace
+      : viaSetpriv);
 }

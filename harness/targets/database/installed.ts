@@ -11,12 +11,12 @@ interface Programs {
   readonly programs: readonly ServerProgram[];
 }
 
-const versionMs = 10_000;
+const versionTimeoutMs = 10_000;
 /** Cached versions, keyed by executable path. */
 const versions = new Map<string, string | null>();
 
 /** A message that lists missing or outdated executables and how to install them; null if all are usable. */
-export function installLine({ programs }: Programs): string | null {
+export function installProblem({ programs }: Programs): string | null {
   const missing = programs.filter((program) => whereIs(program) === null);
   if (missing.length === 0) return programs.map(whyTooOld).find((why) => why !== null) ?? null;
   const packages = missing.flatMap((program) =>
@@ -47,7 +47,10 @@ export function versionOf({ programs: [server] }: Programs): string | null {
   const path = server === undefined ? null : whereIs(server);
   if (path === null) return null;
   if (!versions.has(path)) {
-    const { stdout, stderr } = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: versionMs });
+    const { stdout, stderr } = spawnSync(path, ['--version'], {
+      encoding: 'utf8',
+      timeout: versionTimeoutMs,
+    });
     // Some servers print their own path, which may contain another version.
     versions.set(path, /\d+(\.\d+)+/.exec(`${stdout}\n${stderr}`.replaceAll(path, ''))?.[0] ?? null);
   }

@@ -28,21 +28,21 @@ export const operations: Operations<SqlConnection> = {
     transaction(connection, node, () => connection.write(key, value)),
   txn: (connection, { txn }, node) =>
     transaction(connection, node, async () => {
-      const done: Json[] = [];
+      const results: Json[] = [];
       for (const [f, key, value] of txn as readonly Micro[]) {
-        if (f === 'r') done.push([f, key, await connection.read(key)]);
+        if (f === 'r') results.push([f, key, await connection.read(key)]);
         else {
           await (f === 'append' ? connection.append(key, value) : connection.write(key, value));
-          done.push([f, key, value]);
+          results.push([f, key, value]);
         }
       }
-      return done;
+      return results;
     }),
   transfer: (connection, { from, to, amount }, node) =>
     transaction(connection, node, async () => {
-      const left = Number(await connection.read(from)) - amount;
-      if (left < 0) throw new Rejected(`${from} has less than ${amount}`);
-      await connection.write(from, left);
+      const remaining = Number(await connection.read(from)) - amount;
+      if (remaining < 0) throw new Rejected(`${from} has less than ${amount}`);
+      await connection.write(from, remaining);
       await connection.write(to, Number(await connection.read(to)) + amount);
     }),
   balances: (connection, { accounts }, node) =>
@@ -54,7 +54,10 @@ export const operations: Operations<SqlConnection> = {
 };
 
 /** The guarantees to check in non-transactional workloads, which isolation levels do not cover. */
-export const reliedOn: Readonly<Record<string, Guarantee>> = { register: 'no-lost-writes', session: 'ccv' };
+export const expectedGuarantees: Readonly<Record<string, Guarantee>> = {
+  register: 'no-lost-writes',
+  session: 'ccv',
+};
 
 type Micro = readonly [f: string, key: string, value: Json];
 
@@ -69,14 +72,14 @@ async function transaction<Result>(
     result = await work();
   } catch (error) {
     await connection.rollback();
-    throw undone(error, connection);
+    throw definiteFailure(error, connection);
   }
   await connection.commit();
   return result;
 }
 
 /** Any error before COMMIT is a definite failure. */
-function undone(error: unknown, connection: SqlConnection): Error {
+function definiteFailure(error: unknown, connection: SqlConnection): Error {
   if (error instanceof NotApplied || error instanceof Rejected) return error;
   const { message } = error as Error;
   return connection.isConflict(error) ? new Rejected(message) : new NotApplied(message);

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { messageOf, ProgramError } from '../../contract/exit.ts';
-import type { ClusterAction } from '../../contract/world.ts';
+import type { ClusterAction } from '../../contract/runtime.ts';
 import { prepareFaketime } from '../../runtime/process/faketime.ts';
 import { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import type { NodeProgram } from '../../runtime/process/program.ts';
@@ -15,7 +15,7 @@ import type { RunningCluster, RunningSystem, StartContext } from '../systemUnder
 import { ClusterClient, readyMsOf, type RoleClient } from './clusterClient.ts';
 import type { Database } from './database.ts';
 import { LoopbackNetwork } from './loopbackNetwork.ts';
-import { nodesOf, type Role, type RoleNode } from './places.ts';
+import { nodesOf, type Role, type RoleNode } from './roleNodes.ts';
 
 export interface Deployment {
   /** In start order. */

@@ -7,12 +7,12 @@ import type { RunSettings } from '../../contract/runOptions.ts';
 import { faultNamed } from '../../faults/index.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
-import { requireFaketime, survivedHere } from '../clocks.ts';
+import { requireFaketime, injectableSurvivedFaults } from '../clocks.ts';
 import { databaseNetwork } from '../networks.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
 import { systemOf, whyImmune } from './asSystem.ts';
 import type { Database } from './database.ts';
-import { installLine, versionOf } from './installed.ts';
+import { installProblem, versionOf } from './installed.ts';
 import { startRoles } from './start.ts';
 
 const excluded = {
@@ -34,7 +34,7 @@ export function rejectConflicts(settings: RunSettings): void {
 /** `given` is the `--system` argument that selects this database. */
 export function databaseTarget(database: Database, given: string, settings: RunSettings): SystemUnderTest {
   rejectConflicts(settings);
-  const install = installLine(database);
+  const install = installProblem(database);
   if (install !== null) throw new UsageError(`${database.name} is not installed: ${install}`);
   const timings = timingsOf(database);
   const network = databaseNetwork(settings);
@@ -46,7 +46,7 @@ export function databaseTarget(database: Database, given: string, settings: RunS
     network,
     startupMs: Math.max(timings.performTimeoutMs, timings.finalReadsTimeoutMs),
     profile: (options) => apiProfileOf(model, options),
-    survivedFaults: (options) => survivedHere(model, options),
+    survivedFaults: (options) => injectableSurvivedFaults(model, options),
     validateFaults: (faults) => validateFaults(database, faults, network),
     requiredNodes: (options) => database.nodesWith?.(options),
     claimFor: (options, workload) => database.claim(options, workload),
@@ -74,12 +74,12 @@ export function databaseTarget(database: Database, given: string, settings: RunS
 
 /** Servers take longer than the reference nodes to start and to rejoin. */
 function timingsOf({ timeoutMs = timingsDefault.attemptTimeoutMs }: Database): RunTimings {
-  const slowness = Math.max(1, timeoutMs / timingsDefault.attemptTimeoutMs);
+  const scale = Math.max(1, timeoutMs / timingsDefault.attemptTimeoutMs);
   return {
     ...timingsDefault,
     ...clientTimings(timeoutMs),
-    performTimeoutMs: slowness * 15_000,
-    recoveryTimeoutMs: slowness * 15_000,
+    performTimeoutMs: scale * 15_000,
+    recoveryTimeoutMs: scale * 15_000,
   };
 }
 

@@ -11,15 +11,15 @@ import type { Dialect } from './dialects.ts';
 export const firstNumber = 0;
 
 /** `isDurable`: acknowledged operations survive a kill. */
-export function systemOf({ name, workload, claim, phrases }: Dialect, isDurable = false): System {
+export function systemOf({ name, workload, claim, templates }: Dialect, isDurable = false): System {
   return {
     name,
     summary: `a Maelstrom program for the workload ${name}`,
     nodesDefault: 5,
-    options: phrases.txn === undefined ? [] : transactionOptions,
+    options: templates.txn === undefined ? [] : transactionOptions,
     workloads: [workload],
     api: 'operations',
-    routes: Object.values(phrases).map(({ type }) => ({ method: 'POST', path: `/${type}` })),
+    routes: Object.values(templates).map(({ type }) => ({ method: 'POST', path: `/${type}` })),
     bugs: [],
     deduplicates: false,
     leaderless: true,
@@ -31,11 +31,11 @@ export function systemOf({ name, workload, claim, phrases }: Dialect, isDurable 
 }
 
 /** Workloads with a single object omit the key from their requests. */
-export function profileOf({ name, phrases, hasNoKeys, onlyGrows }: Dialect): ApiProfile {
-  const operations = Object.entries(phrases).map(([kind, { type }]) => {
+export function profileOf({ name, templates, hasNoKeys, onlyGrows }: Dialect): ApiProfile {
+  const operations = Object.entries(templates).map(([kind, { type }]) => {
     const operation = operationsProfile.operations[kind as ActionKind] as ApiOperation;
-    const members = Object.entries(operation.body as JsonObject);
-    const body = Object.fromEntries(members.filter(([member]) => member !== 'key' || hasNoKeys !== true));
+    const fields = Object.entries(operation.body as JsonObject);
+    const body = Object.fromEntries(fields.filter(([field]) => field !== 'key' || hasNoKeys !== true));
     return [kind, { ...operation, path: `/${type}`, body }];
   });
   return {

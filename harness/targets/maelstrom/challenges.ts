@@ -21,7 +21,7 @@ export interface Challenge {
   readonly failIf?: readonly string[];
 }
 
-const isAvailable = 'availability<100%';
+const availabilityThreshold = 'availability<100%';
 const broadcast = { workload: 'broadcast', nodes: 5, rate: 10, timeLimit: 20, faults: 'none' } as const;
 const efficient = { ...broadcast, nodes: 25, rate: 100, latency: '100ms' } as const;
 const kafka = { workload: 'kafka', rate: 1000, timeLimit: 20, faults: 'none' } as const;
@@ -29,7 +29,7 @@ const transactions = {
   workload: 'txn-rw-register',
   rate: 1000,
   timeLimit: 20,
-  failIf: [isAvailable],
+  failIf: [availabilityThreshold],
 } as const;
 
 export const challenges: readonly Challenge[] = [
@@ -42,7 +42,7 @@ export const challenges: readonly Challenge[] = [
     rate: 1000,
     timeLimit: 30,
     faults: 'partition',
-    failIf: [isAvailable],
+    failIf: [availabilityThreshold],
   },
   // A single node has no replica to compare with, so the convergence verdict would always be unknown.
   { name: '3a', title: 'Single-Node Broadcast', ...broadcast, nodes: 1, guarantee: 'no-lost-writes' },
@@ -123,7 +123,7 @@ export function unmetSettings(
     latency,
     guarantee,
   } = challenge;
-  const isGuaranteeKept =
+  const isGuaranteeMet =
     guarantee === undefined
       ? config.guarantee === null
       : config.guarantee !== null && implies(config.guarantee, guarantee);
@@ -140,7 +140,7 @@ export function unmetSettings(
     ],
     [!hasFaults || config.faultIntervalSeconds <= faultIntervalMax, `--fault-interval ${faultIntervalMax}`],
     [config.latency?.replace('constant:', '') === latency, `--latency ${latency ?? 0}`],
-    [isGuaranteeKept, guarantee === undefined ? 'no --guarantee' : `--guarantee ${guarantee}`],
+    [isGuaranteeMet, guarantee === undefined ? 'no --guarantee' : `--guarantee ${guarantee}`],
     [!isInterrupted, 'an uninterrupted run'],
   ];
   return requirements.filter(([isMet]) => !isMet).map(([, text]) => text);

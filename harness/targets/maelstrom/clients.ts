@@ -6,15 +6,15 @@ import { errorKinds } from '../../../nodes/kernel/errors.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { fieldsOf, type JsonObject, type WireRequest } from '../../../nodes/kernel/wire.ts';
 import { exactText } from '../../contract/exactJson.ts';
-import type { WireOutcome } from '../../contract/world.ts';
-import type { Answer, ClientRequest } from '../../runtime/switchboard/message.ts';
-import type { Dialect, Phrase } from './dialects.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
+import type { ClientResponse, ClientRequest } from '../../runtime/switchboard/message.ts';
+import type { Dialect, MessageTemplate } from './dialects.ts';
 import { LogConsumers } from './logConsumers.ts';
 
 export interface Call {
   readonly request: ClientRequest;
   /** Must be called exactly once, even after a timeout. Releases the client. */
-  finish(answer: Answer): WireOutcome;
+  finish(response: ClientResponse): WireOutcome;
 }
 
 interface Client {
@@ -48,20 +48,20 @@ export class MaelstromClients {
 
   call(node: NodeId, { path, body }: WireRequest): Call {
     const type = path.slice(1);
-    const phrase = Object.values(this.dialect.phrases).find((one) => one.type === type);
-    if (phrase === undefined) throw new Error(`${this.dialect.name} has no ${type}`);
+    const template = Object.values(this.dialect.templates).find((one) => one.type === type);
+    if (template === undefined) throw new Error(`${this.dialect.name} has no ${type}`);
     const action = fieldsOf(body);
-    const message = { type, ...phrase.request?.(action) };
-    const pool = phrase.isFromNewClient === true ? undefined : this.poolOf(node);
+    const message = { type, ...template.request?.(action) };
+    const pool = template.isFromNewClient === true ? undefined : this.poolOf(node);
     const client = pool === undefined ? this.newClient() : this.acquire(pool);
     return {
       request: requestOf(client, node, this.consumers.withOtherLogs(node, message)),
-      finish: (answer) => {
+      finish: (response) => {
         pool?.idle.push(client);
-        if (answer === null) return { kind: 'timeout' };
-        if (answer === 'refused') return { kind: 'refused' };
-        this.consumers.learn(node, message, answer);
-        return answer['type'] === 'error' ? errorOutcome(answer) : resultIn(answer, phrase, action);
+        if (response === null) return { kind: 'timeout' };
+        if (response === 'refused') return { kind: 'refused' };
+        this.consumers.learn(node, message, response);
+        return response['type'] === 'error' ? errorOutcome(response) : resultIn(response, template, action);
       },
     };
   }
@@ -88,31 +88,37 @@ function requestOf(client: Client, dest: NodeId, body: JsonObject): ClientReques
   return { src: client.name, dest, body: { ...body, msg_id: ++client.lastId } };
 }
 
-function resultIn(answer: JsonObject, { type, result, parse }: Phrase, action: JsonObject): WireOutcome {
-  const wanted = `${type}_ok`;
-  if (answer['type'] !== wanted)
-    return unclear(`expected a response of type "${wanted}", got ${exactText(answer['type'] ?? null)}`);
+function resultIn(
+  response: JsonObject,
+  { type, result, parse }: MessageTemplate,
+  action: JsonObject,
+): WireOutcome {
+  const expectedType = `${type}_ok`;
+  if (response['type'] !== expectedType)
+    return indefiniteOutcome(
+      `expected a response of type "${expectedType}", got ${exactText(response['type'] ?? null)}`,
+    );
   if (result === undefined) return { kind: 'answer', status: 200, body: { result: null } };
-  const found = answer[result];
-  const meant = parse === undefined ? found : parse(found, action);
-  if (meant !== undefined) return { kind: 'answer', status: 200, body: { result: meant } };
-  return unclear(
+  const found = response[result];
+  const parsed = parse === undefined ? found : parse(found, action);
+  if (parsed !== undefined) return { kind: 'answer', status: 200, body: { result: parsed } };
+  return indefiniteOutcome(
     found === undefined
-      ? `${wanted} has no "${result}" field`
-      : `${wanted} has an invalid "${result}": ${exactText(found)}`,
+      ? `${expectedType} has no "${result}" field`
+      : `${expectedType} has an invalid "${result}": ${exactText(found)}`,
   );
 }
 
 /** Ordeal uses the same error codes as Maelstrom. An unrecognized code means that the outcome is unknown. */
 function errorOutcome({ code = null, text = null }: JsonObject): WireOutcome {
   const known = errorKinds.find((kind) => kind.code === code);
-  const said = text === null ? '' : `: ${typeof text === 'string' ? text : exactText(text)}`;
-  if (known === undefined) return unclear(`error with code ${exactText(code)}${said}`);
+  const detail = text === null ? '' : `: ${typeof text === 'string' ? text : exactText(text)}`;
+  if (known === undefined) return indefiniteOutcome(`error with code ${exactText(code)}${detail}`);
   // node-not-found refers to a peer, so it must not look like a missing key.
   const status = known.name === 'node-not-found' ? 503 : known.status;
-  return { kind: 'answer', status, body: { error: known.name + said, code } };
+  return { kind: 'answer', status, body: { error: known.name + detail, code } };
 }
 
-function unclear(error: string): WireOutcome {
+function indefiniteOutcome(error: string): WireOutcome {
   return { kind: 'answer', status: 500, body: { error } };
 }

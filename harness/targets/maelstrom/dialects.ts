@@ -6,10 +6,10 @@ import type { Claim } from '../../../nodes/kernel/model.ts';
 import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import { plainText } from '../../contract/exactJson.ts';
-import { nameOf } from '../../runtime/switchboard/services/requests.ts';
+import { canonicalText } from '../../runtime/switchboard/services/requests.ts';
 
 /** The message format for one action. The response type is the request type plus `_ok`. */
-export interface Phrase {
+export interface MessageTemplate {
   readonly type: string;
   /** Builds the request's fields from the action. */
   readonly request?: (action: JsonObject) => JsonObject;
@@ -26,9 +26,9 @@ export interface Dialect {
   /** The name of the corresponding Ordeal workload. */
   readonly workload: string;
   readonly claim: Claim;
-  readonly phrases: { readonly [Kind in ActionKind]?: Phrase };
+  readonly templates: { readonly [Kind in ActionKind]?: MessageTemplate };
   /** Use short client timeouts, because responses arrive quickly or not at all. */
-  readonly isImpatient?: true;
+  readonly hasShortTimeouts?: true;
   /** The workload has a single, unnamed object. */
   readonly hasNoKeys?: true;
   /** There are no decrements. */
@@ -39,13 +39,16 @@ export interface Dialect {
 
 /** Many programs gossip only every few seconds and retry with backoff. */
 const converges = { intervalMs: 3_000, deadlineMs: 30_000 };
-const agree: Claim = {
+const convergent: Claim = {
   guarantees: ['convergence', 'no-lost-writes'],
   because: 'every acknowledged update must eventually reach all nodes',
   converges,
 };
-const oneCopy: Claim = { guarantees: ['linearizable'], because: 'the store must behave like a single copy' };
-const exact = (because: string): Claim => ({ guarantees: ['linearizable'], because });
+const singleCopy: Claim = {
+  guarantees: ['linearizable'],
+  because: 'the store must behave like a single copy',
+};
+const linearizableClaim = (because: string): Claim => ({ guarantees: ['linearizable'], because });
 const transactions: Claim = {
   guarantees: ['strict-serializable'],
   because: 'Maelstrom checks this by default',
@@ -76,14 +79,14 @@ const atOffset = ({ key, offset = null }: JsonObject): JsonObject => ({ offsets:
 /** Removes duplicates: some programs list a value once for each time they received it. */
 function elementsIn(list: Json | undefined): Json | undefined {
   if (!Array.isArray(list)) return list === null ? [] : undefined;
-  return [...new Map((list as readonly Json[]).map((element) => [nameOf(element), element])).values()];
+  return [...new Map((list as readonly Json[]).map((element) => [canonicalText(element), element])).values()];
 }
 
-const increment: Phrase = { type: 'add', request: ({ amount = 0 }) => ({ delta: amount }) };
-const sum: Phrase = { type: 'read', result: 'value' };
+const increment: MessageTemplate = { type: 'add', request: ({ amount = 0 }) => ({ delta: amount }) };
+const readCounter: MessageTemplate = { type: 'read', result: 'value' };
 
 /** `emptyValue` is a value that, like null, means that the register was never written. */
-function transaction(emptyValue?: Json): Phrase {
+function transaction(emptyValue?: Json): MessageTemplate {
   return {
     type: 'txn',
     request: ({ txn = [] }) => ({
@@ -94,11 +97,11 @@ function transaction(emptyValue?: Json): Phrase {
       ]),
     }),
     result: 'txn',
-    parse: (txn, { txn: asked = [] }) =>
+    parse: (txn, { txn: requested = [] }) =>
       Array.isArray(txn)
         ? (txn as readonly (readonly [string, Json, Json])[]).map(([f, key, value = null], at) => [
             f,
-            (asked as readonly (readonly [string, Json])[])[at]?.[1] ?? key,
+            (requested as readonly (readonly [string, Json])[])[at]?.[1] ?? key,
             f === 'r' && value === emptyValue ? null : value,
           ])
         : undefined,
@@ -109,24 +112,24 @@ export const dialects: readonly Dialect[] = [
   {
     name: 'echo',
     workload: 'echo',
-    claim: exact('an echo must return the value it received'),
-    phrases: {
+    claim: linearizableClaim('an echo must return the value it received'),
+    templates: {
       echo: { type: 'echo', request: ({ value = null }) => ({ echo: value }), result: 'echo' },
     },
   },
   {
     name: 'unique-ids',
     workload: 'unique-ids',
-    claim: exact('every generated id must be unique'),
-    phrases: { generate: { type: 'generate', result: 'id' } },
+    claim: linearizableClaim('every generated id must be unique'),
+    templates: { generate: { type: 'generate', result: 'id' } },
   },
   {
     name: 'broadcast',
     workload: 'set',
-    claim: agree,
+    claim: convergent,
     hasNoKeys: true,
     hasTopology: true,
-    phrases: {
+    templates: {
       add: { type: 'broadcast', request: ({ element = null }) => ({ message: element }) },
       elements: { type: 'read', result: 'messages', parse: elementsIn },
     },
@@ -134,9 +137,9 @@ export const dialects: readonly Dialect[] = [
   {
     name: 'g-set',
     workload: 'set',
-    claim: agree,
+    claim: convergent,
     hasNoKeys: true,
-    phrases: {
+    templates: {
       add: { type: 'add', request: ({ element = null }) => ({ element }) },
       elements: { type: 'read', result: 'value', parse: elementsIn },
     },
@@ -144,24 +147,24 @@ export const dialects: readonly Dialect[] = [
   {
     name: 'g-counter',
     workload: 'counter',
-    claim: agree,
+    claim: convergent,
     hasNoKeys: true,
     onlyGrows: true,
-    phrases: { increment, count: sum },
+    templates: { increment, count: readCounter },
   },
   {
     name: 'pn-counter',
     workload: 'counter',
-    claim: agree,
+    claim: convergent,
     hasNoKeys: true,
-    phrases: { increment, count: sum },
+    templates: { increment, count: readCounter },
   },
   {
     name: 'lin-kv',
     workload: 'register',
-    claim: oneCopy,
-    isImpatient: true,
-    phrases: {
+    claim: singleCopy,
+    hasShortTimeouts: true,
+    templates: {
       read: { type: 'read', request: ({ key = null }) => ({ key: numberOf(key) }), result: 'value' },
       write: { type: 'write', request: ({ key = null, value = null }) => ({ key: numberOf(key), value }) },
       cas: {
@@ -175,7 +178,7 @@ export const dialects: readonly Dialect[] = [
     name: 'kafka',
     workload: 'kafka',
     claim: logs,
-    phrases: {
+    templates: {
       send: {
         type: 'send',
         request: ({ key, message = null }) => ({ key: logOf(key), msg: message }),
@@ -194,7 +197,17 @@ export const dialects: readonly Dialect[] = [
       },
     },
   },
-  { name: 'txn-list-append', workload: 'list-append', claim: transactions, phrases: { txn: transaction() } },
+  {
+    name: 'txn-list-append',
+    workload: 'list-append',
+    claim: transactions,
+    templates: { txn: transaction() },
+  },
   // Go programs often return 0 for a register that was never written. No client writes 0.
-  { name: 'txn-rw-register', workload: 'rw-register', claim: transactions, phrases: { txn: transaction(0) } },
+  {
+    name: 'txn-rw-register',
+    workload: 'rw-register',
+    claim: transactions,
+    templates: { txn: transaction(0) },
+  },
 ];

@@ -1,14 +1,14 @@
 /** The wiring and the client for Maelstrom nodes. Both go through the supervisor's switchboard. */
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { JsonObject, WireRequest } from '../../../nodes/kernel/wire.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { LinkSetting } from '../../runtime/process/links/mesh.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { SupervisorClient } from '../../runtime/process/supervisorClient.ts';
 import { within } from '../../runtime/process/supervisor/processGroup.ts';
 import type { Wiring } from '../../runtime/process/wiring.ts';
-import type { Answer, ClientRequest } from '../../runtime/switchboard/message.ts';
+import type { ClientResponse, ClientRequest } from '../../runtime/switchboard/message.ts';
 import type { SwitchboardReport } from '../../runtime/switchboard/switchboard.ts';
 import { MaelstromClients } from './clients.ts';
 import type { Dialect } from './dialects.ts';
@@ -77,39 +77,41 @@ export class MaelstromNodes implements Wiring, NodeClient {
     isOver?: () => boolean,
   ): Promise<boolean> {
     const init = { type: 'init', node_id: node, node_ids: all };
-    const response = await this.askUntil(node, init, readyMs, isOver);
+    const response = await this.requestUntilExit(node, init, readyMs, isOver);
     if (response === null || response['type'] === 'error') return false;
     if (this.dialect.hasTopology !== true) return true;
     const topology = { type: 'topology', topology: neighbours };
-    return (await this.askUntil(node, topology, readyMs, isOver)) !== null && isOver?.() !== true;
+    return (await this.requestUntilExit(node, topology, readyMs, isOver)) !== null && isOver?.() !== true;
   }
 
   async send({ host }: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
     const call = this.clients.call(host as NodeId, request);
-    return call.finish(await this.ask(call.request, timeoutMs));
+    return call.finish(await this.sendRequest(call.request, timeoutMs));
   }
 
   close(): void {
     // The supervisor owns the pipes and closes them.
   }
 
-  private ask(request: ClientRequest, timeoutMs: number): Promise<Answer> {
+  private sendRequest(request: ClientRequest, timeoutMs: number): Promise<ClientResponse> {
     return this.supervisor.order({ kind: 'ask', request, timeoutMs });
   }
 
   /** Stops waiting early if the process exits. */
-  private async askUntil(
+  private async requestUntilExit(
     node: NodeId,
     body: JsonObject,
     readyMs: number,
     isOver?: () => boolean,
   ): Promise<JsonObject | null> {
     // Stop polling after the response, or the timer would keep this process alive.
-    let isAnswered = false;
-    const answer = this.ask(this.clients.setUp(node, body), readyMs).finally(() => (isAnswered = true));
-    const over =
-      isOver && within(readyMs, () => isAnswered || isOver()).then(() => (isAnswered ? answer : null));
-    const response = await Promise.race([answer, over ?? answer]);
+    let hasResponded = false;
+    const pending = this.sendRequest(this.clients.setUp(node, body), readyMs).finally(
+      () => (hasResponded = true),
+    );
+    const exited =
+      isOver && within(readyMs, () => hasResponded || isOver()).then(() => (hasResponded ? pending : null));
+    const response = await Promise.race([pending, exited ?? pending]);
     return response === 'refused' ? null : response;
   }
 }

@@ -16,7 +16,7 @@ const interpreters: Readonly<Record<string, string>> = {
 
 /** The command that runs the program at this path. */
 export function commandFor(path: string): readonly string[] {
-  if (startsItself(path)) return [path];
+  if (isExecutableScript(path)) return [path];
   if (/\.[cm]?ts$/.test(path)) return ['node', '--import', typeScriptLoader(), path];
   const interpreter = interpreters[extname(path)];
   return interpreter === undefined ? [path] : [interpreter, path];
@@ -27,6 +27,6 @@ function typeScriptLoader(): string {
   return orElse(() => pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href, 'tsx');
 }
 
-function startsItself(path: string): boolean {
+function isExecutableScript(path: string): boolean {
   return isExecutable(path) && orElse(() => readFileSync(path, 'latin1'), '').startsWith('#!');
 }

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { fieldsOf } from '../../../nodes/kernel/wire.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
-import { readHandwritten } from '../submission/handwrittenJson.ts';
+import { parseHandwritten } from '../submission/handwrittenJson.ts';
 import { findManifest, isForMaelstrom, readManifest } from '../submission/manifestFile.ts';
 
 export interface MaelstromSubmission {
@@ -22,10 +22,10 @@ export interface MaelstromSubmission {
 /** Undefined for other transports. Throws a UsageError that lists every problem in the file. */
 export function maelstromSubmissionIn(given: string): MaelstromSubmission | undefined {
   const file = findManifest(given);
-  const { value, mistakes } = readHandwritten(readManifest(file));
+  const { value, syntaxErrors } = parseHandwritten(readManifest(file));
   if (!isForMaelstrom(value)) return undefined;
   const manifest = { ...fieldsOf(value), transport: 'maelstrom' };
-  const problems = [...mistakes, ...schemaProblems('maelstromSubmission', manifest)];
+  const problems = [...syntaxErrors, ...schemaProblems('maelstromSubmission', manifest)];
   if (problems.length > 0)
     throw new UsageError([`${file}:`, ...problems.map((problem) => `  ${problem}`)].join('\n'));
   return { folder: dirname(file), manifest: manifest as unknown as MaelstromSubmission['manifest'] };

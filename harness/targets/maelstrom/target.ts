@@ -7,11 +7,11 @@ import { UsageError } from '../../contract/exit.ts';
 import type { Results } from '../../contract/results.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
-import type { Run } from '../../contract/world.ts';
+import type { Run } from '../../contract/runtime.ts';
 import { faultsOf, survivedBy } from '../../faults/index.ts';
 import { failureCause } from '../../run/preflight/failureCause.ts';
 import { Survivors } from '../../run/preflight/survivors.ts';
-import { missedOf, thresholdIn, trafficOf } from '../../run/traffic.ts';
+import { missedThresholds, parseThreshold, trafficOf } from '../../run/traffic.ts';
 import { isFile } from '../submission/manifestFile.ts';
 import type { Preflight, RunPlan, SystemUnderTest } from '../systemUnderTest.ts';
 import { profileOf, systemOf } from './asSystem.ts';
@@ -62,7 +62,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
     defaults,
     given,
   );
-  const thresholds = [...failIf, ...(challenge?.failIf ?? [])].map(thresholdIn);
+  const thresholds = [...failIf, ...(challenge?.failIf ?? [])].map(parseThreshold);
   const alwaysDrops = (identity.isBin === true || challenge !== undefined) && given.schedule === undefined;
   const model = systemOf(dialect, submission?.manifest.durable === true);
   return {
@@ -73,7 +73,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
     profile: () => profileOf(dialect),
     survivedFaults: (options) => survivedBy(model, options),
     validateFaults,
-    ...(alwaysDrops && { adaptSchedule: (schedule) => schedule.map(dropping) }),
+    ...(alwaysDrops && { adaptSchedule: (schedule) => schedule.map(withDropMode) }),
     describe: () => ({
       maelstrom: {
         ...{ ...identity, workload: dialect.name, topology },
@@ -104,14 +104,14 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
       }),
     runnerOptions: () => ({
       timings:
-        dialect.isImpatient === true && settings.latency === undefined
+        dialect.hasShortTimeouts === true && settings.latency === undefined
           ? timings
           : { ...timings, ...clientTimeouts },
     }),
     preflight: (run, plan) => exitCheck(run, plan, identity.program, dialect),
     extendResults(results, { config, interrupted }): Results {
       const traffic = trafficOf(results);
-      const missed = missedOf(traffic, thresholds);
+      const missed = missedThresholds(traffic, thresholds);
       const unmet = challenge === undefined ? [] : unmetSettings(challenge, config, interrupted);
       const isSolved = results.valid === true && missed.length === 0 && unmet.length === 0;
       const verdict = { isSolved, ...(unmet.length > 0 && { unmet }) };
@@ -133,7 +133,7 @@ function exitCheck(run: Run, { model, config }: RunPlan, program: string, dialec
   return {
     run: survivors,
     diagnose(history) {
-      if (!survivors.areNone) return null;
+      if (!survivors.haveAllExited) return null;
       const explanation = [
         `${program} started, but exited when it received a request${failureCause(history)}`,
         `  hint: does it implement the ${dialect.name} workload? Choose another one with --workload`,
@@ -144,14 +144,14 @@ function exitCheck(run: Run, { model, config }: RunPlan, program: string, dialec
 }
 
 /** Maelstrom's partitions never hold messages, so only programs that retry survive them. */
-function dropping(entry: ScheduleEntry): ScheduleEntry {
+function withDropMode(entry: ScheduleEntry): ScheduleEntry {
   return entry.fault === 'partition' ? { ...entry, params: { ...entry.params, mode: 'drop' } } : entry;
 }
 
 function validateFaults(faults: readonly string[]): void {
-  const impossible = faults.filter((name) => faultsOf('clocks', 'disks', 'members').includes(name));
-  if (impossible.length > 0)
-    throw new UsageError(`${impossible.join(', ')} cannot be injected into a program written for Maelstrom`);
+  const unsupported = faults.filter((name) => faultsOf('clocks', 'disks', 'members').includes(name));
+  if (unsupported.length > 0)
+    throw new UsageError(`${unsupported.join(', ')} cannot be injected into a program written for Maelstrom`);
 }
 
 function rejectConflicts(flag: 'maelstrom' | 'bin' | 'submission', settings: RunSettings): void {

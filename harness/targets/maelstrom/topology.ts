@@ -31,7 +31,7 @@ export function neighboursIn(topology: Topology, nodes: readonly NodeId[]): Neig
 }
 
 /** The parent and children of a node, with nodes numbered as in a heap. */
-function inTree(at: number, children: number): readonly number[] {
-  const below = Array.from({ length: children }, (_, child) => at * children + child + 1);
-  return at === 0 ? below : [Math.floor((at - 1) / children), ...below];
+function inTree(at: number, fanout: number): readonly number[] {
+  const childIndexes = Array.from({ length: fanout }, (_, child) => at * fanout + child + 1);
+  return at === 0 ? childIndexes : [Math.floor((at - 1) / fanout), ...childIndexes];
 }

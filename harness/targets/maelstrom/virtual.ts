@@ -3,7 +3,7 @@ import { dirname, isAbsolute } from 'node:path';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../nodes/kernel/prng.ts';
 import type { WireRequest } from '../../../nodes/kernel/wire.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import type {
   GuestProcess,
   Transport,
@@ -12,7 +12,7 @@ import type {
 } from '../../runtime/guest/transport.ts';
 import { lineReader, type Order } from '../../runtime/process/supervisor/control.ts';
 import type { SupervisorClient } from '../../runtime/process/supervisorClient.ts';
-import { drawUs } from '../../runtime/sim/latency.ts';
+import { sampleUs } from '../../runtime/sim/latency.ts';
 import type { SimNetwork } from '../../runtime/sim/network.ts';
 import { Switchboard } from '../../runtime/switchboard/switchboard.ts';
 import { firstNumber } from './asSystem.ts';
@@ -82,16 +82,16 @@ class StdioTransport implements Transport {
   started(process: GuestProcess, ready: (problem: string | null) => void): void {
     const { node } = process;
     const { scheduler, hash } = this.parts.simulation;
-    const hear = (line: string): void => {
+    const onLine = (line: string): void => {
       hash.text(line);
       this.switchboard.hear(node, line);
     };
     // Each line is routed in a separate step, outside guest code.
     this.readers.set(
       node,
-      lineReader((line) => scheduler.after(0, hear, line)),
+      lineReader((line) => scheduler.after(0, onLine, line)),
     );
-    this.switchboard.seat(node, (line) => process.input(`${line}\n`) || null);
+    this.switchboard.attach(node, (line) => process.input(`${line}\n`) || null);
     void this.handshake(node).then((isReady) =>
       scheduler.after(0, ready, isReady ? null : `${node} did not ${this.readiness}`),
     );
@@ -110,7 +110,7 @@ class StdioTransport implements Transport {
     void this.client
       .send({ host: node, port: 0 }, request, timeoutMs)
       .then((outcome) =>
-        simulation.scheduler.after(drawUs(personality.client, this.clientPrng), done, outcome),
+        simulation.scheduler.after(sampleUs(personality.client, this.clientPrng), done, outcome),
       );
   }
 

@@ -21,18 +21,18 @@ export interface CourseSettings {
 /** The course protocol has no election: node 1 is the leader. */
 const leaderNumber = 1;
 
-/** `knowsPeers` is true if the peers were given as flags. Throws UsageError. */
-export function courseSettings(environment: Environment, knowsPeers = false): CourseSettings {
+/** `hasPeerFlags` is true if the peers were given as flags. Throws UsageError. */
+export function courseSettings(environment: Environment, hasPeerFlags = false): CourseSettings {
   const problems: string[] = [];
   const read = new Reader(environment, problems);
   const id = read.nodeNumber();
-  const saysLeader = read.isLeader();
-  const isLeader = saysLeader ?? id === leaderNumber;
+  const leaderFlag = read.isLeader();
+  const isLeader = leaderFlag ?? id === leaderNumber;
   const number = id ?? (isLeader ? leaderNumber : undefined);
   if (id !== undefined && isLeader !== (id === leaderNumber))
     problems.push('the leader must be node 1: set ES_LIDER=1 if and only if NODE_ID=node_1');
-  const peers = isLeader ? read.followers() : read.leaderAlone();
-  if (saysLeader === false && environment['URL_LIDER'] === undefined && !knowsPeers)
+  const peers = isLeader ? read.followers() : read.leaderPeer();
+  if (leaderFlag === false && environment['URL_LIDER'] === undefined && !hasPeerFlags)
     problems.push('a follower (ES_LIDER=0) needs URL_LIDER, the http:// URL of its leader, or --peers');
   const port = read.wholeNumber('PUERTO', 65_535);
   const data = environment['ARCHIVO_LOG'];
@@ -98,7 +98,7 @@ class Reader {
   }
 
   /** In the course protocol, a follower's only peer is its leader. */
-  leaderAlone(): Record<NodeId, string> | undefined {
+  leaderPeer(): Record<NodeId, string> | undefined {
     if ((this.urls('SEGUIDORES') ?? []).length > 0) this.expected('SEGUIDORES', '[] on a follower');
     const text = this.text('URL_LIDER');
     if (text === undefined) return undefined;

@@ -42,8 +42,8 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
   const port = flags.port ?? fromEnv.port;
   if (given === undefined) throw new UsageError('--id is missing: give this node a number, starting at 1');
   if (port === undefined) throw new UsageError('--port is missing: give the port to listen on');
-  const isFromZero = countsFromZero({ ...flags, id: given, port });
-  const id = isFromZero ? given + 1 : given;
+  const isZeroBased = hasZeroBasedIds({ ...flags, id: given, port });
+  const id = isZeroBased ? given + 1 : given;
   const peers =
     flags.peers === undefined ? (fromEnv.peers ?? {}) : peersOf({ ...flags, id, port, peers: flags.peers });
   const nodes = Object.keys(peers).length + 1;
@@ -59,28 +59,28 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
     port,
     peers,
     ...(data !== undefined && { data }),
-    ...(isFromZero && {
+    ...(isZeroBased && {
       note: `this cluster's ids start at 0, but node names start at n1, so --id ${given} is ${nodeId(id)}`,
     }),
   };
 }
 
 /** The model whose ids may start at 0. */
-const modelFromZero = 'crdt';
+const zeroBasedModel = 'crdt';
 
 /**
  * Whether ids start at 0. An id above 0 is ambiguous, so it is compared with the rank of the node's port among its
  * peers' ports.
  */
-function countsFromZero({
+function hasZeroBasedIds({
   model,
   id,
   port,
   peers = [],
 }: Pick<PlacementOptions, 'model' | 'peers'> & { readonly id: number; readonly port: number }): boolean {
-  if (model !== modelFromZero) {
+  if (model !== zeroBasedModel) {
     if (id > 0) return false;
-    throw new UsageError(`--id 0 is only allowed for ${modelFromZero}; other ids start at 1`);
+    throw new UsageError(`--id 0 is only allowed for ${zeroBasedModel}; other ids start at 1`);
   }
   const isInOrder = peers.every((peer, at) => at === 0 || (peers[at - 1] ?? 0) < peer);
   return id === 0 || (isInOrder && port > 0 && peers.filter((peer) => peer < port).length === id);

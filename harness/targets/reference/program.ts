@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { rosterOf, seatOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf, processConfigOf } from '../../../nodes/kernel/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { ProgramOf } from '../../runtime/process/program.ts';
 
@@ -19,20 +19,20 @@ export interface ReferenceOptions {
 export function referenceProgram({ program, model, config }: ReferenceOptions): ProgramOf {
   const roster = rosterOf(model, config.options, config.nodes);
   return ({ node, number, port, peers, dataDirectory, clockOffsetMs = 0 }) => {
-    const seat = seatOf(model, config, roster, node);
-    const known = peers.filter((peer) => seat.peers.includes(peer.node));
+    const assignment = processConfigOf(model, config, roster, node);
+    const known = peers.filter((peer) => assignment.peers.includes(peer.node));
     return {
-      model: seat.model.name,
+      model: assignment.model.name,
       reads: [dirname(program)],
       clock: 'told',
       hasJournal: true,
       command: [
         process.execPath,
         program,
-        ...['--model', seat.model.name],
-        ...['--options', JSON.stringify(seat.options)],
+        ...['--model', assignment.model.name],
+        ...['--options', JSON.stringify(assignment.options)],
         ...['--seed', String(config.seed)],
-        ...(seat.bug === null ? [] : ['--bug', seat.bug]),
+        ...(assignment.bug === null ? [] : ['--bug', assignment.bug]),
         ...['--id', String(number)],
         ...['--port', String(port)],
         ...['--peers', known.map((peer) => `${peer.number}=${peer.url}`).join(',')],

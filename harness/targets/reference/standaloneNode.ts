@@ -30,7 +30,7 @@ export async function runStandaloneNode({
         void stopped.then(() => end(node));
       }, end);
     });
-    if (outcome instanceof Error) throw explained(outcome, folder);
+    if (outcome instanceof Error) throw withAdvice(outcome, folder);
     await outcome.stop();
   };
   await (data === undefined ? withTemporaryFolder('ordeal-node-', runIn) : runIn(createFolder(data)));
@@ -45,7 +45,7 @@ function createFolder(name: string): string {
   return folder;
 }
 
-function explained(error: Error, folder: string): Error {
+function withAdvice(error: Error, folder: string): Error {
   if (error instanceof PortInUse) return new HarnessError(error.message);
   if ('syscall' in error) {
     return new HarnessError(

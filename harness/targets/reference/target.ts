@@ -8,7 +8,7 @@ import type { RunSettings } from '../../contract/runOptions.ts';
 import { faultsOf, survivedBy } from '../../faults/index.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import { startCluster } from '../../runtime/process/processCluster.ts';
-import { limitsOfNodes, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
+import { nodeLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
 import { chosenBug, modelIn } from '../modelOptions.ts';
 import { linkedNetwork, linkOptions } from '../networks.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
@@ -41,7 +41,7 @@ export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeMode
         seed: config.seed,
         signal,
         ...linkOptions(config),
-        ...(config.sandbox === true && { sandbox: sandboxFor(folder, limitsOfNodes) }),
+        ...(config.sandbox === true && { sandbox: sandboxFor(folder, nodeLimits) }),
       });
       return { cluster, connect: () => clientOf(config.options), close: () => cluster.close() };
     },

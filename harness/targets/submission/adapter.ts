@@ -2,7 +2,7 @@
 import { closest } from '../../../nodes/kernel/options.ts';
 import { serviceOf } from '../../client/profile.ts';
 import { operationsProfile } from '../../client/profiles/operations.ts';
-import { membersOf, type ActionKind } from '../../contract/action.ts';
+import { actionFields, type ActionKind } from '../../contract/action.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import { UsageError } from '../../contract/exit.ts';
@@ -55,7 +55,7 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
   const service = serviceOf(declared);
   const operationOf = (kind: ActionKind): ApiOperation => {
     const isKeyless = service.knows(kind) && !service.hasKeys(kind);
-    const fields = membersOf[kind].filter((field) => field !== 'key' || !isKeyless);
+    const fields = actionFields[kind].filter((field) => field !== 'key' || !isKeyless);
     const body = Object.fromEntries(fields.map((field) => [field, `{${field}}`]));
     return { method: 'POST', path: `/${kind}`, body, result: 'result' };
   };

@@ -45,11 +45,14 @@ export function adapterNode(place: NodePlace, folder: string, grpc: GrpcService 
 }
 
 export function adapterClient(adapter: Adapter<unknown>, nodes: readonly AdapterNode[]): AdapterClient {
-  return new UserClient({ connect: reachable, ...guardedClient({ operations: {}, ...adapter }) }, nodes);
+  return new UserClient(
+    { connect: requireReachable, ...guardedClient({ operations: {}, ...adapter }) },
+    nodes,
+  );
 }
 
 /** The default connection. Checking the port turns requests to a node that is down into definite failures. */
-async function reachable(node: AdapterNode): Promise<AdapterNode> {
+async function requireReachable(node: AdapterNode): Promise<AdapterNode> {
   if (await accepts({ host: node.address, port: node.port })) return node;
   throw new Error('connection refused');
 }

@@ -14,8 +14,8 @@ import type {
 import { checkOptions } from '../../../nodes/kernel/options.ts';
 import { faultsOf } from '../../faults/index.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
-import { spokenProfile } from './api.ts';
-import { namesPeers, templatesOf } from './placeholders.ts';
+import { effectiveProfile } from './api.ts';
+import { hasPeerPlaceholder, templatesOf } from './placeholders.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import type { ActionKind } from '../../contract/action.ts';
@@ -25,8 +25,8 @@ import type { ApiProfile } from '../../contract/apiProfile.ts';
 export const nodesDefault = 3;
 
 /** Disk and membership faults need cooperation that only reference nodes provide. */
-const ofProcesses: readonly FaultKind[] = ['crashes', 'pauses', 'clocks'];
-const ofLinks: readonly FaultKind[] = ['partitions', 'poor-links'];
+const processFaults: readonly FaultKind[] = ['crashes', 'pauses', 'clocks'];
+const linkFaults: readonly FaultKind[] = ['partitions', 'poor-links'];
 
 /**
  * Defaults of typical course exercises, where they differ from the reference models: plain quorums without
@@ -45,25 +45,25 @@ export function possibleFaults(manifest: Manifest, network: NetworkKind): readon
 }
 
 function possibleKinds(manifest: Manifest, network: NetworkKind): readonly FaultKind[] {
-  return isCuttable(manifest, network) ? [...ofLinks, ...ofProcesses] : ofProcesses;
+  return isPartitionable(manifest, network) ? [...linkFaults, ...processFaults] : processFaults;
 }
 
 /**
  * Whether traffic between nodes goes through links, either because nodes are given the links' addresses or because
  * their fixed ports are redirected.
  */
-export function isCuttable(manifest: Manifest, network: NetworkKind): boolean {
-  const findsLinks = network === 'netns' && manifest.ports !== undefined;
-  return findsLinks || namesPeers(Object.values(templatesOf(manifest)).flat());
+export function isPartitionable(manifest: Manifest, network: NetworkKind): boolean {
+  const isRedirected = network === 'netns' && manifest.ports !== undefined;
+  return isRedirected || hasPeerPlaceholder(Object.values(templatesOf(manifest)).flat());
 }
 
 /** Builds a submission's model. `base` is the reference model named in the manifest. */
 export function modelOf(manifest: Manifest, base: NodeModel, network: NetworkKind = 'links'): NodeModel {
-  const given = statedOptions(manifest, base);
+  const given = declaredOptions(manifest, base);
   const possible = possibleKinds(manifest, network);
   const isDurable = manifest.durable !== false;
   return {
-    ...withoutOwn(base),
+    ...withoutReferenceFields(base),
     ...(manifest.proxy && {
       front: { model: base, of: () => ({ count: proxiesOf(manifest), options: {} }) },
     }),
@@ -91,16 +91,18 @@ function mayOrderByClock({ options = {} }: Manifest, base: NodeModel): boolean {
 
 /** Siblings are claimed only if writes carry a context; without one, a write cannot resolve them. */
 function claimOf(manifest: Manifest, base: NodeModel, options: OptionValues): Claim {
-  const { siblings, ...claim } = manifest.proxy ? claimBehind(base, options) : base.claim(options);
+  const { siblings, ...claim } = manifest.proxy ? claimBehindProxy(base, options) : base.claim(options);
   const { contexts = {}, operations } = profileOf(manifest, base, options);
-  const ofKeys = Object.keys(contexts).filter((name) => contexts[name]?.scope === 'key');
+  const keyContexts = Object.keys(contexts).filter((name) => contexts[name]?.scope === 'key');
   const write = JSON.stringify(operations.write ?? null);
-  const isSaid = ofKeys.some((name) => write.includes(`{context.${name}}`));
-  return siblings === true && isSaid && manifest.client === undefined ? { ...claim, siblings } : claim;
+  const writesCarryContext = keyContexts.some((name) => write.includes(`{context.${name}}`));
+  return siblings === true && writesCarryContext && manifest.client === undefined
+    ? { ...claim, siblings }
+    : claim;
 }
 
 /** Guarantees that do not depend on which node serves a client. */
-const ofNoSession: ReadonlySet<Guarantee> = new Set([
+const sessionlessGuarantees: ReadonlySet<Guarantee> = new Set([
   'convergence',
   'no-lost-writes',
   'serializable',
@@ -112,12 +114,12 @@ const ofNoSession: ReadonlySet<Guarantee> = new Set([
  * The claim behind a proxy. Clients cannot stay on one node, so guarantees that need sticky sessions are
  * dropped.
  */
-function claimBehind(base: NodeModel, options: OptionValues): Claim {
-  const isKnown = base.options.some(({ name }) => name === 'proxy');
-  const { showsOwn, sessions, ...claim } = base.claim({ ...options, ...(isKnown && { proxy: 'on' }) });
-  const isOfSessions = showsOwn === true || (sessions ?? 'roaming') !== 'roaming';
-  if (!isOfSessions) return claim;
-  return { ...claim, guarantees: claim.guarantees.filter((level) => ofNoSession.has(level)) };
+function claimBehindProxy(base: NodeModel, options: OptionValues): Claim {
+  const hasProxyOption = base.options.some(({ name }) => name === 'proxy');
+  const { showsOwn, sessions, ...claim } = base.claim({ ...options, ...(hasProxyOption && { proxy: 'on' }) });
+  const needsStickySessions = showsOwn === true || (sessions ?? 'roaming') !== 'roaming';
+  if (!needsStickySessions) return claim;
+  return { ...claim, guarantees: claim.guarantees.filter((level) => sessionlessGuarantees.has(level)) };
 }
 
 /** The number of proxy processes. */
@@ -126,16 +128,16 @@ export function proxiesOf({ proxy }: Manifest): number {
 }
 
 /** Features of reference nodes only: built-in proxies and membership changes. */
-const ownParts: readonly string[] = ['front', 'membership'] satisfies (keyof NodeModel)[];
+const referenceOnlyFields: readonly string[] = ['front', 'membership'] satisfies (keyof NodeModel)[];
 
-function withoutOwn(base: NodeModel): NodeModel {
-  const parts = Object.entries(base).filter(([part]) => !ownParts.includes(part));
+function withoutReferenceFields(base: NodeModel): NodeModel {
+  const parts = Object.entries(base).filter(([part]) => !referenceOnlyFields.includes(part));
   return Object.fromEntries(parts) as unknown as NodeModel;
 }
 
 /** The API profile. A g-counter gets no decrements, because not every program rejects them. */
 export function profileOf(manifest: Manifest, base: NodeModel, options: OptionValues): ApiProfile {
-  const profile = spokenProfile(manifest, clientProfileOf(base, options));
+  const profile = effectiveProfile(manifest, clientProfileOf(base, options));
   return options['type'] === 'g-counter' ? { ...profile, onlyGrows: true } : profile;
 }
 
@@ -154,7 +156,7 @@ export function submissionWarnings(
 ): readonly string[] {
   const killed = faultsOf('crashes').filter((fault) => faults.includes(fault));
   return [
-    ...(isCuttable(manifest, network)
+    ...(isPartitionable(manifest, network)
       ? []
       : [
           `no network faults were injected, because ${manifest.name} is not given the addresses of its peers. Pass {peerPorts}, {peerUrls} or {peers} in "run"`,
@@ -164,7 +166,7 @@ export function submissionWarnings(
           'convergence was checked only on the nodes that the proxy reads from. A second proxy ("count": 2 in "proxy") may reach other nodes',
         ]
       : []),
-    ...(manifest.sharedFolder === true && faultsOf(...ofLinks).some((fault) => faults.includes(fault))
+    ...(manifest.sharedFolder === true && faultsOf(...linkFaults).some((fault) => faults.includes(fault))
       ? ['the nodes share one folder, so network faults did not affect what they exchange through files']
       : []),
     ...(manifest.durable === false && killed.length > 0
@@ -175,13 +177,13 @@ export function submissionWarnings(
   ];
 }
 
-function statedOptions(manifest: Manifest, base: NodeModel): OptionValues {
+function declaredOptions(manifest: Manifest, base: NodeModel): OptionValues {
   const isOption = ([name]: [string, unknown]): boolean => base.options.some((spec) => spec.name === name);
-  const usual = Object.fromEntries(Object.entries(exerciseDefaults).filter(isOption));
+  const defaults = Object.fromEntries(Object.entries(exerciseDefaults).filter(isOption));
   const durable = manifest.durable === false && isOption(['durable', null]) ? { durable: 'off' } : {};
   const { proto, transport = proto === undefined ? undefined : 'grpc' } = manifest;
-  const spoken = transport === undefined ? {} : { transport };
-  return checkOptions(base, { ...usual, ...durable, ...manifest.options, ...spoken });
+  const transportOption = transport === undefined ? {} : { transport };
+  return checkOptions(base, { ...defaults, ...durable, ...manifest.options, ...transportOption });
 }
 
 function withDefault(spec: OptionSpec, value: string | number | undefined): OptionSpec {

@@ -9,7 +9,7 @@ import type { Job, JobEnd, RunJob } from '../../runtime/process/job.ts';
 import { describeExit, NotStarted } from '../../runtime/process/readiness.ts';
 import { within } from '../../runtime/process/supervisor/processGroup.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
-import { limitsOfBuilds, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
+import { buildLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
 import { userPackages } from '../../runtime/sandbox/userPackages.ts';
 import { copyFolder, makeRunnable } from './workingCopies.ts';
 
@@ -27,7 +27,7 @@ export interface BuildOptions {
 }
 
 /** The environment variable that names a build cache folder. The first run creates it; later runs reuse it. */
-export const keptBuild = 'ORDEAL_KEPT_BUILD';
+export const buildCacheVariable = 'ORDEAL_KEPT_BUILD';
 
 const timeoutMs = 10 * 60_000;
 const tailLines = 20;
@@ -38,9 +38,9 @@ const lastOutputMs = 500;
 export async function build(options: BuildOptions): Promise<string> {
   const { submission, folder, isSandboxed = false, runJob, signal } = options;
   const { build: command, name } = submission.manifest;
-  const kept = process.env[keptBuild];
+  const cache = process.env[buildCacheVariable];
   if (command === undefined) return submission.folder;
-  if (kept !== undefined && existsSync(kept)) return kept;
+  if (cache !== undefined && existsSync(cache)) return cache;
   const nodesFolder = join(folder, 'nodes');
   const workingDirectory = join(nodesFolder, 'build');
   copyFolder(submission.folder, workingDirectory, runsOf(folder));
@@ -52,8 +52,8 @@ export async function build(options: BuildOptions): Promise<string> {
     ? runSandboxed(job, options)
     : runJob({ ...job, env: defined(process.env) }));
   if (end.kind === 'exited' && end.exit.code === 0) {
-    if (kept !== undefined) renameSync(workingDirectory, kept);
-    return kept ?? workingDirectory;
+    if (cache !== undefined) renameSync(workingDirectory, cache);
+    return cache ?? workingDirectory;
   }
   const Failure = end.kind === 'aborted' ? Interrupted : NotStarted;
   throw new Failure(
@@ -77,7 +77,7 @@ async function runSandboxed(
   job: Omit<Job, 'env'>,
   { submission, folder, runJob }: BuildOptions,
 ): Promise<JobEnd> {
-  const sandbox = sandboxFor(folder, limitsOfBuilds, submission.folder);
+  const sandbox = sandboxFor(folder, buildLimits, submission.folder);
   const home = join(folder, 'nodes', 'home');
   mkdirSync(home);
   const writable = [job.workingDirectory, home];
@@ -85,7 +85,7 @@ async function runSandboxed(
     return await runJob({
       ...job,
       command: [...sandbox.enter({ ...job, writable, readable: [] }), ...job.command],
-      env: { ...packagesFor('sandboxed build'), ...harmless(defined(process.env)), HOME: home },
+      env: { ...packagesFor('sandboxed build'), ...sanitizedEnv(defined(process.env)), HOME: home },
       sandbox: { limits: sandbox.limits, writable },
     });
   } finally {
@@ -94,26 +94,26 @@ async function runSandboxed(
 }
 
 /** Variables that point to folders that tools write to. A sandboxed program must not inherit them. */
-const written = {
+const writableVariables = {
   node: [],
   'sandboxed node': ['GOCACHE'],
   'sandboxed build': ['GOCACHE', 'GOPATH', 'CARGO_HOME', 'DENO_DIR', 'NUGET_PACKAGES'],
 } as const;
 
 /** The variables that locate the user's packages. */
-export function packagesFor(program: keyof typeof written): Readonly<Record<string, string>> {
-  const left: readonly string[] = written[program];
+export function packagesFor(program: keyof typeof writableVariables): Readonly<Record<string, string>> {
+  const excluded: readonly string[] = writableVariables[program];
   const all = Object.entries(userPackages(process.env, homedir()));
-  return Object.fromEntries(all.filter(([name]) => !left.includes(name)));
+  return Object.fromEntries(all.filter(([name]) => !excluded.includes(name)));
 }
 
 /** Keeps only the variables that locate compilers and packages, and drops URLs with credentials. */
-function harmless(env: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+function sanitizedEnv(env: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const needed =
     /^(PATH|LANG|LC_\w+|TZ|CC|CXX|\w*FLAGS|(https?|all|no)_proxy|GO(PROXY|ROOT|SUMDB|TOOLCHAIN)|CGO_ENABLED|JAVA_HOME|SSL_CERT_\w+|PIP_INDEX_URL|npm_config_registry)$/i;
-  const logsIn = /:\/\/[^/]*@/;
+  const credentials = /:\/\/[^/]*@/;
   return Object.fromEntries(
-    Object.entries(env).filter(([name, value]) => needed.test(name) && !logsIn.test(value)),
+    Object.entries(env).filter(([name, value]) => needed.test(name) && !credentials.test(value)),
   );
 }
 
@@ -129,8 +129,8 @@ function describeEnd(end: JobEnd): string {
 
 /** The tail of stderr or, if that is empty, of the log, which may not have been flushed yet. */
 async function lastLines(end: JobEnd, file: string): Promise<readonly string[]> {
-  const complaint = end.kind === 'exited' ? end.exit.stderrTail : '';
-  if (complaint === '') await within(lastOutputMs, () => tailOf(file) !== '');
-  const text = complaint || tailOf(file);
+  const stderrTail = end.kind === 'exited' ? end.exit.stderrTail : '';
+  if (stderrTail === '') await within(lastOutputMs, () => tailOf(file) !== '');
+  const text = stderrTail || tailOf(file);
   return text === '' ? ['(nothing)'] : text.split('\n').slice(-tailLines);
 }

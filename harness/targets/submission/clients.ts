@@ -33,7 +33,7 @@ export async function connectTo(settings: ClientSettings): Promise<NodeClient> {
   const { adapter } = settings;
   return adapter?.operations === undefined
     ? declaredClient(settings)
-    : (await adapted(adapter, settings)).client;
+    : (await connectAdapter(adapter, settings)).client;
 }
 
 /** Throws NotStarted if the adapter's `setup` or `status` does not succeed in time. */
@@ -41,7 +41,7 @@ export async function awaitCluster(settings: ClientSettings, signal: AbortSignal
   const { submission, adapter, cluster, entrances, profile, hasLeader } = settings;
   const readyMs = readyMsOf(submission.manifest);
   if (adapter !== undefined) {
-    const { client, nodes } = await adapted(adapter, settings);
+    const { client, nodes } = await connectAdapter(adapter, settings);
     const definition = { name: submission.manifest.name, readySeconds: readyMs / 1000, timeoutMs: readyMs };
     await awaitReady({ definition, nodes, client }, signal).finally(() => client.close());
   }
@@ -62,7 +62,7 @@ function declaredClient({ submission, options }: ClientSettings): Promise<NodeCl
 }
 
 /** Creates an adapter's client, and the node objects for the client-facing nodes. */
-async function adapted(
+async function connectAdapter(
   adapter: Adapter<unknown>,
   settings: ClientSettings,
 ): Promise<{ client: AdapterClient; nodes: readonly AdapterNode[] }> {

@@ -10,7 +10,7 @@ import type { Action } from '../../contract/action.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
-import type { Run } from '../../contract/world.ts';
+import type { Run } from '../../contract/runtime.ts';
 import { failureWarnings } from '../../run/failureWarnings.ts';
 import { exitIn, failureCause } from '../../run/preflight/failureCause.ts';
 import { Preflight as ApiCheck } from '../../run/preflight/preflight.ts';
@@ -68,9 +68,10 @@ export function submissionPreflight(
   });
 
   function diagnose(history: readonly Op[], cluster: Pick<RunningCluster, 'url'>): Problem | null {
-    const { mismatches, unresponsive: silence } = check;
+    const { mismatches, unresponsive: unresponsiveKind } = check;
     // A directed test may have contacted only the node that exited.
-    if (silence !== null) return noSuccess(exitIn(history) === undefined ? silence : 'ended', history);
+    if (unresponsiveKind !== null)
+      return noSuccess(exitIn(history) === undefined ? unresponsiveKind : 'ended', history);
     if (mismatches.length > 0) {
       const isHttp = transportOf(config.options) === 'http';
       return apiProblem(mismatches, {

@@ -1,10 +1,10 @@
 /** Waits for a program's first election, so that a slow election does not consume most of a short run. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { defersToLeader } from '../../client/foreignAnswers.ts';
+import { defersToLeader } from '../../client/foreignResponses.ts';
 import { attemptOutcome } from '../../client/outcome.ts';
 import { toWire } from '../../client/profile.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
-import type { WireOutcome } from '../../contract/world.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 
 const probe = { kind: 'read', key: 'recovery-probe' } as const;

@@ -5,11 +5,11 @@
 import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
-export interface Handwritten {
+export interface HandwrittenJson {
   /** Undefined if the text cannot be parsed. */
   readonly value: Json | undefined;
   /** Syntax errors, each with its line and column. */
-  readonly mistakes: readonly string[];
+  readonly syntaxErrors: readonly string[];
 }
 
 /**
@@ -17,7 +17,7 @@ export interface Handwritten {
  */
 const commentOrString = /"(?:[^"\\\n]|\\.)*"|\/\/[^\n]*|\/\*[^]*?(?:\*\/|$)|#[^\n]*/g;
 
-export function readHandwritten(text: string): Handwritten {
+export function parseHandwritten(text: string): HandwrittenJson {
   const byOffset = new Map<number, string>();
   const plain = text.replace(commentOrString, (token: string, offset: number) => {
     if (token.startsWith('"')) return token;
@@ -33,9 +33,9 @@ export function readHandwritten(text: string): Handwritten {
   if (fatal) byOffset.set(fatal.offset, describe(plain, fatal));
   return {
     value: fatal ? undefined : value,
-    mistakes: [...byOffset]
+    syntaxErrors: [...byOffset]
       .sort(([one], [other]) => one - other)
-      .map(([offset, mistake]) => `${positionOf(text, offset)}: ${mistake}`),
+      .map(([offset, message]) => `${positionOf(text, offset)}: ${message}`),
   };
 }
 

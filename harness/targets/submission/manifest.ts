@@ -10,7 +10,7 @@ import { markVariable, nodeVariable } from '../../runtime/process/supervisor/mar
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { apiProblems } from './api.ts';
-import { readHandwritten } from './handwrittenJson.ts';
+import { parseHandwritten } from './handwrittenJson.ts';
 import { example, isForMaelstrom, locateManifest, readManifest } from './manifestFile.ts';
 import { placeholderProblems, templatesOf } from './placeholders.ts';
 import { protoProblems } from './protoProblems.ts';
@@ -25,32 +25,32 @@ export function readSubmission(
   manifestFile?: string,
 ): Submission {
   const { folder, file } = locateManifest(given, manifestFile);
-  const place = { folder, ...(manifestFile !== undefined && { manifestFile: file }) };
-  const { value, mistakes } = readHandwritten(readManifest(file));
+  const location = { folder, ...(manifestFile !== undefined && { manifestFile: file }) };
+  const { value, syntaxErrors } = parseHandwritten(readManifest(file));
   if (isForMaelstrom(value))
     throw new UsageError(
       `${file}: Maelstrom programs cannot be graded or benchmarked. To test this program, run: npm run jepsen -- --submission ${folder}`,
     );
   const problems = [
-    ...mistakes,
-    ...(value === undefined ? [] : formProblems(value)),
-    ...(isObject(value) ? contentProblems(place, value, models) : []),
+    ...syntaxErrors,
+    ...(value === undefined ? [] : manifestSchemaProblems(value)),
+    ...(isObject(value) ? contentProblems(location, value, models) : []),
   ];
   if (problems.length > 0)
     throw new UsageError([`${file}:`, ...problems.map((problem) => `  ${problem}`), example].join('\n'));
-  return { ...place, manifest: value as unknown as Manifest };
+  return { ...location, manifest: value as unknown as Manifest };
 }
 
 /** Overrides fields of the manifest with the JSON given to `--rules`. Throws UsageError. */
-export function underRules(submission: Submission, text: string, models: readonly NodeModel[]): Submission {
-  const { value, mistakes } = readHandwritten(text);
+export function withRules(submission: Submission, text: string, models: readonly NodeModel[]): Submission {
+  const { value, syntaxErrors } = parseHandwritten(text);
   const given = (isObject(value) ? value : {}) as Partial<Manifest>;
   // Make the adapter path absolute, so that it is never resolved inside the submission and the reproduce command
   // works from any folder.
   const rules = { ...given, ...(typeof given.client === 'string' && { client: resolve(given.client) }) };
   const manifest = { ...submission.manifest, ...rules };
   const problems = [
-    ...(isObject(value) ? mistakes : ['expected an object, such as {"durable": true}']),
+    ...(isObject(value) ? syntaxErrors : ['expected an object, such as {"durable": true}']),
     ...schemaProblems('submission', manifest),
   ];
   if (problems.length === 0) problems.push(...manifestProblems(manifest, models));
@@ -59,15 +59,17 @@ export function underRules(submission: Submission, text: string, models: readonl
 }
 
 /** Schema errors, with hints for two common mistakes: a command as one string, and quoted numbers or booleans. */
-export function formProblems(value: Json): readonly string[] {
+export function manifestSchemaProblems(value: Json): readonly string[] {
   return schemaProblems('submission', value).map((problem) => {
     const [name = ''] = problem.split(' ', 1);
     const given = name.split('.').reduce<unknown>((at, step) => (isObject(at) ? at[step] : undefined), value);
     if (typeof given !== 'string') return problem;
-    const meant = given.trim().toLowerCase();
+    const normalized = given.trim().toLowerCase();
     if (problem.endsWith('must be a list')) return `${problem}: ${JSON.stringify(given.trim().split(/\s+/))}`;
-    const isQuoted = quotable.some(([ending, form]) => problem.endsWith(ending) && form.test(meant));
-    return isQuoted ? `${problem}: ${meant}, without quotes` : problem;
+    const isQuoted = quotable.some(
+      ([ending, pattern]) => problem.endsWith(ending) && pattern.test(normalized),
+    );
+    return isQuoted ? `${problem}: ${normalized}, without quotes` : problem;
   });
 }
 
@@ -79,18 +81,18 @@ const quotable = [
 
 /** Checks the fields that match the schema, even if others do not. */
 function contentProblems(
-  place: Omit<Submission, 'manifest'>,
+  location: Omit<Submission, 'manifest'>,
   value: JsonObject,
   models: readonly NodeModel[],
 ): readonly string[] {
   const needed = { name: 'x', model: '', run: ['x'] };
-  const sound = Object.entries(value).filter(
-    ([name, member]) => schemaProblems('submission', { ...needed, [name]: member }).length === 0,
+  const validFields = Object.entries(value).filter(
+    ([name, field]) => schemaProblems('submission', { ...needed, [name]: field }).length === 0,
   );
-  const manifest = { ...needed, ...Object.fromEntries(sound) } as Manifest;
+  const manifest = { ...needed, ...Object.fromEntries(validFields) } as Manifest;
   return [
     ...(manifest.model === '' ? [] : manifestProblems(manifest, models)),
-    ...protoProblems(protoFolder({ ...place, manifest }), manifest),
+    ...protoProblems(protoFolder({ ...location, manifest }), manifest),
   ];
 }
 

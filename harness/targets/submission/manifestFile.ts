@@ -30,7 +30,7 @@ export function findManifest(given: string): string {
   // Unreadable folders are skipped.
   const deeper = folders.flatMap((folder) => orElse(() => manifestIn(folder, readdirSync(folder)) ?? [], []));
   const [only, other] = deeper;
-  if (only === undefined) throw missing(root, names);
+  if (only === undefined) throw missingManifest(root, names);
   if (other === undefined) return only;
   throw new UsageError(
     `${root} has no ${manifestName}, but several of its subfolders do. Choose one, such as --submission ${dirname(only)}`,
@@ -89,7 +89,7 @@ function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-function missing(root: string, names: readonly string[]): UsageError {
+function missingManifest(root: string, names: readonly string[]): UsageError {
   const rest = names.length > listedMax ? ` … and ${names.length - listedMax} more` : '';
   const found = names.length === 0 ? 'nothing' : names.slice(0, listedMax).join(', ') + rest;
   const nearest = closest(manifestName, names);

@@ -5,7 +5,7 @@ import { UsageError } from '../../contract/exit.ts';
 import { orElse } from '../../contract/orElse.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { linkedNetwork } from '../networks.ts';
-import { readHandwritten } from './handwrittenJson.ts';
+import { parseHandwritten } from './handwrittenJson.ts';
 import { locateManifest, readManifest } from './manifestFile.ts';
 
 interface Layout {
@@ -29,6 +29,6 @@ export function networkOf({ hosts, ports }: Layout, settings: RunSettings): Netw
 /** A manifest that cannot be read is reported later, when the submission is opened. */
 export function submissionNetwork(folder: string, settings: RunSettings): NetworkKind {
   const declared = orElse(() => readManifest(locateManifest(folder, settings.manifest).file), '{}');
-  const fieldsIn = (text: string): Layout => fieldsOf(readHandwritten(text).value);
+  const fieldsIn = (text: string): Layout => fieldsOf(parseHandwritten(text).value);
   return networkOf({ ...fieldsIn(declared), ...fieldsIn(settings.rules ?? '{}') }, settings);
 }

@@ -10,11 +10,11 @@ import { packagesAbove } from '../../runtime/sandbox/toolFolders.ts';
 const fileName = 'package.json';
 
 /** Recreates the submission's scope in the parent folder of the copies. A copy's own `package.json` still wins. */
-export function keepPackageScope(submission: string, above: string): void {
+export function keepPackageScope(submission: string, parentFolder: string): void {
   const original = realpathSync(submission);
-  writeFileSync(join(above, fileName), `${JSON.stringify(scopeOf(original))}\n`);
+  writeFileSync(join(parentFolder, fileName), `${JSON.stringify(scopeOf(original))}\n`);
   const [packages] = packagesAbove(original);
-  if (packages !== undefined) symlinkSync(packages, join(above, 'node_modules'));
+  if (packages !== undefined) symlinkSync(packages, join(parentFolder, 'node_modules'));
 }
 
 /** As in Node, the nearest package.json ends the search even if it has no `type`. */

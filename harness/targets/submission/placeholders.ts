@@ -15,7 +15,7 @@ export type ClusterPlace = NodePlace & {
 };
 
 /** The placeholders, in the order in which error messages list them. */
-const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
+const expansions: Readonly<Record<string, (place: ClusterPlace) => string>> = {
   id: ({ number }) => String(number),
   index: ({ number }) => String(number - 1),
   nodes: ({ nodes }) => String(nodes),
@@ -40,26 +40,28 @@ const meanings: Readonly<Record<string, (place: ClusterPlace) => string>> = {
 export const leaderNumber = 1;
 
 /** Placeholders for peer addresses. A program that uses none of them bypasses the links. */
-const peerPlaceholders = new Set(Object.keys(meanings).filter((name) => /^(peer|all|leaderUrl)/.test(name)));
+const peerPlaceholders = new Set(
+  Object.keys(expansions).filter((name) => /^(peer|all|leaderUrl)/.test(name)),
+);
 
 const placeholder = /\{([A-Za-z][\w.]*)\}/g;
 
 /** Replaces every placeholder. Substituted text is not scanned again. */
-export function filled(text: string, place: ClusterPlace, options: OptionValues): string {
-  return text.replace(placeholder, (whole, name: string) => {
-    if (name.startsWith('option.')) return String(options[name.slice('option.'.length)] ?? whole);
-    return Object.hasOwn(meanings, name) ? (meanings[name]?.(place) ?? whole) : whole;
+export function fillPlaceholders(text: string, place: ClusterPlace, options: OptionValues): string {
+  return text.replace(placeholder, (match, name: string) => {
+    if (name.startsWith('option.')) return String(options[name.slice('option.'.length)] ?? match);
+    return Object.hasOwn(expansions, name) ? (expansions[name]?.(place) ?? match) : match;
   });
 }
 
 /** Whether any of the texts contains a peer address placeholder. */
-export function namesPeers(texts: readonly string[]): boolean {
+export function hasPeerPlaceholder(texts: readonly string[]): boolean {
   return texts.some((text) => namesIn(text).some((name) => peerPlaceholders.has(name)));
 }
 
 /** One message for each unknown placeholder. Options are checked only if `optionNames` is given. */
 export function placeholderProblems(text: string, optionNames?: readonly string[]): readonly string[] {
-  const known = [...Object.keys(meanings), ...(optionNames ?? []).map((name) => `option.${name}`)];
+  const known = [...Object.keys(expansions), ...(optionNames ?? []).map((name) => `option.${name}`)];
   const isUnknown = (name: string): boolean =>
     !known.includes(name) && !(optionNames === undefined && name.startsWith('option.'));
   return namesIn(text)

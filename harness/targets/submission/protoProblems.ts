@@ -10,8 +10,8 @@ import type { Action, ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { ProtoError, readProto, type ProtoMethods } from '../../runtime/process/protoFile.ts';
-import { encoded, fieldNamed, EncodingError } from '../../runtime/process/protoMessages.ts';
-import { spokenProfile } from './api.ts';
+import { encodeMessage, fieldNamed, EncodingError } from '../../runtime/process/protoMessages.ts';
+import { effectiveProfile } from './api.ts';
 
 /** Sample values for the fields of actions. */
 const samples: Readonly<Record<string, Json>> = {
@@ -28,7 +28,7 @@ const samples: Readonly<Record<string, Json>> = {
   quantity: 1,
   region: 'r1',
 };
-const ofTransfer = { from: 'a1', to: 'a2' };
+const transferSamples = { from: 'a1', to: 'a2' };
 
 /** One message for each problem. The rest of the manifest may be invalid too. */
 export function protoProblems(folder: string, manifest: Manifest): readonly string[] {
@@ -41,7 +41,7 @@ export function protoProblems(folder: string, manifest: Manifest): readonly stri
     ];
   const methods = methodsIn(folder, proto);
   if (typeof methods === 'string') return [methods];
-  const profile = spokenProfile(manifest, { name: proto, operations: {} });
+  const profile = effectiveProfile(manifest, { name: proto, operations: {} });
   const operations = Object.entries(profile.operations) as [ActionKind, ApiOperation][];
   if (operations.length === 0 && manifest.client === undefined)
     return [
@@ -88,8 +88,8 @@ function operationProblems(
     ...(result === undefined ? [] : resultProblems(response, kind, result)).map(
       (problem) => `.result: ${problem}`,
     ),
-    ...[...Object.values(answers).flatMap((members) => Object.keys(members)), ...(siblings ? [siblings] : [])]
-      .map((member) => fieldAt(response, member))
+    ...[...Object.values(answers).flatMap((fields) => Object.keys(fields)), ...(siblings ? [siblings] : [])]
+      .map((field) => fieldAt(response, field))
       .flatMap((found) => (typeof found === 'string' ? [`: ${found}`] : [])),
     ...(statuses === undefined
       ? []
@@ -102,7 +102,7 @@ function isStream({ requestStream, responseStream }: Method): boolean {
 }
 
 function missingMethod(path: string, paths: readonly string[]): string {
-  const name = (of: string): string => of.slice(of.lastIndexOf('/'));
+  const name = (fullPath: string): string => fullPath.slice(fullPath.lastIndexOf('/'));
   const nearest = paths.find((other) => name(other) === name(path)) ?? closest(path, paths);
   const hint = nearest === null ? '' : ` (did you mean ${nearest}?)`;
   return `there is no method ${path}${hint}; available methods: ${paths.join(', ')}`;
@@ -110,9 +110,9 @@ function missingMethod(path: string, paths: readonly string[]): string {
 
 /** Why a sample action of this kind cannot be encoded. */
 function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): readonly string[] {
-  const action = { ...samples, ...(kind === 'transfer' && ofTransfer), kind } as unknown as Action;
+  const action = { ...samples, ...(kind === 'transfer' && transferSamples), kind } as unknown as Action;
   try {
-    encoded(request, toWire(profile, action).body ?? {});
+    encodeMessage(request, toWire(profile, action).body ?? {});
     return [];
   } catch (error) {
     if (error instanceof EncodingError) return error.problems;
@@ -121,15 +121,15 @@ function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): 
 }
 
 /** Operations that return a previously written value. */
-const returning: ReadonlySet<ActionKind> = new Set(['read', 'dequeue']);
+const returnsWrittenValue: ReadonlySet<ActionKind> = new Set(['read', 'dequeue']);
 
 function resultProblems(response: Type, kind: ActionKind, result: string): readonly string[] {
   const field = result === '' ? null : fieldAt(response, result);
   if (typeof field === 'string') return [field];
-  if (!returning.has(kind)) return [];
+  if (!returnsWrittenValue.has(kind)) return [];
   if (field === null) return [`must name one field of ${response.name}, not the whole message`];
-  const holds = field.type !== 'bool' && field.resolvedType === null;
-  return holds ? [] : [`${result} has type ${field.type}, which cannot hold a written value`];
+  const canHoldValue = field.type !== 'bool' && field.resolvedType === null;
+  return canHoldValue ? [] : [`${result} has type ${field.type}, which cannot hold a written value`];
 }
 
 /** The field at a dotted path, or an error message. */

@@ -33,22 +33,22 @@ const unusedMsMax = 3_600_000;
 
 export class SharedPackages {
   private readonly folder: string;
-  private readonly isOurs: boolean;
+  private readonly isInRunFolder: boolean;
   private canClone: boolean | undefined;
 
   /**
-   * `isOurs` is true if the files are in the run folder rather than the user's folder, so they can be linked
+   * `isInRunFolder` is true if the files are in the run folder rather than the user's folder, so they can be linked
    * directly.
    */
-  constructor(runs: string, isOurs: boolean, nowMs = Date.now()) {
+  constructor(runs: string, isInRunFolder: boolean, nowMs = Date.now()) {
     this.folder = join(runs, '.packages');
-    this.isOurs = isOurs;
+    this.isInRunFolder = isInRunFolder;
     if (!existsSync(this.folder)) return;
     // Evict files that no run has used recently.
     for (const name of readdirSync(this.folder)) {
-      const kept = join(this.folder, name);
-      const found = statSync(kept, { throwIfNoEntry: false });
-      if (found?.nlink === 1 && nowMs - found.ctimeMs > unusedMsMax) rmSync(kept, { force: true });
+      const cached = join(this.folder, name);
+      const found = statSync(cached, { throwIfNoEntry: false });
+      if (found?.nlink === 1 && nowMs - found.ctimeMs > unusedMsMax) rmSync(cached, { force: true });
     }
   }
 
@@ -57,16 +57,16 @@ export class SharedPackages {
     const isProgram = isCode.test(path) || (isCommand.test(path) && (found.mode & 0o111) !== 0);
     if (found.size < sharedBytesMin || !isProgram || !inPackages.test(path) || isGenerated.test(path))
       return false;
-    this.canClone ??= clones(file, to);
+    this.canClone ??= supportsClone(file, to);
     return !this.canClone && this.link(file, found, to);
   }
 
   private link(file: string, found: Stats, to: string): boolean {
     try {
-      if (this.isOurs) chmodSync(file, found.mode & 0o555);
-      const kept = this.isOurs ? file : this.keep(file, found);
-      if (kept !== null) linkSync(kept, to);
-      return kept !== null;
+      if (this.isInRunFolder) chmodSync(file, found.mode & 0o555);
+      const cached = this.isInRunFolder ? file : this.cachedCopy(file, found);
+      if (cached !== null) linkSync(cached, to);
+      return cached !== null;
     } catch {
       // The copy is on another file system, has too many links, or was just evicted by another run.
       return false;
@@ -74,24 +74,25 @@ export class SharedPackages {
   }
 
   /** The shared copy; null if its size or modification time shows that it was changed. */
-  private keep(file: string, { ino, mode, size, mtimeMs, ctimeMs }: Stats): string | null {
+  private cachedCopy(file: string, { ino, mode, size, mtimeMs, ctimeMs }: Stats): string | null {
     const copy = join(this.folder, [ino, size, mtimeMs, ctimeMs].join('-'));
-    const changed = Math.floor(mtimeMs / 1000);
-    const kept = statSync(copy, { throwIfNoEntry: false });
-    if (kept !== undefined) return kept.size === size && kept.mtimeMs === changed * 1000 ? copy : null;
+    const mtimeSeconds = Math.floor(mtimeMs / 1000);
+    const cached = statSync(copy, { throwIfNoEntry: false });
+    if (cached !== undefined)
+      return cached.size === size && cached.mtimeMs === mtimeSeconds * 1000 ? copy : null;
     mkdirSync(this.folder, { recursive: true });
     // Another run may be creating the same file.
-    const fresh = `${copy}.${process.pid}`;
-    copyFileSync(file, fresh);
-    chmodSync(fresh, mode & 0o555);
-    utimesSync(fresh, changed, changed);
-    renameSync(fresh, copy);
+    const temporary = `${copy}.${process.pid}`;
+    copyFileSync(file, temporary);
+    chmodSync(temporary, mode & 0o555);
+    utimesSync(temporary, mtimeSeconds, mtimeSeconds);
+    renameSync(temporary, copy);
     return copy;
   }
 }
 
 /** Whether the file system supports copy-on-write clones. */
-function clones(file: string, to: string): boolean {
+function supportsClone(file: string, to: string): boolean {
   try {
     copyFileSync(file, to, constants.COPYFILE_FICLONE_FORCE);
     return true;

@@ -6,7 +6,7 @@ import { orElse } from '../../contract/orElse.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
 
 const isSource = /\.(py|js|mjs|cjs|ts|go|java|kt|rs|c|cc|cpp|cs|rb|php|ex|scala)$/;
-const isForeign = /^(\.|node_modules$|venv$|target$|build$|dist$|__pycache__$)/;
+const ignoredFolder = /^(\.|node_modules$|venv$|target$|build$|dist$|__pycache__$)/;
 const filesMax = 100;
 const fileBytesMax = 256 * 1024;
 const depthMax = 3;
@@ -23,7 +23,7 @@ export function sourcesIn(folder: string): readonly string[] {
 function sourceFiles(folder: string, depth: number): readonly string[] {
   const entries = orElse(() => readdirSync(folder, { withFileTypes: true }), []);
   const inside =
-    depth === 1 ? [] : entries.filter((entry) => entry.isDirectory() && !isForeign.test(entry.name));
+    depth === 1 ? [] : entries.filter((entry) => entry.isDirectory() && !ignoredFolder.test(entry.name));
   return [
     ...entries
       .filter((entry) => entry.isFile() && isSource.test(entry.name))

@@ -11,11 +11,11 @@ import { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import { ProgramError } from '../../contract/exit.ts';
-import { limitsOfNodes, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
+import { nodeLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
 import { proxiesOf } from './asModel.ts';
 import { build, packagesFor, runsOf } from './build.ts';
 import { keepPackageScope } from './packageScope.ts';
-import { filled, leaderNumber, type ClusterPlace } from './placeholders.ts';
+import { fillPlaceholders, leaderNumber, type ClusterPlace } from './placeholders.ts';
 import { SharedPackages } from './sharedPackages.ts';
 import { fixedAddressesOf, startWaves } from './topology.ts';
 import { copyFolder, makeRunnable, copyOf } from './workingCopies.ts';
@@ -77,10 +77,10 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
     folder,
     seed,
     program: (place) => {
-      const inside = viewFrom(place, nodes, addresses);
-      const program = programOf(manifest, inside, options.options);
+      const view = viewFrom(place, nodes, addresses);
+      const program = programOf(manifest, view, options.options);
       const workingDirectory = workingCopyOf(manifest, folder, place.node);
-      const listens = { host: inside.host, port: inside.port };
+      const listens = { host: view.host, port: view.port };
       const watchedAddress = addresses.get(place.node)?.address ?? place.host;
       return {
         ...program,
@@ -95,7 +95,7 @@ export async function startSubmission(options: StartOptions): Promise<ProcessClu
     readyMs: readyMsOf(manifest),
     ...(options.latency && { latency: options.latency }),
     ...(options.hasNamespaces === true && { network: new LinkedNetwork(layout) }),
-    ...(isSandboxed && { sandbox: sandboxFor(folder, limitsOfNodes, submission.folder) }),
+    ...(isSandboxed && { sandbox: sandboxFor(folder, nodeLimits, submission.folder) }),
     ...(options.signal && { signal: options.signal }),
     ...(arePortsDistinct && { ports }),
   });
@@ -147,9 +147,9 @@ export function programOf(
   place: ClusterPlace,
   options: OptionValues,
 ): NodeProgram {
-  const fill = (text: string): string => filled(text, place, options);
-  const ofNode = leader !== undefined && place.number === leaderNumber ? leader.run : run;
-  const command = proxy !== undefined && place.number > place.nodes ? proxy.run : ofNode;
+  const fill = (text: string): string => fillPlaceholders(text, place, options);
+  const nodeCommand = leader !== undefined && place.number === leaderNumber ? leader.run : run;
+  const command = proxy !== undefined && place.number > place.nodes ? proxy.run : nodeCommand;
   return {
     command: command.map(fill),
     env: Object.fromEntries(Object.entries(env).map(([name, text]) => [name, fill(text)])),

@@ -12,11 +12,18 @@ import type { Manifest, Submission } from '../../contract/submission.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { clientTimings, timingsDefault } from '../../run/runnerOptions.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
-import { movesClocks, requireFaketime, survivedHere } from '../clocks.ts';
+import { movesClocks, requireFaketime, injectableSurvivedFaults } from '../clocks.ts';
 import { asProgramError } from '../database/start.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { adapterProfile, loadAdapter } from './adapter.ts';
-import { isCuttable, modelOf, offeredBy, possibleFaults, profileOf, submissionWarnings } from './asModel.ts';
+import {
+  isPartitionable,
+  modelOf,
+  offeredBy,
+  possibleFaults,
+  profileOf,
+  submissionWarnings,
+} from './asModel.ts';
 import { awaitCluster, connectTo } from './clients.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf } from './network.ts';
@@ -63,7 +70,7 @@ export function submissionTarget(
     startupMs,
     offered: offeredBy(manifest),
     profile,
-    survivedFaults: (options) => survivedHere(model, options),
+    survivedFaults: (options) => injectableSurvivedFaults(model, options),
     validateFaults: (faults) => validateFaults(manifest, faults, network),
     validateSize(nodes) {
       if (manifest.ports === undefined || nodes === model.nodesDefault) return;
@@ -126,7 +133,7 @@ async function start(
     throw asProgramError(error);
   });
   // A directed test may end before nodes have a reason to talk to each other.
-  const expectsTraffic = nodes > 1 && config.test === undefined && isCuttable(manifest, config.network);
+  const expectsTraffic = nodes > 1 && config.test === undefined && isPartitionable(manifest, config.network);
   const warnings = async (): Promise<readonly string[]> => [
     ...(expectsTraffic ? unusedLinkWarnings(manifest, await cluster.traffic()) : []),
     ...takeUserErrors(),
@@ -143,13 +150,13 @@ export function baseModelOf({ model: name }: Pick<Manifest, 'model'>): NodeModel
 
 function validateFaults(manifest: Manifest, faults: readonly string[], network: NetworkKind): void {
   const possible = possibleFaults(manifest, network);
-  const impossible = faults.filter((fault) => !possible.includes(fault));
-  if (impossible.length === 0) return requireFaketime(faults, manifest.name);
-  const why = isCuttable(manifest, network)
+  const unsupported = faults.filter((fault) => !possible.includes(fault));
+  if (unsupported.length === 0) return requireFaketime(faults, manifest.name);
+  const why = isPartitionable(manifest, network)
     ? 'only reference models support such faults'
     : 'its command has no peer placeholder ({peerPorts}, {peerUrls}, {peers}), so the links between its nodes cannot be controlled' +
       (manifest.ports === undefined ? '' : '. Use --network netns instead');
   throw new UsageError(
-    `${impossible.join(', ')} cannot be injected into ${manifest.name}: ${why}. Available faults: ${possible.join(', ')}`,
+    `${unsupported.join(', ')} cannot be injected into ${manifest.name}: ${why}. Available faults: ${possible.join(', ')}`,
   );
 }

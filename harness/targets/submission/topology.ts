@@ -36,12 +36,12 @@ export function startWaves(manifest: Manifest, nodes: number): readonly (readonl
 export function topologyProblems(manifest: Manifest): readonly string[] {
   const { ports, hosts, nodes = nodesDefault, proxy, startOrder = [] } = manifest;
   const needed = nodes + proxiesOf(manifest);
-  const whose = proxy === undefined ? `${nodes} nodes` : `${nodes} nodes and ${needed - nodes} proxies`;
+  const clusterSize = proxy === undefined ? `${nodes} nodes` : `${nodes} nodes and ${needed - nodes} proxies`;
   return [
     ...Object.entries({ ports, hosts }).flatMap(([name, list]) =>
       list === undefined || list.length === needed
         ? []
-        : [`${name} needs one entry per process, but has ${list.length}; the cluster has ${whose}`],
+        : [`${name} needs one entry per process, but has ${list.length}; the cluster has ${clusterSize}`],
     ),
     ...(hosts !== undefined && ports === undefined
       ? ['hosts needs "ports", with one port for each host']

@@ -22,11 +22,11 @@ import { HarnessError } from '../../contract/exit.ts';
 import type { SharedPackages } from './sharedPackages.ts';
 
 /** Names that are never copied. */
-const leftOut = new Set(['.git']);
+const excludedNames = new Set(['.git']);
 const filesMax = 100_000;
 const bytesMax = 2 * 1024 ** 3;
 
-interface Copying {
+interface CopyState {
   readonly root: string;
   /** The folders that receive the copies; they may be inside the source. */
   readonly except: readonly string[];
@@ -60,42 +60,42 @@ export function copyFolder(
 export function makeRunnable(copy: string, [program = '']: readonly string[]): void {
   const file = resolve(copy, program);
   // A bare name is looked up on the PATH.
-  const isOwn = program.includes('/') && relative(copy, file).split(sep, 1)[0] !== '..';
-  const found = isOwn ? lstatSync(file, { throwIfNoEntry: false }) : undefined;
+  const isInCopy = program.includes('/') && relative(copy, file).split(sep, 1)[0] !== '..';
+  const found = isInCopy ? lstatSync(file, { throwIfNoEntry: false }) : undefined;
   if (found?.isFile() === true && (found.mode & 0o100) === 0) chmodSync(file, found.mode | 0o111);
 }
 
-function copyInto(from: string, to: string, copying: Copying): void {
+function copyInto(from: string, to: string, state: CopyState): void {
   mkdirSync(to, { recursive: true });
   for (const name of readdirSync(from)) {
     const [source, target] = [join(from, name), join(to, name)];
-    if (leftOut.has(name) || copying.except.includes(source)) continue;
+    if (excludedNames.has(name) || state.except.includes(source)) continue;
     const found = lstatSync(source);
-    if (found.isDirectory()) copyInto(source, target, copying);
-    else if (found.isSymbolicLink()) copyLink(source, target, copying);
-    else if (found.isFile()) copyOne(source, target, found, copying);
+    if (found.isDirectory()) copyInto(source, target, state);
+    else if (found.isSymbolicLink()) copyLink(source, target, state);
+    else if (found.isFile()) copyOne(source, target, found, state);
   }
 }
 
 /** A symlink within the folder points into the copy. A symlink to a file outside it is replaced by that file. */
-function copyLink(link: string, to: string, copying: Copying): void {
+function copyLink(link: string, to: string, state: CopyState): void {
   const found = statSync(link, { throwIfNoEntry: false });
   const target = found === undefined ? resolve(dirname(link), readlinkSync(link)) : realpathSync(link);
-  const leadsOut = relative(copying.root, target).split(sep, 1)[0] === '..';
-  if (leadsOut && found?.isFile() === true) copyOne(target, to, found, copying);
+  const isExternal = relative(state.root, target).split(sep, 1)[0] === '..';
+  if (isExternal && found?.isFile() === true) copyOne(target, to, found, state);
   // Make it relative: an absolute target would point to the original.
-  else symlinkSync(leadsOut ? target : relative(dirname(link), target) || '.', to);
+  else symlinkSync(isExternal ? target : relative(dirname(link), target) || '.', to);
 }
 
-function copyOne(from: string, to: string, found: Stats, copying: Copying): void {
-  copying.files += 1;
-  copying.bytes += found.size;
-  if (copying.files > filesMax || copying.bytes > bytesMax)
+function copyOne(from: string, to: string, found: Stats, state: CopyState): void {
+  state.files += 1;
+  state.bytes += found.size;
+  if (state.files > filesMax || state.bytes > bytesMax)
     throw new HarnessError(
-      `${copying.root} is too large to copy for every node (over ${filesMax} files or 2 GiB); ` +
+      `${state.root} is too large to copy for every node (over ${filesMax} files or 2 GiB); ` +
         'put submission.json in a folder that contains only the program',
     );
-  if (copying.packages?.share(from, found, relative(copying.root, from), to) === true) return;
+  if (state.packages?.share(from, found, relative(state.root, from), to) === true) return;
   copyFileSync(from, to, constants.COPYFILE_FICLONE);
   // Caches such as Python bytecode depend on modification times.
   utimesSync(to, found.atimeMs / 1000, found.mtimeMs / 1000);

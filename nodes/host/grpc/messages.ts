@@ -34,7 +34,7 @@ export function fieldsOf(
   message: Readonly<Record<string, unknown>>,
   { parse }: JsonCodec = defaultCodec,
 ): Fields {
-  const parsed = (field: string, text: string): Json => {
+  const parseField = (field: string, text: string): Json => {
     try {
       return parse(text);
     } catch {
@@ -43,26 +43,26 @@ export function fieldsOf(
   };
   const fields: Record<string, Json> = {};
   for (const [name, value] of Object.entries(message)) {
-    const read = readField(name, value, parsed);
+    const read = decodeField(name, value, parseField);
     if (read !== undefined) fields[name] = read;
   }
   return fields;
 }
 
-type Parsed = (field: string, text: string) => Json;
+type ParseField = (field: string, text: string) => Json;
 
-function readField(name: string, value: unknown, parsed: Parsed): Json | undefined {
+function decodeField(name: string, value: unknown, parseField: ParseField): Json | undefined {
   switch (name) {
     case 'txn':
-      return (value as readonly MicroMessage[]).map((micro) => fromMicro(micro, parsed));
+      return (value as readonly MicroMessage[]).map((micro) => fromMicro(micro, parseField));
     case 'values': {
       const texts = value as readonly string[];
-      return texts.length === 0 ? undefined : texts.map((text) => parsed(name, text));
+      return texts.length === 0 ? undefined : texts.map((text) => parseField(name, text));
     }
     case 'value':
     case 'from':
     case 'to':
-      return value === '' ? undefined : parsed(name, value as string);
+      return value === '' ? undefined : parseField(name, value as string);
     case 'leader':
       return value === '' ? null : (value as string);
     default:
@@ -73,11 +73,11 @@ function readField(name: string, value: unknown, parsed: Parsed): Json | undefin
 /** Converts JSON fields to a message. The protobuf encoder drops fields that the message type lacks. */
 export function messageOf(fields: Fields, { stringify }: JsonCodec = defaultCodec): Record<string, unknown> {
   const message: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(fields)) message[name] = writtenField(name, value, stringify);
+  for (const [name, value] of Object.entries(fields)) message[name] = encodeField(name, value, stringify);
   return message;
 }
 
-function writtenField(name: string, value: Json, stringify: JsonCodec['stringify']): unknown {
+function encodeField(name: string, value: Json, stringify: JsonCodec['stringify']): unknown {
   switch (name) {
     case 'txn':
       return (value as readonly MicroJson[]).map((micro) => toMicro(micro, stringify));
@@ -95,8 +95,8 @@ function writtenField(name: string, value: Json, stringify: JsonCodec['stringify
 }
 
 /** A micro-operation without arguments gets a null placeholder: `["r", "k1", null]`. */
-function fromMicro({ kind, key, arguments: texts }: MicroMessage, parsed: Parsed): Json {
-  return [kind, key, ...(texts.length === 0 ? [null] : texts.map((text) => parsed('arguments', text)))];
+function fromMicro({ kind, key, arguments: texts }: MicroMessage, parseField: ParseField): Json {
+  return [kind, key, ...(texts.length === 0 ? [null] : texts.map((text) => parseField('arguments', text)))];
 }
 
 function toMicro([kind, key, ...more]: MicroJson, stringify: JsonCodec['stringify']): MicroMessage {

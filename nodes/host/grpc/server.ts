@@ -10,19 +10,19 @@ import {
 } from '@grpc/grpc-js';
 import type { NodeModel } from '../../kernel/model.ts';
 import { rpcs, type Rpc } from '../../kernel/transport.ts';
-import { errorAnswer, type WireAnswer } from '../../kernel/wire.ts';
+import { errorResponse, type WireResponse } from '../../kernel/wire.ts';
 import type { Incoming } from '../clientApi.ts';
 import type { Handle } from '../http.ts';
 import { bodyBytesMax } from '../http.ts';
 import { loadService, type Message } from '../kvProto.ts';
 import { fieldsOf, NotJson } from './messages.ts';
-import { replyOf, requestOf } from './spelling.ts';
-import type { Refusal } from './statuses.ts';
+import { replyOf, requestOf } from './httpMapping.ts';
+import type { GrpcError } from './statuses.ts';
 
-export type Served = Pick<NodeModel, 'name' | 'api' | 'routes'>;
+export type ServedModel = Pick<NodeModel, 'name' | 'api' | 'routes'>;
 
 /** The server does not listen. Connections are injected into it. */
-export function createGrpcServer(model: Served, handle: Handle): Server {
+export function createGrpcServer(model: ServedModel, handle: Handle): Server {
   const server = new Server({
     'grpc.max_receive_message_length': bodyBytesMax.client,
     'grpc.max_send_message_length': -1,
@@ -36,20 +36,20 @@ export function createGrpcServer(model: Served, handle: Handle): Server {
 /** Unencrypted, like the HTTP connections. */
 export const credentials = ServerCredentials.createInsecure();
 
-function methodOf(model: Served, rpc: Rpc, handle: Handle): handleUnaryCall<Message, Message> {
+function methodOf(model: ServedModel, rpc: Rpc, handle: Handle): handleUnaryCall<Message, Message> {
   return (call, callback) => {
-    const respond = (answer: WireAnswer): void => {
-      const reply = replyOf(model.api, answer);
+    const respond = (response: WireResponse): void => {
+      const reply = replyOf(model.api, response);
       if ('refusal' in reply) callback(errorOf(reply.refusal));
       else callback(null, reply.message);
     };
-    const asked = askedBy(model, rpc, call);
-    if ('status' in asked) {
-      respond(asked);
+    const incoming = incomingOf(model, rpc, call);
+    if ('status' in incoming) {
+      respond(incoming);
       return;
     }
     handle(
-      asked,
+      incoming,
       // Strings are responses to peers, which never use gRPC.
       (outgoing) => typeof outgoing === 'object' && respond(outgoing.answer),
       (gone) => call.on('cancelled', gone),
@@ -57,19 +57,23 @@ function methodOf(model: Served, rpc: Rpc, handle: Handle): handleUnaryCall<Mess
   };
 }
 
-function askedBy(model: Served, rpc: Rpc, call: ServerUnaryCall<Message, Message>): Incoming | WireAnswer {
+function incomingOf(
+  model: ServedModel,
+  rpc: Rpc,
+  call: ServerUnaryCall<Message, Message>,
+): Incoming | WireResponse {
   try {
     const request = requestOf(model, rpc, fieldsOf(call.request));
     if ('status' in request) return request;
     const [requestId] = call.metadata.get('request-id');
     return { ...request, requestId: requestId?.toString() };
   } catch (error) {
-    if (error instanceof NotJson) return errorAnswer('malformed-request', error.message);
+    if (error instanceof NotJson) return errorResponse('malformed-request', error.message);
     throw error;
   }
 }
 
-function errorOf({ status, message, trailers }: Refusal): {
+function errorOf({ status, message, trailers }: GrpcError): {
   readonly code: number;
   readonly details: string;
   readonly metadata: Metadata;

@@ -3,7 +3,7 @@
  * status alone does not show whether the call took effect, and gRPC libraries generate some statuses themselves.
  */
 import { errorKinds, type ErrorName } from '../../kernel/errors.ts';
-import type { Json, WireAnswer } from '../../kernel/wire.ts';
+import type { Json, WireResponse } from '../../kernel/wire.ts';
 
 export const statuses = {
   OK: 0,
@@ -27,7 +27,7 @@ export const statuses = {
 export type StatusName = keyof typeof statuses;
 
 /** The status and trailers of a failed call. */
-export interface Refusal {
+export interface GrpcError {
   readonly status: number;
   readonly message: string;
   /** Keyed by name: `code`, `leader`, `context`, `session`. */
@@ -77,8 +77,8 @@ const names = new Map<number, StatusName>(
 );
 const errorByCode = new Map<number, ErrorName>(errorKinds.map(({ code, name }) => [code, name]));
 
-/** Converts an error response to a failed call. `seen` holds the tokens that the client must pass back. */
-export function refusalOf(body: Json, seen: Readonly<Record<string, string>>): Refusal {
+/** Converts an error response to a failed call. `tokens` holds the tokens that the client must pass back. */
+export function grpcErrorOf(body: Json, tokens: Readonly<Record<string, string>>): GrpcError {
   const { error, code, leader } = (body ?? {}) as { readonly [name: string]: Json | undefined };
   const name = typeof code === 'number' ? errorByCode.get(code) : undefined;
   return {
@@ -87,7 +87,7 @@ export function refusalOf(body: Json, seen: Readonly<Record<string, string>>): R
     trailers: {
       ...(typeof code === 'number' && { code: String(code) }),
       ...(typeof leader === 'string' && { leader }),
-      ...seen,
+      ...tokens,
     },
   };
 }
@@ -98,7 +98,7 @@ function wellFormed(text: string): string {
 }
 
 /** Converts a failed call to the equivalent HTTP response. */
-export function answerOf({ status, message, trailers }: Refusal): WireAnswer {
+export function httpResponseOf({ status, message, trailers }: GrpcError): WireResponse {
   const { code, leader, context, session } = trailers;
   const name = names.get(status) ?? 'UNKNOWN';
   // Without a code, UNAVAILABLE is definite only if it names a leader, which libraries never do.

@@ -58,9 +58,9 @@ export class DatabaseFile {
     this.connection = new sqlite.Database(this.bytes);
     this.connection.run(settings);
     this.bytes = null;
-    for (const longestUnused of openFiles) {
+    for (const leastRecent of openFiles) {
       if (openFiles.size <= openMax) break;
-      longestUnused.close();
+      leastRecent.close();
     }
     return this.connection;
   }

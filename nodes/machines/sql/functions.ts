@@ -16,7 +16,7 @@ export const allowedFunctions: ReadonlySet<string> = new Set(
     json_array_length json_error_position json_extract json_type json_valid -> ->>`),
 );
 
-const refusals: readonly { readonly why: string; readonly functions: string }[] = [
+const forbiddenGroups: readonly { readonly why: string; readonly functions: string }[] = [
   {
     why: 'is random, so replicas would diverge; pass the value as a parameter',
     functions: 'random randomblob',
@@ -67,6 +67,6 @@ const refusals: readonly { readonly why: string; readonly functions: string }[] 
 ];
 
 /** The reason why each forbidden function is rejected, by name. */
-export const refusedFunctions: ReadonlyMap<string, string> = new Map(
-  refusals.flatMap(({ why, functions }) => words(functions).map((name) => [name, why] as const)),
+export const forbiddenFunctions: ReadonlyMap<string, string> = new Map(
+  forbiddenGroups.flatMap(({ why, functions }) => words(functions).map((name) => [name, why] as const)),
 );

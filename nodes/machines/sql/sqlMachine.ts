@@ -11,10 +11,10 @@ import type { ErrorName } from '../../kernel/errors.ts';
 import type { Json } from '../../kernel/wire.ts';
 import type { MachineResult, SqlRows, StateMachine } from '../machine.ts';
 import { DatabaseFile, type Connection, type SqlValue } from './databases.ts';
-import { refusalOfRows } from './rowNumbers.ts';
-import { effectOf, parametersIn, refusalOfText } from './text.ts';
-import { refusalOfViews } from './views.ts';
-import { gatheredBytesMax, programOf, rowsPassedMax, valueBytesMax, workOf, type Program } from './work.ts';
+import { rowidProblem } from './rowids.ts';
+import { effectOf, parametersIn, textProblem } from './text.ts';
+import { viewsProblem } from './views.ts';
+import { bufferedBytesMax, programOf, rowsVisitedMax, valueBytesMax, workOf, type Program } from './work.ts';
 
 export type SqlParams = readonly SqlScalar[] | { readonly [name: string]: SqlScalar };
 type SqlScalar = null | boolean | number | string;
@@ -46,13 +46,13 @@ export interface SqlMachineSettings {
 
 export const rowsMax = 1000;
 /** The maximum JSON length of all rows in a response. It is bounded because sessions store the results of writes. */
-export const answerLengthMax = 100_000;
+export const responseLengthMax = 100_000;
 /** The size of the statement caches. */
-const knownMax = 200;
+const cacheSizeMax = 200;
 
 /** An error that rolls the request back. */
-class SqlRefusal extends Error {
-  override name = 'SqlRefusal';
+class SqlError extends Error {
+  override name = 'SqlError';
   readonly error: ErrorName;
 
   constructor(error: ErrorName, why: string) {
@@ -68,7 +68,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   private readonly programs = new Map<string, Program>();
   private schemaVersion = -1;
   /** Caches the check of each statement's text: the reason for rejecting it, or null. */
-  private readonly refusals = new Map<string, string | null>();
+  private readonly problems = new Map<string, string | null>();
 
   constructor(state: SqlState | null = null, settings: SqlMachineSettings = { isAtomic: true }) {
     this.file = new DatabaseFile(state === null ? null : Buffer.from(state.database, 'base64'));
@@ -79,19 +79,19 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
     if (type !== 'sql')
       return { type: 'refused', error: 'not-supported', why: 'this node only accepts SQL: use POST /sql' };
     for (const [at, statement] of statements.entries()) {
-      const why = this.refusalOfStatement(statement.sql) ?? refusalOfNames(statement);
+      const why = this.statementProblem(statement.sql) ?? parameterProblem(statement);
       const where = statements.length === 1 ? '' : `statement ${at + 1}: `;
       if (why !== null) return { type: 'refused', error: 'malformed-request', why: `${where}${why}` };
     }
     return null;
   }
 
-  private refusalOfStatement(sql: string): string | null {
-    const known = this.refusals.get(sql);
+  private statementProblem(sql: string): string | null {
+    const known = this.problems.get(sql);
     if (known !== undefined) return known;
-    const why = refusalOfText(sql) ?? syntaxProblem(sql);
-    if (this.refusals.size >= knownMax) this.refusals.clear();
-    this.refusals.set(sql, why);
+    const why = textProblem(sql) ?? syntaxProblem(sql);
+    if (this.problems.size >= cacheSizeMax) this.problems.clear();
+    this.problems.set(sql, why);
     return why;
   }
 
@@ -105,7 +105,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   }
 
   apply(request: SqlRequest): MachineResult {
-    return this.settings.isAtomic ? this.transact(request, 'COMMIT') : this.split(request);
+    return this.settings.isAtomic ? this.transact(request, 'COMMIT') : this.applyNonAtomically(request);
   }
 
   snapshot(): SqlState {
@@ -124,39 +124,39 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
     } catch (error) {
       rollBack(connection);
       this.programs.clear();
-      return refusedBy(error);
+      return errorResultOf(error);
     }
   }
 
   /** The planted bug: each statement runs in its own transaction, so those before a failure stay committed. */
-  private split({ statements, isSingle }: SqlRequest): MachineResult {
+  private applyNonAtomically({ statements, isSingle }: SqlRequest): MachineResult {
     try {
       return { type: 'sql', results: this.runAll(this.file.open(), statements), isSingle };
     } catch (error) {
       this.programs.clear();
-      return refusedBy(error);
+      return errorResultOf(error);
     }
   }
 
   private runAll(connection: Connection, statements: readonly SqlStatement[]): readonly SqlRows[] {
-    let passed = 0;
+    let visited = 0;
     let length = 0;
     return statements.map((statement) => {
       const effect = effectOf(statement.sql);
-      const program = this.knownProgram(connection, statement.sql);
-      passed += checkedRows(connection, program, statement);
-      if (passed > rowsPassedMax) throw tooMuch('rows might be visited', passed, rowsPassedMax);
+      const program = this.cachedProgram(connection, statement.sql);
+      visited += checkedRows(connection, program, statement);
+      if (visited > rowsVisitedMax) throw tooMuchWork('rows might be visited', visited, rowsVisitedMax);
       const rows = runStatement(connection, statement);
       const problem =
-        refusalOfRows(connection, program?.searches ?? []) ??
-        (effect === 'defines' ? refusalOfViews(connection) : null);
-      if (problem !== null) throw new SqlRefusal('txn-conflict', problem);
+        rowidProblem(connection, program?.searches ?? []) ??
+        (effect === 'defines' ? viewsProblem(connection) : null);
+      if (problem !== null) throw new SqlError('txn-conflict', problem);
       length += JSON.stringify(rows).length;
-      if (length > answerLengthMax)
-        throw new SqlRefusal('txn-conflict', `the response is longer than ${answerLengthMax} characters`);
+      if (length > responseLengthMax)
+        throw new SqlError('txn-conflict', `the response is longer than ${responseLengthMax} characters`);
       const changes = effect === 'changes' ? connection.getRowsModified() : 0;
       if (statement.changes !== undefined && statement.changes !== changes)
-        throw new SqlRefusal(
+        throw new SqlError(
           'precondition-failed',
           `${changes} rows would change, but "changes" requires ${statement.changes}`,
         );
@@ -165,14 +165,14 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
   }
 
   /** The statement's analysis, or null for ALTER and DROP, which need none. */
-  private knownProgram(connection: Connection, sql: string): Program | null {
+  private cachedProgram(connection: Connection, sql: string): Program | null {
     // These cost a few passes over one table, but may change the plans of other statements.
     if (/^\s*(alter|drop)\b/i.test(sql)) {
       this.programs.clear();
       return null;
     }
     const version = schemaVersionOf(connection);
-    if (version !== this.schemaVersion || this.programs.size >= knownMax) this.programs.clear();
+    if (version !== this.schemaVersion || this.programs.size >= cacheSizeMax) this.programs.clear();
     this.schemaVersion = version;
     const program = this.programs.get(sql) ?? programOf(connection, sql);
     this.programs.set(sql, program);
@@ -191,7 +191,7 @@ export function warmUp(): void {
 }
 
 /** Rejects unknown parameter names. SQLite ignores them and binds null to missing ones, which would hide a typo. */
-function refusalOfNames({ sql, params = [] }: SqlStatement): string | null {
+function parameterProblem({ sql, params = [] }: SqlStatement): string | null {
   if (Array.isArray(params)) return null;
   const known = parametersIn(sql);
   const unknown = Object.keys(params).find((name) => !known.has(name));
@@ -206,19 +206,19 @@ function checkedRows(
   { sql, params = [] }: SqlStatement,
 ): number {
   if (program === null) return 0;
-  if (program.refusal !== null) throw new SqlRefusal('txn-conflict', program.refusal);
+  if (program.refusal !== null) throw new SqlError('txn-conflict', program.refusal);
   // A UTF-16 code unit takes at most three bytes in UTF-8.
-  const given = 3 * (sql.length + JSON.stringify(params).length);
-  const { rows, valueBytes, gatheredBytes } = workOf(connection, program, given);
+  const inputBytes = 3 * (sql.length + JSON.stringify(params).length);
+  const { rows, valueBytes, bufferedBytes } = workOf(connection, program, inputBytes);
   if (valueBytes > valueBytesMax)
-    throw tooMuch('bytes might be needed for a single value', valueBytes, valueBytesMax);
-  if (gatheredBytes > gatheredBytesMax)
-    throw tooMuch('bytes might be needed for intermediate results', gatheredBytes, gatheredBytesMax);
+    throw tooMuchWork('bytes might be needed for a single value', valueBytes, valueBytesMax);
+  if (bufferedBytes > bufferedBytesMax)
+    throw tooMuchWork('bytes might be needed for intermediate results', bufferedBytes, bufferedBytesMax);
   return rows;
 }
 
-function tooMuch(what: string, most: number, allowed: number): SqlRefusal {
-  return new SqlRefusal('txn-conflict', `too much work: up to ${most} ${what}; the limit is ${allowed}`);
+function tooMuchWork(what: string, bound: number, allowed: number): SqlError {
+  return new SqlError('txn-conflict', `too much work: up to ${bound} ${what}; the limit is ${allowed}`);
 }
 
 /** Whether a request contains only reads. */
@@ -233,7 +233,7 @@ function runStatement(connection: Connection, { sql, params }: SqlStatement): Om
     const rows: Json[][] = [];
     while (statement.step()) {
       if (rows.length >= rowsMax)
-        throw new SqlRefusal('txn-conflict', `the result has more than ${rowsMax} rows`);
+        throw new SqlError('txn-conflict', `the result has more than ${rowsMax} rows`);
       rows.push(statement.get().map(jsonOf));
     }
     return { columns: statement.getColumnNames(), rows };
@@ -272,8 +272,8 @@ const nodeProblem =
   /^(out of memory|disk I\/O error|database disk image is malformed|file is not a database|unable to open|database is locked|bad parameter)/;
 
 /** Converts an error to the request's result. Throws if the failure is specific to this node. */
-function refusedBy(error: unknown): MachineResult {
-  if (error instanceof SqlRefusal) return { type: 'refused', error: error.error, why: error.message };
+function errorResultOf(error: unknown): MachineResult {
+  if (error instanceof SqlError) return { type: 'refused', error: error.error, why: error.message };
   // A WebAssembly trap is a RuntimeError, and sql.js throws strings when it is misused.
   if (!(error instanceof Error) || error.constructor !== Error || nodeProblem.test(error.message)) {
     throw new Error(`SQLite failed: ${String(error)}`, { cause: error });

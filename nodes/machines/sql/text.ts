@@ -2,7 +2,7 @@
  * Checks that need only a statement's text, so that they can reject it before it is started. The text is tokenized as
  * SQLite does it. The compiled statement is checked again when it is executed (work.ts).
  */
-import { refusedFunctions } from './functions.ts';
+import { forbiddenFunctions } from './functions.ts';
 
 interface Token {
   /** `word`: a keyword or a name without quotes. `name`: a name in quotes. `other`: one character. */
@@ -36,7 +36,7 @@ function* tokensOf(sql: string): Generator<Token> {
 
 /** All tokens that could be names, normalised. */
 export function namesIn(sql: string): readonly string[] {
-  return [...tokensOf(sql)].filter(({ kind }) => kind !== 'other').map(({ text }) => plainName(text));
+  return [...tokensOf(sql)].filter(({ kind }) => kind !== 'other').map(({ text }) => canonicalName(text));
 }
 
 /** The parameters in this text, with their prefix: `:name`, `@name`, `$name`, `?1`. */
@@ -46,7 +46,7 @@ export function parametersIn(sql: string): ReadonlySet<string> {
 }
 
 /** Strips quotes and lower-cases, so that names which SQLite treats as equal compare equal. */
-export function plainName(name: string): string {
+export function canonicalName(name: string): string {
   return name.replace(/["'`[\]]/g, '').toLowerCase();
 }
 
@@ -75,7 +75,7 @@ export function effectOf(sql: string): Effect {
 const ownTransaction = 'each request already runs as one transaction';
 
 /** Forbidden first words, with the reason. */
-const refusedBeginnings: ReadonlyMap<string, string> = new Map([
+const forbiddenFirstWords: ReadonlyMap<string, string> = new Map([
   ...['begin', 'commit', 'end', 'rollback', 'savepoint', 'release'].map(
     (word) => [word, ownTransaction] as const,
   ),
@@ -92,17 +92,17 @@ const recursion = 'it can recurse without end; use a subquery or a view';
 const patternTime = 'it can take exponential time with some patterns; use instr or substr';
 
 /** Words that are forbidden anywhere in a statement, with the reason. */
-const refusedWords: ReadonlyMap<string, string> = new Map([
+const forbiddenWords: ReadonlyMap<string, string> = new Map([
   ['with', recursion],
   ['like', patternTime],
   ['glob', patternTime],
   ...['current_date', 'current_time', 'current_timestamp'].map(
-    (word) => [word, `it ${refusedFunctions.get(word)}`] as const,
+    (word) => [word, `it ${forbiddenFunctions.get(word)}`] as const,
   ),
 ]);
 
 /** Forbidden kinds of CREATE, with the reason. */
-const refusedKinds: ReadonlyMap<string, string> = new Map([
+const forbiddenCreateKinds: ReadonlyMap<string, string> = new Map([
   ['temp', 'it would belong to the connection of one node'],
   ['temporary', 'it would belong to the connection of one node'],
   ['trigger', 'triggers hide the cost of a statement'],
@@ -112,43 +112,43 @@ const refusedKinds: ReadonlyMap<string, string> = new Map([
 export const sqlLengthMax = 20_000;
 
 /** The reason to reject a statement based on its text, or null. */
-export function refusalOfText(sql: string): string | null {
+export function textProblem(sql: string): string | null {
   if (sql.length > sqlLengthMax) return `a statement may have at most ${sqlLengthMax} characters`;
   if (sql.includes('\0')) return 'a statement must not contain a NUL character';
   const tokens = [...tokensOf(sql)];
   const [first] = tokens;
   if (first === undefined) return 'the statement is empty';
-  return refusalOfBeginning(first) ?? refusalOfPlaces(tokens);
+  return firstTokenProblem(first) ?? tokenProblem(tokens);
 }
 
-function refusalOfBeginning({ kind, text }: Token): string | null {
+function firstTokenProblem({ kind, text }: Token): string | null {
   if (kind === 'word' && effects.has(text)) return null;
-  const why = refusedBeginnings.get(text) ?? refusedWords.get(text);
-  const begins = `a statement must start with ${[...effects.keys()].join(', ').toUpperCase()}`;
-  return why === undefined ? begins : `${text.toUpperCase()} is not allowed: ${why}`;
+  const why = forbiddenFirstWords.get(text) ?? forbiddenWords.get(text);
+  const expected = `a statement must start with ${[...effects.keys()].join(', ').toUpperCase()}`;
+  return why === undefined ? expected : `${text.toUpperCase()} is not allowed: ${why}`;
 }
 
-function refusalOfPlaces(tokens: readonly Token[]): string | null {
+function tokenProblem(tokens: readonly Token[]): string | null {
   const isCreate = tokens[0]?.text === 'create';
   for (const [at, { kind, text }] of tokens.entries()) {
     const [before, next] = [tokens[at - 1]?.text, tokens[at + 1]?.text];
-    const refused = (why: string | undefined): string => `${text.toUpperCase()} is not allowed: ${why}`;
+    const notAllowed = (why: string | undefined): string => `${text.toUpperCase()} is not allowed: ${why}`;
     if (text === ';' && kind === 'other' && at < tokens.length - 1)
       return '"sql" takes one statement at a time; use "statements" for several';
-    if (kind === 'word' && refusedWords.has(text)) return refused(refusedWords.get(text));
-    if (kind === 'word' && isCreate && at === 1 && refusedKinds.has(text))
-      return refused(refusedKinds.get(text));
+    if (kind === 'word' && forbiddenWords.has(text)) return notAllowed(forbiddenWords.get(text));
+    if (kind === 'word' && isCreate && at === 1 && forbiddenCreateKinds.has(text))
+      return notAllowed(forbiddenCreateKinds.get(text));
     if (kind === 'word' && text === 'as' && next === '(')
       return 'AS (…) is not allowed: generated columns can depend on each other and take exponential time';
     if (kind === 'word' && text === 'over' && before === ')')
       return 'OVER is not allowed: the cost of window functions cannot be bounded in advance';
     // SQLite also accepts a string literal as the name of a database, table or column.
     if (kind === 'literal' && text.toLowerCase() === "'temp'" && next === '.')
-      return refused(refusedKinds.get('temp'));
+      return notAllowed(forbiddenCreateKinds.get('temp'));
     if (kind !== 'word' && kind !== 'name') continue;
-    if (text === 'temp' && next === '.') return refused(refusedKinds.get('temp'));
-    if (text.startsWith('pragma_')) return refused(refusedBeginnings.get('pragma'));
-    const why = next === '(' ? refusedFunctions.get(text) : undefined;
+    if (text === 'temp' && next === '.') return notAllowed(forbiddenCreateKinds.get('temp'));
+    if (text.startsWith('pragma_')) return notAllowed(forbiddenFirstWords.get('pragma'));
+    const why = next === '(' ? forbiddenFunctions.get(text) : undefined;
     if (why !== undefined) return `${text}() is not allowed: it ${why}`;
   }
   return null;

@@ -6,33 +6,33 @@
  */
 import type { Connection } from './databases.ts';
 import { rowsOf } from './instructions.ts';
-import { namesIn, plainName } from './text.ts';
+import { namesIn, canonicalName } from './text.ts';
 
 /** The maximum expanded length in characters, of one statement and of all views together. */
-export const writtenOutMax = 100_000;
+export const expandedLengthMax = 100_000;
 
 type Views = ReadonlyMap<string, string>;
 
 function viewsOf(connection: Connection): Views {
   const rows = rowsOf(connection, "SELECT name, sql FROM sqlite_schema WHERE type = 'view'");
-  return new Map(rows.map(([name, sql]) => [plainName(String(name)), String(sql)]));
+  return new Map(rows.map(([name, sql]) => [canonicalName(String(name)), String(sql)]));
 }
 
 /** The reason to reject a statement before compiling it, or null. */
-export function refusalOfLength(connection: Connection, sql: string): string | null {
-  return refusalOf(new Lengths(viewsOf(connection)).of(sql));
+export function lengthProblem(connection: Connection, sql: string): string | null {
+  return checkLength(new Lengths(viewsOf(connection)).of(sql));
 }
 
 /** The reason to roll back if the views have become too long, or null. */
-export function refusalOfViews(connection: Connection): string | null {
+export function viewsProblem(connection: Connection): string | null {
   const views = viewsOf(connection);
   const lengths = new Lengths(views);
-  return refusalOf([...views.keys()].reduce((sum, name) => sum + lengths.ofView(name), 0));
+  return checkLength([...views.keys()].reduce((sum, name) => sum + lengths.ofView(name), 0));
 }
 
-function refusalOf(length: number): string | null {
-  return length > writtenOutMax
-    ? `the statement, with its views expanded, is longer than ${writtenOutMax} characters`
+function checkLength(length: number): string | null {
+  return length > expandedLengthMax
+    ? `the statement, with its views expanded, is longer than ${expandedLengthMax} characters`
     : null;
 }
 

@@ -17,15 +17,15 @@
 import { allowedFunctions } from './functions.ts';
 import { pageBytes, type Connection } from './databases.ts';
 import { instructionsOf, quoted, rowsOf, type Instruction } from './instructions.ts';
-import { rowNumbersOf, type RowNumbers } from './rowNumbers.ts';
+import { rowidChecksOf, type RowidChecks } from './rowids.ts';
 import { effectOf } from './text.ts';
-import { refusalOfLength } from './views.ts';
+import { lengthProblem } from './views.ts';
 
 /** The maximum number of rows that one request may visit, which takes a few tenths of a second. */
-export const rowsPassedMax = 2_000_000;
+export const rowsVisitedMax = 2_000_000;
 /** The maximum sizes of one value, and of all rows that a statement buffers. */
 export const valueBytesMax = 32 * 1024 * 1024;
-export const gatheredBytesMax = 512 * 1024 * 1024;
+export const bufferedBytesMax = 512 * 1024 * 1024;
 
 /** The analysis of a statement's bytecode. Valid until the schema changes. */
 export interface Program {
@@ -35,30 +35,30 @@ export interface Program {
   readonly tables: readonly string[];
   /** The number of duplicated cursors, each of which may rescan all these tables, and a factor for literal rows. */
   readonly copies: number;
-  readonly writtenOut: number;
+  readonly literalRows: number;
   /** The maximum factor by which a value can grow. */
   readonly growth: number;
   /** Queries that detect whether the statement assigned a rowid that is too high. */
-  readonly searches: RowNumbers['searches'];
+  readonly searches: RowidChecks['searches'];
 }
 
 /** Upper bounds on a statement's cost, given the current tables. */
 export interface Work {
   readonly rows: number;
   readonly valueBytes: number;
-  readonly gatheredBytes: number;
+  readonly bufferedBytes: number;
 }
 
-const calling = new Set(['Function', 'PureFunc', 'AggStep', 'AggInverse']);
-const looping = new Set(['Next', 'Prev']);
-const yielding = new Set(['Yield']);
-const inserting = new Set(['Insert', 'IdxInsert']);
+const callOpcodes = new Set(['Function', 'PureFunc', 'AggStep', 'AggInverse']);
+const loopOpcodes = new Set(['Next', 'Prev']);
+const yieldOpcodes = new Set(['Yield']);
+const insertOpcodes = new Set(['Insert', 'IdxInsert']);
 
 /** Analyses a statement against the current schema. */
 export function programOf(connection: Connection, sql: string): Program {
-  const tooLong = refusalOfLength(connection, sql);
+  const tooLong = lengthProblem(connection, sql);
   if (tooLong !== null)
-    return { refusal: tooLong, tables: [], copies: 0, writtenOut: 1, growth: 1, searches: [] };
+    return { refusal: tooLong, tables: [], copies: 0, literalRows: 1, growth: 1, searches: [] };
   const instructions = instructionsOf(connection, sql);
   const tables: string[] = [];
   const opened = tablesOfCursors(connection, instructions);
@@ -66,15 +66,15 @@ export function programOf(connection: Connection, sql: string): Program {
   /** Counts the instructions with these opcodes that act on the same cursor or coroutine. */
   const count = (p1: number, opcodes: ReadonlySet<string>): number =>
     instructions.filter((other) => other.p1 === p1 && opcodes.has(other.opcode)).length;
-  let [copies, writtenOut, growth] = [0, 1, 1];
+  let [copies, literalRows, growth] = [0, 1, 1];
   // Skip CREATE: a table that is being created has no root page yet, and cannot be inspected.
-  const numbers =
+  const rowids =
     effectOf(sql) === 'changes'
-      ? rowNumbersOf(connection, instructions, opened)
+      ? rowidChecksOf(connection, instructions, opened)
       : { refusal: null, searches: [] };
-  let refusal: string | null = numbers.refusal;
+  let refusal: string | null = rowids.refusal;
   for (const { opcode, p1, p4 } of instructions) {
-    if (calling.has(opcode)) {
+    if (callOpcodes.has(opcode)) {
       const called = p4.replace(/\(.*/, '').toLowerCase();
       if (!allowedFunctions.has(called)) refusal = `${called}() is not a supported function`;
       growth *= growthOf(called, instructions.length);
@@ -85,13 +85,13 @@ export function programOf(connection: Connection, sql: string): Program {
       refusal = 'temporary tables belong to the connection of one node';
     if (opcode === 'VOpen') refusal = 'virtual tables are not supported';
     if (opcode === 'OpenDup') copies++;
-    if (opcode === 'InitCoroutine') writtenOut *= count(p1, yielding);
-    if (!looping.has(opcode)) continue;
+    if (opcode === 'InitCoroutine') literalRows *= count(p1, yieldOpcodes);
+    if (!loopOpcodes.has(opcode)) continue;
     const table = opened.get(p1);
     if (table !== undefined) tables.push(table);
-    else if (!sorters.has(p1)) writtenOut *= count(p1, inserting) || instructions.length;
+    else if (!sorters.has(p1)) literalRows *= count(p1, insertOpcodes) || instructions.length;
   }
-  return { refusal, tables, copies, writtenOut, growth, searches: numbers.searches };
+  return { refusal, tables, copies, literalRows, growth, searches: rowids.searches };
 }
 
 /** The maximum length of a function's result, as a multiple of its longest argument. */
@@ -116,21 +116,21 @@ function tablesOfCursors(
   return new Map(opens.map(({ p1, p2 }) => [p1, names.get(p2) ?? 'sqlite_schema']));
 }
 
-/** `given` is the size of the text and parameters in bytes. O(pages of the scanned tables). */
+/** `inputBytes` is the size of the text and parameters in bytes. O(pages of the scanned tables). */
 export function workOf(
   connection: Connection,
-  { tables, copies, writtenOut, growth }: Program,
-  given: number,
+  { tables, copies, literalRows, growth }: Program,
+  inputBytes: number,
 ): Work {
   const sizes = new Map([...new Set(tables)].map((table) => [table, rowCount(connection, table)]));
   const loops = tables.map((table) => Math.max(1, sizes.get(table) ?? 1));
-  const rows = loops.reduce((product, size) => product * size, 1) ** (1 + copies) * writtenOut;
+  const rows = loops.reduce((product, size) => product * size, 1) ** (1 + copies) * literalRows;
   const file = fileBytes(connection);
   const rounds = loops.length * (rows / Math.min(...loops, rows));
   return {
     rows,
-    valueBytes: growth * (file + given),
-    gatheredBytes: growth * (file * rounds + rows * given),
+    valueBytes: growth * (file + inputBytes),
+    bufferedBytes: growth * (file * rounds + rows * inputBytes),
   };
 }
 

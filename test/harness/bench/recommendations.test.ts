@@ -87,10 +87,10 @@ const fresh = (...subjects: readonly SubjectResults[]): Recommendation | undefin
 describe('benchmark recommendations', () => {
   const fast = subject('fast', { readMs: 1, writeMs: 1, claim: 'convergence' });
   const cheap = subject('cheap', { readMs: 2, writeMs: 4 });
-  const dear = subject('dear', { readMs: 4, writeMs: 4 });
+  const costly = subject('dear', { readMs: 4, writeMs: 4 });
 
   it('choose the lowest mean latency, and compare it with the fastest overall', () =>
-    assert.deepEqual(linearizable(dear, fast, cheap), {
+    assert.deepEqual(linearizable(costly, fast, cheap), {
       question: 'linearizable',
       subject: 'cheap',
       sentence:
@@ -127,26 +127,26 @@ describe('benchmark recommendations', () => {
   });
 
   it('omit percentiles that have too few samples', () => {
-    const told = (at: object): string | undefined => {
+    const textOf = (at: object): string | undefined => {
       const { response, ...rest } = times(4);
       const write = { ...rest, response: { ...response, at: { ...response.at, ...at } } };
       const loads = (cheap.sim?.loads ?? []).map((load) => ({ ...load, write }));
       const few = { ...cheap, ...(cheap.sim && { sim: { ...cheap.sim, loads } }) };
       return linearizable(few)?.sentence.replace(/.*, writes /, '');
     };
-    assert.equal(told({}), '4 ms (p99 8 ms).');
-    assert.equal(told({ p99: null }), '4 ms (p90 4 ms).');
-    assert.equal(told({ p99: null, p90: null }), '4 ms.');
-    assert.equal(told({ p99: null, p90: null, p50: null }), '4 ms on average.');
+    assert.equal(textOf({}), '4 ms (p99 8 ms).');
+    assert.equal(textOf({ p99: null }), '4 ms (p90 4 ms).');
+    assert.equal(textOf({ p99: null, p90: null }), '4 ms.');
+    assert.equal(textOf({ p99: null, p90: null, p50: null }), '4 ms on average.');
   });
 
   it('prefer a subject that survives a node failure, and name the faster one', () => {
     const sturdy = subject('sturdy', { readMs: 3, writeMs: 4, down: { read: 0.7, write: 0.7 } });
     const fragile = subject('fragile', { readMs: 1, writeMs: 4, down: { read: 1, write: 0 } });
-    const answer = linearizable(fragile, sturdy);
-    assert.equal(answer?.subject, 'sturdy');
+    const recommendation = linearizable(fragile, sturdy);
+    assert.equal(recommendation?.subject, 'sturdy');
     assert.match(
-      answer?.details.join(' ') ?? '',
+      recommendation?.details.join(' ') ?? '',
       /fragile is faster, but its writes fail while one node is down/,
     );
     const unknown = linearizable(subject('unknown', { readMs: 1, writeMs: 1, down: null }));
@@ -162,13 +162,13 @@ describe('benchmark recommendations', () => {
 
   it('count a leader failure as a node failure', () => {
     const led = subject('led', { readMs: 1, writeMs: 1, leaderless: { read: 0, write: 0 } });
-    const answer = linearizable(led, dear);
-    assert.equal(answer?.subject, 'dear');
-    assert.match(answer?.details.join(' ') ?? '', /led is faster, but its reads and writes fail/);
+    const recommendation = linearizable(led, costly);
+    assert.equal(recommendation?.subject, 'dear');
+    assert.match(recommendation?.details.join(' ') ?? '', /led is faster, but its reads and writes fail/);
   });
 
   it('warn if the machine was busy', () => {
-    const quiet = linearizable(dear)?.details.join(' ') ?? '';
+    const quiet = linearizable(costly)?.details.join(' ') ?? '';
     assert.doesNotMatch(quiet, /busy/);
     const three = { p50: 1, p90: 1, p99: 1 };
     const run = {
@@ -181,11 +181,11 @@ describe('benchmark recommendations', () => {
       lagMs: 9,
       repeated: 2,
     };
-    const loads = (dear.sim?.loads ?? []).map((load) => ({
+    const loads = (costly.sim?.loads ?? []).map((load) => ({
       ...load,
       runs: [{ ...run, isDisturbed: true as const }],
     }));
-    const busy = { ...dear, ...(dear.sim ? { sim: { ...dear.sim, loads } } : {}) };
+    const busy = { ...costly, ...(costly.sim ? { sim: { ...costly.sim, loads } } : {}) };
     assert.match(linearizable(busy)?.details.join(' ') ?? '', /The machine was busy during the benchmark/);
   });
 
@@ -195,15 +195,15 @@ describe('benchmark recommendations', () => {
   }
 
   it('say how many operations failed, since latencies leave them out', () => {
-    const told = (errors: number): string => linearizable(failing(dear, errors))?.details.join(' ') ?? '';
-    assert.match(told(25), /20 % of its operations failed/);
-    assert.doesNotMatch(told(0), /failed/);
+    const textOf = (errors: number): string => linearizable(failing(costly, errors))?.details.join(' ') ?? '';
+    assert.match(textOf(25), /20 % of its operations failed/);
+    assert.doesNotMatch(textOf(0), /failed/);
   });
 
   it('prefer a subject without errors to a faster one with errors', () => {
-    const answer = linearizable(failing(cheap, 25), dear);
-    assert.equal(answer?.subject, 'dear');
-    assert.match(answer.details.join(' '), /cheap is faster, but 20 % of its operations failed/);
+    const recommendation = linearizable(failing(cheap, 25), costly);
+    assert.equal(recommendation?.subject, 'dear');
+    assert.match(recommendation.details.join(' '), /cheap is faster, but 20 % of its operations failed/);
     const fragile = subject('fragile', { readMs: 9, writeMs: 9, down: { read: 1, write: 0 } });
     assert.equal(linearizable(failing(cheap, 25), fragile)?.subject, 'fragile');
   });
@@ -216,9 +216,9 @@ describe('benchmark recommendations', () => {
     const found = (isSignificant: boolean): string => {
       const figures = { figure: 'p50', differenceMs: 2, low: -1, high: 4, pairs: 8, p: 0.2 } as const;
       const comparison = { a: 'dear', b: 'cheap', ...figures, isSignificant };
-      const [answer] = recommend([cheap, dear].map(onProcesses), [comparison]);
-      assert.equal(answer?.subject, 'cheap');
-      return answer.details.join(' ');
+      const [recommendation] = recommend([cheap, costly].map(onProcesses), [comparison]);
+      assert.equal(recommendation?.subject, 'cheap');
+      return recommendation.details.join(' ');
     };
     assert.match(found(false), /No significant difference from: dear\./);
     assert.doesNotMatch(found(true), /significant/);
@@ -271,16 +271,16 @@ describe('benchmark recommendations', () => {
   it('exclude a subject that violated its claim or lacks the claim, however many runs passed', () => {
     const broken = subject('broken', { readMs: 0.1, writeMs: 0.1, valid: false });
     const lucky = subject('lucky', { readMs: 0.1, writeMs: 0.1, claim: 'regular', linearizable: true });
-    assert.equal(linearizable(broken, lucky, dear)?.subject, 'dear');
-    assert.equal(fresh(broken, dear)?.subject, 'dear');
-    assert.deepEqual(linearizable(broken, dear)?.details, [
+    assert.equal(linearizable(broken, lucky, costly)?.subject, 'dear');
+    assert.equal(fresh(broken, costly)?.subject, 'dear');
+    assert.deepEqual(linearizable(broken, costly)?.details, [
       'Faster, but violated the claimed guarantee: broken.',
     ]);
   });
 
   it('say when evidence is lacking, and when nothing qualifies', () => {
     const open = subject('open', { readMs: 1, writeMs: 1, linearizable: 'unknown', valid: 'unknown' });
-    assert.match(linearizable(open, dear)?.details.join(' ') ?? '', /Not enough evidence for: open/);
+    assert.match(linearizable(open, costly)?.details.join(' ') ?? '', /Not enough evidence for: open/);
     assert.deepEqual(linearizable(open), {
       question: 'linearizable',
       subject: null,
@@ -288,7 +288,7 @@ describe('benchmark recommendations', () => {
       details: ['Not enough evidence for: open.'],
     });
     assert.equal(linearizable(fast)?.sentence, 'No configuration is linearizable.');
-    const silent = { ...dear, ...(dear.sim && { sim: { ...dear.sim, loads: [] } }) };
+    const silent = { ...costly, ...(costly.sim && { sim: { ...costly.sim, loads: [] } }) };
     assert.equal(linearizable(silent, fast)?.sentence, 'No configuration that responded is linearizable.');
     assert.match(
       linearizable(silent, cheap)?.sentence ?? '',
@@ -309,7 +309,7 @@ describe('benchmark recommendations', () => {
         'Confirming 99.9 % takes about 4,000 reads without a stale one, or fewer if a prediction or guarantee supports that share.',
       ],
     );
-    const unmeasured = { subject: dear.subject, claim: dear.claim };
+    const unmeasured = { subject: costly.subject, claim: costly.claim };
     assert.equal(linearizable(unmeasured)?.subject, null);
     assert.match(
       linearizable(unmeasured, cheap)?.details.join(' ') ?? '',
@@ -330,7 +330,7 @@ describe('benchmark recommendations', () => {
     const found = (share: number, low: number, high: number, predicted?: number): string | null | undefined =>
       fresh(
         subject('weak', { ...weak, fresh: { share, low, high, ...(predicted ? { predicted } : {}) } }),
-        dear,
+        costly,
       )?.subject;
     const stale = (name: string, share: number) =>
       subject(name, { ...weak, fresh: { share, low: share - 0.001, high: share + 0.001 } });
@@ -344,7 +344,7 @@ describe('benchmark recommendations', () => {
     const undecided = (predicted: number): boolean => {
       const point = { share: 0.9985, low: 0.9967, high: 0.9993, predicted };
       return /Not enough evidence/.test(
-        fresh(subject('a', { ...weak, fresh: point }), dear)?.details.join(' ') ?? '',
+        fresh(subject('a', { ...weak, fresh: point }), costly)?.details.join(' ') ?? '',
       );
     };
     assert.deepEqual([0.9963, 0.9995].map(undecided), [false, true]);

@@ -24,7 +24,7 @@ describe('compiled commands', () => {
   }
 
   /** A repository of two modules. The first exports the value of the second, and its own URL. */
-  function repository(said: string): Repository {
+  function repository(source: string): Repository {
     const root = temporary();
     mkdirSync(join(root, 'code'), { recursive: true });
     const say = (text: string): void => writeFileSync(join(root, 'code', 'said.ts'), text);
@@ -32,7 +32,7 @@ describe('compiled commands', () => {
       join(root, 'code', 'first.ts'),
       "import { said } from './said.ts';\nexport const told: readonly string[] = [said, import.meta.url];\n",
     );
-    say(said);
+    say(source);
     return {
       make: () => compiled({ entries: ['code/first.ts'], folders: ['code'], root }),
       say,

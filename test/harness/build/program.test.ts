@@ -87,13 +87,13 @@ void (async (): Promise<void> => {
   it('maps stack traces to the sources', async () => {
     const root = temporary();
     const program = await programIn(root);
-    const told = await run(program, 'one', 'fail');
-    assert.match(told, /^ünd → so\/Error: failed on purpose\n {4}at fail /);
-    assert.ok(told.includes(`${join(root, 'code/first.ts')}:2:35`), told);
+    const output = await run(program, 'one', 'fail');
+    assert.match(output, /^ünd → so\/Error: failed on purpose\n {4}at fail /);
+    assert.ok(output.includes(`${join(root, 'code/first.ts')}:2:35`), output);
     // Without the source map, frames refer to the compiled program.
     rmSync(`${program}.map`);
-    const toldWithout = await run(program, 'one', 'fail');
-    assert.match(toldWithout, /^ünd → so\/Error: failed on purpose\n {4}at fail /);
-    assert.ok(toldWithout.includes(`${program}:`), toldWithout);
+    const outputWithoutMap = await run(program, 'one', 'fail');
+    assert.match(outputWithoutMap, /^ünd → so\/Error: failed on purpose\n {4}at fail /);
+    assert.ok(outputWithoutMap.includes(`${program}:`), outputWithoutMap);
   });
 });

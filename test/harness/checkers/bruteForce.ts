@@ -39,7 +39,7 @@ export function cutAt(calls: readonly Call[], index: number): Call[] {
 }
 
 /** The index of the first completion that makes the history non-linearizable, or Infinity if there is none. */
-export function firstWrongEnd(spec: SequentialSpec, calls: readonly Call[]): number {
+export function firstInvalidEnd(spec: SequentialSpec, calls: readonly Call[]): number {
   const ends = calls.map((call) => call.end).sort((a, b) => a - b);
   return ends.find((end) => end < Infinity && !isLinearizable(spec, cutAt(calls, end))) ?? Infinity;
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describeOperation } from '../../../harness/checkers/describe.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 
-function inWords(f: string, value: Json, key: string): string {
+function described(f: string, value: Json, key: string): string {
   return describeOperation({
     invocation: { index: 0, timeNs: 0, type: 'invoke', process: 1, f, value, key },
   });
@@ -11,14 +11,14 @@ function inWords(f: string, value: Json, key: string): string {
 describe('describeOperation', () => {
   it('omits the key of a sale that already names its product', () => {
     const sale = { producto_id: 'p1', cantidad: 2, region: 'EU' };
-    assert.match(inWords('sell', sale, 'p1'), /^sell 2 of p1 in EU by process 1/);
-    assert.match(inWords('sell', sale, 'p2'), /^sell 2 of p1 in EU on p2 by/);
+    assert.match(described('sell', sale, 'p1'), /^sell 2 of p1 in EU by process 1/);
+    assert.match(described('sell', sale, 'p2'), /^sell 2 of p1 in EU on p2 by/);
   });
 
   it('includes the key even if a value has the same name', () => {
-    assert.match(inWords('cas', ['x', 'y'], 'x'), /^cas .* on x by/);
-    assert.match(inWords('write', { owner: 'x' }, 'x'), /^write .* on x by/);
-    assert.match(inWords('write', 'x', 'x'), /^write x on x by/);
-    assert.match(inWords('read', null, 'x'), /^read of x by/);
+    assert.match(described('cas', ['x', 'y'], 'x'), /^cas .* on x by/);
+    assert.match(described('write', { owner: 'x' }, 'x'), /^write .* on x by/);
+    assert.match(described('write', 'x', 'x'), /^write x on x by/);
+    assert.match(described('read', null, 'x'), /^read of x by/);
   });
 });

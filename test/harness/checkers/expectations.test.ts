@@ -32,9 +32,9 @@ describe('the expectations checker', () => {
       const { valid, anomalies } = verdictOf(end, 'answer');
       assert.deepEqual([valid, anomalies[0]?.kind], [false, 'unanswered']);
     }
-    const [refused] = verdictOf({ type: 'fail', error: '503 no quorum' }, 'answer').anomalies;
+    const [rejected] = verdictOf({ type: 'fail', error: '503 no quorum' }, 'answer').anomalies;
     assert.equal(
-      refused?.explanation,
+      rejected?.explanation,
       'write 1 on x at n1 (process 0, ops 0–1) was rejected (503 no quorum), although a majority was out of reach',
     );
   });

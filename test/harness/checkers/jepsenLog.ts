@@ -19,12 +19,12 @@ function etcdValue(text: string): Json {
 export function parseEtcdLog(text: string): Op[] {
   const line = /^INFO\s+jepsen\.util\s+-\s+(\d+)\s+:(invoke|ok|fail|info)\s+:(read|write|cas)\s+(.*)$/gm;
   const events = [...text.matchAll(line)].map(([, process, type, f = '', value = '']): Event => {
-    const isRefused = f === 'cas' && type === 'fail';
+    const isMismatch = f === 'cas' && type === 'fail';
     return {
       process: Number(process),
-      type: isRefused ? 'ok' : (type as Op['type']),
+      type: isMismatch ? 'ok' : (type as Op['type']),
       f,
-      value: isRefused ? false : etcdValue(value.trim()),
+      value: isMismatch ? false : etcdValue(value.trim()),
     };
   });
   return numbered(events);

@@ -80,9 +80,9 @@ function eventsOf(line: string): DrawnEvent[] {
 function operationOf(text: string): { f: string; key: string | undefined; asked: Json; answered: Json } {
   const parts = /^(?:(\w+): )?(\w+)(?: (?!->)(.*?))?(?: -> (.*))?$/.exec(text);
   if (!parts) throw new Error(`no operation: ${text}`);
-  const [, key, f = '', question, answer] = parts;
-  const asked = question === undefined ? null : valueOf(question);
-  return { f, key, asked, answered: answer === undefined ? asked : valueOf(answer) };
+  const [, key, f = '', inputText, outputText] = parts;
+  const asked = inputText === undefined ? null : valueOf(inputText);
+  return { f, key, asked, answered: outputText === undefined ? asked : valueOf(outputText) };
 }
 
 function valueOf(text: string): Json {

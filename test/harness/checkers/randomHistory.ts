@@ -41,44 +41,44 @@ function named(name: string): SequentialSpec {
 const cellOf = (state: unknown): Json => (state as Cell).value;
 const pair = (value: Json): readonly Json[] => value as readonly Json[];
 
-function answerOfRegister(state: unknown, { f, value }: Input): Json {
+function registerOutput(state: unknown, { f, value }: Input): Json {
   if (f === 'read' || f === 'get') return cellOf(state);
   return f === 'cas' && cellOf(state) !== pair(value)[0] ? false : value;
 }
 
-function answerOfLock(state: unknown, { f, value }: Input): Json {
+function lockOutput(state: unknown, { f, value }: Input): Json {
   const { by } = state as LockState;
   return f === 'acquire' ? by === undefined && value : by === value && value;
 }
 
-function answerOfSet(state: unknown, { f, value }: Input): Json {
+function setOutput(state: unknown, { f, value }: Input): Json {
   const elements = (state as readonly string[]).map((name) => JSON.parse(name) as number);
   if (f === 'read') return elements;
   return f === 'contains' ? elements.includes(value as number) : value;
 }
 
 /** Reports the newest version once it is known. */
-function answerOfVersions(state: unknown, { f, value }: Input): Json {
+function versionedOutput(state: unknown, { f, value }: Input): Json {
   const { value: held, version, isTold } = state as VersionedState;
   if (f === 'read') return [isTold ? version : null, held];
   return f === 'cas' && held !== pair(value)[0] ? false : { version: version + 1 };
 }
 
-function answerOfOwners(state: unknown, { f, value }: Input): Json {
+function ownerLockOutput(state: unknown, { f, value }: Input): Json {
   const { held, by, fence } = state as OwnerLockState;
   const isHolder = by === JSON.stringify(value);
   if (f === 'release') return isHolder && { client: value };
   return held === 0 && { client: value, fence: fence + 1 };
 }
 
-const answerOfReentrant = (state: unknown, input: Input): Json => {
+const reentrantOutput = (state: unknown, input: Input): Json => {
   const { held, by, fence } = state as OwnerLockState;
   const isAgain = input.f === 'acquire' && held > 0 && by === JSON.stringify(input.value);
-  return isAgain ? { client: input.value, fence } : answerOfOwners(state, input);
+  return isAgain ? { client: input.value, fence } : ownerLockOutput(state, input);
 };
 
 /** Dequeues the greatest waiting element, or occasionally redelivers one. */
-function answerOfBag(state: unknown, { f, value }: Input): Json {
+function bagOutput(state: unknown, { f, value }: Input): Json {
   const { waiting, repeatable } = state as UnorderedQueueState;
   if (f === 'enqueue') return value;
   const name = repeatable.length > waiting.length ? repeatable[0] : waiting.at(-1);
@@ -86,7 +86,7 @@ function answerOfBag(state: unknown, { f, value }: Input): Json {
 }
 
 /** Offsets increase by two, and a poll returns up to two messages. */
-function answerOfLog(state: unknown, { f, value }: Input): Json {
+function logOutput(state: unknown, { f, value }: Input): Json {
   const [[messages, committed]] = state as readonly [LogState];
   if (f === 'commit') return value;
   if (f === 'committed') return committed;
@@ -105,12 +105,12 @@ export const behaviours: readonly Behaviour[] = [
   {
     spec: named('register'),
     input: (draw) => oneOf(draw, { f: 'read', value: null }, { f: 'write', value: draw(3) }),
-    answer: answerOfRegister,
+    answer: registerOutput,
   },
   {
     spec: named('register'),
     input: (draw, unique) => oneOf(draw, { f: 'read', value: null }, { f: 'write', value: unique }),
-    answer: answerOfRegister,
+    answer: registerOutput,
   },
   {
     spec: named('cas-register'),
@@ -121,7 +121,7 @@ export const behaviours: readonly Behaviour[] = [
         { f: 'write', value: draw(3) },
         { f: 'cas', value: [draw(4) === 3 ? null : draw(3), draw(3)] },
       ),
-    answer: answerOfRegister,
+    answer: registerOutput,
   },
   {
     spec: named('kv'),
@@ -135,7 +135,7 @@ export const behaviours: readonly Behaviour[] = [
         { f: 'cas', value: [draw(2) === 0 ? null : '0', `${draw(2)}`] },
         { f: 'delete', value: null },
       ),
-    answer: answerOfRegister,
+    answer: registerOutput,
   },
   {
     spec: named('append'),
@@ -152,7 +152,7 @@ export const behaviours: readonly Behaviour[] = [
         { f: 'remove', value: draw(3) },
         { f: 'contains', value: draw(3) },
       ),
-    answer: answerOfSet,
+    answer: setOutput,
   },
   {
     spec: named('counter'),
@@ -178,7 +178,7 @@ export const behaviours: readonly Behaviour[] = [
     spec: named('lock'),
     input: (draw) =>
       oneOf(draw, { f: 'acquire', value: `c${draw(2)}` }, { f: 'release', value: `c${draw(2)}` }),
-    answer: answerOfLock,
+    answer: lockOutput,
   },
   {
     spec: named('versioned-register'),
@@ -189,19 +189,19 @@ export const behaviours: readonly Behaviour[] = [
         { f: 'write', value: draw(3) },
         { f: 'cas', value: [draw(3), draw(3)] },
       ),
-    answer: answerOfVersions,
+    answer: versionedOutput,
     tells: true,
   },
   ...(['owner-lock', 'reentrant-lock'] as const).map((name) => ({
     spec: named(name),
     input: (draw: Draw) => ({ f: draw(2) === 0 ? 'acquire' : 'release', value: `c${draw(2)}` }),
-    answer: name === 'owner-lock' ? answerOfOwners : answerOfReentrant,
+    answer: name === 'owner-lock' ? ownerLockOutput : reentrantOutput,
     tells: true as const,
   })),
   ...['unordered-queue', 'at-least-once-queue'].map((name) => ({
     spec: named(name),
     input: (draw: Draw) => oneOf(draw, { f: 'dequeue', value: null }, { f: 'enqueue', value: draw(3) }),
-    answer: answerOfBag,
+    answer: bagOutput,
     tells: true as const,
   })),
   {
@@ -216,13 +216,13 @@ export const behaviours: readonly Behaviour[] = [
         { f: 'commit', value: draw(4) },
         { f: 'committed', value: null },
       ),
-    answer: answerOfLog,
+    answer: logOutput,
     tells: true,
   },
   {
     spec: named('write-order'),
     input: (draw) => oneOf(draw, { f: 'read', value: null }, { f: 'write', value: draw(4) }),
-    answer: answerOfSet,
+    answer: setOutput,
   },
 ];
 
@@ -255,9 +255,9 @@ export function correctHistory(behaviour: Behaviour, draw: Draw, shape: HistoryS
   const record = (
     type: Op['type'],
     { process, key, input: { f, value } }: Pending,
-    answered: Json = value,
+    output: Json = value,
   ): void => {
-    history.push({ index: history.length, timeNs: history.length, process, type, f, key, value: answered });
+    history.push({ index: history.length, timeNs: history.length, process, type, f, key, value: output });
   };
   const takeEffect = (operation: Pending): void => {
     const state = states.get(operation.key) ?? spec.init();
@@ -298,9 +298,9 @@ export function correctHistory(behaviour: Behaviour, draw: Draw, shape: HistoryS
 }
 
 /** Replaces some outputs with those of other operations of the same kind. */
-export function spoiled(history: readonly Op[], draw: Draw, answers: number): Op[] {
+export function corrupted(history: readonly Op[], draw: Draw, count: number): Op[] {
   const wrong = [...history];
-  for (let times = 0; times < answers; times++) {
+  for (let times = 0; times < count; times++) {
     const completed = wrong.filter((op) => op.type === 'ok');
     const to = completed[draw(Math.max(1, completed.length))];
     const others = completed.filter((op) => op.f === to?.f && op !== to);

@@ -2,21 +2,21 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ClientOperation, ClientResult } from '../../../harness/client/client.ts';
-import type { WireOutcome } from '../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import {
   aborted,
   Bench,
   broken,
   fixedPrng,
-  leads,
+  redirectTo,
   mismatch,
   n1,
   n2,
   n3,
-  nobodyLeads,
+  noLeader,
   read,
-  refusals,
+  rejections,
   refused,
   success,
   timeout,
@@ -28,13 +28,13 @@ import {
 /**
  * What happens to an attempt. `lost`: it is executed, but the response is lost. `late`: it is executed much later.
  */
-type Fate = 'answered' | 'lost' | 'late' | 'never' | 'refused' | 'redirected' | 'unknown';
+type AttemptCase = 'answered' | 'lost' | 'late' | 'never' | 'refused' | 'redirected' | 'unknown';
 
 /**
  * Runs an operation and checks its completion. If it is executed, it either takes effect or fails its precondition.
  */
-function isHonest(plan: {
-  fates: readonly Fate[];
+function isSound(plan: {
+  fates: readonly AttemptCase[];
   effect: boolean;
   deduplicates: boolean;
   twice: number;
@@ -44,15 +44,15 @@ function isHonest(plan: {
   const outcomes = plan.fates.map((fate): WireOutcome => {
     if (fate === 'answered') return plan.effect ? success : mismatch;
     if (fate === 'refused') return refused;
-    if (fate === 'redirected') return leads(n2);
+    if (fate === 'redirected') return redirectTo(n2);
     return fate === 'unknown' ? unknown : timeout;
   });
   // The attempts are generated up front, so count only those that were made.
   const result = bench.play(write, outcomes);
   const made = plan.fates.slice(0, bench.sent.length);
-  const isCarriedOut = made.some((fate) => fate === 'answered' || fate === 'lost' || fate === 'late');
+  const wasExecuted = made.some((fate) => fate === 'answered' || fate === 'lost' || fate === 'late');
   if (result === 'waits' || result.type === 'info') return true;
-  return result.type === 'ok' ? isCarriedOut && plan.effect : !(isCarriedOut && plan.effect);
+  return result.type === 'ok' ? wasExecuted && plan.effect : !(wasExecuted && plan.effect);
 }
 
 /** The type of the completion after these outcomes. */
@@ -72,7 +72,7 @@ describe('a client', () => {
       [mismatch, 'fail'],
       [aborted, 'fail'],
       [unavailable, 'fail'],
-      [nobodyLeads, 'fail'],
+      [noLeader, 'fail'],
       [refused, 'fail'],
       [unknown, 'info'],
       [timeout, 'info'],
@@ -116,17 +116,17 @@ describe('a client', () => {
       assert.equal(completion(write, [unclear, success]), 'ok');
       assert.equal(completion(write, [unclear, mismatch]), 'fail');
       // Rejections prove nothing about the first attempt, which may still take effect.
-      for (const refusal of refusals) {
-        assert.equal(completion(write, [unclear, refusal]), 'waits');
-        assert.equal(completion(write, [unclear, refusal, refusal, success]), 'ok');
+      for (const rejection of rejections) {
+        assert.equal(completion(write, [unclear, rejection]), 'waits');
+        assert.equal(completion(write, [unclear, rejection, rejection, success]), 'ok');
       }
     }
   });
 
   it('completes a write that is still indeterminate at its deadline as info, never fail', () => {
-    for (const refusal of [refused, unavailable, nobodyLeads, timeout]) {
+    for (const rejection of [refused, unavailable, noLeader, timeout]) {
       const bench = new Bench();
-      const result = bench.play(write, [timeout, ...Array.from({ length: 300 }, () => refusal)]);
+      const result = bench.play(write, [timeout, ...Array.from({ length: 300 }, () => rejection)]);
       assert.equal(result !== 'waits' && result.type, 'info');
       assert(bench.nowNs > 2.5e9 && bench.nowNs < 3.5e9, `after ${bench.nowNs / 1e6} ms`);
       assert.deepEqual([...new Set(bench.sent.map(({ request }) => request.requestId))], ['4/1']);
@@ -135,7 +135,7 @@ describe('a client', () => {
 
   it('follows a redirect even without deduplication, and remembers the leader', () => {
     const bench = new Bench({ deduplicates: false });
-    const result = bench.play(write, [leads(n3), success]);
+    const result = bench.play(write, [redirectTo(n3), success]);
     assert.deepEqual(result, { type: 'ok', result: null, node: n3 });
     assert.deepEqual(bench.asked, [n1, n3]);
     assert.equal(bench.client.entryNode(false), n3);
@@ -144,8 +144,8 @@ describe('a client', () => {
 
   it('resets the redirect limit on each retry', () => {
     const bench = new Bench();
-    const circle = Array.from({ length: 4 }, (_, at) => leads(at % 2 === 0 ? n2 : n1));
-    bench.play(write, [timeout, ...circle, ...circle]);
+    const loop = Array.from({ length: 4 }, (_, at) => redirectTo(at % 2 === 0 ? n2 : n1));
+    bench.play(write, [timeout, ...loop, ...loop]);
     const retries = bench.counted.filter((probe) => probe === 'retries').length;
     assert.equal(
       bench.counted.filter((probe) => probe === 'redirects').length,
@@ -185,19 +185,19 @@ describe('a client', () => {
 
   it('gives up on a redirect loop', () => {
     const bench = new Bench({ deduplicates: false });
-    const circle = Array.from({ length: 20 }, (_, at) => leads(at % 2 === 0 ? n2 : n1));
-    const result = bench.play(write, circle);
+    const loop = Array.from({ length: 20 }, (_, at) => redirectTo(at % 2 === 0 ? n2 : n1));
+    const result = bench.play(write, loop);
     assert.equal(result !== 'waits' && result.type, 'fail');
     assert.equal(bench.sent.length, 4);
   });
 
   it('ignores a leader that is not a node of the cluster, or the node itself', () => {
-    for (const hint of [nodeId(9), n1]) assert.equal(completion(write, [leads(hint)], false), 'fail');
+    for (const hint of [nodeId(9), n1]) assert.equal(completion(write, [redirectTo(hint)], false), 'fail');
   });
 
   it('falls back to its home node when the remembered node fails, then tries the others', () => {
     const bench = new Bench();
-    bench.play(write, [leads(n3), success]);
+    bench.play(write, [redirectTo(n3), success]);
     bench.play({ ...write, node: n3 }, [refused]);
     assert.equal(bench.client.entryNode(false), n1);
     bench.play(write, [refused]);
@@ -219,7 +219,7 @@ describe('a client', () => {
   });
 
   it('is sound: fail means that no attempt took or will take effect, and ok that one did', () => {
-    const fate = fc.constantFrom<Fate>(
+    const fate = fc.constantFrom<AttemptCase>(
       'answered',
       'lost',
       'late',
@@ -234,7 +234,7 @@ describe('a client', () => {
       deduplicates: fc.boolean(),
       twice: fc.constantFrom(-1, 0, 1, 2),
     });
-    fc.assert(fc.property(plan, isHonest), { seed: 1, numRuns: 3000 });
+    fc.assert(fc.property(plan, isSound), { seed: 1, numRuns: 3000 });
   });
 
   describe('deliberate duplicates of writes', () => {
@@ -252,7 +252,7 @@ describe('a client', () => {
     });
 
     it('sent together: a failed attempt decides nothing while the other is in flight', () => {
-      for (const first of [refused, unavailable, timeout, leads(n2)]) {
+      for (const first of [refused, unavailable, timeout, redirectTo(n2)]) {
         const bench = new Bench(together);
         bench.client.invoke(write, 0);
         assert.equal(bench.client.onOutcome(0, first, 10e6), null);

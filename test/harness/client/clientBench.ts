@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { Client, type ClientOperation, type ClientResult } from '../../../harness/client/client.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
-import type { WireOutcome } from '../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Sessions } from '../../../nodes/kernel/model.ts';
 import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
@@ -24,30 +24,30 @@ export const read: ClientOperation = {
 };
 
 export const success: WireOutcome = { kind: 'answer', status: 200, body: { status: 'success', value: 7 } };
-export const mismatch = answer(409, { error: 'mismatch', code: 22 });
-export const aborted = answer(409, { error: 'aborted', code: 14 });
-export const unavailable = answer(503, { error: 'not now', code: 11 });
-export const unknown = answer(504, { error: 'who knows', code: 0 });
-export const nobodyLeads = answer(421, { error: 'no leader', leader: null });
+export const mismatch = response(409, { error: 'mismatch', code: 22 });
+export const aborted = response(409, { error: 'aborted', code: 14 });
+export const unavailable = response(503, { error: 'not now', code: 11 });
+export const unknown = response(504, { error: 'who knows', code: 0 });
+export const noLeader = response(421, { error: 'no leader', leader: null });
 export const refused: WireOutcome = { kind: 'refused' };
 export const timeout: WireOutcome = { kind: 'timeout' };
-export const refusals = [refused, unavailable, nobodyLeads, aborted, answer(400, { error: 'e' })];
+export const rejections = [refused, unavailable, noLeader, aborted, response(400, { error: 'e' })];
 export const broken: WireOutcome = { kind: 'broken', why: 'reset' };
 
-export function answer(status: number, body: Json): WireOutcome {
+export function response(status: number, body: Json): WireOutcome {
   return { kind: 'answer', status, body };
 }
 
-export function leads(leader: NodeId): WireOutcome {
-  return answer(421, { error: 'not me', leader });
+export function redirectTo(leader: NodeId): WireOutcome {
+  return response(421, { error: 'not me', leader });
 }
 
-/** A PRNG that never takes the rare branch, or (`sure`) always takes it and picks the item at `pick`. */
-export function fixedPrng(sure: boolean, pick = 0): Prng {
+/** A PRNG that never takes the rare branch, or (`isAlways`) always takes it and picks the item at `pick`. */
+export function fixedPrng(isAlways: boolean, pick = 0): Prng {
   const prng: Prng = {
     ...createPrng(1),
     fork: () => fixedPrng(false),
-    chance: () => sure,
+    chance: () => isAlways,
     pick: (items) => items[pick] as never,
   };
   return prng;

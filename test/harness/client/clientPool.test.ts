@@ -5,7 +5,7 @@ import { limit, list, type Invocation } from '../../../harness/generator/index.t
 import type { Op } from '../../../harness/contract/event.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import type { Workload } from '../../../harness/generator/workload.ts';
-import type { WireOutcome } from '../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Sessions } from '../../../nodes/kernel/model.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
@@ -23,7 +23,7 @@ const shop = (operations: readonly Invocation[], final: readonly Invocation[] = 
   generator: () => limit(operations.length, list(operations)),
   finalGenerator: () => list(final),
   action: ({ f }) => (f === 'give' ? { kind: 'write', key: 'p', value: 0 } : { kind: 'stock', key: 'p' }),
-  following: ({ f }, [first, ...others]) => {
+  nextAction: ({ f }, [first, ...others]) => {
     if (f === 'look' || others.length > 1) return null;
     if (f === 'give') return others.length === 0 ? { kind: 'write', key: 'p', value: 9 } : null;
     if (others.length === 1) return { kind: 'stock', key: 'p' };

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import type { ClientOperation } from '../../../harness/client/client.ts';
 import { keysMax } from '../../../harness/client/contexts.ts';
-import type { WireOutcome } from '../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import {
-  answer,
+  response,
   Bench,
-  leads,
+  redirectTo,
   mismatch,
   n1,
   n2,
@@ -28,7 +28,7 @@ const next = (bench: Bench, operation: ClientOperation): ClientOperation => ({
 describe('a client with a sticky session', () => {
   it('follows one redirect to the leader, and then uses only that node', () => {
     const bench = new Bench({ sessions: 'one-node' });
-    bench.play(next(bench, write), [leads(n2), success]);
+    bench.play(next(bench, write), [redirectTo(n2), success]);
     bench.play(next(bench, read), [success]);
     bench.play(next(bench, read), [timeout]);
     bench.play(next(bench, write), [refused]);
@@ -40,7 +40,7 @@ describe('a client with a sticky session', () => {
     for (const operation of [read, write]) {
       const bench = new Bench({ sessions: 'one-node' });
       bench.play(next(bench, write), [success]);
-      const sent = bench.play(next(bench, operation), [leads(n3)]);
+      const sent = bench.play(next(bench, operation), [redirectTo(n3)]);
       assert(sent !== 'waits' && sent.type === 'fail' && sent.endsSession === true);
       bench.play(next(bench, operation), [success]);
       bench.play(next(bench, read), [success]);
@@ -51,7 +51,7 @@ describe('a client with a sticky session', () => {
   it('does not retry an indeterminate write at another node, and completes it as info', () => {
     const bench = new Bench({ sessions: 'one-node' });
     bench.play(next(bench, write), [success]);
-    const outcomes = [timeout, ...Array.from({ length: 60 }, () => leads(n2))];
+    const outcomes = [timeout, ...Array.from({ length: 60 }, () => redirectTo(n2))];
     const result = bench.play(next(bench, write), outcomes);
     assert(result !== 'waits' && result.type === 'info');
     assert(bench.asked.every((node) => node === n1));
@@ -61,10 +61,10 @@ describe('a client with a sticky session', () => {
 
   it('reads only from its home node, but writes anywhere, if only reads are sticky', () => {
     const bench = new Bench({ sessions: 'reads-at-one-node' });
-    bench.play(next(bench, write), [leads(n2), success]);
+    bench.play(next(bench, write), [redirectTo(n2), success]);
     bench.play(next(bench, read), [timeout]);
     bench.play(next(bench, read), [refused]);
-    const sent = bench.play(next(bench, read), [leads(n3)]);
+    const sent = bench.play(next(bench, read), [redirectTo(n3)]);
     assert(sent !== 'waits' && sent.type === 'fail' && sent.endsSession === undefined);
     bench.play(next(bench, write), [success]);
     assert.deepEqual(bench.asked, [n1, n2, n1, n1, n1, n2]);
@@ -80,7 +80,7 @@ describe('an operation that is pinned to a node', () => {
 
   it('does not follow a redirect', () => {
     const bench = new Bench();
-    const result = bench.play(pinned(read), [leads(n3)]);
+    const result = bench.play(pinned(read), [redirectTo(n3)]);
     assert(result !== 'waits' && result.type === 'fail' && result.node === n2);
     assert.deepEqual(bench.asked, [n2]);
     bench.play(next(bench, read), [success]);
@@ -89,7 +89,7 @@ describe('an operation that is pinned to a node', () => {
 
   it('is retried only at that node after an indeterminate attempt', () => {
     const bench = new Bench();
-    const result = bench.play(pinned(write), [timeout, leads(n1), success]);
+    const result = bench.play(pinned(write), [timeout, redirectTo(n1), success]);
     assert(result !== 'waits' && result.type === 'ok');
     assert.deepEqual(bench.asked, [n2, n2, n2]);
   });
@@ -106,7 +106,7 @@ describe('an operation that is pinned to a node', () => {
 
 describe('contexts', () => {
   const holding = (fields: { readonly [name: string]: Json }): WireOutcome =>
-    answer(200, { status: 'success', value: 1, ...fields });
+    response(200, { status: 'success', value: 1, ...fields });
   const put = (key: string, process = 4): ClientOperation => ({
     process,
     action: { kind: 'write', key, value: 1 },
@@ -144,7 +144,7 @@ describe('contexts', () => {
 
   it('are also taken from a 404, and are evicted after many other keys', () => {
     const bench = new Bench();
-    bench.play(read, [answer(404, { error: 'deleted', vector_clock: { 2: 1 } })]);
+    bench.play(read, [response(404, { error: 'deleted', vector_clock: { 2: 1 } })]);
     bench.play(put('k'), [holding({})]);
     assert.deepEqual(bodyOf(bench), { key: 'k', value: 1, vector_clock: { 2: 1 } });
     for (let at = 0; at < keysMax; at++) bench.play(put(`k${at}`), [holding({ vector_clock: {} })]);

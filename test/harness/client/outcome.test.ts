@@ -4,7 +4,7 @@ import { crdtProfile } from '../../../harness/client/profiles/crdt.ts';
 import { operationsProfile } from '../../../harness/client/profiles/operations.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { sqlProfile } from '../../../harness/client/profiles/sql.ts';
-import type { WireOutcome } from '../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { errorKinds } from '../../../nodes/kernel/errors.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import type { Action, ActionKind } from '../../../harness/contract/action.ts';
@@ -56,18 +56,18 @@ const profile: ApiProfile = {
 };
 
 /** `ok`, `unclear`, `noEffect` (this attempt had no effect) or `decided` (the whole operation had none). */
-function wordFor(kind: ActionKind, outcome: WireOutcome): string {
+function classify(kind: ActionKind, outcome: WireOutcome): string {
   const meaning = attemptOutcome(profile, actions[kind], outcome);
   return meaning.kind === 'noEffect' && meaning.decided ? 'decided' : meaning.kind;
 }
 
-function answer(status: number, body?: Json): WireOutcome {
+function response(status: number, body?: Json): WireOutcome {
   return { kind: 'answer', status, body };
 }
 
 function check(outcome: WireOutcome, expected: Partial<Record<ActionKind, string>>, otherwise: string): void {
   for (const kind of kinds)
-    assert.equal(wordFor(kind, outcome), expected[kind] ?? otherwise, `${kind}: ${JSON.stringify(outcome)}`);
+    assert.equal(classify(kind, outcome), expected[kind] ?? otherwise, `${kind}: ${JSON.stringify(outcome)}`);
 }
 
 /** The meaning of each error code, with any status other than 200. */
@@ -84,9 +84,9 @@ const byCode: Record<number, string> = {
   22: 'decided',
   30: 'decided',
 };
-type Words = Partial<Record<ActionKind, string>>;
+type Expected = Partial<Record<ActionKind, string>>;
 /** Lookups and dequeues, for which a missing key is a result. */
-const nothingThere: Words = {
+const lookups: Expected = {
   read: 'ok',
   elements: 'ok',
   count: 'ok',
@@ -97,7 +97,7 @@ const nothingThere: Words = {
   committed: 'ok',
 };
 /** Actions that have no effect if their target does not exist. */
-const noSuchThing: Words = {
+const noSuchThing: Expected = {
   cas: 'decided',
   delete: 'decided',
   remove: 'decided',
@@ -106,7 +106,7 @@ const noSuchThing: Words = {
   sell: 'decided',
 };
 /** Actions that have no effect if their precondition fails. */
-const conditionFails: Words = {
+const conditionFails: Expected = {
   cas: 'decided',
   txn: 'decided',
   delete: 'decided',
@@ -135,28 +135,28 @@ describe('the outcome of an attempt', () => {
       for (const { code } of errorKinds) {
         const isAbsent = status === 404 && code === 20;
         const isSoldOut = status === 409 && byCode[code] === 'decided';
-        const outcomes = { ...(isAbsent && nothingThere), ...(isSoldOut && { sell: 'ok' }) };
-        check(answer(status, { error: 'e', code }), outcomes, byCode[code] ?? '');
+        const outcomes = { ...(isAbsent && lookups), ...(isSoldOut && { sell: 'ok' }) };
+        check(response(status, { error: 'e', code }), outcomes, byCode[code] ?? '');
       }
   });
 
   it('follows the status if the JSON body has no known code', () => {
     for (const body of [{ error: 'e' }, { error: 'e', code: 77 }, { error: 'e', code: '11' }, {}])
       for (const status of statuses) {
-        if (status === 404) check(answer(404, body), { ...nothingThere, ...noSuchThing }, 'unclear');
-        else if (status === 409) check(answer(409, body), { ...conditionFails, sell: 'ok' }, 'unclear');
-        else check(answer(status, body), {}, definiteStatuses.includes(status) ? 'noEffect' : 'unclear');
+        if (status === 404) check(response(404, body), { ...lookups, ...noSuchThing }, 'unclear');
+        else if (status === 409) check(response(409, body), { ...conditionFails, sell: 'ok' }, 'unclear');
+        else check(response(status, body), {}, definiteStatuses.includes(status) ? 'noEffect' : 'unclear');
       }
   });
 
   it('without JSON, is indeterminate unless the status is definite, even for a 404', () => {
     for (const status of [...statuses, 200])
-      check(answer(status), {}, definiteStatuses.includes(status) ? 'noEffect' : 'unclear');
+      check(response(status), {}, definiteStatuses.includes(status) ? 'noEffect' : 'unclear');
   });
 
   it('is null for a lookup or dequeue that gets a 404 with JSON', () => {
-    for (const kind of Object.keys(nothingThere) as ActionKind[])
-      assert.deepEqual(attemptOutcome(profile, actions[kind], answer(404, { error: 'no such key' })), {
+    for (const kind of Object.keys(lookups) as ActionKind[])
+      assert.deepEqual(attemptOutcome(profile, actions[kind], response(404, { error: 'no such key' })), {
         kind: 'ok',
         result: null,
       });
@@ -164,13 +164,13 @@ describe('the outcome of an attempt', () => {
 
   it('is false (sold out) for a sale that gets a 409 with JSON', () => {
     for (const body of [{ error: 'e', code: 30 }, { error: 'e', code: 22 }, { error: 'e' }])
-      assert.deepEqual(attemptOutcome(profile, actions.sell, answer(409, body)), {
+      assert.deepEqual(attemptOutcome(profile, actions.sell, response(409, body)), {
         kind: 'ok',
         result: false,
       });
-    assert.equal(wordFor('sell', answer(409, { error: 'given up', code: 14 })), 'noEffect');
-    assert.equal(wordFor('sell', answer(409, { error: 'who knows', code: 0 })), 'unclear');
-    assert.equal(wordFor('sell', answer(409)), 'unclear');
+    assert.equal(classify('sell', response(409, { error: 'given up', code: 14 })), 'noEffect');
+    assert.equal(classify('sell', response(409, { error: 'who knows', code: 0 })), 'unclear');
+    assert.equal(classify('sell', response(409)), 'unclear');
   });
 
   it('is ok for an empty success response only if the action has no result', () => {
@@ -190,7 +190,7 @@ describe('the outcome of an attempt', () => {
       'generate',
       'send',
       'commit',
-      ...Object.keys(nothingThere),
+      ...Object.keys(lookups),
     ];
     const words = Object.fromEntries(withResult.map((kind) => [kind, 'unclear']));
     for (const status of [200, 201, 204]) check(empty(status), words, 'ok');
@@ -211,7 +211,7 @@ describe('the outcome of an attempt', () => {
     };
     const done = { kind: 'ok', result: null } as const;
     const empty = { body: undefined, isEmpty: true } as const;
-    assert.deepEqual(attemptOutcome(own, actions.write, answer(202, { id: 7 })), done);
+    assert.deepEqual(attemptOutcome(own, actions.write, response(202, { id: 7 })), done);
     assert.deepEqual(attemptOutcome(own, actions.write, { kind: 'answer', status: 202, ...empty }), done);
     // A 204 means that the key is missing, but a 200 needs a body.
     assert.deepEqual(attemptOutcome(own, actions.read, { kind: 'answer', status: 204, ...empty }), done);
@@ -219,7 +219,7 @@ describe('the outcome of an attempt', () => {
       kind: 'unclear',
       error: '200 without a body',
     });
-    assert.deepEqual(attemptOutcome(own, actions.write, answer(202, { error: 'full' })), {
+    assert.deepEqual(attemptOutcome(own, actions.write, response(202, { error: 'full' })), {
       kind: 'unclear',
       error: '202 with error: full',
     });
@@ -227,7 +227,7 @@ describe('the outcome of an attempt', () => {
 
   it('is ok for a 200 only if the body agrees', () => {
     // What the response to each kind must contain. The other kinds accept any object.
-    const holds = (body: Readonly<Record<string, Json>>): Words => {
+    const holds = (body: Readonly<Record<string, Json>>): Expected => {
       const { value, txn } = body;
       const micros = Array.isArray(txn) ? (txn as readonly Json[]) : [];
       const hasMicro = (at: number): boolean => Array.isArray(micros[at]) && micros[at].length === 3;
@@ -268,8 +268,8 @@ describe('the outcome of an attempt', () => {
         ],
       },
     ];
-    for (const body of bodies) check(answer(200, body), holds(body), 'ok');
-    const worthless: Json[] = [
+    for (const body of bodies) check(response(200, body), holds(body), 'ok');
+    const invalid: Json[] = [
       { status: 'success', value: 1, txn: [], error: 'disk full' },
       { status: 'success', value: 1, txn: [], error: 'disk full', code: 11 },
       { status: 'pending', value: 1, txn: [] },
@@ -279,25 +279,25 @@ describe('the outcome of an attempt', () => {
       [1],
       null,
     ];
-    for (const body of worthless) check(answer(200, body), {}, 'unclear');
+    for (const body of invalid) check(response(200, body), {}, 'unclear');
   });
 
   it('includes the result: the value read, or the transaction with its reads filled in', () => {
-    const read = attemptOutcome(profile, actions.read, answer(200, { key: 'k', value: { deep: [1] } }));
+    const read = attemptOutcome(profile, actions.read, response(200, { key: 'k', value: { deep: [1] } }));
     assert.deepEqual(read, { kind: 'ok', result: { deep: [1] } });
-    const txn = attemptOutcome(profile, actions.txn, answer(200, { txn: [['r', 'k', 3]] }));
+    const txn = attemptOutcome(profile, actions.txn, response(200, { txn: [['r', 'k', 3]] }));
     assert.deepEqual(txn, { kind: 'ok', result: [['r', 'k', 3]] });
-    const pop = attemptOutcome(profile, actions.dequeue, answer(200, { txn: [['pop', 'k', 7]] }));
+    const pop = attemptOutcome(profile, actions.dequeue, response(200, { txn: [['pop', 'k', 7]] }));
     assert.deepEqual(pop, { kind: 'ok', result: 7 });
     const balances = [
       ['r', 'a', 3],
       ['r', 'b', null],
     ];
-    assert.deepEqual(attemptOutcome(profile, actions.balances, answer(200, { txn: balances })), {
+    assert.deepEqual(attemptOutcome(profile, actions.balances, response(200, { txn: balances })), {
       kind: 'ok',
       result: { a: 3, b: null },
     });
-    assert.deepEqual(attemptOutcome(profile, actions.leader, answer(200, { leader: 'n1', term: 3 })), {
+    assert.deepEqual(attemptOutcome(profile, actions.leader, response(200, { leader: 'n1', term: 3 })), {
       kind: 'ok',
       result: { leader: 'n1', term: 3 },
     });
@@ -305,15 +305,15 @@ describe('the outcome of an attempt', () => {
 
   it('includes the leader that a 421 or 403 names', () => {
     for (const status of [421, 403]) {
-      const meaning = attemptOutcome(profile, actions.write, answer(status, { error: 'e', leader: 'n3' }));
+      const meaning = attemptOutcome(profile, actions.write, response(status, { error: 'e', leader: 'n3' }));
       assert.deepEqual(meaning, { kind: 'noEffect', decided: false, error: `${status} e`, leader: 'n3' });
     }
-    const odd = attemptOutcome(profile, actions.write, answer(421, { error: 'e', leader: 3 }));
+    const odd = attemptOutcome(profile, actions.write, response(421, { error: 'e', leader: 3 }));
     assert.deepEqual(odd, { kind: 'noEffect', decided: false, error: '421 e' });
   });
 
   it('truncates long error messages', () => {
-    const meaning = attemptOutcome(profile, actions.write, answer(500, { error: 'x'.repeat(100_000) }));
+    const meaning = attemptOutcome(profile, actions.write, response(500, { error: 'x'.repeat(100_000) }));
     assert(meaning.kind === 'unclear' && meaning.error.length < 300);
   });
 });

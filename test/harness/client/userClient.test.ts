@@ -3,9 +3,9 @@ import type { Database, DatabaseNode } from '../../../harness/targets/database/d
 import { UserClient } from '../../../harness/client/userClient.ts';
 import type { Status } from '../../../harness/contract/clientDefinition.ts';
 import { NotApplied, Rejected } from '../../../harness/contract/definiteErrors.ts';
-import type { WireOutcome } from '../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 
-interface Line {
+interface Connection {
   readonly number: number;
   isClosed: boolean;
   isBroken: boolean;
@@ -26,10 +26,10 @@ const nodes = addresses.map((address, at): DatabaseNode => ({
 }));
 
 describe('the client of a database', () => {
-  let lines: Line[] = [];
+  let connections: Connection[] = [];
   let connecting: () => Promise<void> = () => Promise.resolve();
   let write: () => Promise<void> = () => Promise.resolve();
-  const database: Database<Line> = {
+  const database: Database<Connection> = {
     name: 'toy',
     summary: '',
     programs: [],
@@ -40,42 +40,42 @@ describe('the client of a database', () => {
     command: () => [],
     connect: async () => {
       await connecting();
-      const line = { number: lines.length + 1, isClosed: false, isBroken: false };
-      lines.push(line);
-      return line;
+      const connection = { number: connections.length + 1, isClosed: false, isBroken: false };
+      connections.push(connection);
+      return connection;
     },
-    close: (line) => (line.isClosed = true),
-    isOpen: (line) => !line.isBroken,
+    close: (connection) => (connection.isClosed = true),
+    isOpen: (connection) => !connection.isBroken,
     status: () => Promise.resolve({ isReady: false, leader: '10.0.0.2', term: 4 }),
     operations: {
-      read: (line, { key }) => Promise.resolve([line.number, key]),
+      read: (connection, { key }) => Promise.resolve([connection.number, key]),
       write: () => write(),
     },
   };
   let client = new UserClient(database, nodes);
-  const ask = (path: string, body = {}, timeoutMs = 10_000): Promise<WireOutcome> =>
+  const send = (path: string, body = {}, timeoutMs = 10_000): Promise<WireOutcome> =>
     client.send({ host: '10.0.0.1', port: 1 }, { method: 'POST', path, body }, timeoutMs);
   const outcomeOf = (error: Error): Promise<WireOutcome> => {
     write = () => Promise.reject(error);
-    return ask('/write');
+    return send('/write');
   };
 
   beforeEach(() => {
-    lines = [];
+    connections = [];
     connecting = () => Promise.resolve();
     client = new UserClient(database, nodes);
   });
 
   it('returns the result, and reuses the connection', async () => {
     const answer = { kind: 'answer', status: 200 };
-    assert.deepEqual(await ask('/read', { key: 'k' }), { ...answer, body: { result: [1, 'k'] } });
-    assert.deepEqual(await ask('/read', { key: 'l' }), { ...answer, body: { result: [1, 'l'] } });
+    assert.deepEqual(await send('/read', { key: 'k' }), { ...answer, body: { result: [1, 'k'] } });
+    assert.deepEqual(await send('/read', { key: 'l' }), { ...answer, body: { result: [1, 'l'] } });
   });
 
   it('treats an ordinary error as indeterminate, and discards the connection', async () => {
     assert.deepEqual(await outcomeOf(new Error('reset')), { kind: 'broken', why: 'reset' });
     assert.deepEqual(
-      lines.map(({ isClosed }) => isClosed),
+      connections.map(({ isClosed }) => isClosed),
       [true],
     );
   });
@@ -94,7 +94,7 @@ describe('the client of a database', () => {
     // A plain error works too, so that a client need not import anything.
     const plain = Object.assign(new Error('no leader'), { applied: false });
     assert.deepEqual(await outcomeOf(plain), { ...unavailable, body: { error: 'no leader', code: 11 } });
-    assert.equal(lines.length, 1, 'the connection is reused');
+    assert.equal(connections.length, 1, 'the connection is reused');
   });
 
   it('distinguishes a status without a leader field from one during an election', async () => {
@@ -114,26 +114,26 @@ describe('the client of a database', () => {
 
   it('times out, and discards the connection', async () => {
     write = () => never;
-    assert.deepEqual(await ask('/write', {}, 5), { kind: 'timeout' });
-    assert.equal(lines[0]?.isClosed, true);
+    assert.deepEqual(await send('/write', {}, 5), { kind: 'timeout' });
+    assert.equal(connections[0]?.isClosed, true);
   });
 
   it('reports a refused connection if connecting fails or times out', async () => {
     connecting = () => Promise.reject(new Error('ECONNREFUSED'));
-    assert.deepEqual(await ask('/write'), { kind: 'refused' });
+    assert.deepEqual(await send('/write'), { kind: 'refused' });
     let connect: () => void = () => undefined;
     connecting = () => new Promise((resolve) => (connect = resolve));
-    assert.deepEqual(await ask('/write', {}, 5), { kind: 'refused' });
+    assert.deepEqual(await send('/write', {}, 5), { kind: 'refused' });
     connect();
     await new Promise((resolve) => setImmediate(resolve));
-    assert.equal(lines[0]?.isClosed, true, 'a late connection is closed');
+    assert.equal(connections[0]?.isClosed, true, 'a late connection is closed');
   });
 
   it('does not reuse a connection that has closed', async () => {
-    await ask('/read');
-    (lines[0] as Line).isBroken = true;
-    await ask('/read');
-    assert.equal(lines.length, 2);
+    await send('/read');
+    (connections[0] as Connection).isBroken = true;
+    await send('/read');
+    assert.equal(connections.length, 2);
   });
 
   it('reports the leader, and nodes that have not joined', async () => {

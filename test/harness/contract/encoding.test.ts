@@ -10,7 +10,7 @@ import { models } from '../../../nodes/index.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
-const savings: Readonly<Record<string, (text: string) => Buffer>> = {
+const encodings: Readonly<Record<string, (text: string) => Buffer>> = {
   'as UTF-8': (text) => Buffer.from(text),
   'with a byte order mark': (text) => Buffer.from(`\uFEFF${text}`),
   'in UTF-16': (text) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
@@ -26,7 +26,7 @@ describe('a text file', () => {
     return file;
   };
 
-  for (const [how, save] of Object.entries(savings))
+  for (const [how, save] of Object.entries(encodings))
     it(`${how}: submission.json, schedules and config.json are decoded correctly`, () => {
       assert.equal(textOf(save('{"a":"é😀"}')), '{"a":"é😀"}');
       const manifest = { name: 'team-é', model: 'eventual', run: ['./node', '{port}'] };

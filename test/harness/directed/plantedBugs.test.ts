@@ -3,16 +3,16 @@
  */
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
-import { plantable } from '../../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../../nodes/kernel/roster.ts';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
 import { passingSeeds, play, type Played, type PlayOptions } from './simulated.ts';
 
-type Shown = readonly [test: string, under?: Pick<PlayOptions, 'options' | 'nodes'>];
+type ExposedBy = readonly [test: string, under?: Pick<PlayOptions, 'options' | 'nodes'>];
 
 /** With five nodes, only the wrong node can be elected. */
 const five = { nodes: 5 } as const;
 
-const shown: Readonly<Record<string, Readonly<Record<string, Shown>>>> = {
+const exposed: Readonly<Record<string, Readonly<Record<string, ExposedBy>>>> = {
   raft: {
     'term-not-persisted': ['term-used-again'],
     'log-not-persisted': ['forgets-after-kill'],
@@ -107,7 +107,7 @@ const likely = 'needs two simultaneous events: slow links make that likely, but 
 const members = 'membership changes go to the current leader, so none can be left at a partitioned one';
 
 /** `npm run sim` and random runs find these. */
-const unseen: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+const unexposed: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   raft: {
     'vote-not-persisted': votes,
     'votes-twice': likely,
@@ -139,21 +139,21 @@ describe('planted bugs', () => {
 
   for (const model of models) {
     it(`${model.name}: each bug has a directed test that exposes it, or a reason why none does`, () => {
-      const known = [...Object.keys(shown[model.name] ?? {}), ...Object.keys(unseen[model.name] ?? {})];
+      const known = [...Object.keys(exposed[model.name] ?? {}), ...Object.keys(unexposed[model.name] ?? {})];
       assert.deepEqual(
         known.sort(),
-        plantable(model)
+        plantableBugs(model)
           .map(({ name }) => name)
           .sort(),
       );
     });
 
-    for (const [bug, [name, under = {}]] of Object.entries(shown[model.name] ?? {}))
+    for (const [bug, [name, under = {}]] of Object.entries(exposed[model.name] ?? {}))
       it(`${model.name}: ${name} exposes ${bug} with every seed, and passes without it`, () => {
         const test = directedTestNamed(name);
         assert(test !== undefined);
-        const usual = plantable(model).find((spec) => spec.name === bug)?.options;
-        const setting = { ...under, options: { ...usual, ...under.options } };
+        const bugOptions = plantableBugs(model).find((spec) => spec.name === bug)?.options;
+        const setting = { ...under, options: { ...bugOptions, ...under.options } };
         // With default settings, directedTests.test.ts makes the same assertion about the run without the bug.
         const isCovered =
           test.models.includes(model.name) && !under.nodes && Object.keys(setting.options).length === 0;

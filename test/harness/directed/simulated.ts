@@ -9,15 +9,15 @@ import type { RunConfig } from '../../../harness/contract/config.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import {
-  asClientsSee,
+  withoutInvariants,
   directedRun,
-  expecting,
+  withExpectations,
   faultsIn,
   type DirectedTest,
 } from '../../../harness/directed/index.ts';
-import { neededOptions } from '../../../harness/directed/suited.ts';
-import { judge } from '../../../harness/run/judgeRun.ts';
-import { calm } from '../../../harness/runtime/sim/personality.ts';
+import { neededOptions } from '../../../harness/directed/applicable.ts';
+import { checkRun } from '../../../harness/run/checkRun.ts';
+import { quietPersonality } from '../../../harness/runtime/sim/personality.ts';
 import { simulate } from '../../../harness/runtime/sim/simulation.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
@@ -43,7 +43,7 @@ export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = 
   const { seed = 1, bug, guarantee } = given;
   const plain = workloadNamed(test.workload);
   if (plain === undefined) throw new RangeError(`no workload ${test.workload}`);
-  const workload = expecting(plain, test);
+  const workload = withExpectations(plain, test);
   const nodes = given.nodes ?? Math.max(model.nodesDefault, test.nodesMin ?? 1);
   const chosen = {
     ...defaultOptions(model),
@@ -75,17 +75,17 @@ export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = 
   };
   const prng = createPrng(`directed/${seed}`);
   const { history, failure, timeNs } = simulate({
-    model: asClientsSee(model),
+    model: withoutInvariants(model),
     options,
     bug: bug ?? null,
     nodes: Array.from({ length: nodes }, (_, at) => nodeId(at + 1)),
-    personality: calm,
+    personality: quietPersonality,
     run: directedRun(test, { config, workload, model, profile: clientProfileOf(model, options) }),
     prng,
     limitMs: 600_000,
   });
   if (failure !== null) throw new Error(`${test.name} on ${model.name}: ${failure.explanation}`);
-  const results = judge({
+  const results = checkRun({
     history,
     config,
     claim,

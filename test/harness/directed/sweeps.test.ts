@@ -7,7 +7,7 @@ import type { BreakpointHit } from '../../../harness/contract/breakpoint.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Sweep } from '../../../harness/directed/directedTest.ts';
 import { directedTestNamed, faultsIn, type DirectedTest } from '../../../harness/directed/index.ts';
-import { boundariesOf, Sweeping } from '../../../harness/directed/sweeping.ts';
+import { boundariesOf, SweepRounds } from '../../../harness/directed/sweepRounds.ts';
 import { en } from '../../../reports/story/en.ts';
 import { es } from '../../../reports/story/es.ts';
 import { explainRun } from '../../../reports/story/explanation.ts';
@@ -97,7 +97,7 @@ describe('a fault sweep', () => {
     const hurried = steps.map((step) => ('sweep' in step ? { ...step, seconds: 0 } : step));
     assert.equal(hitsIn(play({ ...rest, steps: hurried }, model('quorum')).history).length, 1);
 
-    const sweeping = new Sweeping(hurried.at(-1) as Sweep, 0);
+    const sweeping = new SweepRounds(hurried.at(-1) as Sweep, 0);
     assert.notEqual(sweeping.nextRound('x1', 0), null);
     sweeping.record([{ direction: 'sent' }, { direction: 'received' }]);
     assert.notEqual(sweeping.nextRound('x2', 1), null);

@@ -7,7 +7,7 @@ import { runDefaults } from '../../../harness/run/repro.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 import { submissionTarget } from '../../../harness/targets/submission/target.ts';
 
-const ofOthers: RunSettings = {
+const common: RunSettings = {
   set: [],
   network: 'links',
   seed: 1,
@@ -16,7 +16,7 @@ const ofOthers: RunSettings = {
   concurrency: runDefaults.concurrency,
 };
 
-const flags: RunSettings = { ...ofOthers, model: 'quorum' };
+const flags: RunSettings = { ...common, model: 'quorum' };
 
 const faultsOf = (more: Partial<RunSettings>): readonly string[] =>
   planRun(referenceTarget({ ...flags, ...more })).config.faults;
@@ -67,13 +67,13 @@ describe('the workload of a run', () => {
 
 describe('a workload that the model does not support with these options', () => {
   it('is rejected with an error that names the conflicting options', () => {
-    const refused = (more: Partial<RunSettings>, message: RegExp): void =>
+    const assertRejected = (more: Partial<RunSettings>, message: RegExp): void =>
       assert.throws(() => planRun(referenceTarget({ ...flags, ...more })), message);
-    refused(
+    assertRejected(
       { model: 'raft', set: ['machine=sql', 'transport=grpc'] },
       /register needs read and write, which raft with machine=sql transport=grpc does not support\. Try machine=kv or transport=http$/,
     );
-    refused(
+    assertRejected(
       { model: 'crdt', set: ['type=g-set', 'transport=grpc'], workload: 'counter' },
       /crdt with type=g-set transport=grpc does not support$/,
     );
@@ -83,15 +83,15 @@ describe('a workload that the model does not support with these options', () => 
 describe('the workload of a submission', () => {
   const planOf = (api: ApiOverrides, workload?: string): Plan => {
     const manifest = { name: 'log', model: 'raft', run: ['node', 'log.js'], api };
-    const settings = { ...ofOthers, ...(workload && { workload }), faults: 'none' };
+    const settings = { ...common, ...(workload && { workload }), faults: 'none' };
     return planRun(submissionTarget({ folder: '/log', manifest }, settings));
   };
 
   it('defaults to the only one that its operations support', () => {
     const none = { read: null, write: null, cas: null, delete: null, txn: null };
-    const asked = { method: 'POST', body: { by: '{owner}' } } as const;
-    const acquire = { ...asked, path: '/lock/{key}' };
-    const release = { ...asked, path: '/unlock/{key}' };
+    const request = { method: 'POST', body: { by: '{owner}' } } as const;
+    const acquire = { ...request, path: '/lock/{key}' };
+    const release = { ...request, path: '/unlock/{key}' };
     const enqueue = { method: 'POST', path: '/{key}', body: { item: '{value}' } } as const;
     const dequeue = { method: 'DELETE', path: '/{key}', result: 'item' } as const;
     assert.equal(planOf({ operations: { ...none, acquire, release } }).config.workload, 'lock');

@@ -4,27 +4,27 @@ import { join } from 'node:path';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { listRuns, writeRunIndex } from '../../../harness/engine/runIndex.ts';
-import { judge } from '../../../harness/run/judgeRun.ts';
+import { checkRun } from '../../../harness/run/checkRun.ts';
 import { createRunFolder } from '../../../harness/run/runFolder.ts';
 import { register } from '../../../workloads/register.ts';
 import { runCommand } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { parseDrawing } from '../checkers/notation.ts';
-import { usualConfig } from '../run/usualConfig.ts';
+import { defaultConfig } from '../run/defaultConfig.ts';
 
 describe('the index of runs', () => {
   const folder = temporaryFolder();
 
   /** Without `read`, the run has no results. */
   function store(seed: number, read?: string): void {
-    const config = { ...usualConfig, seed };
+    const config = { ...defaultConfig, seed };
     const run = createRunFolder(config, { out: folder(), startedAt: new Date(seed * 60_000) });
     run.writeConfig(config);
     if (read === undefined) return;
     const { history } = parseDrawing(`p0  |- x: write 1 -|  |- x: read -> ${read} -|`);
     const claim = { guarantees: ['linearizable'], because: '' } as const;
     run.writeResults(
-      judge({ history, config, claim, workload: register, budget: nodeBudget(1e4), faults: {} }),
+      checkRun({ history, config, claim, workload: register, budget: nodeBudget(1e4), faults: {} }),
     );
     run.writeReport('');
   }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {
-  whyNot,
+  whyUnsupported,
   workloadLines,
   workloadsOf,
   workloadTable,
@@ -38,42 +38,42 @@ describe('the table of models and workloads', () => {
   });
 
   it('refers only to registered workloads', () => {
-    for (const { name, workloads: made, unsuited = {} } of models)
-      for (const workload of [...made, ...Object.keys(unsuited)])
+    for (const { name, workloads: listed, unsuited = {} } of models)
+      for (const workload of [...listed, ...Object.keys(unsuited)])
         assert(workloadNamed(workload), `${name}: ${workload}`);
   });
 
   it('accepts a new workload, unless it needs unsupported operations or cannot check the claim', () => {
     const quorum = models.find(({ name }) => name === 'quorum') as NodeModel;
     const mine: Workload = { ...register, name: 'mine' };
-    assert.equal(whyNot(quorum, mine), null);
+    assert.equal(whyUnsupported(quorum, mine), null);
     assert.equal(
-      whyNot(quorum, { ...mine, needs: [['read', 'cas'], ['txn']] }),
+      whyUnsupported(quorum, { ...mine, needs: [['read', 'cas'], ['txn']] }),
       'it needs read and cas, or txn, which quorum does not support',
     );
     assert.equal(
-      whyNot(quorum, { ...mine, checker: () => null, always: [] }),
+      whyUnsupported(quorum, { ...mine, checker: () => null, always: [] }),
       'it cannot check anything that quorum claims',
     );
     const causal = models.find(({ name }) => name === 'causal') as NodeModel;
-    assert.match(whyNot(causal, { ...mine, name: 'deletion' }) ?? '', /which hides causal order/);
+    assert.match(whyUnsupported(causal, { ...mine, name: 'deletion' }) ?? '', /which hides causal order/);
   });
 
   it('excludes a workload that would fail a correct model: registers cannot sell stock atomically', () => {
     const [quorum, raft, eventual] = ['quorum', 'raft', 'eventual'].map((one) =>
       models.find(({ name }) => name === one),
     ) as [NodeModel, NodeModel, NodeModel];
-    assert.match(whyNot(quorum, inventory) ?? '', /a unit twice/);
-    assert.deepEqual([whyNot(raft, inventory), whyNot(eventual, inventory)], [null, null]);
+    assert.match(whyUnsupported(quorum, inventory) ?? '', /a unit twice/);
+    assert.deepEqual([whyUnsupported(raft, inventory), whyUnsupported(eventual, inventory)], [null, null]);
   });
 
   it('lists the checkers that replace a claim that a workload cannot check directly', () => {
-    const judgedOn = (name: string): readonly string[] | undefined =>
+    const checkersFor = (name: string): readonly string[] | undefined =>
       rows.find(({ model, workload }) => model === 'raft' && workload === name)?.judged;
-    assert.deepEqual(judgedOn('inventory'), ['never-oversold']);
-    assert.deepEqual(judgedOn('leader'), ['leader-terms']);
-    assert.deepEqual(judgedOn('list-append'), ['strict-serializable']);
-    assert(judgedOn('register')?.includes('linearizable'));
+    assert.deepEqual(checkersFor('inventory'), ['never-oversold']);
+    assert.deepEqual(checkersFor('leader'), ['leader-terms']);
+    assert.deepEqual(checkersFor('list-append'), ['strict-serializable']);
+    assert(checkersFor('register')?.includes('linearizable'));
   });
 
   it('is printed in columns', () => {

@@ -8,8 +8,8 @@ import {
   unionOf,
   type ClusterState,
 } from '../../../harness/faults/clusterState.ts';
-import type { Downing, FaultEffect } from '../../../harness/faults/fault.ts';
-import { openLink, type LinkRule } from '../../../harness/contract/world.ts';
+import type { DownMode, FaultEffect } from '../../../harness/faults/fault.ts';
+import { openLink, type LinkRule } from '../../../harness/contract/runtime.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { n1, n2, n3, nodes, ToyCluster } from './toyCluster.ts';
 
@@ -18,7 +18,7 @@ const arbitraryEffect: fc.Arbitrary<FaultEffect> = fc
     down: fc.array(
       fc.record({
         node: fc.constantFrom(...nodes),
-        by: fc.constantFrom<Downing>('kill', 'stop', 'cut', 'tear', 'flip'),
+        by: fc.constantFrom<DownMode>('kill', 'stop', 'cut', 'tear', 'flip'),
       }),
     ),
     paused: fc.array(fc.constantFrom(...nodes)),
@@ -156,7 +156,7 @@ describe('a hit on the leader', () => {
   });
 
   it('includes a leader that is removed', () => {
-    const members = { leaves: n1, joins: null, isLasting: false, isLost: false };
+    const members = { leaves: n1, joins: null, isPermanent: false, isLost: false };
     assert.equal(hitsLeader({ members, resolved: {} }, nodes, n1), true);
     assert.equal(hitsLeader({ members, resolved: {} }, nodes, n2), false);
   });

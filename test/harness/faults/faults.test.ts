@@ -76,13 +76,13 @@ describe('every fault', () => {
       assert.equal(resolved['target'], 'leader');
       assert.deepEqual(known.effect(params, cluster(5, null), createPrng(1)), {
         unavailable: 'no leader is known',
-        isWorthAWait: true,
+        isTransient: true,
       });
     }
   });
 
   it('rejects invalid parameters', () => {
-    const usual = {
+    const valid = {
       target: 'one',
       shape: 'one',
       mode: 'hold',
@@ -95,13 +95,13 @@ describe('every fault', () => {
       ['kill', { target: 'everything' }],
       ['restart-all', { target: 'all', by: 'sleep' }],
       ['restart-all', { target: 'one', by: 'kill' }],
-      ['partition', { ...usual, shape: 'round' }],
-      ['partition', { ...usual, mode: 'pass' }],
+      ['partition', { ...valid, shape: 'round' }],
+      ['partition', { ...valid, mode: 'pass' }],
       ['clock', { target: 'one', offsetMs: '1 s' }],
       ['clock', { target: 'one', offsetMs: 0, driftMs: 1e6 }],
-      ['slow', { ...usual, delayMs: -1 }],
-      ['slow', { ...usual, bytesPerSecond: 0 }],
-      ['flaky', { ...usual, resetRatio: 2, duplicateRatio: 0 }],
+      ['slow', { ...valid, delayMs: -1 }],
+      ['slow', { ...valid, bytesPerSecond: 0 }],
+      ['flaky', { ...valid, resetRatio: 2, duplicateRatio: 0 }],
     ];
     for (const [name, params] of wrong)
       assert.throws(() => fault(name).effect(params, cluster(3), createPrng(1)), MalformedEntry, name);
@@ -147,7 +147,7 @@ describe('kill, stop and pause', () => {
 
 describe('restart-all', () => {
   it('kills or stops all nodes at once, even if no leader is known', () => {
-    const manners = new Set<unknown>();
+    const downModes = new Set<unknown>();
     for (let seed = 0; seed < 30; seed++) {
       const view = cluster(3, null);
       const params = fault('restart-all').draw(createPrng(seed), { nodes: view.nodes, aim: 'leader' });
@@ -158,9 +158,9 @@ describe('restart-all', () => {
         view.nodes.map((node) => ({ node, by })),
       );
       assert.deepEqual(resolved, { target: 'all', nodes: view.nodes, by });
-      manners.add(by);
+      downModes.add(by);
     }
-    assert.deepEqual([...manners].sort(), ['kill', 'stop']);
+    assert.deepEqual([...downModes].sort(), ['kill', 'stop']);
   });
 });
 
@@ -185,10 +185,10 @@ describe('slow and flaky', () => {
   it('a flaky link resets connections, and duplicates requests only where that is allowed', () => {
     const { nodes } = cluster(3);
     for (let seed = 0; seed < 20; seed++) {
-      const honest = fault('flaky').draw(createPrng(seed), { nodes });
+      const plain = fault('flaky').draw(createPrng(seed), { nodes });
       const reference = fault('flaky').draw(createPrng(seed), { nodes, duplicates: true });
-      assert((honest['resetRatio'] as number) > 0);
-      assert.equal(honest['duplicateRatio'], 0);
+      assert((plain['resetRatio'] as number) > 0);
+      assert.equal(plain['duplicateRatio'], 0);
       assert((reference['duplicateRatio'] as number) > 0);
       const { links } = effectOf('flaky', reference, cluster(3), seed);
       assert(links?.every(({ rule }) => (rule.resetRatio ?? 0) > 0 && (rule.duplicateRatio ?? 0) > 0));

@@ -20,7 +20,7 @@ function view(change: Partial<MembershipView> = {}, leader: NodeId | null = n3):
   return {
     nodes,
     leader,
-    membership: { fresh: n6, free: nodes, mayShrink: true, mayLose: true, ...change },
+    membership: { fresh: n6, free: nodes, mayShrink: true, mayLoseDisk: true, ...change },
   };
 }
 
@@ -40,15 +40,15 @@ function why(effect: FaultEffect | Unavailable): string {
 describe('the membership fault', () => {
   it('adds a new node, removes a member, or permanently replaces one', () => {
     assert.deepEqual(change({ mode: 'add', target: 'new' }), {
-      members: { leaves: null, joins: n6, isLasting: false, isLost: false },
+      members: { leaves: null, joins: n6, isPermanent: false, isLost: false },
       resolved: { target: 'new', nodes: [n6], mode: 'add' },
     });
     assert.deepEqual(change({ mode: 'remove', target: 'leader' }), {
-      members: { leaves: n3, joins: null, isLasting: false, isLost: false },
+      members: { leaves: n3, joins: null, isPermanent: false, isLost: false },
       resolved: { target: 'leader', nodes: [n3], mode: 'remove' },
     });
     assert.deepEqual(change({ mode: 'replace', nodes: ['n3'] }), {
-      members: { leaves: n3, joins: n6, isLasting: true, isLost: false },
+      members: { leaves: n3, joins: n6, isPermanent: true, isLost: false },
       resolved: { target: 'named', nodes: [n3], joins: n6, mode: 'replace' },
     });
   });
@@ -98,7 +98,7 @@ describe('the membership fault', () => {
       assert.match(why(change(params, { nodes, leader: n3 })), /does not support membership changes/);
     assert.deepEqual(change({ mode: 'remove', target: 'leader' }, view({}, null)), {
       unavailable: 'no leader is known',
-      isWorthAWait: true,
+      isTransient: true,
     });
   });
 
@@ -120,13 +120,13 @@ describe('the rejoin-empty fault', () => {
 
   it('erases a disk, and replaces the node under a new name', () => {
     assert.deepEqual(lose(view()), {
-      members: { leaves: n3, joins: n6, isLasting: true, isLost: true },
+      members: { leaves: n3, joins: n6, isPermanent: true, isLost: true },
       resolved: { target: 'leader', nodes: [n3], joins: n6 },
     });
   });
 
   it('is unavailable if it could lose the majority, or the membership is fixed', () => {
-    assert.match(why(lose(view({ mayLose: false }))), /could lose the majority/);
+    assert.match(why(lose(view({ mayLoseDisk: false }))), /could lose the majority/);
     assert.match(why(lose({ nodes, leader: n3 })), /does not support membership changes/);
   });
 });

@@ -6,7 +6,7 @@ import { drifted } from '../../../harness/faults/clock.ts';
 import type { FaultEffect } from '../../../harness/faults/fault.ts';
 import { faults } from '../../../harness/faults/index.ts';
 import { Nemesis, type NemesisStep } from '../../../harness/faults/nemesis.ts';
-import { drawSchedule } from '../../../harness/faults/schedule.ts';
+import { generateSchedule } from '../../../harness/faults/schedule.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { entry, n1, n2, n3, nodes, settle, ToyCluster } from './toyCluster.ts';
@@ -26,7 +26,7 @@ describe('the nemesis', () => {
     });
     fc.assert(
       fc.property(schedules, ({ seed, names, leaders, healAtMs, exitAtMs }) => {
-        const schedule = drawSchedule(createPrng(seed), {
+        const schedule = generateSchedule(createPrng(seed), {
           nodes,
           faults: names,
           faultIntervalSeconds: 1,

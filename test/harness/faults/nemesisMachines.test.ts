@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { faultReports, faultWarnings } from '../../../harness/faults/faultReports.ts';
 import type { NemesisEvent, Op } from '../../../harness/contract/event.ts';
 import { Nemesis } from '../../../harness/faults/nemesis.ts';
-import type { ClusterAction } from '../../../harness/contract/world.ts';
+import type { ClusterAction } from '../../../harness/contract/runtime.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import { entry, n1, n2, nodes as five } from './toyCluster.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
@@ -107,10 +107,10 @@ describe('the nemesis and disks', () => {
 
   it('counts the fault as effective only if something was damaged', () => {
     const config = { faults: ['disk'] };
-    const bitten = reported(eventsOf([n2]));
-    assert.equal(faultReports(bitten, config)['disk']?.effective, true);
-    const vain = reported(eventsOf([]));
-    assert.deepEqual(faultWarnings(vain, faultReports(vain, config)), [
+    const withDamage = reported(eventsOf([n2]));
+    assert.equal(faultReports(withDamage, config)['disk']?.effective, true);
+    const withoutDamage = reported(eventsOf([]));
+    assert.deepEqual(faultWarnings(withoutDamage, faultReports(withoutDamage, config)), [
       'the fault disk had no effect, although it was injected once',
     ]);
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { faults, faultsDefault } from '../../../harness/faults/index.ts';
 import {
-  drawSchedule,
+  generateSchedule,
   faultyPhase,
   withoutLeader,
   type ScheduleOptions,
@@ -11,7 +11,7 @@ import { nodeId } from '../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 
 const nodes = [1, 2, 3, 4, 5].map(nodeId);
-const usual: ScheduleOptions = {
+const defaults: ScheduleOptions = {
   nodes,
   faults: faultsDefault,
   faultIntervalSeconds: 5,
@@ -24,10 +24,10 @@ function isAimedAtLeader(params: { readonly [name: string]: unknown }): boolean 
 
 describe('a schedule', () => {
   it('depends on the seed alone, and is plain JSON', () => {
-    const schedule = drawSchedule(createPrng(42), usual);
-    assert.deepEqual(drawSchedule(createPrng(42), usual), schedule);
+    const schedule = generateSchedule(createPrng(42), defaults);
+    assert.deepEqual(generateSchedule(createPrng(42), defaults), schedule);
     assert.deepEqual(JSON.parse(JSON.stringify(schedule)), schedule);
-    assert.notDeepEqual(drawSchedule(createPrng(43), usual), schedule);
+    assert.notDeepEqual(generateSchedule(createPrng(43), defaults), schedule);
   });
 
   it('stays within the faulty phase, in order, about one mean interval apart', () => {
@@ -43,7 +43,7 @@ describe('a schedule', () => {
     fc.assert(
       fc.property(options, ({ seed, ...rest }) => {
         const { startMs, endMs } = faultyPhase(rest.timeLimitSeconds);
-        const schedule = drawSchedule(createPrng(seed), { nodes, ...rest });
+        const schedule = generateSchedule(createPrng(seed), { nodes, ...rest });
         assert(schedule.length >= 1);
         for (const [at, { id, atMs, durationMs }] of schedule.entries()) {
           assert.equal(id, at);
@@ -62,10 +62,10 @@ describe('a schedule', () => {
   it('aims at the leader early, with every fault once, in runs of 8 s as well', () => {
     for (const timeLimitSeconds of [8, 10, 30])
       for (let seed = 0; seed < 50; seed++) {
-        const [first] = drawSchedule(createPrng(seed), { ...usual, timeLimitSeconds });
+        const [first] = generateSchedule(createPrng(seed), { ...defaults, timeLimitSeconds });
         assert(first && isAimedAtLeader(first.params) && first.atMs < 2500 && first.durationMs >= 2500);
       }
-    const [one, two, three] = drawSchedule(createPrng(5), usual);
+    const [one, two, three] = generateSchedule(createPrng(5), defaults);
     const names = [one, two, three].flatMap((entry) =>
       entry && isAimedAtLeader(entry.params) ? entry.fault : [],
     );
@@ -75,7 +75,11 @@ describe('a schedule', () => {
   it('starts with a partition, if there is one, and then hits the leader for longer than an election', () => {
     const names = faults.map(({ name }) => name);
     for (let seed = 0; seed < 50; seed++) {
-      const schedule = drawSchedule(createPrng(seed), { ...usual, faults: names, faultIntervalSeconds: 1 });
+      const schedule = generateSchedule(createPrng(seed), {
+        ...defaults,
+        faults: names,
+        faultIntervalSeconds: 1,
+      });
       assert.equal(schedule[0]?.fault, 'partition');
       for (const { durationMs } of schedule.slice(0, names.length)) assert(durationMs >= 1000);
     }
@@ -84,16 +88,16 @@ describe('a schedule', () => {
   it('limits each fault of a short run to two fifths of the faulty phase', () => {
     for (let seed = 0; seed < 50; seed++) {
       const { startMs, endMs } = faultyPhase(3);
-      const options = { ...usual, faultIntervalSeconds: 0.5, timeLimitSeconds: 3 };
-      for (const { durationMs } of drawSchedule(createPrng(seed), options))
+      const options = { ...defaults, faultIntervalSeconds: 0.5, timeLimitSeconds: 3 };
+      for (const { durationMs } of generateSchedule(createPrng(seed), options))
         assert(durationMs <= Math.ceil(0.4 * (endMs - startMs)));
     }
   });
 
   it('duplicates requests only if that is allowed', () => {
     const duplicates = (mayDuplicate?: boolean): number[] =>
-      drawSchedule(createPrng(3), {
-        ...usual,
+      generateSchedule(createPrng(3), {
+        ...defaults,
         faults: ['flaky'],
         ...(mayDuplicate !== undefined && { duplicates: mayDuplicate }),
       }).map(({ params }) => Number(params['duplicateRatio']));
@@ -103,9 +107,9 @@ describe('a schedule', () => {
 
   it('skews clocks by more than the sync interval of the replicas', () => {
     const furthestMs = (exchangeMs?: number): number => {
-      const options = { ...usual, faults: ['clock'], exchangeMs };
+      const options = { ...defaults, faults: ['clock'], exchangeMs };
       const offsets = [1, 2, 3].map((seed) =>
-        drawSchedule(createPrng(seed), options).map(({ params }) => Math.abs(Number(params['offsetMs']))),
+        generateSchedule(createPrng(seed), options).map(({ params }) => Math.abs(Number(params['offsetMs']))),
       );
       return Math.min(...offsets.map((ofRun) => Math.max(...ofRun)));
     };
@@ -116,15 +120,19 @@ describe('a schedule', () => {
   it('has every fault at least once, even in a run of 8 s', () => {
     const names = faults.map(({ name }) => name);
     for (let seed = 0; seed < 50; seed++) {
-      const schedule = drawSchedule(createPrng(seed), { ...usual, faults: names, timeLimitSeconds: 8 });
+      const schedule = generateSchedule(createPrng(seed), {
+        ...defaults,
+        faults: names,
+        timeLimitSeconds: 8,
+      });
       assert.deepEqual(new Set(schedule.map(({ fault }) => fault)), new Set(names));
     }
   });
 
   it('isolates the leader for at least 2.5 s in every run of 15 s with partitions', () => {
     for (let seed = 0; seed < 50; seed++) {
-      const schedule = drawSchedule(createPrng(seed), {
-        ...usual,
+      const schedule = generateSchedule(createPrng(seed), {
+        ...defaults,
         faults: ['partition', 'pause'],
         timeLimitSeconds: 15,
       });
@@ -137,7 +145,7 @@ describe('a schedule', () => {
     let faultyMs = 0;
     for (let seed = 0; seed < 50; seed++) {
       const isFaulty = new Uint8Array(30_000);
-      for (const { atMs, durationMs } of drawSchedule(createPrng(seed), usual))
+      for (const { atMs, durationMs } of generateSchedule(createPrng(seed), defaults))
         isFaulty.fill(1, atMs, atMs + durationMs);
       faultyMs += isFaulty.reduce((sum, one) => sum + one, 0);
     }
@@ -145,7 +153,7 @@ describe('a schedule', () => {
   });
 
   it('targets a random node instead of the leader in a leaderless system', () => {
-    const schedule = drawSchedule(createPrng(42), usual);
+    const schedule = generateSchedule(createPrng(42), defaults);
     const leaderless = withoutLeader(schedule);
     assert(schedule.some(({ params }) => isAimedAtLeader(params)));
     for (const [at, entry] of leaderless.entries()) {
@@ -157,7 +165,10 @@ describe('a schedule', () => {
   });
 
   it('is empty without faults, and rejects an unknown fault', () => {
-    assert.deepEqual(drawSchedule(createPrng(1), { ...usual, faults: [] }), []);
-    assert.throws(() => drawSchedule(createPrng(1), { ...usual, faults: ['earthquake'] }), /earthquake/);
+    assert.deepEqual(generateSchedule(createPrng(1), { ...defaults, faults: [] }), []);
+    assert.throws(
+      () => generateSchedule(createPrng(1), { ...defaults, faults: ['earthquake'] }),
+      /earthquake/,
+    );
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { concat, exhausted, limit, untilOk } from '../../../harness/generator/index.ts';
-import { always, contextOf, event, never, numbered, rest, said } from './context.ts';
+import { always, contextOf, event, never, numbered, rest, summaryOf } from './context.ts';
 import { simulateGenerator } from './simulate.ts';
 
 const fs = (invocations: readonly { f: string }[]): string => invocations.map(({ f }) => f).join(' ');
@@ -21,7 +21,7 @@ describe('concat', () => {
   });
 
   it('is exhausted if given no generators', () => {
-    assert.equal(said(concat([]).next(contextOf())), 'exhausted');
+    assert.equal(summaryOf(concat([]).next(contextOf())), 'exhausted');
   });
 });
 
@@ -40,7 +40,7 @@ describe('limit', () => {
   it('counts operations, not pending steps', () => {
     let generator = limit(1, never);
     for (let round = 0; round < 5; round++) generator = rest(generator.next(contextOf()));
-    assert.equal(said(generator.next(contextOf())), 'pending');
+    assert.equal(summaryOf(generator.next(contextOf())), 'pending');
   });
 });
 
@@ -62,7 +62,7 @@ describe('untilOk', () => {
     const afterOther = started.update(contextOf(), event('ok', 0));
     const afterOwn = afterOther.update(contextOf(), event('ok', 2));
     assert.deepEqual(
-      [afterOther, afterOwn].map((after) => said(after.next(contextOf()))),
+      [afterOther, afterOwn].map((after) => summaryOf(after.next(contextOf()))),
       ['a', 'exhausted'],
     );
   });

@@ -40,7 +40,7 @@ export function event(type: Op['type'], process: number, more: Partial<Op> = {})
 }
 
 /** A comparable summary of a step, without its successor. */
-export function said(step: Step): unknown {
+export function summaryOf(step: Step): unknown {
   if (step.kind === 'op') return step.op.f;
   return step.kind === 'pending' && step.untilNs !== undefined
     ? { pendingUntilMs: step.untilNs / 1e6 }

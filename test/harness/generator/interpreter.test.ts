@@ -150,16 +150,16 @@ describe('the interpreter', () => {
   });
 
   it('rejects an invalid operation, and lists all of its problems', () => {
-    const answers = (op: unknown): Interpreter => interpret(fromFunction(() => op as Invocation));
+    const generating = (op: unknown): Interpreter => interpret(fromFunction(() => op as Invocation));
     assert.throws(
-      () => answers({ f: '', key: 7, thread: 9 }).next(0),
+      () => generating({ f: '', key: 7, thread: 9 }).next(0),
       (error: unknown) =>
         error instanceof GeneratorError &&
         ['f must be', 'key must be', 'value is missing', 'no thread 9'].every((problem) =>
           error.message.includes(problem),
         ),
     );
-    const stubborn = answers({ f: 'a', value: null, thread: 0 });
+    const stubborn = generating({ f: 'a', value: null, thread: 0 });
     dispatched(stubborn);
     assert.throws(() => stubborn.next(0), /thread 0 is busy/);
   });

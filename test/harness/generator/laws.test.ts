@@ -43,12 +43,12 @@ const { stack } = fc.letrec<{ stack: Generator }>((tie) => {
         ),
       fc
         .tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 9 }), fc.boolean(), inner)
-        .map(([groups, operationsMax, takesTurns, generator]) =>
+        .map(([groups, operationsMax, suspendsKeys, generator]) =>
           perKeyGroups({
             groups,
             operationsMax,
             crashesMax: 2,
-            takesTurns,
+            suspendsKeys,
             key: (index) => (index < 6 ? `k${index}` : null),
             generator: () => generator,
           }),
@@ -80,22 +80,22 @@ function holds(property: (generator: Generator, seed: number, concurrency: numbe
 }
 
 /** Calls `next` twice with identically seeded randomness, and asserts that the steps are equal. */
-function askedTwice(generator: Generator, asked = 0): Generator {
-  const answer = (context: GeneratorContext): ReturnType<Generator['next']> =>
-    generator.next({ ...context, prng: createPrng(asked) });
+function calledTwice(generator: Generator, calls = 0): Generator {
+  const call = (context: GeneratorContext): ReturnType<Generator['next']> =>
+    generator.next({ ...context, prng: createPrng(calls) });
   return {
     next: (context) => {
-      const step = answer(context);
-      const again = answer(context);
-      assert.deepEqual(said(again), said(step));
+      const step = call(context);
+      const again = call(context);
+      assert.deepEqual(summaryOf(again), summaryOf(step));
       if (step.kind === 'exhausted') return step;
-      return { ...step, rest: askedTwice(step.rest, asked + 1) };
+      return { ...step, rest: calledTwice(step.rest, calls + 1) };
     },
-    update: (context, event) => askedTwice(generator.update(context, event), asked + 1),
+    update: (context, event) => calledTwice(generator.update(context, event), calls + 1),
   };
 }
 
-function said(step: ReturnType<Generator['next']>): unknown {
+function summaryOf(step: ReturnType<Generator['next']>): unknown {
   if (step.kind === 'op') return step.op;
   return step.kind === 'pending' ? step.untilNs : 'exhausted';
 }
@@ -133,7 +133,7 @@ describe('every stack of generators', () => {
 
   it('is immutable: calling next twice gives the same step', () => {
     holds((generator, seed, concurrency) => {
-      simulate(askedTwice(generator), seed, concurrency);
+      simulate(calledTwice(generator), seed, concurrency);
     });
   });
 });

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { exhausted, fromFunction, fromState, limit, list, repeat } from '../../../harness/generator/index.ts';
-import { contextOf, numbered, said } from './context.ts';
+import { contextOf, numbered, summaryOf } from './context.ts';
 import { simulateGenerator } from './simulate.ts';
 
 describe('leaves', () => {
   it('exhausted yields no operations', () => {
-    assert.equal(said(exhausted.next(contextOf())), 'exhausted');
+    assert.equal(summaryOf(exhausted.next(contextOf())), 'exhausted');
   });
 
   it('list yields each operation once, in order', () => {

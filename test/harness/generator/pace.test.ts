@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { delay, limit, stagger } from '../../../harness/generator/index.ts';
 import { catchUpMs } from '../../../harness/generator/pace.ts';
-import { always, contextOf, rest, said } from './context.ts';
+import { always, contextOf, rest, summaryOf } from './context.ts';
 import { simulateGenerator } from './simulate.ts';
 
 const startsMs = (invocations: readonly { timeNs: number }[]): number[] =>
@@ -80,9 +80,9 @@ describe('delay', () => {
     let late = rest(delay(10, always('a')).next(contextOf()));
     for (let due = 0; due < 3; due++) {
       const step = late.next(contextOf({ timeMs: 30 }));
-      assert.equal(said(step), 'a');
+      assert.equal(summaryOf(step), 'a');
       late = rest(step);
     }
-    assert.deepEqual(said(late.next(contextOf({ timeMs: 30 }))), { pendingUntilMs: 40 });
+    assert.deepEqual(summaryOf(late.next(contextOf({ timeMs: 30 }))), { pendingUntilMs: 40 });
   });
 });

@@ -11,7 +11,7 @@ import {
   type KeyGroups,
 } from '../../../harness/generator/index.ts';
 import { AssertionFailed } from '../../../nodes/kernel/assert.ts';
-import { always, contextOf, event, never, numbered, rest, said } from './context.ts';
+import { always, contextOf, event, never, numbered, rest, summaryOf } from './context.ts';
 import { simulateGenerator, type Simulated } from './simulate.ts';
 
 const keyed = (options: Partial<KeyGroups>): ReturnType<typeof perKeyGroups> =>
@@ -170,7 +170,7 @@ describe('perKeyGroups', () => {
         groups: 1,
         key: (index) => (index < 4 ? `k${index}` : null),
         generator: waiting,
-        takesTurns: true,
+        suspendsKeys: true,
       }),
       { concurrency: 1, outcome: () => ({ afterMs: 10 }) },
     );
@@ -196,7 +196,7 @@ describe('perKeyGroups', () => {
           key: (index) => (index === 0 ? 'k0' : null),
           generator: () => limit(20, once),
           crashesMax: 2,
-          takesTurns: true,
+          suspendsKeys: true,
         }),
         { concurrency: 2, outcome: () => ({ afterMs: 20, type }) },
       );
@@ -209,6 +209,6 @@ describe('perKeyGroups', () => {
     const { invocations } = simulateGenerator(limit(100, staggered), { concurrency: 4 });
     const endMs = (invocations.at(-1)?.timeNs ?? 0) / 1e6;
     assert.ok(Math.abs(endMs - 500) < 100, `two groups with an operation every 10 ms took ${endMs} ms`);
-    assert.equal(said(keyed({ generator: () => never }).next(contextOf())), 'pending');
+    assert.equal(summaryOf(keyed({ generator: () => never }).next(contextOf())), 'pending');
   });
 });

@@ -16,7 +16,7 @@ function visitsByKey(): readonly (readonly Visit[])[] {
     groups: 1,
     key: (index) => `k${index}`,
     generator: () => inVisits({ exchangeMs, look: { f: 'look', value: null } }, work),
-    takesTurns: true,
+    suspendsKeys: true,
   });
   const { invocations, interpreter } = simulateGenerator(generator, {
     durationMs: 60_000,

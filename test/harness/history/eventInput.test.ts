@@ -23,20 +23,20 @@ describe('a history passed as data', () => {
       ...(key !== undefined && { key }),
       ...(value !== null && { value }),
     }));
-    const judged = (history: HistoryInput): unknown => {
+    const resultOf = (history: HistoryInput): unknown => {
       const { checkers, ...result } = check(history, { spec: 'register' });
       return [result, checkers['linearizable']];
     };
     for (const history of [lines, `${lines}\n`, bare, History.of(stale), new Set(bare)])
-      assert.deepEqual(judged(history), judged(stale));
+      assert.deepEqual(resultOf(history), resultOf(stale));
   });
 
   it('never confuses distinct values, and rejects values that are not JSON', () => {
     /** Writes the value, writes the other, and then reads the first. */
     const isStale = (value: unknown, other: unknown): boolean => {
-      const operation = (f: string, asked: unknown, answered: unknown): readonly object[] => [
-        { process: 0, type: 'invoke', f, value: asked },
-        { process: 0, type: 'ok', f, value: answered },
+      const operation = (f: string, input: unknown, output: unknown): readonly object[] => [
+        { process: 0, type: 'invoke', f, value: input },
+        { process: 0, type: 'ok', f, value: output },
       ];
       const events = [
         ...operation('write', value, value),
@@ -113,10 +113,10 @@ describe('a history passed as data', () => {
           error instanceof MalformedHistory &&
           error.message.startsWith(`event 0: the value contains ${problem}`),
       );
-    const circle: unknown[] = [];
-    circle.push(circle);
+    const cycle: unknown[] = [];
+    cycle.push(cycle);
     assert.throws(
-      () => isStale(circle, 1),
+      () => isStale(cycle, 1),
       /event 0: the value is nested deeper than 256 levels, or is circular/,
     );
   });
@@ -144,25 +144,25 @@ describe('a history passed as data', () => {
 
   it('requires the completion of a transaction to match its invocation', () => {
     const read = ['r', 'x', null];
-    const judge = (asked: Json, answered: Json): unknown =>
+    const validity = (input: Json, output: Json): unknown =>
       check(
         [
-          { process: 0, type: 'invoke', f: 'txn', value: asked },
-          { process: 0, type: 'ok', f: 'txn', value: answered },
+          { process: 0, type: 'invoke', f: 'txn', value: input },
+          { process: 0, type: 'ok', f: 'txn', value: output },
         ],
         { spec: 'rw-register' },
       ).valid;
     const write = ['w', 'x', 1];
-    assert.equal(judge([write, read], [write, ['r', 'x', 1]]), true);
-    assert.equal(judge(null, [write]), true);
-    for (const [asked, answered, found] of [
+    assert.equal(validity([write, read], [write, ['r', 'x', 1]]), true);
+    assert.equal(validity(null, [write]), true);
+    for (const [input, output, found] of [
       [[read], [write], /process 0 invoked \["r","x",null\] but completed \["w","x",1\]/],
       [[read], [['r', 'y', null]], /completed \["r","y",null\]/],
       [[write], [['w', 'x', 2]], /completed \["w","x",2\]/],
       [[write, read], [write], /completed nothing \(operation 2/],
       [[write], [write, read], /invoked nothing/],
     ] as const)
-      assert.throws(() => judge(asked, answered), found);
+      assert.throws(() => validity(input, output), found);
   });
 
   for (const [name, events, message] of [
@@ -236,8 +236,8 @@ describe('a history passed as data', () => {
     });
 
   it('rejects unknown fields that were probably meant as the value or the key', () => {
-    const misspelt = (member: object): unknown =>
-      check([{ process: 0, type: 'invoke', f: 'write', ...member }], { spec: 'register' });
+    const misspelt = (fields: object): unknown =>
+      check([{ process: 0, type: 'invoke', f: 'write', ...fields }], { spec: 'register' });
     assert.throws(() => misspelt({ val: 1 }), /event 0: unknown field 'val'; did you mean 'value'/);
     assert.throws(() => misspelt({ type: 'ok', f: 'read', result: 1 }), /unknown field 'result'/);
     assert.doesNotThrow(() =>

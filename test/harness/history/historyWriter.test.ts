@@ -42,7 +42,7 @@ describe('the history file', () => {
   });
   afterEach(() => rmSync(folder, { recursive: true }));
 
-  const refused = (text: string, line: number, ...words: string[]): void => {
+  const assertRejected = (text: string, line: number, ...words: string[]): void => {
     writeFileSync(file, text);
     assert.throws(
       () => readHistory(file),
@@ -157,9 +157,9 @@ describe('the history file', () => {
   it('rejects a corrupt line in the middle, with file, line and what was expected', () => {
     const lines = linesOf(someHistory(5)).split('\n');
     const corrupt = (at: number, line: string): string => lines.with(at, line).join('\n');
-    refused(corrupt(2, '{"index":2,'), 3, 'expected one JSON object per line', '{"index":2,');
-    refused(corrupt(1, '[]'), 2, 'must be an object');
-    refused(
+    assertRejected(corrupt(2, '{"index":2,'), 3, 'expected one JSON object per line', '{"index":2,');
+    assertRejected(corrupt(1, '[]'), 2, 'must be an object');
+    assertRejected(
       corrupt(1, '{"index":1,"timeNs":0,"process":-1,"type":"done","f":"read","valeu":1}'),
       2,
       'process must be at least 0; process must be "nemesis"; type',
@@ -168,21 +168,21 @@ describe('the history file', () => {
       'Example of a valid event',
     );
     // A last line that ends in a line feed is corrupt, not torn.
-    refused(`${lines[0]}\n{"index":1\n`, 2, 'expected one JSON object per line');
-    refused(`${lines[0]}\n{"index":1}`, 2, 'invalid event');
+    assertRejected(`${lines[0]}\n{"index":1\n`, 2, 'expected one JSON object per line');
+    assertRejected(`${lines[0]}\n{"index":1}`, 2, 'invalid event');
   });
 
   it('rejects lines that are missing or out of order', () => {
     const [first, second, third] = linesOf(someHistory(5)).split('\n');
-    refused(`${first}\n${third}\n`, 2, 'expected index 1, found 2');
-    refused(`${second}\n${first}\n`, 1, 'expected index 0, found 1');
+    assertRejected(`${first}\n${third}\n`, 2, 'expected index 1, found 2');
+    assertRejected(`${second}\n${first}\n`, 1, 'expected index 0, found 1');
   });
 
   it('rejects a completion without an invocation, and a nemesis event that is not info', () => {
     const completion = { index: 0, timeNs: 0, process: 1, type: 'ok', f: 'read', value: null };
     const other = JSON.stringify({ ...completion, process: 2, type: 'invoke' });
-    refused(`${other}\n${JSON.stringify({ ...completion, index: 1 })}\n`, 2, 'never invoked');
-    refused(`${JSON.stringify({ ...completion, process: 'nemesis' })}\n`, 1, 'must have type info');
+    assertRejected(`${other}\n${JSON.stringify({ ...completion, index: 1 })}\n`, 2, 'never invoked');
+    assertRejected(`${JSON.stringify({ ...completion, process: 'nemesis' })}\n`, 1, 'must have type info');
   });
 
   it('reports a file that cannot be read', () => {

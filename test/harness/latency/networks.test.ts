@@ -28,9 +28,9 @@ describe('a network', () => {
 
   it('may be a uniform or exponential distribution with a given mean', () => {
     const n1 = nodeId(1);
-    const usual = (name: string) => legsBetween(networkNamed(name), n1, n1).other;
-    assert.deepEqual(usual('uniform:100ms'), { kind: 'uniform', minMs: 0, maxMs: 200 });
-    assert.deepEqual(usual('exponential:1s'), { kind: 'exponential', minMs: 0, meanMs: 1000 });
+    const distributionOf = (name: string) => legsBetween(networkNamed(name), n1, n1).other;
+    assert.deepEqual(distributionOf('uniform:100ms'), { kind: 'uniform', minMs: 0, maxMs: 200 });
+    assert.deepEqual(distributionOf('exponential:1s'), { kind: 'exponential', minMs: 0, meanMs: 1000 });
   });
 
   it('assigns nodes to its regions round-robin', () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { workloadsOf } from '../../../harness/engine/workloadSupport.ts';
 import { planRun } from '../../../harness/engine/plan.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
-import { claimCheckers, seesNothing } from '../../../harness/run/claimCheckers.ts';
+import { claimCheckers, cannotCheckClaim } from '../../../harness/run/claimCheckers.ts';
 import { models } from '../../../nodes/index.ts';
 import type { Claim, NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
@@ -53,7 +53,7 @@ describe('the checkers for a claim', () => {
     const workload = workloads.find((one) => one.name === workloadName);
     assert(model !== undefined && workload !== undefined);
     const claim = claimOf(model, options);
-    if (seesNothing(workload, claim)) return [];
+    if (cannotCheckClaim(workload, claim)) return [];
     const { levels, entailed } = claimCheckers(workload, claim, null);
     return [...levels, ...entailed.map((checker) => checker.name)];
   }
@@ -73,7 +73,7 @@ describe('the checkers for a claim', () => {
     ] as const) {
       const model = models.find((one) => one.name === name) as NodeModel;
       for (const workload of workloadsOf(model))
-        assert(!seesNothing(workload, claimOf(model, options)), `${name}, ${workload.name}`);
+        assert(!cannotCheckClaim(workload, claimOf(model, options)), `${name}, ${workload.name}`);
     }
     assert.deepEqual(decides('raft', { reads: 'follower' }, 'list-append'), ['serializable']);
     assert.deepEqual(decides('raft', { reads: 'follower' }, 'bank'), ['snapshot-isolation']);

@@ -4,7 +4,7 @@ import { LeaderWatch } from '../../../harness/run/leaderWatch.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { AskedNodes } from './askedNodes.ts';
+import { FakeNodes } from './fakeNodes.ts';
 
 const nodes = [1, 2, 3].map(nodeId);
 
@@ -12,8 +12,8 @@ function watch(
   profile = keyValueProfile,
   assumed?: NodeId,
   wantedNs = Infinity,
-): { leaders: LeaderWatch; cluster: AskedNodes; told: (NodeId | null)[] } {
-  const cluster = new AskedNodes();
+): { leaders: LeaderWatch; cluster: FakeNodes; told: (NodeId | null)[] } {
+  const cluster = new FakeNodes();
   const told: (NodeId | null)[] = [];
   const leaders: LeaderWatch = new LeaderWatch({
     nodes: () => nodes,
@@ -27,7 +27,7 @@ function watch(
   return { leaders, cluster, told };
 }
 
-function answer(body: Json): { kind: 'answer'; status: number; body: Json } {
+function response(body: Json): { kind: 'answer'; status: number; body: Json } {
   return { kind: 'answer', status: 200, body };
 }
 
@@ -60,11 +60,11 @@ describe('the leader watch', () => {
       [1, { leader: 'n2', term: 2 }],
       [2, { leader: null, term: 9 }],
     ];
-    for (const [id, body] of told) cluster.requests.onOutcome(id, answer(body));
+    for (const [id, body] of told) cluster.requests.onOutcome(id, response(body));
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes, leaders.elections], ['n1', 3, 0, 1]);
     leaders.poll(200e6);
-    cluster.requests.onOutcome(3, answer({ leader: 'n1', term: 4 }));
-    cluster.requests.onOutcome(4, answer({ leader: 'n3', term: 5 }));
+    cluster.requests.onOutcome(3, response({ leader: 'n1', term: 4 }));
+    cluster.requests.onOutcome(4, response({ leader: 'n3', term: 5 }));
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes, leaders.elections], ['n3', 5, 1, 3]);
   });
 
@@ -74,7 +74,7 @@ describe('the leader watch', () => {
     leaders.poll(0);
     cluster.requests.onOutcome(0, { kind: 'answer', status: 404, body: undefined });
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes], ['n1', null, 0]);
-    cluster.requests.onOutcome(1, answer({ leader: 'n2', term: 1 }));
+    cluster.requests.onOutcome(1, response({ leader: 'n2', term: 1 }));
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes], ['n2', 1, 0]);
     assert.deepEqual(told, ['n2'], 'the listener is notified');
   });
@@ -82,8 +82,8 @@ describe('the leader watch', () => {
   it('trusts the first of two leaders with the same term, and counts one election', () => {
     const { leaders, cluster } = watch();
     leaders.poll(0);
-    cluster.requests.onOutcome(0, answer({ leader: 'n1', term: 3 }));
-    cluster.requests.onOutcome(1, answer({ leader: 'n2', term: 3 }));
+    cluster.requests.onOutcome(0, response({ leader: 'n1', term: 3 }));
+    cluster.requests.onOutcome(1, response({ leader: 'n2', term: 3 }));
     assert.deepEqual([leaders.leader, leaders.changes, leaders.elections], ['n1', 0, 1]);
   });
 
@@ -91,16 +91,16 @@ describe('the leader watch', () => {
     const { leaders, cluster } = watch();
     leaders.poll(0);
     for (const [id, body] of ([null, { leader: 'n9', term: 1 }, { leader: {}, term: 1 }] as Json[]).entries())
-      cluster.requests.onOutcome(id, answer(body));
+      cluster.requests.onOutcome(id, response(body));
     assert.equal(leaders.leader, null);
   });
 
   it('accepts numeric node ids and responses without a term', () => {
     const { leaders, cluster } = watch();
     leaders.poll(0);
-    cluster.requests.onOutcome(0, answer({ leader: 2 }));
+    cluster.requests.onOutcome(0, response({ leader: 2 }));
     assert.equal(leaders.leader, 'n2');
-    cluster.requests.onOutcome(1, answer({ leader: '3' }));
+    cluster.requests.onOutcome(1, response({ leader: '3' }));
     assert.equal(leaders.leader, 'n3');
   });
 
@@ -108,10 +108,10 @@ describe('the leader watch', () => {
     const { leaders, cluster, told } = watch();
     leaders.poll(0);
     cluster.requests.onOutcome(0, { kind: 'answer', status: 503, body: undefined });
-    cluster.requests.onOutcome(1, answer({ leader: null, term: 1 }));
-    assert.equal(leaders.isUntold, false, 'there is no leader yet');
+    cluster.requests.onOutcome(1, response({ leader: null, term: 1 }));
+    assert.equal(leaders.isUnreported, false, 'there is no leader yet');
     cluster.requests.onOutcome(2, { kind: 'answer', status: 404, body: undefined });
-    assert.equal(leaders.isUntold, true);
+    assert.equal(leaders.isUnreported, true);
     assert.deepEqual(told, [null]);
   });
 

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { MemberChanges } from '../../../harness/run/memberChanges.ts';
 import type { NemesisStep } from '../../../harness/faults/nemesis.ts';
-import type { DueChange, Standing } from '../../../harness/faults/population.ts';
-import type { WireOutcome } from '../../../harness/contract/world.ts';
+import type { DueChange, MemberStatus } from '../../../harness/faults/membershipTracker.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
 import { membership } from '../../../nodes/raft/http.ts';
-import { AskedNodes } from './askedNodes.ts';
+import { FakeNodes } from './fakeNodes.ts';
 
 const [n1, n2, n3, n4] = [nodeId(1), nodeId(2), nodeId(3), nodeId(4)];
 const nodes = [n1, n2, n3];
@@ -25,7 +25,7 @@ class ToyNemesis {
   asked(node: NodeId): void {
     this.told.push(`asked ${node}`);
   }
-  changed(node: NodeId, standing: Standing | null): NemesisStep {
+  changed(node: NodeId, standing: MemberStatus | null): NemesisStep {
     this.told.push([node, standing]);
     if (standing === 'member' || standing === 'outside')
       this.dueChanges = this.dueChanges.filter((due) => due.node !== node);
@@ -41,11 +41,11 @@ class ToyNemesis {
 function changing(...due: DueChange[]): {
   changes: MemberChanges;
   nemesis: ToyNemesis;
-  cluster: AskedNodes;
+  cluster: FakeNodes;
   followed: NemesisStep[];
 } {
   const nemesis = new ToyNemesis(due);
-  const cluster = new AskedNodes();
+  const cluster = new FakeNodes();
   const followed: NemesisStep[] = [];
   const { requests } = cluster;
   const follow = (step: NemesisStep): void => void followed.push(step);
@@ -57,7 +57,7 @@ function changing(...due: DueChange[]): {
   };
 }
 
-function answer(status: number, body: Json): WireOutcome {
+function response(status: number, body: Json): WireOutcome {
   return { kind: 'answer', status, body };
 }
 
@@ -79,13 +79,13 @@ describe('membership changes', () => {
   });
 
   it('are confirmed by a 200, not started after a rejection, and otherwise indeterminate', () => {
-    const cases: [WireOutcome, Standing | null][] = [
-      [answer(200, { status: 'success', members: ['n1', 'n4'] }), 'member'],
-      [answer(421, { error: 'not me', leader: n2 }), null],
-      [answer(503, { error: 'another change is going on', code: 11 }), null],
+    const cases: [WireOutcome, MemberStatus | null][] = [
+      [response(200, { status: 'success', members: ['n1', 'n4'] }), 'member'],
+      [response(421, { error: 'not me', leader: n2 }), null],
+      [response(503, { error: 'another change is going on', code: 11 }), null],
       [{ kind: 'refused' }, null],
-      [answer(504, { error: 'stepped down', code: 0 }), 'unclear'],
-      [answer(500, 'oops'), 'unclear'],
+      [response(504, { error: 'stepped down', code: 0 }), 'unclear'],
+      [response(500, 'oops'), 'unclear'],
       [{ kind: 'broken', why: 'reset' }, 'unclear'],
       [{ kind: 'timeout' }, 'unclear'],
     ];
@@ -98,14 +98,14 @@ describe('membership changes', () => {
     }
     const { changes, nemesis, cluster } = changing(remove);
     changes.poll(nodes, n1, 0);
-    cluster.requests.onOutcome(0, answer(200, {}));
+    cluster.requests.onOutcome(0, response(200, {}));
     assert.deepEqual(nemesis.told.at(-1), [n2, 'outside']);
   });
 
   it('follow a leader hint, and rotate through the nodes while no leader is known', () => {
     const { changes, cluster } = changing(add);
     changes.poll(nodes, n1, 0);
-    cluster.requests.onOutcome(0, answer(421, { error: 'not me', leader: n3 }));
+    cluster.requests.onOutcome(0, response(421, { error: 'not me', leader: n3 }));
     changes.poll(nodes, n1, 1);
     cluster.requests.onOutcome(1, { kind: 'refused' });
     for (let attempt = 2; attempt < 5; attempt++) {
@@ -127,7 +127,7 @@ describe('membership changes', () => {
     changes.poll(nodes, n1, 10);
     changes.look(20);
     assert.equal(changes.nextNs, 10 + 100e6, 'the pause is not shortened');
-    cluster.requests.onOutcome(0, answer(200, {}));
+    cluster.requests.onOutcome(0, response(200, {}));
     changes.poll(nodes, n1, 10 + 100e6);
     assert.deepEqual([cluster.sent.length, changes.nextNs], [1, null]);
   });

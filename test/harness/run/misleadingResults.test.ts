@@ -4,7 +4,7 @@ import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import { faultReports } from '../../../harness/faults/faultReports.ts';
-import { judge } from '../../../harness/run/judgeRun.ts';
+import { checkRun } from '../../../harness/run/checkRun.ts';
 import { createRunFolder } from '../../../harness/run/runFolder.ts';
 import type { Guarantee } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -13,11 +13,11 @@ import { workloadNamed } from '../../../workloads/index.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import { check } from '../cli/check/inProcess.ts';
-import { usualConfig } from './usualConfig.ts';
+import { defaultConfig } from './defaultConfig.ts';
 
 type NemesisEvent = readonly [f: string, value: Json];
 
-const config = { ...usualConfig, faults: ['clock'] };
+const config = { ...defaultConfig, faults: ['clock'] };
 
 function historyOf(drawing: string, events: readonly NemesisEvent[] = []): Op[] {
   const nemesis = events.map(
@@ -27,7 +27,7 @@ function historyOf(drawing: string, events: readonly NemesisEvent[] = []): Op[] 
 }
 
 function resultsOf(name: string, level: Guarantee, history: readonly Op[]): Results {
-  return judge({
+  return checkRun({
     ...{ history, config, budget: nodeBudget(100_000), faults: faultReports(history, config) },
     claim: { guarantees: [level], because: '' },
     workload: workloadNamed(name) ?? assert.fail(),

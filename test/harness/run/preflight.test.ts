@@ -6,19 +6,19 @@ import { toWire } from '../../../harness/client/profile.ts';
 import type { Action } from '../../../harness/contract/action.ts';
 import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
 import type { Op } from '../../../harness/contract/event.ts';
-import type { Command, Run, WireOutcome } from '../../../harness/contract/world.ts';
+import type { Command, Run, WireOutcome } from '../../../harness/contract/runtime.ts';
 import { Preflight } from '../../../harness/run/preflight/preflight.ts';
 import { apiProblem } from '../../../harness/run/preflight/problem.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
 
-type Answer = (request: WireRequest, node: NodeId, atMs: number) => WireOutcome;
+type Responder = (request: WireRequest, node: NodeId, atMs: number) => WireOutcome;
 
 const nodes = [1, 2, 3].map(nodeId);
 const stepMs = 50;
 
-const says = (status: number, text: string): WireOutcome => {
+const response = (status: number, text: string): WireOutcome => {
   let body: Json | undefined;
   try {
     body = JSON.parse(text) as Json;
@@ -27,13 +27,13 @@ const says = (status: number, text: string): WireOutcome => {
   }
   return { kind: 'answer', status, body, ...((status !== 200 || body === undefined) && { raw: { text } }) };
 };
-const missing = says(404, '<h1>Not Found</h1>');
+const missing = response(404, '<h1>Not Found</h1>');
 
 /**
  * Clients write and read a key at each node in turn. Returns when the preflight stopped the run, and what it found.
  */
-function look(
-  answer: Answer,
+function runPreflight(
+  answer: Responder,
   {
     forMs = 3000,
     profile = keyValueProfile,
@@ -109,7 +109,7 @@ function whys({ mismatches }: Preflight): Record<string, string> {
 }
 
 /** A correct store, except where `odd` returns another response. */
-const store = (odd: Answer | ((...asked: Parameters<Answer>) => WireOutcome | null)): Answer => {
+const store = (odd: Responder | ((...asked: Parameters<Responder>) => WireOutcome | null)): Responder => {
   const values = new Map<string, Json>();
   return (request, node, atMs) => {
     const instead = odd(request, node, atMs);
@@ -118,10 +118,10 @@ const store = (odd: Answer | ((...asked: Parameters<Answer>) => WireOutcome | nu
     if (path === '/put') {
       const { key, value } = body as { readonly key: string; readonly value: Json };
       values.set(key, value);
-      return says(200, '{}');
+      return response(200, '{}');
     }
     const value = path.startsWith('/get/') ? values.get(path.slice(5)) : undefined;
-    return value === undefined ? missing : says(200, JSON.stringify({ value }));
+    return value === undefined ? missing : response(200, JSON.stringify({ value }));
   };
 };
 const reads = ({ path }: WireRequest): boolean => path.startsWith('/get/');
@@ -129,26 +129,26 @@ const writes = ({ path }: WireRequest): boolean => path === '/put';
 
 describe('the API preflight', () => {
   it('accepts a store that serves reads and writes, whatever else it lacks', () => {
-    assert.deepEqual(look(store(() => null)), { endedMs: null, found: {} });
+    assert.deepEqual(runPreflight(store(() => null)), { endedMs: null, found: {} });
   });
 
   it('stops the run after a second on a wrong route, method, body, status or result', () => {
     const cases: readonly [
       string,
-      Answer | ((...asked: Parameters<Answer>) => WireOutcome | null),
+      Responder | ((...asked: Parameters<Responder>) => WireOutcome | null),
       RegExp,
     ][] = [
       ['write', (asked) => (writes(asked) ? missing : null), /route does not exist/],
       ['read', (asked) => (reads(asked) ? missing : null), /route does not exist/],
-      ['write', (asked) => (writes(asked) ? says(405, '') : null), /does not accept POST/],
-      ['write', (asked) => (writes(asked) ? says(422, '{"detail":[]}') : null), /body/],
-      ['write', (asked) => (writes(asked) ? says(202, '{}') : null), /202 does not count as success/],
-      ['read', (asked) => (reads(asked) ? says(200, '{"valor":0}') : null), /result/],
-      ['read', (asked) => (reads(asked) ? says(200, '<b>5</b>') : null), /JSON object/],
+      ['write', (asked) => (writes(asked) ? response(405, '') : null), /does not accept POST/],
+      ['write', (asked) => (writes(asked) ? response(422, '{"detail":[]}') : null), /body/],
+      ['write', (asked) => (writes(asked) ? response(202, '{}') : null), /202 does not count as success/],
+      ['read', (asked) => (reads(asked) ? response(200, '{"valor":0}') : null), /result/],
+      ['read', (asked) => (reads(asked) ? response(200, '<b>5</b>') : null), /JSON object/],
       ['write', (asked) => (writes(asked) ? { kind: 'broken', why: 'not an HTTP response' } : null), /HTTP/],
     ];
     for (const [kind, odd, why] of cases) {
-      const { endedMs, found } = look(store(odd));
+      const { endedMs, found } = runPreflight(store(odd));
       assert.match(found[kind] ?? '', why, `${kind} ${String(why)}`);
       assert.ok(endedMs !== null && endedMs <= 1200, `${kind} ended after ${endedMs} ms`);
     }
@@ -161,41 +161,43 @@ describe('the API preflight', () => {
       body: {},
       raw: { text: '', location: 'http:///leader' },
     };
-    for (const leaderless of [says(200, '{"status":"ERROR: no leader"}'), redirect]) {
+    for (const leaderless of [response(200, '{"status":"ERROR: no leader"}'), redirect]) {
       const late = store((_, __, atMs) => (atMs < 2500 ? leaderless : null));
-      assert.deepEqual(look(late), { endedMs: null, found: {} });
-      assert.equal(look(late, { readyMs: 2000 }).endedMs, 2000);
+      assert.deepEqual(runPreflight(late), { endedMs: null, found: {} });
+      assert.equal(runPreflight(late, { readyMs: 2000 }).endedMs, 2000);
     }
   });
 
   it('suspects string values when a body cannot be parsed', () => {
-    const typed = store((asked) => (writes(asked) ? says(400, '{"error":"Failed to parse JSON"}') : null));
+    const typed = store((asked) =>
+      writes(asked) ? response(400, '{"error":"Failed to parse JSON"}') : null,
+    );
     assert.match(
-      look(typed, { profile: { ...keyValueProfile, isForeign: true } }).found['write'] ?? '',
+      runPreflight(typed, { profile: { ...keyValueProfile, isForeign: true } }).found['write'] ?? '',
       /as a string/,
     );
   });
 
   it('also stops a directed test that uses only one node', () => {
-    const { endedMs, found } = look(() => missing, { asked: nodes.slice(0, 1) });
+    const { endedMs, found } = runPreflight(() => missing, { asked: nodes.slice(0, 1) });
     assert.notEqual(endedMs, null);
     assert.match(found['write'] ?? '', /route/);
   });
 
   it('distinguishes a missing route from a store that loses everything, whatever the body of the 404', () => {
-    const generic = says(404, '{"detail":"Not Found"}');
+    const generic = response(404, '{"detail":"Not Found"}');
     assert.match(
-      look(store((asked) => (writes(asked) ? null : generic))).found['read'] ?? '',
+      runPreflight(store((asked) => (writes(asked) ? null : generic))).found['read'] ?? '',
       /route does not exist/,
     );
-    const forgetful = store((asked) => (reads(asked) ? says(404, '{"error":"no such key"}') : null));
-    assert.deepEqual(look(forgetful), { endedMs: null, found: {} });
+    const forgetful = store((asked) => (reads(asked) ? response(404, '{"error":"no such key"}') : null));
+    assert.deepEqual(runPreflight(forgetful), { endedMs: null, found: {} });
   });
 
   it('accepts any path that submission.json allows', () => {
     const { read, ...others } = keyValueProfile.operations;
     const operations = { ...others, ...(read && { read: { ...read, path: '/100%/{key}' } }) };
-    const { found } = look(
+    const { found } = runPreflight(
       store(() => null),
       { profile: { ...keyValueProfile, operations } },
     );
@@ -204,37 +206,45 @@ describe('the API preflight', () => {
 
   it('waits for nodes that are busy, electing a leader or temporarily failing', () => {
     for (const reason of [
-      says(503, '{"error":"electing"}'),
-      says(500, 'oops'),
-      says(400, '{"error":"no leader yet"}'),
-      says(403, '{"error":"este nodo no es el líder"}'),
-      says(200, '{"error":"try again"}'),
+      response(503, '{"error":"electing"}'),
+      response(500, 'oops'),
+      response(400, '{"error":"no leader yet"}'),
+      response(403, '{"error":"este nodo no es el líder"}'),
+      response(200, '{"error":"try again"}'),
       { kind: 'timeout' },
       { kind: 'refused' },
       { kind: 'broken', why: 'ECONNRESET' },
     ] as const)
       assert.deepEqual(
-        look(store((_, __, atMs) => (atMs < 2500 ? reason : null))),
+        runPreflight(store((_, __, atMs) => (atMs < 2500 ? reason : null))),
         { endedMs: null, found: {} },
         JSON.stringify(reason),
       );
   });
 
   it('stops the run if no node responds within the start-up timeout', () => {
-    const mute: Answer = () => ({ kind: 'timeout' });
-    assert.deepEqual(look(mute, { readyMs: 2000 }), { endedMs: 2000, found: {}, unresponsive: 'mute' });
+    const mute: Responder = () => ({ kind: 'timeout' });
+    assert.deepEqual(runPreflight(mute, { readyMs: 2000 }), {
+      endedMs: 2000,
+      found: {},
+      unresponsive: 'mute',
+    });
     const slow = store((_, __, atMs) => (atMs < 1900 ? { kind: 'timeout' } : null));
-    assert.equal(look(slow, { readyMs: 2000 }).endedMs, null);
+    assert.equal(runPreflight(slow, { readyMs: 2000 }).endedMs, null);
   });
 
   it('stops the run once all nodes have exited, unless their requests had succeeded', () => {
     const exitedMs = [100, 150, 400];
-    const crashing: Answer = (asked) => (writes(asked) ? { kind: 'broken', why: 'ECONNRESET' } : missing);
-    const { endedMs, unresponsive } = look(crashing, { exitedMs });
+    const crashing: Responder = (asked) => (writes(asked) ? { kind: 'broken', why: 'ECONNRESET' } : missing);
+    const { endedMs, unresponsive } = runPreflight(crashing, { exitedMs });
     assert.deepEqual([endedMs, unresponsive], [400, 'ended']);
-    assert.equal(look(crashing, { exitedMs: exitedMs.slice(1) }).unresponsive, undefined, 'one is left');
     assert.equal(
-      look(
+      runPreflight(crashing, { exitedMs: exitedMs.slice(1) }).unresponsive,
+      undefined,
+      'one is left',
+    );
+    assert.equal(
+      runPreflight(
         store(() => null),
         { exitedMs },
       ).endedMs,
@@ -244,34 +254,38 @@ describe('the API preflight', () => {
 
   it('tries every node: followers may redirect writes or have no route for them', () => {
     const leads = (node: NodeId): boolean => node === nodes[0];
-    for (const refusal of [says(403, '{}'), missing]) {
+    for (const refusal of [response(403, '{}'), missing]) {
       const rightAtLeader = store((asked, node) => (writes(asked) && !leads(node) ? refusal : null));
-      assert.deepEqual(look(rightAtLeader), { endedMs: null, found: {} });
+      assert.deepEqual(runPreflight(rightAtLeader), { endedMs: null, found: {} });
     }
     const wrongAtLeader = store((asked, node) =>
-      writes(asked) ? (leads(node) ? says(422, '{}') : says(403, '{}')) : null,
+      writes(asked) ? (leads(node) ? response(422, '{}') : response(403, '{}')) : null,
     );
-    assert.deepEqual(Object.keys(look(wrongAtLeader).found), ['write', 'read']);
+    assert.deepEqual(Object.keys(runPreflight(wrongAtLeader).found), ['write', 'read']);
     const busyLeader = store((asked, node) =>
-      writes(asked) ? (leads(node) ? says(503, '{}') : missing) : null,
+      writes(asked) ? (leads(node) ? response(503, '{}') : missing) : null,
     );
-    assert.equal(look(busyLeader).endedMs, null);
+    assert.equal(runPreflight(busyLeader).endedMs, null);
   });
 
   it('uses a missing field that the program reports in its output', () => {
-    const failing = store((asked) => (writes(asked) ? says(500, 'Internal Server Error') : null));
-    assert.equal(look(failing).endedMs, null);
-    assert.equal(look(failing, { printed: "KeyError: 'key'" }).endedMs, null, 'the body has that one');
+    const failing = store((asked) => (writes(asked) ? response(500, 'Internal Server Error') : null));
+    assert.equal(runPreflight(failing).endedMs, null);
+    assert.equal(
+      runPreflight(failing, { printed: "KeyError: 'key'" }).endedMs,
+      null,
+      'the body has that one',
+    );
     assert.match(
-      look(failing, { printed: "KeyError: 'clave'" }).found['write'] ?? '',
+      runPreflight(failing, { printed: "KeyError: 'clave'" }).found['write'] ?? '',
       /body is missing 'clave'/,
     );
   });
 
   it('accepts a failure reported in the body: followers may not be up yet', () => {
     const profile = { ...keyValueProfile, isOwnProto: true };
-    const unconfirmed: Answer = () => ({ kind: 'answer', status: 200, body: { ok: false, value: '' } });
-    assert.deepEqual(look(unconfirmed, { profile }), { endedMs: null, found: {} });
+    const unconfirmed: Responder = () => ({ kind: 'answer', status: 200, body: { ok: false, value: '' } });
+    assert.deepEqual(runPreflight(unconfirmed, { profile }), { endedMs: null, found: {} });
   });
 
   it('shows an exchange even if the last response of every node was inconclusive', () => {
@@ -292,9 +306,9 @@ describe('the API preflight', () => {
   });
 
   it('names a status that may be a success', () => {
-    const done = store((asked) => (writes(asked) ? says(200, '{"status":"HECHO"}') : null));
+    const done = store((asked) => (writes(asked) ? response(200, '{"status":"HECHO"}') : null));
     assert.match(
-      look(done).found['write'] ?? '',
+      runPreflight(done).found['write'] ?? '',
       /"HECHO" does not count as success unless submission.json lists it/,
     );
   });
@@ -302,7 +316,7 @@ describe('the API preflight', () => {
   it('never suggests treating a rejection as a success', () => {
     const action = { kind: 'write', key: 'k', value: 1 } as const;
     const asked = { node: nodeId(1), action, request: toWire(keyValueProfile, action), written: [] };
-    const mendOf = (status: string): unknown => {
+    const fixOf = (status: string): unknown => {
       const reading = classify(
         asked,
         keyValueProfile,
@@ -311,21 +325,22 @@ describe('the API preflight', () => {
       );
       return reading.kind === 'misfit' ? reading.fix : reading.kind;
     };
-    assert.deepEqual(mendOf('stored'), { answers: { ok: { status: 'stored' } } });
-    assert.deepEqual(mendOf('Guardado'), { answers: { ok: { status: 'Guardado' } } });
-    for (const status of ['aborted', 'conflict', 'busy', 'queued']) assert.equal(mendOf(status), undefined);
+    assert.deepEqual(fixOf('stored'), { answers: { ok: { status: 'stored' } } });
+    assert.deepEqual(fixOf('Guardado'), { answers: { ok: { status: 'Guardado' } } });
+    for (const status of ['aborted', 'conflict', 'busy', 'queued']) assert.equal(fixOf(status), undefined);
   });
 
   it('treats UNIMPLEMENTED as a missing method and NOT_FOUND as a missing key over gRPC', () => {
     const profile = overGrpc(keyValueProfile);
     const answering =
-      (status: number): Answer =>
+      (status: number): Responder =>
       () => ({ kind: 'answer', status, body: { error: 'x' } });
-    assert.deepEqual(Object.keys(look(answering(405), { profile }).found), ['write', 'read']);
-    assert.deepEqual(look(answering(503), { profile }), { endedMs: null, found: {} });
+    assert.deepEqual(Object.keys(runPreflight(answering(405), { profile }).found), ['write', 'read']);
+    assert.deepEqual(runPreflight(answering(503), { profile }), { endedMs: null, found: {} });
     assert.equal(
-      look((asked) => answering(asked.path.endsWith('Read') ? 404 : 503)(asked, nodeId(1), 0), { profile })
-        .endedMs,
+      runPreflight((asked) => answering(asked.path.endsWith('Read') ? 404 : 503)(asked, nodeId(1), 0), {
+        profile,
+      }).endedMs,
       null,
     );
   });

@@ -3,22 +3,22 @@ import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { serviceOf } from '../../../harness/client/profile.ts';
 import { crdtProfile } from '../../../harness/client/profiles/crdt.ts';
 import { probeOf, Recovery } from '../../../harness/run/recovery.ts';
-import type { WireOutcome } from '../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { AskedNodes } from './askedNodes.ts';
+import { FakeNodes } from './fakeNodes.ts';
 
 const [n1, n2] = [nodeId(1), nodeId(2)];
 
-function answer(status: number, body: Json): WireOutcome {
+function response(status: number, body: Json): WireOutcome {
   return { kind: 'answer', status, body };
 }
 
 function recovery(
   nodes: readonly NodeId[],
   { profile = keyValueProfile, down = () => [] as readonly NodeId[] } = {},
-): { recovery: Recovery; cluster: AskedNodes } {
-  const cluster = new AskedNodes();
+): { recovery: Recovery; cluster: FakeNodes } {
+  const cluster = new FakeNodes();
   const probe = probeOf({ needs: [] }, serviceOf(profile));
   const { requests } = cluster;
   return { recovery: new Recovery({ nodes: () => nodes, down, profile, probe, requests }), cluster };
@@ -26,12 +26,12 @@ function recovery(
 
 describe('recovery', () => {
   it('completes when every node returns a value, a missing key or a leader hint', () => {
-    const answers = [
-      answer(200, { key: 'k', value: 1 }),
-      answer(404, { error: 'no such key', code: 20 }),
-      answer(421, { error: 'not me', leader: n2 }),
+    const responses = [
+      response(200, { key: 'k', value: 1 }),
+      response(404, { error: 'no such key', code: 20 }),
+      response(421, { error: 'not me', leader: n2 }),
     ];
-    for (const outcome of answers) {
+    for (const outcome of responses) {
       const { recovery: one, cluster } = recovery([n1]);
       one.poll(0);
       cluster.requests.onOutcome(0, outcome);
@@ -40,17 +40,17 @@ describe('recovery', () => {
   });
 
   it('completes when a node keeps returning errors, or returns a bare 404', () => {
-    const refusals: WireOutcome[] = [
-      answer(503, { error: 'no quorum' }),
-      answer(500, 'oops'),
+    const errors: WireOutcome[] = [
+      response(503, { error: 'no quorum' }),
+      response(500, 'oops'),
       { kind: 'broken', why: 'malformed answer' },
     ];
-    for (const outcome of refusals) {
+    for (const outcome of errors) {
       const { recovery: one, cluster } = recovery([n1]);
-      for (let ask = 0; ask < 3; ask++) {
+      for (let attempt = 0; attempt < 3; attempt++) {
         assert(!one.recovered, JSON.stringify(outcome));
-        one.poll(ask * 1e9);
-        cluster.requests.onOutcome(ask, outcome);
+        one.poll(attempt * 1e9);
+        cluster.requests.onOutcome(attempt, outcome);
       }
       one.poll(3e9);
       assert(one.recovered, JSON.stringify(outcome));
@@ -64,9 +64,9 @@ describe('recovery', () => {
 
   it('does not complete while a node keeps refusing connections', () => {
     const { recovery: one, cluster } = recovery([n1]);
-    for (let ask = 0; ask < 9; ask++) {
-      one.poll(ask * 1e9);
-      cluster.requests.onOutcome(ask, ask % 2 === 0 ? { kind: 'refused' } : answer(503, {}));
+    for (let attempt = 0; attempt < 9; attempt++) {
+      one.poll(attempt * 1e9);
+      cluster.requests.onOutcome(attempt, attempt % 2 === 0 ? { kind: 'refused' } : response(503, {}));
     }
     assert(!one.recovered);
     assert.deepEqual(one.events, [{ f: 'no-answer', value: { nodes: [n1] } }]);
@@ -76,7 +76,7 @@ describe('recovery', () => {
     const { recovery: two, cluster } = recovery([n1, n2], { down: () => [n2] });
     two.poll(0);
     assert.deepEqual(cluster.asked, [n1]);
-    cluster.requests.onOutcome(0, answer(200, { value: 1 }));
+    cluster.requests.onOutcome(0, response(200, { value: 1 }));
     assert(two.recovered);
     assert.deepEqual(two.events, [{ f: 'no-answer', value: { nodes: [n2] } }]);
   });
@@ -95,10 +95,10 @@ describe('recovery', () => {
       { kind: 'refused' },
       { kind: 'broken', why: 'reset' },
       { kind: 'timeout' },
-      answer(503, { error: 'not now', code: 11 }),
-      answer(421, { error: 'nobody leads', leader: null }),
-      answer(421, { error: 'strange', leader: n1 }),
-      answer(500, 'oops'),
+      response(503, { error: 'not now', code: 11 }),
+      response(421, { error: 'nobody leads', leader: null }),
+      response(421, { error: 'strange', leader: n1 }),
+      response(500, 'oops'),
     ];
     for (const outcome of others) {
       const { recovery: one, cluster } = recovery([n1]);
@@ -115,7 +115,7 @@ describe('recovery', () => {
     cluster.requests.onOutcome(0, { kind: 'refused' });
     two.poll(50e6);
     assert.deepEqual(cluster.asked, [n1, n2, n1]);
-    cluster.requests.onOutcome(2, answer(200, { value: null }));
+    cluster.requests.onOutcome(2, response(200, { value: null }));
     two.poll(100e6);
     assert.deepEqual(cluster.asked, [n1, n2, n1]);
   });

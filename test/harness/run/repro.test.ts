@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import { reproLine } from '../../../harness/run/repro.ts';
-import { usualConfig as config } from './usualConfig.ts';
+import { defaultConfig as config } from './defaultConfig.ts';
 
 describe('the repro command of a run', () => {
   const model = {

@@ -6,12 +6,12 @@ import { faultReports, faultWarnings } from '../../../harness/faults/faultReport
 import { faults } from '../../../harness/faults/index.ts';
 import { operationsOf, type Op } from '../../../harness/contract/event.ts';
 import { Runner } from '../../../harness/run/runner.ts';
-import { drawSchedule } from '../../../harness/faults/schedule.ts';
+import { generateSchedule } from '../../../harness/faults/schedule.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import type { Claim } from '../../../nodes/kernel/model.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import { register } from '../../../workloads/register.ts';
-import { ToyWorld, type ToyOptions } from './toyWorld.ts';
+import { ToyRuntime, type ToyOptions } from './toyRuntime.ts';
 import type { Validity } from '../../../harness/contract/verdict.ts';
 
 function configOf(changes: Partial<RunConfig> = {}): RunConfig {
@@ -34,19 +34,19 @@ function configOf(changes: Partial<RunConfig> = {}): RunConfig {
     ...changes,
   };
   const nodes = Array.from({ length: config.nodes }, (_, index) => nodeId(index + 1));
-  const schedule = drawSchedule(createPrng(config.seed).fork('schedule'), { ...config, nodes });
+  const schedule = generateSchedule(createPrng(config.seed).fork('schedule'), { ...config, nodes });
   return { ...config, schedule: changes.schedule ?? schedule };
 }
 
 interface Driven {
   readonly runner: Runner;
-  readonly world: ToyWorld;
+  readonly world: ToyRuntime;
   readonly history: readonly Op[];
 }
 
 function drive(config: RunConfig, toy: Partial<ToyOptions> = {}, deduplicates = true): Driven {
   const runner = new Runner({ config, workload: register, model: { deduplicates } });
-  const world = new ToyWorld({ nodes: config.nodes, seed: config.seed, ...toy });
+  const world = new ToyRuntime({ nodes: config.nodes, seed: config.seed, ...toy });
   world.drive(runner, config.timeLimitSeconds * 1000 + 30_000);
   return { runner, world, history: world.history };
 }
@@ -93,7 +93,7 @@ describe('a run', () => {
   for (const seed of [1, 2, 3])
     it(`is linearizable, makes progress and ends healed under all faults (seed ${seed})`, () => {
       const config = configOf({ seed, faults: everyFault });
-      const { history, world } = drive(config, { lostAnswers: 0.01 });
+      const { history, world } = drive(config, { lostResponses: 0.01 });
       assert.equal(isLinearizable(history), true);
       assert(countOf(history, 'ok') > 1000, `${countOf(history, 'ok')} were acknowledged`);
       assert.deepEqual([[...world.down], [...world.paused]], [[], []]);
@@ -103,7 +103,7 @@ describe('a run', () => {
     });
 
   it('retires a process whose operation ended in info', () => {
-    const { history } = drive(configOf({ faults: ['kill', 'pause'] }), { lostAnswers: 0.05 }, false);
+    const { history } = drive(configOf({ faults: ['kill', 'pause'] }), { lostResponses: 0.05 }, false);
     assert(countOf(history, 'info') > 10);
     const retired = new Set<Op['process']>();
     for (const op of history) {
@@ -114,7 +114,7 @@ describe('a run', () => {
   });
 
   it('retries indeterminate writes if the system deduplicates, so that they complete', () => {
-    const { history, runner, world } = drive(configOf(), { lostAnswers: 0.05 });
+    const { history, runner, world } = drive(configOf(), { lostResponses: 0.05 });
     assert.equal(countOf(history, 'info'), 0);
     const { probes } = runner.view(world.nowNs);
     assert((probes['retries'] ?? 0) > 50);
@@ -150,7 +150,7 @@ describe('a run', () => {
 
   it('gives the same commands for the same reports', () => {
     const config = configOf({ seed: 7, faults: everyFault });
-    const { world } = drive(config, { lostAnswers: 0.02 });
+    const { world } = drive(config, { lostResponses: 0.02 });
     const again = new Runner({ config, workload: register, model: { deduplicates: true } });
     for (const { report, nowNs, commands } of world.log) assert.deepEqual(again.on(report, nowNs), commands);
   });
@@ -172,7 +172,7 @@ describe('a run ends', () => {
     function ending(toy: Partial<ToyOptions>): Driven {
       const config = configOf({ nodes: 3 });
       const runner = new Runner({ config, workload: register, model: { deduplicates: true, claim } });
-      const world = new ToyWorld({ nodes: 3, ...toy }).drive(runner, 100_000);
+      const world = new ToyRuntime({ nodes: 3, ...toy }).drive(runner, 100_000);
       return { runner, world, history: world.history };
     }
     const asked = (history: readonly Op[], fromMs: number): readonly Op[] =>
@@ -227,7 +227,7 @@ describe('a run ends', () => {
 
   it('with final reads that start when no other operation is in flight', () => {
     const config = configOf({ faults: everyFault, timeLimitSeconds: 6 });
-    const { history } = drive(config, { lostAnswers: 0.2 });
+    const { history } = drive(config, { lostResponses: 0.2 });
     const healed = history.findLastIndex(({ f }) => f === 'heal');
     const firstRead = history.findIndex(({ type }, at) => at > healed && type === 'invoke');
     const open = operationsOf(history).filter(
@@ -266,7 +266,7 @@ describe('a run ends', () => {
     };
     const endOf = (reports: ToyOptions['reports'] = []): number => {
       const runner = new Runner({ config, workload: register, model: { deduplicates: true, membership } });
-      return new ToyWorld({ nodes: 5, reports }).drive(runner, 40_000).nowNs;
+      return new ToyRuntime({ nodes: 5, reports }).drive(runner, 40_000).nowNs;
     };
     assert(endOf() > 20e9);
     assert(endOf([{ atMs: 11_000, report: { kind: 'interrupt' } }]) < 12e9);
@@ -278,7 +278,7 @@ describe('a run ends', () => {
       generator: () => register.finalGenerator({ nodes: 5, concurrency: 6 }, [{ key: 'k1', crashes: 0 }]),
     };
     const runner = new Runner({ config: configOf(), workload: short, model: { deduplicates: true } });
-    const world = new ToyWorld({ nodes: 5 }).drive(runner, 20_000);
+    const world = new ToyRuntime({ nodes: 5 }).drive(runner, 20_000);
     assert(world.nowNs < 2e9);
   });
 });
@@ -289,7 +289,7 @@ describe('a node that exits on its own', () => {
   it('is recorded, left down, and started when everything is healed', () => {
     const config = configOf();
     const runner = new Runner({ config, workload: register, model: { deduplicates: true } });
-    const world = new ToyWorld({ nodes: 5, reports: [{ atMs: 3000, report: exited }] });
+    const world = new ToyRuntime({ nodes: 5, reports: [{ atMs: 3000, report: exited }] });
     world.down.add(nodeId(2));
     world.drive(runner, 30_000);
     assert.deepEqual(world.performed, [{ kind: 'start', node: 'n2' }]);
@@ -316,7 +316,7 @@ describe('the view of a run', () => {
         return commands;
       },
     };
-    const world = new ToyWorld({ nodes: 5 }).drive(watched, 30_000);
+    const world = new ToyRuntime({ nodes: 5 }).drive(watched, 30_000);
     const phases = [...new Set(views.map(({ phase }) => phase))];
     assert.deepEqual(phases, ['warm-up', 'faults', 'heal', 'recovery', 'final-reads', 'done']);
     const faulty = views.find(({ activeFaults }) => activeFaults.length > 0);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Report, Run } from '../../../harness/contract/world.ts';
+import type { Report, Run } from '../../../harness/contract/runtime.ts';
 import { Survivors } from '../../../harness/run/preflight/survivors.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 
@@ -9,11 +9,11 @@ const exit = (number: number): Report => ({
   node: nodeId(number),
   why: 'exited with code 7',
 });
-const answer: Report = { kind: 'outcome', id: 0, outcome: { kind: 'answer', status: 200, body: {} } };
+const response: Report = { kind: 'outcome', id: 0, outcome: { kind: 'answer', status: 200, body: {} } };
 const timeout: Report = { kind: 'outcome', id: 0, outcome: { kind: 'timeout' } };
 
 /** The kinds of report that reached the run. */
-function heard(...reports: readonly Report[]): readonly string[] {
+function forwarded(...reports: readonly Report[]): readonly string[] {
   const kinds: string[] = [];
   const run: Run = {
     on: ({ kind }) => {
@@ -28,14 +28,14 @@ function heard(...reports: readonly Report[]): readonly string[] {
 
 describe('a run whose nodes exit on their own', () => {
   it('stops when the last node exits, if no client got a response', () => {
-    assert.deepEqual(heard(exit(1), timeout, exit(2)), ['exited', 'outcome', 'exited', 'interrupt']);
+    assert.deepEqual(forwarded(exit(1), timeout, exit(2)), ['exited', 'outcome', 'exited', 'interrupt']);
   });
 
   it('continues while one node is left', () => {
-    assert.deepEqual(heard(exit(1), exit(1)), ['exited', 'exited']);
+    assert.deepEqual(forwarded(exit(1), exit(1)), ['exited', 'exited']);
   });
 
   it('continues if a client got a response, since that can be checked', () => {
-    assert.deepEqual(heard(answer, exit(1), exit(2)), ['outcome', 'exited', 'exited']);
+    assert.deepEqual(forwarded(response, exit(1), exit(2)), ['outcome', 'exited', 'exited']);
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Results } from '../../../harness/contract/results.ts';
-import { missedOf, thresholdIn, trafficOf } from '../../../harness/run/traffic.ts';
+import { missedThresholds, parseThreshold, trafficOf } from '../../../harness/run/traffic.ts';
 
 const results = {
   operations: { ok: 198, fail: 1, info: 1 },
@@ -17,7 +17,7 @@ const results = {
 describe('challenge metrics', () => {
   const traffic = trafficOf(results);
   const missed = (...texts: readonly string[]): readonly string[] =>
-    missedOf(traffic, texts.map(thresholdIn));
+    missedThresholds(traffic, texts.map(parseThreshold));
 
   it('are computed from the messages and the history', () => {
     assert.deepEqual(traffic, {
@@ -41,7 +41,7 @@ describe('challenge metrics', () => {
 
   it('meet a percentage threshold that they equal exactly', () => {
     assert.deepEqual(
-      missedOf({ ...traffic, availability: 999 / 1000 }, [thresholdIn('availability<99.9%')]),
+      missedThresholds({ ...traffic, availability: 999 / 1000 }, [parseThreshold('availability<99.9%')]),
       [],
     );
   });
@@ -52,13 +52,13 @@ describe('challenge metrics', () => {
 
   it('miss their threshold if they were not measured', () => {
     const nothing = trafficOf({ ...results, operations: { ok: 0, fail: 0, info: 0 }, checkers: {} });
-    assert.deepEqual(missedOf(nothing, [thresholdIn('msgs-per-op>30')]), [
+    assert.deepEqual(missedThresholds(nothing, [parseThreshold('msgs-per-op>30')]), [
       'msgs-per-op was not measured; required: at most 30',
     ]);
   });
 
   it('reject an invalid condition with a hint', () => {
-    assert.throws(() => thresholdIn('msg-per-op>30'), /did you mean msgs-per-op\?/);
-    assert.throws(() => thresholdIn('msgs-per-op=30'), /then >, >=, < or <=/);
+    assert.throws(() => parseThreshold('msg-per-op>30'), /did you mean msgs-per-op\?/);
+    assert.throws(() => parseThreshold('msgs-per-op=30'), /then >, >=, < or <=/);
   });
 });

@@ -11,7 +11,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 import { isLinearizable } from '../checkers/bruteForce.ts';
 import { partitionsOf } from '../checkers/calls.ts';
 import { agreesOn } from '../checkers/fuzz.ts';
-import { behaviours, correctHistory, drawFrom, spoiled } from '../checkers/randomHistory.ts';
+import { behaviours, correctHistory, drawFrom, corrupted } from '../checkers/randomHistory.ts';
 
 const same = (one: Json, other: Json): boolean => JSON.stringify(one) === JSON.stringify(other);
 
@@ -121,7 +121,7 @@ describe('operations with an unknown output', () => {
       (tape) => {
         const draw = drawFrom(tape);
         const shape = { operations: 7, processes: 3, keys: 1, crashOneIn: 3, failOneIn: 0 };
-        const history = History.of(spoiled(correctHistory(behaviour, draw, shape), draw, draw(3)));
+        const history = History.of(corrupted(correctHistory(behaviour, draw, shape), draw, draw(3)));
         const calls = partitionsOf(history, spec)[0]?.calls ?? [];
         assert.equal(isLinearizable(spec, calls), isLinearizable(every, calls));
       },

@@ -8,7 +8,7 @@ import { specNamed } from '../../../harness/specs/index.ts';
 import { guarantees, type Guarantee } from '../../../nodes/kernel/model.ts';
 import { sessionHistories } from '../checkers/causal/randomSessions.ts';
 import { agreesOn } from '../checkers/fuzz.ts';
-import { behaviours, correctHistory, drawFrom, spoiled } from '../checkers/randomHistory.ts';
+import { behaviours, correctHistory, drawFrom, corrupted } from '../checkers/randomHistory.ts';
 import { smallHistory, tangle } from '../checkers/transactions/blindWrites.ts';
 import type { Validity } from '../../../harness/contract/verdict.ts';
 
@@ -48,7 +48,7 @@ function nearlyCorrect(name: string): fc.Arbitrary<readonly Op[]> {
       crashOneIn: draw(2) * 8,
       failOneIn: draw(2) * 8,
     };
-    return spoiled(correctHistory(behaviour, draw, shape), draw, draw(4));
+    return corrupted(correctHistory(behaviour, draw, shape), draw, draw(4));
   });
 }
 

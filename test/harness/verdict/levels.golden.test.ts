@@ -13,8 +13,8 @@ import type { Verdict } from '../../../harness/contract/verdict.ts';
 const folder = new URL('../checkers/histories/levels/', import.meta.url);
 
 /** The levels whose explanations the diagrams list. The other levels are only tested for separation. */
-const told = valueLevels;
-const levels: readonly Guarantee[] = ['linearizable', 'regular', ...told];
+const explainedLevels = valueLevels;
+const levels: readonly Guarantee[] = ['linearizable', 'regular', ...explainedLevels];
 
 function verdictsOf(file: string): { says: readonly string[]; verdicts: ReadonlyMap<Guarantee, Verdict> } {
   const { spec: name, says, history } = parseDrawing(readFileSync(new URL(file, folder), 'utf8'));
@@ -35,21 +35,21 @@ describe('hand-written histories that separate the levels', () => {
 
   for (const [name, { says, verdicts }] of drawings)
     it(`${name}: every level that rejects it gives the expected explanation`, () => {
-      const sentences = told.flatMap((level) =>
+      const sentences = explainedLevels.flatMap((level) =>
         (verdicts.get(level)?.anomalies ?? []).map(
           ({ kind, explanation }) => `${level}: ${kind}: ${explanation}`,
         ),
       );
       assert.deepEqual(sentences, says);
-      for (const level of told) {
-        const isRefused = says.some((line) => line.startsWith(`${level}: `));
-        assert.equal(verdicts.get(level)?.valid, !isRefused, level);
+      for (const level of explainedLevels) {
+        const isRejected = says.some((line) => line.startsWith(`${level}: `));
+        assert.equal(verdicts.get(level)?.valid, !isRejected, level);
       }
     });
 
   it('every operation in an explanation is among the ops of the anomaly', () => {
     for (const [name, { verdicts }] of drawings)
-      for (const level of told)
+      for (const level of explainedLevels)
         for (const { explanation, ops } of verdicts.get(level)?.anomalies ?? [])
           for (const [, from, to] of explanation.matchAll(/\(ops? (\d+)(?:–(\d+))?/g))
             for (const index of [from, to ?? from])

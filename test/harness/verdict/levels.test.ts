@@ -36,9 +36,9 @@ describe('levels', () => {
         assert(claim.guarantees.length > 0);
         const { levels, instead } = claimCheckers(workload, claim, null);
         for (const level of levels) assert.equal(workload.checker(level)?.name, level);
-        const isJudged = (level: Guarantee): boolean =>
-          levels.some((judged) => implies(judged, level)) || (instead[level]?.length ?? 0) > 0;
-        assert(claim.guarantees.some(isJudged));
+        const isChecked = (level: Guarantee): boolean =>
+          levels.some((checked) => implies(checked, level)) || (instead[level]?.length ?? 0) > 0;
+        assert(claim.guarantees.some(isChecked));
       });
 
   for (const model of models)
@@ -71,7 +71,7 @@ describe('levels', () => {
       }
   });
 
-  const beginnings: readonly [
+  const initialStates: readonly [
     spec: string,
     initial: Json,
     f: string,
@@ -88,11 +88,11 @@ describe('levels', () => {
     ['inventory', 3, 'read', null, [3]],
     ['bank', { a: 1 }, 'read', null, [{ a: 1 }]],
   ];
-  for (const [name, initial, f, asked, answers] of beginnings)
+  for (const [name, initial, f, input, outputs] of initialStates)
     it(`do not reject a read of the initial state (${name})`, () => {
-      const events = answers.flatMap((answer, at) => [
-        { type: 'invoke' as const, process: 0, f, value: asked, index: 2 * at, timeNs: 2 * at },
-        { type: 'ok' as const, process: 0, f, value: answer, index: 2 * at + 1, timeNs: 2 * at + 1 },
+      const events = outputs.flatMap((output, at) => [
+        { type: 'invoke' as const, process: 0, f, value: input, index: 2 * at, timeNs: 2 * at },
+        { type: 'ok' as const, process: 0, f, value: output, index: 2 * at + 1, timeNs: 2 * at + 1 },
       ]);
       const spec = specNamed(name);
       assert(spec);
@@ -105,14 +105,14 @@ describe('levels', () => {
     });
 
   it('hold if a total order explains all reads, even with repeated values', () => {
-    const steps = (...answers: readonly Json[]): History =>
+    const steps = (...outputs: readonly Json[]): History =>
       History.of(
         [
           { process: 0, type: 'invoke' as const, f: 'write', value: 1 },
           { process: 0, type: 'ok' as const, f: 'write', value: 1 },
           { process: 1, type: 'invoke' as const, f: 'write', value: 1 },
           { process: 1, type: 'ok' as const, f: 'write', value: 1 },
-          ...answers.flatMap((value) => [
+          ...outputs.flatMap((value) => [
             { process: 2, type: 'invoke' as const, f: 'read', value: null },
             { process: 2, type: 'ok' as const, f: 'read', value },
           ]),

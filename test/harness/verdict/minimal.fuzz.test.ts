@@ -15,7 +15,7 @@ import { guarantees } from '../../../nodes/kernel/model.ts';
 import { isLinearizable } from '../checkers/bruteForce.ts';
 import { agreesOn } from '../checkers/fuzz.ts';
 import { columnsOf, menus, tapes } from '../checkers/objects/randomObjects.ts';
-import { behaviours, correctHistory, drawFrom, spoiled } from '../checkers/randomHistory.ts';
+import { behaviours, correctHistory, drawFrom, corrupted } from '../checkers/randomHistory.ts';
 import { rowsOfEvents } from '../checkers/subHistory.ts';
 import type { Anomaly, Verdict } from '../../../harness/contract/verdict.ts';
 
@@ -28,7 +28,7 @@ const cases = fc.record({
   keys: fc.integer({ min: 1, max: 3 }),
 });
 
-const refusesAs = (checker: Checker, history: History, kind: string): boolean => {
+const rejectsAs = (checker: Checker, history: History, kind: string): boolean => {
   const { valid, anomalies } = checker.check(history, unlimited);
   return valid === false && anomalies.some((anomaly) => anomaly.kind === kind);
 };
@@ -54,7 +54,7 @@ describe('minimal sub-histories', () => {
       const { spec } = behaviour;
       const draw = drawFrom(tape);
       const shape = { operations: 9, processes: 3, keys, crashOneIn: 8, failOneIn: 8 };
-      const history = History.of(spoiled(correctHistory(behaviour, draw, shape), draw, 2));
+      const history = History.of(corrupted(correctHistory(behaviour, draw, shape), draw, 2));
       const checker = linearizable(spec);
       const verdict = checker.check(history, unlimited);
       const explained = withMinimal(history, checker, verdict, unlimited, { observers: spec.observers });
@@ -64,12 +64,12 @@ describe('minimal sub-histories', () => {
       for (const { kind, minimal } of explained.anomalies) {
         assert(minimal !== undefined, 'every anomaly of a small history is minimised');
         const rows = rowsOfEvents(history, minimal);
-        assert(refusesAs(checker, history.restrictedTo(rows), kind));
+        assert(rejectsAs(checker, history.restrictedTo(rows), kind));
         const partitions = partitionsOf(history.restrictedTo(rows), spec);
         assert(partitions.some(({ calls }) => !isLinearizable(spec, calls)));
         // Any smaller failing subset must lack the culprit, or fail even without it.
         const isWrong = (part: readonly number[]): boolean =>
-          refusesAs(checker, history.restrictedTo(part), kind);
+          rejectsAs(checker, history.restrictedTo(part), kind);
         const smaller = rows
           .map((left) => sources.closure(without(rows, left)))
           .filter((part) => part.length < rows.length && isWrong(part));
@@ -94,7 +94,7 @@ describe('minimal sub-histories', () => {
       const behaviour = behaviours[1];
       assert(behaviour?.spec.name === 'register', 'registers whose values are written once');
       const shape = { operations: 12, processes: 3, keys, crashOneIn: 8, failOneIn: 8 };
-      const history = History.of(spoiled(correctHistory(behaviour, draw, shape), draw, 3));
+      const history = History.of(corrupted(correctHistory(behaviour, draw, shape), draw, 3));
       for (const level of guarantees) {
         const checker = checkerOf(level, { spec: behaviour.spec });
         const verdict = checker?.check(history, unlimited);
@@ -102,7 +102,7 @@ describe('minimal sub-histories', () => {
         const options = { observers: behaviour.spec.observers };
         const { anomalies, heldUntil } = withMinimal(history, checker, verdict, unlimited, options);
         for (const { kind, minimal } of minimised(anomalies, level)) {
-          assert(refusesAs(checker, history.restrictedTo(rowsOfEvents(history, minimal)), kind), level);
+          assert(rejectsAs(checker, history.restrictedTo(rowsOfEvents(history, minimal)), kind), level);
         }
         assert(
           heldUntil !== undefined || anomalies.some(({ prefix }) => prefix),
@@ -127,7 +127,7 @@ describe('minimal sub-histories', () => {
         });
         for (const { kind, minimal } of minimised(anomalies, checker.name)) {
           const rows = rowsOfEvents(history, minimal);
-          assert(refusesAs(checker, history.restrictedTo(rows), kind), `${kind} of ${checker.name}`);
+          assert(rejectsAs(checker, history.restrictedTo(rows), kind), `${kind} of ${checker.name}`);
         }
       }
     },

@@ -124,16 +124,24 @@ describe('a minimal sub-history', () => {
   });
 
   it('of a sum of many terms keeps them all, and the invalid read', () => {
-    const deeds = [
+    const operations = [
       ...Array.from({ length: 60 }, () => ['add', 2] as const),
       ['read', 100],
       ['read', 7],
     ] as const;
-    const events = deeds.flatMap(([f, value], at) =>
+    const events = operations.flatMap(([f, value], at) =>
       (['invoke', 'ok'] as const).map((type, part) => {
         const index = 2 * at + part;
-        const isAsked = f === 'read' && type === 'invoke';
-        return { index, timeNs: index, process: 0, type, f, key: 'x', value: isAsked ? null : value };
+        const isReadInvocation = f === 'read' && type === 'invoke';
+        return {
+          index,
+          timeNs: index,
+          process: 0,
+          type,
+          f,
+          key: 'x',
+          value: isReadInvocation ? null : value,
+        };
       }),
     );
     const history = History.of(events);
@@ -155,10 +163,10 @@ describe('a minimal sub-history', () => {
       ['sell', 2],
       ['restock', 9],
     ] as const;
-    const events = steps.flatMap(([f, cantidad, refused], at) =>
+    const events = steps.flatMap(([f, cantidad, rejected], at) =>
       (['invoke', 'ok'] as const).map((type, part) => {
         const index = 2 * at + part;
-        const value = refused && type === 'ok' ? false : { producto_id: 'p', cantidad };
+        const value = rejected && type === 'ok' ? false : { producto_id: 'p', cantidad };
         return { index, timeNs: index, process: at, type, f, key: 'p', value };
       }),
     );
@@ -224,11 +232,11 @@ describe('a minimal sub-history', () => {
     const history = historyDrawn(`p0  ${writes}  |- x: write 2 -|  |- x: read -> 1 -|`);
     const checker = linearizable(casRegister);
     const verdict = checker.check(history, unlimited);
-    let refusals = 0;
+    let calls = 0;
     withMinimal(history, { ...checker, check: () => verdict }, verdict, {
-      spend: () => ++refusals < 2,
+      spend: () => ++calls < 2,
     });
-    assert.ok(refusals < 10, `spend was called ${refusals} times`);
+    assert.ok(calls < 10, `spend was called ${calls} times`);
   });
 
   it('is omitted, and the verdict kept, if the checker throws on a sub-history', () => {
@@ -251,7 +259,7 @@ describe('a minimal sub-history', () => {
 
 describe('the prefix for which a check held', () => {
   /** A checker that rejects a history with at least this many completed operations. */
-  const refusesFrom = (completions: number): Checker => ({
+  const rejectsFrom = (completions: number): Checker => ({
     name: 'few',
     meaning: '',
     check: (history) => {
@@ -273,7 +281,7 @@ describe('the prefix for which a check held', () => {
 
   it('ends before the event that makes it fail', () => {
     for (let completions = 1; completions <= 6; completions++) {
-      const checker = refusesFrom(completions);
+      const checker = rejectsFrom(completions);
       const { heldUntil } = withMinimal(history, checker, checker.check(history, unlimited), unlimited);
       assert(heldUntil !== undefined);
       const prefix = (length: number): History => History.of([...history.ops()].slice(0, length));

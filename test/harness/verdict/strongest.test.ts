@@ -26,14 +26,14 @@ const checkerThat = (name: string, valid: Validity, cost: number, ran: string[])
 });
 
 function find(
-  answers: Partial<Record<Guarantee, Validity>>,
+  results: Partial<Record<Guarantee, Validity>>,
   { budget = unlimited, costs = {}, known = {} }: Given = {},
 ): LevelsFound & { readonly ran: readonly string[] } {
   const ran: string[] = [];
   const found = findStrongest({
     history,
     checkerOf: (level) => {
-      const valid = answers[level];
+      const valid = results[level];
       return valid === undefined ? null : checkerThat(level, valid, costs[level] ?? 1, ran);
     },
     budget,
@@ -86,8 +86,8 @@ describe('the strongest level that held', () => {
 
   it('does not let one level starve the others of budget', () => {
     const costs = { linearizable: 1_000_000, sequential: 1_000_000 };
-    const answers = { linearizable: true, 'monotonic-reads': true, ccv: true, sequential: true } as const;
-    const { undecided, strongestHeld } = find(answers, { budget: nodeBudget(1_000), costs });
+    const results = { linearizable: true, 'monotonic-reads': true, ccv: true, sequential: true } as const;
+    const { undecided, strongestHeld } = find(results, { budget: nodeBudget(1_000), costs });
     assert.deepEqual(undecided, ['linearizable', 'sequential']);
     assert.deepEqual(strongestHeld, ['ccv']);
   });
@@ -112,7 +112,7 @@ describe('the strongest level that held', () => {
   });
 
   /** Results that are consistent with the lattice: a level is violated if one that it implies is. */
-  const answers = fc
+  const results = fc
     .array(fc.tuple(fc.constantFrom(...guarantees), fc.constantFrom<Validity>(true, false, 'unknown')), {
       maxLength: 19,
     })
@@ -125,7 +125,7 @@ describe('the strongest level that held', () => {
 
   it('agrees with running every checker', () => {
     fc.assert(
-      fc.property(answers, (given) => {
+      fc.property(results, (given) => {
         const { held, violated, undecided, strongestHeld } = find(Object.fromEntries(given));
         for (const [level, valid] of given) {
           const list = valid === true ? held : violated;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Results } from '../../../harness/contract/results.ts';
 import { etcd } from '../../../harness/targets/database/etcd/index.ts';
-import { installLine } from '../../../harness/targets/database/installed.ts';
+import { installProblem } from '../../../harness/targets/database/installed.ts';
 import { runCommand } from '../../command.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
@@ -13,7 +13,7 @@ describe('etcd under test', () => {
   const folder = temporaryFolder();
   before(function () {
     needsNamespaces(this);
-    const line = installLine(etcd);
+    const line = installProblem(etcd);
     needs(this, line === null ? [] : [line]);
   });
 

@@ -1,7 +1,7 @@
 /** The NATS example, run as a user would. */
 import assert from 'node:assert/strict';
 import { verify } from '../../../harness/index.ts';
-import { installLine } from '../../../harness/targets/database/installed.ts';
+import { installProblem } from '../../../harness/targets/database/installed.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { processesWith } from '../../e2e/processes.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
@@ -13,7 +13,7 @@ describe('the NATS example', () => {
   const folder = temporaryFolder();
   beforeEach(function () {
     needsNamespaces(this);
-    const line = installLine({ programs: [{ name: 'nats-server' }] });
+    const line = installProblem({ programs: [{ name: 'nats-server' }] });
     needs(this, line === null ? [] : [line]);
   });
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Results } from '../../../harness/contract/results.ts';
-import { installLine } from '../../../harness/targets/database/installed.ts';
+import { installProblem } from '../../../harness/targets/database/installed.ts';
 import { databases } from '../../../harness/targets/database/index.ts';
 import { runCommand, startCommand } from '../../command.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
@@ -33,7 +33,7 @@ describe('relational databases under test', () => {
 
   function needsDatabase(context: Mocha.Context, system: keyof typeof flagsOf): void {
     const database = databases.find(({ name }) => name === system);
-    const line = database === undefined ? null : installLine(database);
+    const line = database === undefined ? null : installProblem(database);
     needs(context, line === null ? [] : [line]);
   }
 

@@ -33,7 +33,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   { arbitrary: fc.record({ kind: fc.constantFrom('sync' as const, 'restart' as const), node }), weight: 3 },
 );
 
-class Twin {
+class Oracle {
   readonly writes = new Map<string, Write>();
   private readonly pasts = new Map<string, ReadonlySet<string>>();
 
@@ -70,7 +70,7 @@ class Twin {
 
 function play(acts: readonly Act[], keptWrites: number): Stepper {
   const cluster = new Stepper({ options: { sessions: 'roaming', keptWrites } });
-  const twin = new Twin();
+  const oracle = new Oracle();
   const sessions = ['', ''];
   for (const [value, one] of acts.entries()) {
     const letter =
@@ -87,7 +87,7 @@ function play(acts: readonly Act[], keptWrites: number): Stepper {
         covers(before, vectorOf(session)),
         'served once the session is covered',
       );
-      if (write !== undefined) twin.taken(write, before);
+      if (write !== undefined) oracle.taken(write, before);
       if (response?.type === 'written') sessions[one.client] = textOfVector(response.session ?? {});
     } else if (one.kind === 'sync') cluster.fire(at, 'sync');
     else if (one.kind === 'restart') cluster.restart(at);
@@ -96,10 +96,10 @@ function play(acts: readonly Act[], keptWrites: number): Stepper {
       if (one.kind !== 'drop') cluster.hand(letter);
       for (const write of cluster.status(at).writes) {
         // A waiting write that this message has unblocked.
-        if (`n${write.origin}` === at) twin.taken(write, write.dependencies);
+        if (`n${write.origin}` === at) oracle.taken(write, write.dependencies);
       }
     }
-    twin.judge(cluster, at);
+    oracle.judge(cluster, at);
   }
   cluster.sync(4);
   return cluster;

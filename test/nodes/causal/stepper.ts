@@ -9,7 +9,7 @@ import { ModelStepper, n1, n2, n3, type Setup } from '../stepper.ts';
 
 export { n1, n2, n3 };
 export const nodes: readonly NodeId[] = [n1, n2, n3];
-export type Letter = Stepper['letters'][number];
+export type Envelope = Stepper['letters'][number];
 
 export class Stepper extends ModelStepper<CausalProtocol> {
   constructor(setup: Setup = {}) {

@@ -155,7 +155,7 @@ describe('decrement rights', () => {
   });
 
   it('are ignored for other data types, unknown senders, and states that refer to unknown nodes', () => {
-    const tell = (type: string, from: NodeId, values: readonly number[]): unknown => {
+    const send = (type: string, from: NodeId, values: readonly number[]): unknown => {
       const cores = new Cores({ type });
       const state = { values, decrements: [], transfers: [] };
       const message = { type: 'rights-wanted', key: 'k', amount: 1, state } as const;
@@ -165,7 +165,7 @@ describe('decrement rights', () => {
       ];
       return effects.map(({ journal, sends }) => [journal.length, sends.length]);
     };
-    assert.deepEqual(tell('bounded-counter', n2, [0, 0, 1]), [
+    assert.deepEqual(send('bounded-counter', n2, [0, 0, 1]), [
       [1, 1],
       [0, 0],
     ]);
@@ -173,10 +173,10 @@ describe('decrement rights', () => {
       [0, 0],
       [0, 0],
     ];
-    assert.deepEqual(tell('bounded-counter', n2, [0, 0, 0, 1]), nothing);
-    assert.deepEqual(tell('bounded-counter', nodeId(4), [0, 0, 1]), nothing);
+    assert.deepEqual(send('bounded-counter', n2, [0, 0, 0, 1]), nothing);
+    assert.deepEqual(send('bounded-counter', nodeId(4), [0, 0, 1]), nothing);
     for (const { name } of dataTypes)
-      if (name !== 'bounded-counter') assert.deepEqual(tell(name, n2, [1]), nothing, name);
+      if (name !== 'bounded-counter') assert.deepEqual(send(name, n2, [1]), nothing, name);
   });
 
   it('are awaited by at most 1000 requests', () => {
@@ -225,7 +225,7 @@ describe('decrement rights', () => {
 
 describe('the invariants of crdt', () => {
   /** Feeds an invariant these states of one object, in order, and returns whether each passed. */
-  function judged(
+  function passes(
     name: string,
     dataType: string,
     released: readonly (readonly [number, State, isOwn?: boolean])[],
@@ -252,14 +252,14 @@ describe('the invariants of crdt', () => {
 
   it('detect a state that shrinks', () => {
     assert.deepEqual(
-      judged('states-inflate', 'g-counter', [
+      passes('states-inflate', 'g-counter', [
         [1, { values: [2] }],
         [1, { values: [1] }],
       ]),
       [true, false],
     );
     assert.deepEqual(
-      judged('states-inflate', 'g-counter', [
+      passes('states-inflate', 'g-counter', [
         [1, { values: [2] }],
         [2, { values: [1] }],
       ]),
@@ -270,14 +270,14 @@ describe('the invariants of crdt', () => {
   it('detect a merge that invents state', () => {
     const [one, two] = [{ values: [1] }, { values: [2] }];
     assert.deepEqual(
-      judged('merges-invent-nothing', 'g-counter', [
+      passes('merges-invent-nothing', 'g-counter', [
         [1, one],
         [2, one, false],
       ]),
       [true, true],
     );
     assert.deepEqual(
-      judged('merges-invent-nothing', 'g-counter', [
+      passes('merges-invent-nothing', 'g-counter', [
         [1, one],
         [2, two, false],
       ]),
@@ -287,14 +287,14 @@ describe('the invariants of crdt', () => {
 
   it('detect a stamp that identifies two values', () => {
     assert.deepEqual(
-      judged('stamps-are-unique', 'or-set', [
+      passes('stamps-are-unique', 'or-set', [
         [1, dot('a')],
         [2, dot('a')],
       ]),
       [true, true],
     );
     assert.deepEqual(
-      judged('stamps-are-unique', 'or-set', [
+      passes('stamps-are-unique', 'or-set', [
         [1, dot('a')],
         [2, dot('b')],
       ]),
@@ -302,7 +302,7 @@ describe('the invariants of crdt', () => {
     );
     const lww = (value: number): State => ({ value, counter: 1, by: 0 });
     assert.deepEqual(
-      judged('stamps-are-unique', 'lww-register', [
+      passes('stamps-are-unique', 'lww-register', [
         [1, lww(1)],
         [2, lww(2)],
       ]),
@@ -313,7 +313,7 @@ describe('the invariants of crdt', () => {
   it('detect decrements that together exceed the total', () => {
     const states = [sold([2], [2]), sold([2], [0, 1])] as const;
     assert.deepEqual(
-      judged('never-below-zero', 'bounded-counter', [
+      passes('never-below-zero', 'bounded-counter', [
         [1, states[0]],
         [2, states[1]],
       ]),

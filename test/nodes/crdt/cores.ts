@@ -23,7 +23,7 @@ const api = new ClientApi(crdt);
 /** The request as parsed by the receiver's host. */
 function requestOf({ method, path, body }: WireRequest): Request {
   const text = JSON.stringify(body);
-  const understood = api.understand({ method, path, requestId: undefined, body: text });
+  const understood = api.parseRequest({ method, path, requestId: undefined, body: text });
   assert(understood !== null && 'request' in understood, text);
   return understood.request;
 }
@@ -31,7 +31,7 @@ function requestOf({ method, path, body }: WireRequest): Request {
 export const all = [1, 2, 3].map(nodeId);
 export const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
 
-export interface Letter {
+export interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
@@ -40,7 +40,7 @@ export interface Letter {
 }
 
 export class Cores {
-  letters: Letter[] = [];
+  letters: Envelope[] = [];
   /** Receives every status. */
   watch: (node: NodeId, status: Status) => void = () => undefined;
   /** By request number. Each request gets at most one response. */
@@ -110,19 +110,19 @@ export class Cores {
     return answer === undefined ? null : answer.type === 'refused' ? answer.error : answer.type;
   }
 
-  deliver(isWanted: (letter: Letter) => boolean = () => true): void {
+  deliver(isWanted: (envelope: Envelope) => boolean = () => true): void {
     const letters = this.letters.filter(isWanted);
-    this.letters = this.letters.filter((letter) => !letters.includes(letter));
-    for (const letter of letters) {
-      const { from, to, message, asker } = letter;
-      if (message.type === 'sync') this.carry(letter);
+    this.letters = this.letters.filter((envelope) => !letters.includes(envelope));
+    for (const envelope of letters) {
+      const { from, to, message, asker } = envelope;
+      if (message.type === 'sync') this.carry(envelope);
       else if (asker === undefined || asker === this.cores.get(to))
         this.step(to, { kind: 'message', from, message });
     }
   }
 
   /** Does what hosts do: maps the message to a request, and its response to a message. */
-  private carry({ from, to, message, asker }: Letter): void {
+  private carry({ from, to, message, asker }: Envelope): void {
     const request = carried(message);
     assert(request !== null);
     const id = ++this.requests;

@@ -5,7 +5,7 @@ import { type AnyType, dataTypes, type State } from '../../../nodes/crdt/dataTyp
 import { invariants } from '../../../nodes/crdt/invariants.ts';
 import type { Entries, Message } from '../../../nodes/crdt/messages.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { all, Cores, n1, n2, n3, type Letter } from './cores.ts';
+import { all, Cores, n1, n2, n3, type Envelope } from './cores.ts';
 import { operationsOf } from './replicas.ts';
 
 const options = { type: 'g-set', sync: 'delta' };
@@ -17,7 +17,7 @@ function add(cores: Cores, node: NodeId, element: number, key = 'k'): void {
 type Sync = Extract<Message, { type: 'sync' }>;
 
 /** What n1 sends to n2 in one round, by key; null if it sends nothing. */
-function told(cores: Cores): Readonly<Record<string, readonly unknown[]>> | null {
+function syncRound(cores: Cores): Readonly<Record<string, readonly unknown[]>> | null {
   cores.letters = [];
   cores.step(n1, { kind: 'timeout', timer: 'sync' });
   const letter = cores.letters.find(({ to }) => to === n2);
@@ -49,12 +49,12 @@ describe('deltas', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     add(cores, n1, 1, 'other');
-    assert.deepEqual(told(cores), { k: [1], other: [1] });
+    assert.deepEqual(syncRound(cores), { k: [1], other: [1] });
     settle(cores);
-    assert.equal(told(cores), null);
+    assert.equal(syncRound(cores), null);
     add(cores, n1, 2);
     add(cores, n1, 3);
-    assert.deepEqual(told(cores), { k: [2, 3] });
+    assert.deepEqual(syncRound(cores), { k: [2, 3] });
     settle(cores);
     assert.deepEqual(cores.read(n2, 'set'), { value: [1, 2, 3] });
   });
@@ -62,40 +62,40 @@ describe('deltas', () => {
   it('are resent after a loss, together with newer changes', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
-    told(cores);
+    syncRound(cores);
     settle(cores);
     add(cores, n1, 2);
-    assert.deepEqual(told(cores), { k: [2] });
+    assert.deepEqual(syncRound(cores), { k: [2] });
     lose(cores);
     add(cores, n1, 3);
-    assert.deepEqual(told(cores), { k: [2, 3] });
+    assert.deepEqual(syncRound(cores), { k: [2, 3] });
   });
 
   it('are resent after a lost acknowledgement', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
-    told(cores);
+    syncRound(cores);
     cores.deliver();
     lose(cores);
-    assert.deepEqual(told(cores), { k: [1] });
+    assert.deepEqual(syncRound(cores), { k: [1] });
   });
 
   it('are retained for the slowest peer, whatever the others acknowledge', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
-    told(cores);
+    syncRound(cores);
     settle(cores);
     add(cores, n1, 2);
-    told(cores);
+    syncRound(cores);
     cores.deliver(({ to }) => to === n3);
     cores.deliver(({ from }) => from === n3);
-    assert.deepEqual(told(cores), { k: [2] });
+    assert.deepEqual(syncRound(cores), { k: [2] });
   });
 
   it('are forwarded to peers that their origin cannot reach', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
-    told(cores);
+    syncRound(cores);
     cores.deliver(({ to }) => to === n2);
     cores.letters = [];
     cores.step(n2, { kind: 'timeout', timer: 'sync' });
@@ -106,36 +106,36 @@ describe('deltas', () => {
   it('are replaced by the whole state after a restart', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
-    told(cores);
+    syncRound(cores);
     settle(cores);
     add(cores, n1, 2);
     cores.restart(n1);
-    assert.deepEqual(told(cores), { k: [1, 2] });
+    assert.deepEqual(syncRound(cores), { k: [1, 2] });
     settle(cores);
-    assert.equal(told(cores), null);
+    assert.equal(syncRound(cores), null);
   });
 
   it('are replaced by the whole state if a peer is too far behind', () => {
     const cores = new Cores(options);
     add(cores, n1, 0);
-    told(cores);
+    syncRound(cores);
     settle(cores);
     for (let element = 1; element <= 1001; element++) add(cores, n1, element);
-    assert.equal(told(cores)?.['k']?.length, 1002);
+    assert.equal(syncRound(cores)?.['k']?.length, 1002);
     settle(cores);
     add(cores, n1, 2000);
-    assert.deepEqual(told(cores), { k: [2000] });
+    assert.deepEqual(syncRound(cores), { k: [2000] });
   });
 
   it('are not used for non-durable nodes, which always get the whole state', () => {
     const cores = new Cores({ ...options, durable: 'off' });
     add(cores, n1, 1);
     for (let turn = 0; turn < 3; turn++) {
-      assert.deepEqual(told(cores), { k: [1] });
+      assert.deepEqual(syncRound(cores), { k: [1] });
       settle(cores);
     }
     cores.restart(n2);
-    told(cores);
+    syncRound(cores);
     settle(cores);
     assert.deepEqual(cores.read(n2, 'set'), { value: [1] });
   });
@@ -143,21 +143,21 @@ describe('deltas', () => {
   it('are acknowledged only to the incarnation that sent them', () => {
     const cores = new Cores(options);
     for (const element of [1, 2, 3]) add(cores, n1, element);
-    told(cores);
+    syncRound(cores);
     cores.deliver(({ to }) => to === n2);
-    const late: readonly Letter[] = cores.letters;
+    const late: readonly Envelope[] = cores.letters;
     cores.restart(n1);
     add(cores, n1, 4);
     cores.letters = [...late];
     cores.deliver();
-    assert.deepEqual(told(cores), { k: [1, 2, 3, 4] });
+    assert.deepEqual(syncRound(cores), { k: [1, 2, 3, 4] });
   });
 
   it('are not sent while three syncs are in flight', () => {
     const cores = new Cores(options);
     add(cores, n1, 1);
     for (const expected of [{ k: [1] }, { k: [1] }, { k: [1] }, null])
-      assert.deepEqual(told(cores), expected);
+      assert.deepEqual(syncRound(cores), expected);
   });
 });
 
@@ -250,7 +250,7 @@ describe('the invariant kept-is-there', () => {
   it('detects a node that treats a delta as acknowledged although the peer lacks it', () => {
     const invariant = invariants.find(({ name }) => name === 'kept-is-there');
     assert(invariant !== undefined);
-    const say = (n2Has: number, kept: number): (string | null)[] => {
+    const violationsOf = (n2Has: number, kept: number): (string | null)[] => {
       const observe = invariant.observer();
       const base = { dataType: 'g-counter', objects: 1, waiting: 0, isFirst: false, isOwn: true };
       const counted = (count: number): Entries => (count === 0 ? [] : [['k', { values: [count] }]]);
@@ -264,9 +264,9 @@ describe('the invariant kept-is-there', () => {
         observe({ node, incarnation: 1, status: { ...base, ...status } }),
       );
     };
-    assert.deepEqual(say(2, 2), [null, null, null, null]);
-    assert.deepEqual(say(1, 1), [null, null, null, null]);
-    assert.match(String(say(1, 2)[3]), /n1 assumes that n2 has k/);
-    assert.match(String(say(0, 1)[3]), /n1 assumes that n2 has k/);
+    assert.deepEqual(violationsOf(2, 2), [null, null, null, null]);
+    assert.deepEqual(violationsOf(1, 1), [null, null, null, null]);
+    assert.match(String(violationsOf(1, 2)[3]), /n1 assumes that n2 has k/);
+    assert.match(String(violationsOf(0, 1)[3]), /n1 assumes that n2 has k/);
   });
 });

@@ -19,7 +19,7 @@ import type { Json } from '../../../nodes/kernel/wire.ts';
 const all = [1, 2, 3].map(nodeId);
 const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
 
-interface Letter {
+interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
@@ -27,7 +27,7 @@ interface Letter {
 
 /** Records are durable immediately. A `sync` is delivered as a request, as hosts do, and is always acknowledged. */
 class Replicas {
-  letters: Letter[] = [];
+  letters: Envelope[] = [];
   readonly journals = new Map<NodeId, JournalRecord[]>();
   private readonly cores = new Map<NodeId, ProtocolCore<EventualProtocol>>();
   private readonly options: OptionValues;
@@ -86,7 +86,7 @@ class Replicas {
     this.step(node, { kind: 'timeout', timer: 'sync' });
   }
 
-  deliver({ from, to, message }: Letter): void {
+  deliver({ from, to, message }: Envelope): void {
     if (message.type !== 'sync') this.step(to, { kind: 'message', from, message });
     else {
       this.ask(to, { type: 'sync', entries: message.entries });
@@ -96,8 +96,8 @@ class Replicas {
 
   /** Delivers messages until none is in flight. */
   settle(): void {
-    for (let letter = this.letters.shift(); letter !== undefined; letter = this.letters.shift())
-      this.deliver(letter);
+    for (let envelope = this.letters.shift(); envelope !== undefined; envelope = this.letters.shift())
+      this.deliver(envelope);
   }
 
   /** The node's whole state. */
@@ -280,8 +280,8 @@ describe('digest-based anti-entropy', () => {
             if (what === 'put') replicas.put(all[at] ?? n1, `k${key}`, ++value, {});
             else if (what === 'tick') replicas.tick(all[at] ?? n1);
             else {
-              const [letter] = replicas.letters.splice(at % Math.max(1, replicas.letters.length), 1);
-              if (letter !== undefined && what === 'deliver') replicas.deliver(letter);
+              const [envelope] = replicas.letters.splice(at % Math.max(1, replicas.letters.length), 1);
+              if (envelope !== undefined && what === 'deliver') replicas.deliver(envelope);
             }
           }
           for (let round = 0; round < 3; round++) {

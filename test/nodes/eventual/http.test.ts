@@ -14,7 +14,7 @@ const api = new ClientApi(eventual);
 /** The mapped request, or the status of its rejection. */
 function mapped(method: string, path: string, body?: Json | string): Request | number {
   const text = typeof body === 'string' ? body : JSON.stringify(body ?? null);
-  const understood = api.understand({ method, path, requestId: undefined, body: text });
+  const understood = api.parseRequest({ method, path, requestId: undefined, body: text });
   if (understood === null) return 404;
   return 'answer' in understood ? understood.answer.status : understood.request;
 }

@@ -9,9 +9,9 @@
  */
 import { SimCluster } from '../../../harness/runtime/sim/cluster.ts';
 import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
-import { calm, type Personality } from '../../../harness/runtime/sim/personality.ts';
+import { quietPersonality, type Personality } from '../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../harness/runtime/sim/scheduler.ts';
-import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/world.ts';
+import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/runtime.ts';
 import { textOfClock, type Clock } from '../../../nodes/eventual/clock.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
@@ -27,7 +27,7 @@ const turmoilMs = 3_000;
 /** More than ten intervals. */
 const quietMs = 6_000;
 
-interface Answer {
+interface ResponseBody {
   readonly value?: Json;
   readonly values?: readonly Json[];
   readonly vector_clock?: Clock;
@@ -69,7 +69,7 @@ export class Turmoil {
     const { prng, scheduler } = this;
     this.network = networkOf(prng);
     const watch = watchInvariants(model);
-    const drawn = {
+    const randomOptions = {
       resolve: prng.pick(['lww', 'siblings']),
       sync: strangers ? 'full' : prng.pick(['full', 'digest']),
       syncInterval: prng.pick([50, 200, 500]),
@@ -78,11 +78,11 @@ export class Turmoil {
       {
         model,
         nodes,
-        options: { ...drawn, ...options },
+        options: { ...randomOptions, ...options },
         bug: bug ?? null,
         flaw: null,
         personality: {
-          ...calm,
+          ...quietPersonality,
           network: this.network,
           crashKeeps: prng.pick(['nothing', 'prefix']),
           start: { minUs: 2_000, meanUs: 10_000, tailRatio: 0 },
@@ -111,12 +111,12 @@ export class Turmoil {
     scheduler.runUntil(10_000);
     for (const client of ['c1', 'c2', 'c3', 'c4', 'c5'])
       this.operate(prng.fork(client), new Map(), prng.chance(0.5) ? prng.pick(nodes) : null);
-    this.disturb(prng.fork('faults'));
+    this.injectFaults(prng.fork('faults'));
     scheduler.runUntil(turmoilMs * 1000);
     this.setLinks(() => openLink);
-    Object.assign(this.network, calm.network);
+    Object.assign(this.network, quietPersonality.network);
     scheduler.runUntil((turmoilMs + quietMs) * 1000);
-    for (const key of keys) this.judgeEnd(key);
+    for (const key of keys) this.checkFinalState(key);
     return this.problems;
   }
 
@@ -140,9 +140,9 @@ export class Turmoil {
   private read(node: NodeId, key: string, prng: Prng, contexts: Map<string, Clock>, next: () => void): void {
     const before = this.shown.get(`${node} ${key}`) ?? {};
     this.cluster.ask(node, { method: 'GET', path: `/get/${key}` }, 400, (outcome) => {
-      const answer = answerOf(outcome, [200, 404]);
+      const answer = bodyOf(outcome, [200, 404]);
       if (answer !== null) this.learn(node, key, before, answer, contexts);
-      if (answer !== null && this.strangers && prng.chance(0.3)) this.meddle(key, answer, prng);
+      if (answer !== null && this.strangers && prng.chance(0.3)) this.syncAsExternal(key, answer, prng);
       next();
     });
   }
@@ -160,7 +160,7 @@ export class Turmoil {
         ? { method: 'POST', path: '/delete', body: { key, ...seen } }
         : { method: 'POST', path: '/put', body: { key, value, ...seen } };
     this.cluster.ask(node, request, 400, (outcome) => {
-      const answer = answerOf(outcome, [200]);
+      const answer = bodyOf(outcome, [200]);
       if (answer !== null) {
         this.learn(node, key, before, answer, contexts);
         this.writes.push({ key, value, clock: answer.vector_clock ?? {}, context: context ?? {} });
@@ -174,7 +174,7 @@ export class Turmoil {
     node: NodeId,
     key: string,
     before: Clock,
-    answer: Answer,
+    answer: ResponseBody,
     contexts: Map<string, Clock>,
   ): void {
     const clock = answer.vector_clock ?? {};
@@ -188,18 +188,22 @@ export class Turmoil {
   }
 
   /** Acts as a course program: syncs one value with the merged clock to a random node. */
-  private meddle(key: string, { value, values = [], vector_clock: clock }: Answer, prng: Prng): void {
+  private syncAsExternal(
+    key: string,
+    { value, values = [], vector_clock: clock }: ResponseBody,
+    prng: Prng,
+  ): void {
     if (clock === undefined) return;
     const decided = values.length > 0 ? prng.pick(values) : (value ?? null);
     const body = { [key]: { value: decided, vector_clock: clock } };
     this.cluster.ask(prng.pick(nodes), { method: 'POST', path: '/sync', body }, 400, () => undefined);
   }
 
-  private judgeEnd(key: string): void {
-    const answers: Answer[] = [];
+  private checkFinalState(key: string): void {
+    const answers: ResponseBody[] = [];
     for (const node of nodes) {
       this.cluster.ask(node, { method: 'GET', path: `/get/${key}` }, 400, (outcome) => {
-        answers.push(answerOf(outcome, [200, 404]) ?? {});
+        answers.push(bodyOf(outcome, [200, 404]) ?? {});
       });
     }
     this.scheduler.runUntil(this.scheduler.nowUs + 500_000);
@@ -219,11 +223,11 @@ export class Turmoil {
     }
   }
 
-  private disturb(prng: Prng): void {
+  private injectFaults(prng: Prng): void {
     if (this.isOver) return;
     const victim = prng.pick(nodes);
     const mode = prng.pick(['drop', 'hold'] as const);
-    const deeds: readonly (() => void)[] = [
+    const faults: readonly (() => void)[] = [
       () => this.setLinks(() => openLink),
       () => this.setLinks((from, to) => (from === victim || to === victim ? { ...openLink, mode } : null)),
       () => this.setLinks((from) => (from === victim ? { ...openLink, mode } : null)),
@@ -231,8 +235,8 @@ export class Turmoil {
       () => this.crash(prng.chance(0.3) ? nodes : [victim], prng),
       () => this.pause(victim, prng),
     ];
-    prng.pick(deeds)();
-    this.scheduler.after(1000 * prng.int(1, 500), () => this.disturb(prng));
+    prng.pick(faults)();
+    this.scheduler.after(1000 * prng.int(1, 500), () => this.injectFaults(prng));
   }
 
   private crash(victims: readonly NodeId[], prng: Prng): void {
@@ -258,9 +262,9 @@ export class Turmoil {
   }
 }
 
-function answerOf(outcome: WireOutcome, statuses: readonly number[]): Answer | null {
+function bodyOf(outcome: WireOutcome, statuses: readonly number[]): ResponseBody | null {
   const isAnswer = outcome.kind === 'answer' && statuses.includes(outcome.status);
-  return isAnswer ? ((outcome.body ?? {}) as Answer) : null;
+  return isAnswer ? ((outcome.body ?? {}) as ResponseBody) : null;
 }
 
 function networkOf(prng: Prng): Personality['network'] {

@@ -44,7 +44,7 @@ function courseMerge(local: Versions, { value, clock }: Version): Versions {
   return [{ value: keepsOwn ? mine.value : value, clock: joined(mine.clock, clock) }];
 }
 
-const stranger = 2;
+const external = 2;
 
 /** Every version that any replica has ever held. */
 function versionsOf(acts: readonly Act[]): Version[] {
@@ -54,23 +54,23 @@ function versionsOf(acts: readonly Act[]): Version[] {
     const name = act.kind === 'put' ? String(act.at + 1) : '';
     if (act.kind === 'put') {
       const local = replicas[act.at] ?? [];
-      const knowsAll = act.knows === 'all' || act.at === stranger;
+      const knowsAll = act.knows === 'all' || act.at === external;
       const known = knowsAll ? local : act.knows === 'some' ? local.slice(0, 1) : [];
       const context = closedContext(clockOf(known), local);
       const since = context[name] ?? 0;
       const counter = Math.max(since, clockOf(local)[name] ?? 0) + 1;
       const clock = withEntry(context, name, counter);
-      const dot = act.at === stranger ? {} : { by: name, since };
+      const dot = act.at === external ? {} : { by: name, since };
       const version = { value: act.value, clock, ...dot };
-      replicas[act.at] = act.at === stranger ? [version] : merged(local, [version]);
+      replicas[act.at] = act.at === external ? [version] : merged(local, [version]);
     } else if (act.from !== act.to) {
       const sent = replicas[act.from] ?? [];
       const [winner] = sent;
       if (winner === undefined) continue;
       const seenByCourse = { value: winner.value, clock: clockOf(sent) };
       replicas[act.to] =
-        act.to === stranger
-          ? courseMerge(replicas[stranger] ?? [], seenByCourse)
+        act.to === external
+          ? courseMerge(replicas[external] ?? [], seenByCourse)
           : merged(replicas[act.to] ?? [], sent);
     }
     seen.push(...replicas.flat());
@@ -186,12 +186,12 @@ describe('versions of a key', () => {
   });
 
   it('do not all vanish if their clocks form a cycle', () => {
-    const circle = [
+    const cycle = [
       dotted('1', { '1': 1, '2': 1 }, 1, 0),
       dotted('2', { '2': 1, '3': 1 }, 2, 0),
       dotted('3', { '3': 1, '1': 1 }, 3, 0),
     ];
-    const left = circle.reduce<Versions>((versions, version) => merged(versions, [version]), []);
+    const left = cycle.reduce<Versions>((versions, version) => merged(versions, [version]), []);
     assert.notEqual(left.length, 0);
   });
 

@@ -1,7 +1,7 @@
 /** The journal recovers all synced records, whatever happens to the rest. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { Journal, journalFile, promisedBytes, syncedFile } from '../../../nodes/host/journal.ts';
+import { Journal, journalFile, durableLength, syncedFile } from '../../../nodes/host/journal.ts';
 import { JournalCorrupt } from '../../../nodes/host/journalFormat.ts';
 import { MemoryDisk, PowerFailure } from './memoryDisk.ts';
 
@@ -102,13 +102,13 @@ describe('the journal', () => {
   it('publishes how many bytes are durable, and never more', async () => {
     const disk = await diskWith(['a']);
     const journal = await open(disk);
-    assert.equal(promisedBytes(disk), bytesOf(disk).length);
+    assert.equal(durableLength(disk), bytesOf(disk).length);
     journal.append(['b']);
-    assert.equal(promisedBytes(disk), bytesOf(disk).length);
+    assert.equal(durableLength(disk), bytesOf(disk).length);
     disk.failAt(2);
     await journal.sync().catch(expectPowerFailure);
     // "b" is in the file, but its sync never completed.
-    assert.equal(promisedBytes(disk), lineOf(disk, '"b"').from);
+    assert.equal(durableLength(disk), lineOf(disk, '"b"').from);
   });
 
   it('rejects a folder whose journal is missing', async () => {
@@ -262,14 +262,14 @@ describe('a power failure', () => {
     }),
     { minLength: 1, maxLength: 5 },
   );
-  const mercy = fc.record({
+  const survival = fc.record({
     bytesRatio: fc.double({ min: 0, max: 1, noNaN: true }),
     keepsRenames: fc.boolean(),
   });
 
   it('at any operation leaves a prefix that contains all synced records', async () => {
     await fc.assert(
-      fc.asyncProperty(plan, mercy, fc.integer({ min: 1, max: 40 }), async (actions, kept, operation) => {
+      fc.asyncProperty(plan, survival, fc.integer({ min: 1, max: 40 }), async (actions, kept, operation) => {
         const disk = new MemoryDisk();
         await open(disk);
         disk.failAt(operation);

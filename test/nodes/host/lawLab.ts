@@ -6,18 +6,18 @@
 import assert from 'node:assert/strict';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { WireAnswer, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../../nodes/kernel/wire.ts';
 import { createLawProbe, type LawProbe, type LawProtocol, type LawRequest } from './lawModel.ts';
 
 /** Starts a cluster of nodes n1 … n`nodes` that know each other. */
 export type LawFixture = (
   model: NodeModel<LawProtocol>,
   settings: { readonly nodes: number; readonly seed: number },
-) => Promise<LawWorld>;
+) => Promise<LawCluster>;
 
-export interface LawWorld {
+export interface LawCluster {
   /** Sends a client request. Resolves to `broken` if the connection closes without a response. Never rejects. */
-  request(node: NodeId, request: WireRequest): Promise<WireAnswer | 'broken'>;
+  request(node: NodeId, request: WireRequest): Promise<WireResponse | 'broken'>;
   /** Delivers a message to a node's host, as if from the network. May be called inside a step. */
   deliver(node: NodeId, from: NodeId, message: LawProtocol['message']): void;
   /** Advances time, and runs everything that is due. */
@@ -53,54 +53,54 @@ export const unhurriedMs = 1000;
 /** The clusters that a test has opened, and the probe inside their nodes. */
 export class Lab {
   readonly probe: LawProbe = createLawProbe();
-  private readonly opened: LawWorld[] = [];
+  private readonly opened: LawCluster[] = [];
   private readonly fixture: LawFixture;
 
   constructor(fixture: LawFixture) {
     this.fixture = fixture;
   }
 
-  async open(nodes = 2, seed = 1): Promise<LawWorld> {
-    const world = await this.fixture(this.probe.model, { nodes, seed });
-    this.opened.push(world);
-    return world;
+  async open(nodes = 2, seed = 1): Promise<LawCluster> {
+    const cluster = await this.fixture(this.probe.model, { nodes, seed });
+    this.opened.push(cluster);
+    return cluster;
   }
 
   async close(): Promise<void> {
-    for (const world of this.opened) await world.close();
+    for (const cluster of this.opened) await cluster.close();
   }
 }
 
-export interface Asked {
-  answer: WireAnswer | 'broken' | 'open';
+export interface PendingRequest {
+  answer: WireResponse | 'broken' | 'open';
 }
 
 /** Sends a request without waiting. The response appears in the returned object. */
-export function ask(world: LawWorld, node: NodeId, request: LawRequest): Asked {
-  const asked: Asked = { answer: 'open' };
-  void world.request(node, { method: 'POST', path: '/do', body: { ...request } }).then((answer) => {
-    asked.answer = answer;
+export function send(cluster: LawCluster, node: NodeId, request: LawRequest): PendingRequest {
+  const pending: PendingRequest = { answer: 'open' };
+  void cluster.request(node, { method: 'POST', path: '/do', body: { ...request } }).then((answer) => {
+    pending.answer = answer;
   });
-  return asked;
+  return pending;
 }
 
-export async function until(world: LawWorld, what: string, condition: () => boolean): Promise<void> {
+export async function until(cluster: LawCluster, what: string, condition: () => boolean): Promise<void> {
   for (let waitedMs = 0; !condition(); waitedMs += sliceMs) {
     if (waitedMs > waitMsMax) assert.fail(`timed out after ${waitMsMax} ms waiting for: ${what}`);
-    await world.pass(sliceMs);
+    await cluster.pass(sliceMs);
   }
 }
 
-export async function answerOf(
-  world: LawWorld,
+export async function call(
+  cluster: LawCluster,
   node: NodeId,
   request: LawRequest,
 ): Promise<readonly string[]> {
-  const asked = ask(world, node, request);
-  await until(world, `${node} has answered ${JSON.stringify(request)}`, () => asked.answer !== 'open');
-  assert(typeof asked.answer === 'object', `${node} broke the connection`);
-  assert.equal(asked.answer.status, 200);
-  return (asked.answer.body as { values: readonly string[] }).values;
+  const pending = send(cluster, node, request);
+  await until(cluster, `${node} has answered ${JSON.stringify(request)}`, () => pending.answer !== 'open');
+  assert(typeof pending.answer === 'object', `${node} broke the connection`);
+  assert.equal(pending.answer.status, 200);
+  return (pending.answer.body as { values: readonly string[] }).values;
 }
 
 export const append = (value: string): LawRequest => ({ do: 'append', value });

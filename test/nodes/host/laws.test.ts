@@ -1,5 +1,5 @@
 /** The real host under the host laws. */
 import { describeHostLaws } from './laws.ts';
-import { realWorld } from './realWorld.ts';
+import { realCluster } from './realCluster.ts';
 
-describeHostLaws('the real host', realWorld);
+describeHostLaws('the real host', realCluster);

@@ -1,12 +1,12 @@
 /** Host laws 1 to 3: steps are serial, output waits for the disk, and timers fire as they were set. */
 import assert from 'node:assert/strict';
-import { answerOf, append, ask, type Lab, n1, n2, quietMs, read, unhurriedMs, until } from './lawLab.ts';
+import { call, append, send, type Lab, n1, n2, quietMs, read, unhurriedMs, until } from './lawLab.ts';
 import type { LawRequest } from './lawModel.ts';
 
 export function serialLaw(lab: () => Lab): void {
   it('an event that arrives during a step waits for the step to complete', async () => {
     const { probe } = lab();
-    const world = await lab().open();
+    const cluster = await lab().open();
     let insideOuter = false;
     let takenInside = false;
     probe.inside = ({ node, event }) => {
@@ -14,22 +14,22 @@ export function serialLaw(lab: () => Lab): void {
       if (event.kind === 'message') takenInside ||= insideOuter;
       if (event.kind !== 'request') return;
       insideOuter = true;
-      world.deliver(n1, n2, { type: 'told', value: 'meanwhile' });
+      cluster.deliver(n1, n2, { type: 'told', value: 'meanwhile' });
       insideOuter = false;
     };
-    await answerOf(world, n1, append('outer'));
-    await until(world, 'the message arrived', () => world.status(n1)?.heard.length === 1);
+    await call(cluster, n1, append('outer'));
+    await until(cluster, 'the message arrived', () => cluster.status(n1)?.heard.length === 1);
     assert.equal(takenInside, false);
     assert.equal(Math.max(...probe.steps.map(({ depth }) => depth)), 1);
   });
 
   it('start is the first event of every incarnation, and comes once', async () => {
     const { probe } = lab();
-    const world = await lab().open();
-    await answerOf(world, n1, append('a'));
-    await world.crash(n1);
-    await world.start(n1);
-    await answerOf(world, n1, read);
+    const cluster = await lab().open();
+    await call(cluster, n1, append('a'));
+    await cluster.crash(n1);
+    await cluster.start(n1);
+    await call(cluster, n1, read);
     for (const life of [1, 2]) {
       const kinds = probe.steps
         .filter((step) => step.node === n1 && step.life === life)
@@ -43,8 +43,8 @@ export function serialLaw(lab: () => Lab): void {
 
   it('time never goes back from step to step', async () => {
     const { probe } = lab();
-    const world = await lab().open();
-    for (const value of ['a', 'b', 'c']) await answerOf(world, n1, append(value));
+    const cluster = await lab().open();
+    for (const value of ['a', 'b', 'c']) await call(cluster, n1, append(value));
     const times = probe.steps.filter(({ node }) => node === n1).map(({ now }) => now.monotonicMs);
     assert.deepEqual(
       times,
@@ -55,57 +55,57 @@ export function serialLaw(lab: () => Lab): void {
 
 export function outputCommitLaw(lab: () => Lab): void {
   it('no reply, message or status is released before the records of its step are synced', async () => {
-    const world = await lab().open();
-    world.holdSyncs(n1);
-    const asked = ask(world, n1, { do: 'append-and-tell', to: n2, value: 'a' });
-    await until(world, 'n1 has received the request', () =>
+    const cluster = await lab().open();
+    cluster.holdSyncs(n1);
+    const pending = send(cluster, n1, { do: 'append-and-tell', to: n2, value: 'a' });
+    await until(cluster, 'n1 has received the request', () =>
       lab().probe.steps.some((s) => s.event.kind === 'request'),
     );
-    await world.pass(quietMs);
-    assert.equal(asked.answer, 'open');
-    assert.deepEqual(world.status(n1)?.values ?? [], []);
-    assert.deepEqual(world.status(n2)?.heard ?? [], []);
-    world.releaseSyncs(n1);
-    await until(world, 'n1 has responded', () => asked.answer !== 'open');
-    await until(world, 'n2 got the message', () => world.status(n2)?.heard.length === 1);
-    assert.deepEqual(world.status(n1)?.values, ['a']);
+    await cluster.pass(quietMs);
+    assert.equal(pending.answer, 'open');
+    assert.deepEqual(cluster.status(n1)?.values ?? [], []);
+    assert.deepEqual(cluster.status(n2)?.heard ?? [], []);
+    cluster.releaseSyncs(n1);
+    await until(cluster, 'n1 has responded', () => pending.answer !== 'open');
+    await until(cluster, 'n2 got the message', () => cluster.status(n2)?.heard.length === 1);
+    assert.deepEqual(cluster.status(n1)?.values, ['a']);
   });
 
   it('a step without records waits for the records of the steps before it', async () => {
-    const world = await lab().open();
-    world.holdSyncs(n1);
-    const appended = ask(world, n1, append('a'));
-    await until(world, 'n1 has received the append', () =>
+    const cluster = await lab().open();
+    cluster.holdSyncs(n1);
+    const appended = send(cluster, n1, append('a'));
+    await until(cluster, 'n1 has received the append', () =>
       lab().probe.steps.some((s) => s.event.kind === 'request'),
     );
-    const looked = ask(world, n1, read);
-    const told = ask(world, n1, { do: 'tell', to: n2, value: 'early' });
-    await world.pass(quietMs);
+    const looked = send(cluster, n1, read);
+    const told = send(cluster, n1, { do: 'tell', to: n2, value: 'early' });
+    await cluster.pass(quietMs);
     assert.deepEqual([appended.answer, looked.answer, told.answer], ['open', 'open', 'open']);
-    assert.deepEqual(world.status(n2)?.heard ?? [], []);
-    world.releaseSyncs(n1);
-    await until(world, 'all completed', () => ![appended, looked, told].some((a) => a.answer === 'open'));
-    await until(world, 'n2 got the message', () => world.status(n2)?.heard.length === 1);
+    assert.deepEqual(cluster.status(n2)?.heard ?? [], []);
+    cluster.releaseSyncs(n1);
+    await until(cluster, 'all completed', () => ![appended, looked, told].some((a) => a.answer === 'open'));
+    await until(cluster, 'n2 got the message', () => cluster.status(n2)?.heard.length === 1);
   });
 
   it('a step without records is released immediately if no earlier records are pending', async () => {
-    const world = await lab().open();
-    await answerOf(world, n1, append('a'));
-    world.holdSyncs(n1);
-    assert.deepEqual(await answerOf(world, n1, read), ['a']);
+    const cluster = await lab().open();
+    await call(cluster, n1, append('a'));
+    cluster.holdSyncs(n1);
+    assert.deepEqual(await call(cluster, n1, read), ['a']);
   });
 
   it('steps continue during a sync, and one sync covers many of them', async () => {
-    const world = await lab().open();
-    await answerOf(world, n1, append('first'));
-    const syncsBefore = world.syncs(n1);
-    world.holdSyncs(n1);
-    const asked = Array.from({ length: 20 }, (_, at) => ask(world, n1, append(`v${at}`)));
+    const cluster = await lab().open();
+    await call(cluster, n1, append('first'));
+    const syncsBefore = cluster.syncs(n1);
+    cluster.holdSyncs(n1);
+    const pending = Array.from({ length: 20 }, (_, at) => send(cluster, n1, append(`v${at}`)));
     const taken = (): number => lab().probe.steps.filter((s) => s.event.kind === 'request').length;
-    await until(world, 'all steps were taken', () => taken() === 21);
-    world.releaseSyncs(n1);
-    await until(world, 'all completed', () => asked.every(({ answer }) => answer !== 'open'));
-    const syncs = world.syncs(n1) - syncsBefore;
+    await until(cluster, 'all steps were taken', () => taken() === 21);
+    cluster.releaseSyncs(n1);
+    await until(cluster, 'all completed', () => pending.every(({ answer }) => answer !== 'open'));
+    const syncs = cluster.syncs(n1) - syncsBefore;
     assert(syncs >= 1 && syncs <= 3, `${syncs} syncs for 20 appends that came during one`);
   });
 }
@@ -123,10 +123,10 @@ export function timerLaw(lab: () => Lab): void {
   });
 
   it('a timer fires once, and never early', async () => {
-    const world = await lab().open();
-    await answerOf(world, n1, set(['a', 30]));
-    await until(world, 'the timer fired', () => timeouts().length > 0);
-    await world.pass(quietMs);
+    const cluster = await lab().open();
+    await call(cluster, n1, set(['a', 30]));
+    await until(cluster, 'the timer fired', () => timeouts().length > 0);
+    await cluster.pass(quietMs);
     assert.deepEqual(timeouts(), ['a']);
     const [setMs = NaN] = timesOf('request');
     const [ranOutMs = NaN] = timesOf('timeout');
@@ -134,11 +134,11 @@ export function timerLaw(lab: () => Lab): void {
   });
 
   it('setting a timer again replaces it, with a later or an earlier deadline', async () => {
-    const world = await lab().open();
-    await answerOf(world, n1, set(['later', unhurriedMs], ['sooner', 5000]));
-    await answerOf(world, n1, set(['later', 2 * unhurriedMs], ['sooner', 40]));
-    await until(world, 'both fired', () => timeouts().length >= 2);
-    await world.pass(quietMs);
+    const cluster = await lab().open();
+    await call(cluster, n1, set(['later', unhurriedMs], ['sooner', 5000]));
+    await call(cluster, n1, set(['later', 2 * unhurriedMs], ['sooner', 40]));
+    await until(cluster, 'both fired', () => timeouts().length >= 2);
+    await cluster.pass(quietMs);
     assert.deepEqual(timeouts(), ['sooner', 'later']);
     const [, setMs = NaN] = timesOf('request');
     const [, ranOutMs = NaN] = timesOf('timeout');
@@ -146,28 +146,28 @@ export function timerLaw(lab: () => Lab): void {
   });
 
   it('a cancelled timer never fires, and the others still do', async () => {
-    const world = await lab().open();
-    await answerOf(world, n1, set(['a', unhurriedMs], ['b', unhurriedMs]));
-    await answerOf(world, n1, set(['a', null]));
-    await until(world, 'b fired', () => timeouts().length > 0);
-    await world.pass(quietMs);
+    const cluster = await lab().open();
+    await call(cluster, n1, set(['a', unhurriedMs], ['b', unhurriedMs]));
+    await call(cluster, n1, set(['a', null]));
+    await until(cluster, 'b fired', () => timeouts().length > 0);
+    await cluster.pass(quietMs);
     assert.deepEqual(timeouts(), ['b']);
   });
 
   it('a timer starts at its step, even while records wait for a sync', async () => {
-    const world = await lab().open();
-    world.holdSyncs(n1);
-    ask(world, n1, append('a'));
-    ask(world, n1, set(['a', 30]));
-    await until(world, 'the timer fired', () => timeouts().length > 0);
+    const cluster = await lab().open();
+    cluster.holdSyncs(n1);
+    send(cluster, n1, append('a'));
+    send(cluster, n1, set(['a', 30]));
+    await until(cluster, 'the timer fired', () => timeouts().length > 0);
   });
 
   it('timers die with the incarnation', async () => {
-    const world = await lab().open();
-    await answerOf(world, n1, set(['a', unhurriedMs]));
-    await world.crash(n1);
-    await world.start(n1);
-    await world.pass(unhurriedMs + quietMs);
+    const cluster = await lab().open();
+    await call(cluster, n1, set(['a', unhurriedMs]));
+    await cluster.crash(n1);
+    await cluster.start(n1);
+    await cluster.pass(unhurriedMs + quietMs);
     assert.deepEqual(timeouts(), []);
   });
 }

@@ -14,7 +14,7 @@ interface Inode {
 }
 
 /** How much unsynced state survives a crash: a fraction of the bytes, and whether renames do. */
-export interface Mercy {
+export interface CrashSurvival {
   readonly bytesRatio: number;
   readonly keepsRenames: boolean;
 }
@@ -33,7 +33,7 @@ export class MemoryDisk implements Disk {
   }
 
   /** Restores power. Whatever survived is now durable. */
-  restart({ bytesRatio, keepsRenames }: Mercy): void {
+  restart({ bytesRatio, keepsRenames }: CrashSurvival): void {
     this.failsAt = Infinity;
     const names = keepsRenames ? this.names : this.durableNames;
     for (const inode of names.values()) {

@@ -230,13 +230,13 @@ describe('peers', () => {
     send(1, 1);
     await eventually('the first came', () => listener.batches.length === 1);
     send(2, 3);
-    assert.deepEqual(peers.takeForAnswer(n2), ['2', '3']);
-    assert.deepEqual(peers.takeForAnswer(n2), []);
+    assert.deepEqual(peers.takeForResponse(n2), ['2', '3']);
+    assert.deepEqual(peers.takeForResponse(n2), []);
     send(4, 4);
     listener.release();
     await eventually('the last came', () => listener.messages.includes(4));
     assert.deepEqual([listener.messages, peers.counters.answered], [[1, 4], 2]);
-    assert.deepEqual(peers.takeForAnswer(nodeId(9)), []);
+    assert.deepEqual(peers.takeForResponse(nodeId(9)), []);
   });
 
   it('responses carry only small messages, and large ones go in requests', async () => {
@@ -245,9 +245,9 @@ describe('peers', () => {
     await eventually('the first came', () => listener.batches.length === 1);
     const half = 'x'.repeat(5000);
     for (const message of [half, half, half + half]) peers.send(n2, message);
-    assert.deepEqual(peers.takeForAnswer(n2), [JSON.stringify(half)]);
-    assert.deepEqual(peers.takeForAnswer(n2), [JSON.stringify(half)]);
-    assert.deepEqual(peers.takeForAnswer(n2), []);
+    assert.deepEqual(peers.takeForResponse(n2), [JSON.stringify(half)]);
+    assert.deepEqual(peers.takeForResponse(n2), [JSON.stringify(half)]);
+    assert.deepEqual(peers.takeForResponse(n2), []);
     listener.release();
     await eventually('the large one came', () => listener.batches.length === 2);
   });

@@ -1,7 +1,7 @@
 /** The error table that nodes and clients share. */
 import assert from 'node:assert/strict';
 import { errorKind, errorKinds, isDefinite } from '../../../nodes/kernel/errors.ts';
-import { errorAnswer } from '../../../nodes/kernel/wire.ts';
+import { errorResponse } from '../../../nodes/kernel/wire.ts';
 
 describe('the error table', () => {
   it('has unique codes and names', () => {
@@ -22,7 +22,7 @@ describe('the error table', () => {
   });
 
   it('builds responses with the code, the message and any details', () => {
-    assert.deepEqual(errorAnswer('precondition-failed', 'it was 3', { value: 3 }), {
+    assert.deepEqual(errorResponse('precondition-failed', 'it was 3', { value: 3 }), {
       status: 409,
       body: { error: 'it was 3', code: 22, value: 3 },
     });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { majority, reachedBy } from '../../../nodes/kernel/quorum.ts';
+import { majority, highestReachedBy } from '../../../nodes/kernel/quorum.ts';
 
 describe('quorums', () => {
   it('any two majorities share a member', () => {
@@ -14,7 +14,7 @@ describe('quorums', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { minLength: 1, maxLength: 9 }), (values) => {
         const quorum = majority(values.length);
-        const reached = reachedBy(quorum, [...values]);
+        const reached = highestReachedBy(quorum, [...values]);
         const count = (bound: number): number => values.filter((value) => value >= bound).length;
         assert(count(reached) >= quorum, 'a quorum has reached it');
         assert(count(reached + 1) < quorum, 'no quorum has reached a higher value');
@@ -24,6 +24,6 @@ describe('quorums', () => {
   });
 
   it('an empty cluster reaches no value', () => {
-    assert.equal(reachedBy(majority(0), []), Number.NEGATIVE_INFINITY);
+    assert.equal(highestReachedBy(majority(0), []), Number.NEGATIVE_INFINITY);
   });
 });

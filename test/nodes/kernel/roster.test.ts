@@ -4,7 +4,7 @@ import { models } from '../../../nodes/index.ts';
 import { nodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../../nodes/kernel/options.ts';
-import { plantable, rosterOf, seatOf } from '../../../nodes/kernel/roster.ts';
+import { plantableBugs, rosterOf, processConfigOf } from '../../../nodes/kernel/roster.ts';
 
 const raft = models.find(({ name }) => name === 'raft') as NodeModel;
 const options = { ...defaultOptions(raft), proxy: 'on' };
@@ -29,7 +29,7 @@ describe('roster', () => {
   it('gives each process its model, peers and bug, and a joining node no peers', () => {
     const roster = rosterOf(raft, options, 3);
     const seat = (number: number, bug: string | null = null): unknown => {
-      const { model, peers, bug: planted } = seatOf(raft, { options, bug }, roster, nodeId(number));
+      const { model, peers, bug: planted } = processConfigOf(raft, { options, bug }, roster, nodeId(number));
       return [model.name, peers.join(), planted];
     };
     assert.deepEqual(seat(2), ['raft', 'n1,n3', null]);
@@ -61,7 +61,7 @@ describe('roster', () => {
   });
 
   it('lists the bugs of nodes and proxies without duplicates', () => {
-    const names = plantable(raft).map(({ name }) => name);
+    const names = plantableBugs(raft).map(({ name }) => name);
     assert(names.includes('retries-unsafe') && names.includes('votes-twice'));
     assert.equal(new Set(names).size, names.length);
   });

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import type { Message } from '../../../nodes/leader-follower/messages.ts';
-import { n1, n2, n3, Stepper, type Letter } from './stepper.ts';
+import { n1, n2, n3, Stepper, type Envelope } from './stepper.ts';
 
 const isOf =
   (...types: Message['type'][]) =>
-  ({ message }: Letter): boolean =>
+  ({ message }: Envelope): boolean =>
     types.includes(message.type);
 
 /** A cluster led by n1. x = 1 is visible everywhere; x = 2 is acknowledged, but visible only at n1. */

@@ -15,7 +15,7 @@ function understood(
   body = '',
   requestId?: string,
 ): Request | { status: number; body: Json } {
-  const found = api.understand({ method, path, body, requestId });
+  const found = api.parseRequest({ method, path, body, requestId });
   assert(found, `there is no route ${path}`);
   return 'request' in found ? found.request : found.answer;
 }

@@ -1,9 +1,9 @@
 /** The model's claims for each set of options. */
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { majority, reachedBy } from '../../../nodes/kernel/quorum.ts';
+import { majority, highestReachedBy } from '../../../nodes/kernel/quorum.ts';
 import { copiesOf } from '../../../nodes/leader-follower/confirmations.ts';
-import { keptByOneLog } from '../../../nodes/log/model.ts';
+import { logGuarantees } from '../../../nodes/log/model.ts';
 import { leaderFollower } from '../../../nodes/leader-follower/model.ts';
 import { parseOptions } from '../../../nodes/leader-follower/options.ts';
 import { n1 } from './stepper.ts';
@@ -14,7 +14,7 @@ const perNode = [
   'monotonic-writes',
   'writes-follow-reads',
   'convergence',
-  ...keptByOneLog,
+  ...logGuarantees,
 ];
 
 describe('the leader-follower model', () => {
@@ -69,11 +69,11 @@ describe('replication thresholds', () => {
     for (const ack of ['none', '1', '2', '3', 'majority', 'all']) {
       for (let nodes = 1; nodes < 8; nodes++) {
         for (const failover of ['none', 'highest-log']) {
-          const { toAnswer, toShow, toBeSafe } = copiesOf(parseOptions({ ack, failover }), nodes);
-          assert(toShow <= toAnswer, 'an acknowledged write is visible');
-          if (failover === 'none') assert.deepEqual([toShow, toBeSafe], [1, 1]);
+          const { toAnswer, toBeVisible, toBeSafe } = copiesOf(parseOptions({ ack, failover }), nodes);
+          assert(toBeVisible <= toAnswer, 'an acknowledged write is visible');
+          if (failover === 'none') assert.deepEqual([toBeVisible, toBeSafe], [1, 1]);
           else if (toAnswer >= majority(nodes))
-            assert.deepEqual([toShow, toBeSafe], [toBeSafe, majority(nodes)]);
+            assert.deepEqual([toBeVisible, toBeSafe], [toBeSafe, majority(nodes)]);
         }
       }
     }
@@ -81,7 +81,7 @@ describe('replication thresholds', () => {
 
   it('yield the k-th highest value, or -Infinity if there are too few nodes', () => {
     assert.deepEqual(
-      [1, 2, 3, 4].map((count) => reachedBy(count, [5, 9, 7])),
+      [1, 2, 3, 4].map((count) => highestReachedBy(count, [5, 9, 7])),
       [9, 7, 5, -Infinity],
     );
   });

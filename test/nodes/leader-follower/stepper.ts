@@ -6,7 +6,7 @@ import { leaderFollower } from '../../../nodes/leader-follower/model.ts';
 import { ModelStepper } from '../stepper.ts';
 
 export { n1, n2, n3, n4, n5 } from '../stepper.ts';
-export type Letter = Stepper['letters'][number];
+export type Envelope = Stepper['letters'][number];
 
 export class Stepper extends ModelStepper<LeaderFollowerProtocol> {
   /** Starts `size` nodes; those that are `late` wait for `start`. */

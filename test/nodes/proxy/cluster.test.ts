@@ -1,13 +1,13 @@
 /** Clients are still served when one proxy dies, both in the simulator and over real sockets. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
-import { planTrial, simulatePlan, judgePlan } from '../../../harness/runtime/sim/trial.ts';
+import { planTrial, simulatePlan, checkPlan } from '../../../harness/runtime/sim/trial.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import { models } from '../../../nodes/index.ts';
 import type { NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
-import { rosterOf, seatOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf, processConfigOf } from '../../../nodes/kernel/roster.ts';
 import { eventually } from '../../eventually.ts';
 import { MemoryDisk } from '../host/memoryDisk.ts';
 
@@ -36,7 +36,7 @@ describe('proxies in a cluster', () => {
       );
       assert(meanwhile.length > 20, `${meanwhile.length} writes were acknowledged without ${dead}`);
       assert(meanwhile.every(({ node }) => node !== dead));
-      assert.equal(judgePlan(campaign, plan, history).valid, true);
+      assert.equal(checkPlan(campaign, plan, history).valid, true);
     }
   });
 
@@ -55,7 +55,7 @@ describe('proxies in a cluster', () => {
         peers: readonly NodeId[],
         port = 0,
       ): Promise<RunningNode<Protocol>> => {
-        const seat = seatOf(model, { options, bug: null }, roster, self);
+        const seat = processConfigOf(model, { options, bug: null }, roster, self);
         const node = await startNode({
           ...seat,
           self,

@@ -6,7 +6,7 @@ import { proxy } from '../../../nodes/proxy/model.ts';
 const api = new ClientApi(proxy);
 
 function understood(method: string, path: string, body = '', requestId?: string): unknown {
-  return api.understand({ method, path, body, requestId });
+  return api.parseRequest({ method, path, body, requestId });
 }
 
 describe('proxy over HTTP', () => {

@@ -4,21 +4,21 @@ import { nodeId, requestId, type NodeId, type RequestId } from '../../../nodes/k
 import type { OptionValues } from '../../../nodes/kernel/model.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
 import type { NodeEvent, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
-import type { WireAnswer, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../../nodes/kernel/wire.ts';
 import type { Message, ProxyProtocol, Request, Timer } from '../../../nodes/proxy/messages.ts';
 import { proxy } from '../../../nodes/proxy/model.ts';
 
 export const [n1, n2, n3, self] = [1, 2, 3, 4].map(nodeId) as [NodeId, NodeId, NodeId, NodeId];
 
-interface Asked {
+interface Sent {
   readonly to: NodeId;
   readonly message: Message;
 }
 
-export const ok: WireAnswer = { status: 200, body: { status: 'success', key: 'x', value: 1 } };
-export const busy: WireAnswer = { status: 503, body: { error: 'not now', code: 11 } };
-export const lost: WireAnswer = { status: 504, body: { error: 'who knows', code: 0 } };
-export const elsewhere = (leader: NodeId): WireAnswer => ({
+export const ok: WireResponse = { status: 200, body: { status: 'success', key: 'x', value: 1 } };
+export const busy: WireResponse = { status: 503, body: { error: 'not now', code: 11 } };
+export const lost: WireResponse = { status: 504, body: { error: 'who knows', code: 0 } };
+export const elsewhere = (leader: NodeId): WireResponse => ({
   status: 421,
   body: { error: 'not the leader', code: 11, leader },
 });
@@ -26,10 +26,10 @@ export const elsewhere = (leader: NodeId): WireAnswer => ({
 export class ProxyStepper {
   nowMs = 1000;
   readonly core: ProtocolCore<ProxyProtocol>;
-  readonly answers = new Map<RequestId, WireAnswer>();
+  readonly answers = new Map<RequestId, WireResponse>();
   /** Forwarded requests that await a response, in order. */
-  asked: Asked[] = [];
-  polls: Asked[] = [];
+  asked: Sent[] = [];
+  polls: Sent[] = [];
   readonly timers = new Map<Timer, number>();
   private requests = 0;
 
@@ -71,7 +71,7 @@ export class ProxyStepper {
   }
 
   /** Completes the oldest forwarded request with this response, or without one if it is null. */
-  answer(answer: WireAnswer | null): Asked {
+  answer(answer: WireResponse | null): Sent {
     const asked = this.asked.shift();
     assert(asked, 'nothing was forwarded');
     const told = proxy.answered?.(asked.message, answer);

@@ -98,15 +98,15 @@ describe('guarantees that quorum does not claim, in the simulator', () => {
     claimsNothing,
   } of anomalies) {
     const flags: CampaignOptions = { model: 'quorum', set, profile, nodes, timeLimit: 8 };
-    const judged = (seed: number, level?: string): Trial =>
+    const trialOf = (seed: number, level?: string): Trial =>
       runTrial(campaignOf({ ...flags, ...(level !== undefined && { guarantee: level }) }), seed);
 
     it(`${what} (${set.join(' ')}, checked as ${guarantee})`, () => {
       for (let seed = first; seed < first + seedsMax; seed++) {
-        const trial = judged(seed, guarantee);
+        const trial = trialOf(seed, guarantee);
         if (trial.kind === null || !explanation.test(trial.explanation)) continue;
         assert.equal(trial.kind, guarantee);
-        if (claimsNothing !== true) assert.equal(judged(seed).kind, null, `seed ${seed}`);
+        if (claimsNothing !== true) assert.equal(trialOf(seed).kind, null, `seed ${seed}`);
         return;
       }
       assert.fail(`none of ${seedsMax} seeds shows it`);

@@ -12,7 +12,7 @@ const api = new ClientApi(quorum);
 /** The mapped request, or the status of its rejection. */
 function understood(method: string, path: string, body?: Json): Request | number | null {
   const text = body === undefined ? '' : JSON.stringify(body);
-  const result = api.understand({ method, path, requestId: undefined, body: text });
+  const result = api.parseRequest({ method, path, requestId: undefined, body: text });
   if (result === null) return null;
   return 'request' in result ? result.request : result.answer.status;
 }

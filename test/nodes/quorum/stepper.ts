@@ -9,7 +9,7 @@ import { newest } from '../../../nodes/quorum/timestamps.ts';
 import { ModelStepper, type Setup } from '../stepper.ts';
 
 export { from, n1, n2, n3, n4, n5, ofType, to } from '../stepper.ts';
-export type Letter = Stepper['letters'][number];
+export type Envelope = Stepper['letters'][number];
 
 /** Disables anti-entropy, so that the test controls all messages. */
 const quiet: OptionValues = { antiEntropyInterval: 0 };

@@ -6,7 +6,7 @@ import { SimCluster } from '../../../harness/runtime/sim/cluster.ts';
 import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
 import type { Personality } from '../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../harness/runtime/sim/scheduler.ts';
-import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/world.ts';
+import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/runtime.ts';
 import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
@@ -67,7 +67,7 @@ export class Churn {
     this.cluster.startAll();
     for (const client of ['c1', 'c2', 'c3', 'c4']) this.operate(client, prng.fork(client));
     this.every(prng.fork('admin'), [20, 100, 500], (draws) => this.administer(draws));
-    this.every(prng.fork('faults'), [100, 1500], (draws) => this.disturb(draws));
+    this.every(prng.fork('faults'), [100, 1500], (draws) => this.injectFault(draws));
     scheduler.runUntil(faultyMs * 1000);
     this.setLinks(() => openLink);
     Object.assign(this.network, { latency: calmLatency, lossRatio: 0, duplicateRatio: 0 });
@@ -141,7 +141,7 @@ export class Churn {
     };
     const attempt = (triesLeft: number, mayHaveHappened: boolean): void => {
       this.cluster.ask(this.someNode(prng), request, prng.pick([100, 800]), (outcome) => {
-        const isOpen = mayHaveHappened || !isRefusal(outcome);
+        const isOpen = mayHaveHappened || !isRejection(outcome);
         if (outcome.kind === 'answer' && outcome.status === 200) this.end(op, 'ok');
         else if (triesLeft > 0) {
           this.scheduler.after(prng.int(1_000, 200_000), () => attempt(triesLeft - 1, isOpen));
@@ -184,11 +184,11 @@ export class Churn {
     this.cluster.ask(leader, { method: 'POST', path: `/${kind}`, body }, 3_000, () => undefined);
   }
 
-  private disturb(prng: Prng): void {
+  private injectFault(prng: Prng): void {
     const victim = prng.chance(0.5) ? (this.leader ?? prng.pick(this.nodes)) : prng.pick(this.nodes);
     const mode = prng.pick(['drop', 'hold'] as const);
     const half = new Set(prng.shuffle(this.nodes).slice(0, Math.ceil(this.nodes.length / 2)));
-    const deeds: readonly (() => void)[] = [
+    const faults: readonly (() => void)[] = [
       () => this.setLinks(() => openLink),
       () => this.setLinks((from, to) => (from === victim || to === victim ? { ...openLink, mode } : null)),
       () => this.setLinks((from, to) => (half.has(from) === half.has(to) ? null : { ...openLink, mode })),
@@ -200,7 +200,7 @@ export class Churn {
         if (prng.chance(0.4)) for (const node of this.nodes) this.crash(node, prng);
       },
     ];
-    prng.pick(deeds)();
+    prng.pick(faults)();
   }
 
   private crash(node: NodeId, prng: Prng): void {
@@ -225,7 +225,7 @@ export class Churn {
 }
 
 /** Whether the outcome shows that the request was not started. */
-function isRefusal(outcome: WireOutcome): boolean {
+function isRejection(outcome: WireOutcome): boolean {
   if (outcome.kind === 'refused') return true;
   if (outcome.kind !== 'answer') return false;
   const { status, body } = outcome;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { keptByOneLog } from '../../../nodes/log/model.ts';
+import { logGuarantees } from '../../../nodes/log/model.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 import { n1 } from './stepper.ts';
 
@@ -10,10 +10,10 @@ describe('the raft model', () => {
   for (const [reads, guarantees] of [
     ['read-index', ['linearizable', 'strict-serializable']],
     ['lease', ['linearizable', 'strict-serializable']],
-    ['leader', ['sequential', 'ccv', ...keptByOneLog]],
+    ['leader', ['sequential', 'ccv', ...logGuarantees]],
     [
       'follower',
-      ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', 'convergence', ...keptByOneLog],
+      ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads', 'convergence', ...logGuarantees],
     ],
   ] as const) {
     it(`claims ${guarantees.join(', ')} with reads=${reads}, with and without check-quorum`, () => {

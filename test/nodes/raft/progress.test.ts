@@ -14,19 +14,19 @@ describe('raft progress', () => {
   it('probes with one message at a time, then pipelines', () => {
     const progress = new Progress(5, 0);
     progress.sent(3);
-    assert.deepEqual([progress.mayCarryEntries, progress.next], [false, 5]);
+    assert.deepEqual([progress.maySendEntries, progress.next], [false, 5]);
     progress.acknowledged(7);
-    assert.deepEqual([progress.mayCarryEntries, progress.match, progress.next], [true, 7, 8]);
+    assert.deepEqual([progress.maySendEntries, progress.match, progress.next], [true, 7, 8]);
     progress.sent(2);
-    assert.deepEqual([progress.mayCarryEntries, progress.match, progress.next], [true, 7, 10]);
+    assert.deepEqual([progress.maySendEntries, progress.match, progress.next], [true, 7, 10]);
   });
 
   it('stops at a full window, and resumes as acknowledgements arrive', () => {
     const progress = replicating(0);
     for (let message = 0; message < 8; message++) progress.sent(1);
-    assert.equal(progress.mayCarryEntries, false);
+    assert.equal(progress.maySendEntries, false);
     progress.acknowledged(3);
-    assert.equal(progress.mayCarryEntries, true);
+    assert.equal(progress.maySendEntries, true);
   });
 
   it('backs up to where the logs may match, but never below the match index', () => {
@@ -70,7 +70,7 @@ describe('raft progress', () => {
         const progress = new Progress(next, 0);
         for (const one of events) {
           const { match } = progress;
-          if (one.type === 'sent' && progress.mayCarryEntries) progress.sent(one.count);
+          if (one.type === 'sent' && progress.maySendEntries) progress.sent(one.count);
           if (one.type === 'acknowledged') progress.acknowledged(one.match);
           if (one.type === 'rejected') progress.rejected(one.previous, one.possible);
           if (one.type === 'retry') progress.retryProbe();

@@ -7,7 +7,7 @@ import { raft } from '../../../nodes/raft/model.ts';
 import { ModelStepper, type Setup } from '../stepper.ts';
 
 export { from, n1, n2, n3, n4, n5, ofType, to } from '../stepper.ts';
-export type Letter = Stepper['letters'][number];
+export type Envelope = Stepper['letters'][number];
 
 export class Stepper extends ModelStepper<RaftProtocol> {
   constructor(size: number, setup: Setup = {}) {

@@ -29,7 +29,7 @@ describe('the benchmark page in a browser', () => {
   const open = pageOpener();
   const html = renderBench(quorumBench(1, [3]), {});
 
-  it('opens without console messages', async () => assert.deepEqual((await open(html)).complaints, []));
+  it('opens without console messages', async () => assert.deepEqual((await open(html)).consoleMessages, []));
 
   it('shows the selected metric, using only CSS', async () => {
     const { page } = await open(html);
@@ -38,7 +38,7 @@ describe('the benchmark page in a browser', () => {
   });
 
   it('recommends by the share of reads, the failures to survive and the tolerated staleness', async () => {
-    const { page, complaints } = await open(renderBench(bothGrids(), {}));
+    const { page, consoleMessages } = await open(renderBench(bothGrids(), {}));
     const after = async (control: string, label: string): Promise<string> => {
       await page.getByRole('radiogroup', { name: control }).getByText(label, { exact: true }).click();
       return (await page.locator('.result:visible .sentence').allInnerTexts()).join('|');
@@ -50,7 +50,7 @@ describe('the benchmark page in a browser', () => {
     assert.equal(await after('Node failures to survive', '0'), best('one-round r=3 w=1', '525 µs'));
     assert.equal(await after('Share of reads', '99 %'), best('one-round r=1 w=3', '258 µs'));
     assert.equal(await after('Tolerated staleness', '100 ms'), best('one-round r=1 w=1', '201 µs'));
-    assert.deepEqual(complaints, []);
+    assert.deepEqual(consoleMessages, []);
   });
 
   it('draws distinguishable lines, with labels that do not overlap', async () => {

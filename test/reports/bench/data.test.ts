@@ -1,25 +1,25 @@
 import assert from 'node:assert/strict';
 import type { SubjectResults } from '../../../harness/contract/bench.ts';
 import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { apart } from '../../../reports/bench/chart.tsx';
-import { figures, linearizableInWords, shadeOf, shades } from '../../../reports/bench/figures.ts';
+import { spreadLabels } from '../../../reports/bench/chart.tsx';
+import { metrics, describeLinearizability, shadeOf, shades } from '../../../reports/bench/metrics.ts';
 import { share } from '../../../reports/data/format.ts';
 import { ninesOf } from '../../../reports/bench/percentiles.tsx';
 import { planesOf } from '../../../reports/bench/planes.ts';
-import { besideFront, frontOf, type Point } from '../../../reports/bench/tradeoff.tsx';
+import { nearFront, frontOf, type Point } from '../../../reports/bench/tradeoff.tsx';
 import { viewOf, type SubjectView } from '../../../reports/bench/view.ts';
 import { modelsBench, quorumBench, raftBench } from './syntheticBench.ts';
 
 const { subjects } = viewOf(quorumBench(1, [2]), {});
-const [anyone] = subjects;
-assert.ok(anyone);
+const [anySubject] = subjects;
+assert.ok(anySubject);
 
 describe('the data behind the benchmark page', () => {
   it('has a Pareto front of exactly the points that no other point dominates', () => {
     const prng = createPrng('front');
     for (let round = 0; round < 200; round++) {
       const points = Array.from({ length: 1 + prng.int(0, 8) }, (): Point => ({
-        subject: anyone,
+        subject: anySubject,
         meanMs: prng.int(1, 6),
         fresh: prng.int(0, 5) / 4,
       }));
@@ -36,27 +36,27 @@ describe('the data behind the benchmark page', () => {
 
   it('leaves a point off the front if it is faster only by noise', () => {
     const points = [
-      { subject: anyone, meanMs: 1, fresh: 0.2 },
-      { subject: anyone, meanMs: 1.005, fresh: 0.4 },
-      { subject: anyone, meanMs: 1.1, fresh: 0.5 },
+      { subject: anySubject, meanMs: 1, fresh: 0.2 },
+      { subject: anySubject, meanMs: 1.005, fresh: 0.4 },
+      { subject: anySubject, meanMs: 1.1, fresh: 0.5 },
     ];
     assert.deepEqual(frontOf(points), points.slice(1));
   });
 
   it('lists a point with the front if it is dominated only by noise', () => {
     const [first, alike, slower, staler] = [
-      { subject: anyone, meanMs: 1, fresh: 0.342 },
-      { subject: anyone, meanMs: 1.002, fresh: 0.341 },
-      { subject: anyone, meanMs: 1.1, fresh: 0.341 },
-      { subject: anyone, meanMs: 1.002, fresh: 0.2 },
+      { subject: anySubject, meanMs: 1, fresh: 0.342 },
+      { subject: anySubject, meanMs: 1.002, fresh: 0.341 },
+      { subject: anySubject, meanMs: 1.1, fresh: 0.341 },
+      { subject: anySubject, meanMs: 1.002, fresh: 0.2 },
     ] as const;
     const points = [staler, slower, alike, first];
     assert.deepEqual(frontOf(points), [first]);
-    assert.deepEqual(besideFront(points, frontOf(points)), [first, alike]);
+    assert.deepEqual(nearFront(points, frontOf(points)), [first, alike]);
   });
 
   it('leaves a subject that violates its guarantee off the front', () => {
-    const broken: SubjectView = { ...anyone, isBroken: true };
+    const broken: SubjectView = { ...anySubject, isBroken: true };
     assert.deepEqual(frontOf([{ subject: broken, meanMs: 1, fresh: 1 }]), []);
   });
 
@@ -68,7 +68,7 @@ describe('the data behind the benchmark page', () => {
         text: String(at),
         className: '',
       }));
-      const placed = apart(labels, 200).sort((a, b) => a.y - b.y);
+      const placed = spreadLabels(labels, 200).sort((a, b) => a.y - b.y);
       for (const [at, { y }] of placed.entries()) {
         assert.ok(y <= 200 && y >= (placed[at - 1]?.y ?? -Infinity) + 14);
       }
@@ -115,7 +115,7 @@ describe('the data behind the benchmark page', () => {
     ]));
 
   it('gives the best value the strongest colour, whether less or more is better', () => {
-    for (const figure of figures) {
+    for (const figure of metrics) {
       const values = subjects.flatMap((subject) => figure.of(subject) ?? []);
       const [least, most] = [Math.min(...values), Math.max(...values)];
       const [best, worst] = figure.better === 'less' ? [least, most] : [most, least];
@@ -148,6 +148,6 @@ describe('the data behind the benchmark page', () => {
     });
     const strict = viewOf({ ...results, subjects }, {}).subjects.find(({ name }) => name === 'r=2 w=2');
     assert(strict);
-    assert.equal(linearizableInWords(strict), '✗ not linearizable');
+    assert.equal(describeLinearizability(strict), '✗ not linearizable');
   });
 });

@@ -3,7 +3,7 @@ import { recommend } from '../../../harness/bench/recommendations.ts';
 import type { BenchResults, SubjectResults } from '../../../harness/contract/bench.ts';
 import { networkNamed } from '../../../harness/latency/networks.ts';
 import { renderBench } from '../../../reports/bench/report.tsx';
-import { alsoFresh, repeatedAnswer } from '../../../reports/bench/view.ts';
+import { alsoFresh, repeatedRecommendation } from '../../../reports/bench/view.ts';
 import { attacks } from '../hostileRun.ts';
 import { decoded } from '../outline.ts';
 import { bothGrids } from './bothGrids.ts';
@@ -33,7 +33,7 @@ describe('the report of a benchmark', () => {
   it('starts with the recommendations', () => {
     const text = textOf(page);
     const places = quorum.answers.map((answer) =>
-      text.indexOf(answer === repeatedAnswer(quorum.answers) ? alsoFresh : answer.sentence.slice(20)),
+      text.indexOf(answer === repeatedRecommendation(quorum.answers) ? alsoFresh : answer.sentence.slice(20)),
     );
     assert.ok(
       places.every((place) => place > 0 && place < 1500),

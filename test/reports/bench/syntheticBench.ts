@@ -40,8 +40,8 @@ const legMs = (prng: Prng): number => 0.25 - 0.7 * Math.log(1 - prng.next());
  * immediately.
  */
 function phaseMs(prng: Prng, n: number, needed: number): number {
-  const answers = [0, ...Array.from({ length: n - 1 }, () => legMs(prng) + legMs(prng))];
-  return answers.sort((a, b) => a - b)[needed - 1] ?? 0;
+  const responses = [0, ...Array.from({ length: n - 1 }, () => legMs(prng) + legMs(prng))];
+  return responses.sort((a, b) => a - b)[needed - 1] ?? 0;
 }
 
 function percentilesOf(times: readonly number[]): Percentiles {
@@ -68,12 +68,12 @@ function timesOf(times: readonly number[], errors: number): Times {
 }
 
 function loadOf(prng: Prng, shape: Shape, readShare: number, overheadMs: number): LoadResults {
-  const draw = (phases: readonly number[]): number =>
+  const sampleMs = (phases: readonly number[]): number =>
     0.1 +
     phases.reduce((sum, needed) => sum + phaseMs(prng, shape.n, needed), 0) +
     overheadMs * (0.6 - Math.log(1 - prng.next()));
-  const reads = Array.from({ length: sample * readShare }, () => draw(shape.readPhases));
-  const writes = Array.from({ length: sample * (1 - readShare) }, () => draw(shape.writePhases));
+  const reads = Array.from({ length: sample * readShare }, () => sampleMs(shape.readPhases));
+  const writes = Array.from({ length: sample * (1 - readShare) }, () => sampleMs(shape.writePhases));
   const [read, write, all] = [timesOf(reads, 0), timesOf(writes, 2), timesOf([...reads, ...writes], 2)];
   const { p50, p90, p99 } = all.response.at;
   const three = { p50, p90, p99 };
@@ -115,14 +115,14 @@ function isFresh(prng: Prng, { n, r, w }: Shape, afterMs: number): boolean {
     w - 1
   ];
   const reader = prng.int(0, n);
-  const answers = arrives
+  const responses = arrives
     .map((written, at) => {
-      const asked = at === reader ? 0 : legMs(prng);
-      const isNew = (acknowledged ?? 0) + afterMs + asked >= written;
-      return { isNew, ms: at === reader ? 0 : asked + legMs(prng) };
+      const requestMs = at === reader ? 0 : legMs(prng);
+      const isNew = (acknowledged ?? 0) + afterMs + requestMs >= written;
+      return { isNew, ms: at === reader ? 0 : requestMs + legMs(prng) };
     })
     .sort((a, b) => a.ms - b.ms);
-  return answers.slice(0, r).some(({ isNew }) => isNew);
+  return responses.slice(0, r).some(({ isNew }) => isNew);
 }
 
 function stalenessOf(prng: Prng, shape: Shape, reads: number): Staleness {

@@ -10,12 +10,12 @@ export interface BenchCase {
   /** Whether it needs recorded histories that do not come with the project. */
   readonly needsHistories?: boolean;
   /** Creates the files that the rounds read. Runs once, in a separate process. */
-  readonly makeFiles?: (place: Place) => void;
+  readonly makeFiles?: (place: CasePaths) => void;
   /** Untimed setup. */
-  readonly prepare: (place: Place) => Work;
+  readonly prepare: (place: CasePaths) => Work;
 }
 
-export interface Place {
+export interface CasePaths {
   /** A temporary folder for the files that the case creates. */
   readonly folder: string;
   /** The folder of recorded histories, if one was given. */
@@ -45,8 +45,8 @@ export interface Measured {
 }
 
 /** The input of a round's process. */
-export interface RoundOrder {
+export interface RoundRequest {
   readonly name: string;
-  readonly place: Place;
+  readonly place: CasePaths;
   readonly part: 'files' | 'round';
 }

@@ -4,7 +4,7 @@ import { cpus, loadavg } from 'node:os';
 import { resolve } from 'node:path';
 import { UsageError } from '../../../contract/exit.ts';
 import { withTemporaryFolder } from '../../../runtime/temporaryFolder.ts';
-import { benchCases, growths } from './cases.ts';
+import { benchCases, growthPairs } from './cases.ts';
 import { runCase, type CaseSummary, type RoundSettings } from './rounds.ts';
 import { growthOf, type Growth } from './table.ts';
 
@@ -59,5 +59,5 @@ export async function benchCheckers(settings: CheckersSettings): Promise<Checker
     cores: cpus().length,
     load: loadavg()[0] ?? 0,
   };
-  return { rounds, machine, cases, growth: growthOf(growths, cases) };
+  return { rounds, machine, cases, growth: growthOf(growthPairs, cases) };
 }

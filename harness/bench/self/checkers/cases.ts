@@ -4,7 +4,7 @@ import type { BenchCase } from './benchCase.ts';
 import { causalHistory } from './causalHistory.ts';
 import { withCorruptedRead } from './corruptRead.ts';
 import { idHistory } from './idHistory.ts';
-import { judged } from './judging.ts';
+import { checkWork } from './checking.ts';
 import { listAppendHistory } from './listAppendHistory.ts';
 import { plantedCycles } from './plantedCycles.ts';
 import { readLines, writeLines } from './reading.ts';
@@ -32,7 +32,7 @@ const casRegisters: readonly BenchCase[] = [
     name: 'cas-10k',
     meaning: 'CAS register, 10,000 operations, 10 clients',
     aimMs: 100,
-    prepare: () => judged('linearizable', 'cas-register', casRegister(10_000, 10), 'valid'),
+    prepare: () => checkWork('linearizable', 'cas-register', casRegister(10_000, 10), 'valid'),
   },
   {
     name: 'cas-10k-corrupt',
@@ -40,32 +40,32 @@ const casRegisters: readonly BenchCase[] = [
     aimMs: 100,
     prepare: () => {
       const history = withCorruptedRead(casRegister(10_000, 10));
-      return judged('linearizable', 'cas-register', history, 'invalid: non-linearizable');
+      return checkWork('linearizable', 'cas-register', history, 'invalid: non-linearizable');
     },
   },
   {
     name: 'cas-100k',
     meaning: 'CAS register, 100,000 operations, 10 clients',
     aimMs: 500,
-    prepare: () => judged('linearizable', 'cas-register', casRegister(100_000, 10), 'valid'),
+    prepare: () => checkWork('linearizable', 'cas-register', casRegister(100_000, 10), 'valid'),
   },
   ...[30, 50, 100].map((clients) => ({
     name: `cas-${clients}-clients`,
     meaning: `CAS register, 1,000 operations, ${clients} clients`,
     aimMs: 200,
-    prepare: () => judged('linearizable', 'cas-register', casRegister(1000, clients), 'valid'),
+    prepare: () => checkWork('linearizable', 'cas-register', casRegister(1000, clients), 'valid'),
   })),
   {
     name: 'cas-10k-crowd',
     meaning: 'CAS register, 10,000 operations, 150 clients',
     aimMs: 500,
-    prepare: () => judged('linearizable', 'cas-register', casRegister(10_000, 150), 'valid'),
+    prepare: () => checkWork('linearizable', 'cas-register', casRegister(10_000, 150), 'valid'),
   },
   {
     name: 'cas-100k-crowd',
     meaning: 'CAS register, 100,000 operations, 100 clients',
     aimMs: 2000,
-    prepare: () => judged('linearizable', 'cas-register', casRegister(100_000, 100), 'valid'),
+    prepare: () => checkWork('linearizable', 'cas-register', casRegister(100_000, 100), 'valid'),
   },
 ];
 
@@ -77,7 +77,7 @@ const uniqueWrites: readonly BenchCase[] = [
   meaning: `registers with unique writes, ${operations / million},000,000 operations`,
   prepare: () => {
     const history = registerHistory({ operations, clients: 10, keys: 100, seed });
-    return judged('linearizable', 'register', history, 'valid');
+    return checkWork('linearizable', 'register', history, 'valid');
   },
 }));
 
@@ -87,7 +87,7 @@ const causal: readonly BenchCase[] = (['cc', 'ccv'] as const).map((level) => ({
   aimMs: 4000,
   prepare: () => {
     const history = causalHistory({ operations: million, sessions: 10, keys: 1000, seed });
-    return judged(level, 'register', history, 'valid');
+    return checkWork(level, 'register', history, 'valid');
   },
 }));
 
@@ -98,7 +98,7 @@ const listAppend: readonly BenchCase[] = [
     aimMs: 2000,
     prepare: () => {
       const history = listAppendHistory({ transactions: 200_000, clients: 10, seed });
-      return judged('strict-serializable', 'list-append', history, 'valid');
+      return checkWork('strict-serializable', 'list-append', history, 'valid');
     },
   },
   ...plantedCycles.map((planted) => ({
@@ -107,7 +107,7 @@ const listAppend: readonly BenchCase[] = [
     aimMs: 2000,
     prepare: () => {
       const history = listAppendHistory({ transactions: 200_000, clients: 10, seed, planted });
-      return judged('strict-serializable', 'list-append', history, `invalid: ${planted.kind}`);
+      return checkWork('strict-serializable', 'list-append', history, `invalid: ${planted.kind}`);
     },
   })),
   {
@@ -116,7 +116,7 @@ const listAppend: readonly BenchCase[] = [
     aimMs: 10_000,
     prepare: () => {
       const history = listAppendHistory({ transactions: million, clients: 10, seed });
-      return judged('strict-serializable', 'list-append', history, 'valid');
+      return checkWork('strict-serializable', 'list-append', history, 'valid');
     },
   },
 ];
@@ -138,7 +138,7 @@ const blindWrites: readonly BenchCase[] = (['uniform', 'zipf'] as const).flatMap
     aimMs: 2000,
     prepare: () => {
       const history = registerTransactions({ transactions: 50_000, clients: 10, keys, seed });
-      return judged(level, 'rw-register', history, 'valid');
+      return checkWork(level, 'rw-register', history, 'valid');
     },
   })),
 );
@@ -149,7 +149,7 @@ const weakerLevels: readonly BenchCase[] = [
     name: `untimed-5k-${level}`,
     meaning: `${level}, 5,000 transactions with blind writes, stored by session`,
     aimMs: 1000,
-    prepare: () => judged(level, 'rw-register', untimedTransactions(5000, seed), 'valid'),
+    prepare: () => checkWork(level, 'rw-register', untimedTransactions(5000, seed), 'valid'),
   })),
   {
     name: 'sequential-100k',
@@ -157,7 +157,7 @@ const weakerLevels: readonly BenchCase[] = [
     aimMs: 200,
     prepare: () => {
       const history = registerHistory({ operations: 100_000, clients: 100, keys: 100, seed });
-      return judged('sequential', 'register', history, 'valid');
+      return checkWork('sequential', 'register', history, 'valid');
     },
   },
 ];
@@ -167,7 +167,7 @@ const ids: BenchCase = {
   meaning: '25,000 unique ids',
   aimMs: 100,
   prepare: () =>
-    judged('linearizable', 'unique-ids', idHistory({ operations: 25_000, clients: 10, seed }), 'valid'),
+    checkWork('linearizable', 'unique-ids', idHistory({ operations: 25_000, clients: 10, seed }), 'valid'),
 };
 
 const reading: BenchCase = {
@@ -191,7 +191,7 @@ export const benchCases: readonly BenchCase[] = [
 ];
 
 /** Pairs of cases that differ only in size. Their times should grow in proportion. */
-export const growths: readonly { readonly small: string; readonly large: string }[] = [
+export const growthPairs: readonly { readonly small: string; readonly large: string }[] = [
   { small: 'cas-10k', large: 'cas-100k' },
   { small: 'unique-1m', large: 'unique-10m' },
   { small: 'append-200k', large: 'append-1m' },

@@ -16,12 +16,12 @@ export interface Call {
   readonly apply: () => number;
 }
 
-/** Runs the operations that `draw` returns. Clients are numbered from 0; about two thirds have an operation in flight. */
+/** Runs the operations that `generate` returns. Clients are numbered from 0; about two thirds have an operation in flight. */
 export function takeTurns(
   builder: HistoryBuilder,
   prng: Prng,
   { clients, operations }: { readonly clients: number; readonly operations: number },
-  draw: (client: number) => Call,
+  generate: (client: number) => Call,
 ): History {
   const turns = prng.fork('turns');
   const inFlight = new Array<{ readonly call: Call; output: number | null } | null>(clients).fill(null);
@@ -35,7 +35,7 @@ export function takeTurns(
       inFlight[client] = null;
       unfinished--;
     } else if (unstarted > 0) {
-      const call = draw(client);
+      const call = generate(client);
       record(builder, invokeType, client, call, call.input);
       inFlight[client] = { call, output: null };
       unstarted--;

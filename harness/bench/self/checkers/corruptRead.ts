@@ -31,25 +31,25 @@ function staleValue(history: History, row: number): number | undefined {
   const { start, end, output } = history.operations;
   const readStart = start[row] ?? 0;
   const lastEnds = new Map<number, number>();
-  let lastBegun = -1;
-  let lastBegunLeft: number | undefined;
+  let lastStart = -1;
+  let lastStartValue: number | undefined;
   for (let other = Math.max(0, row - windowRows); other < history.operations.length; other++) {
     if ((start[other] ?? 0) > (end[row] ?? 0)) break;
-    const left = leftBy(history, other);
-    if (left === undefined) continue;
-    lastEnds.set(left, Math.max(lastEnds.get(left) ?? 0, end[other] ?? 0));
-    if ((end[other] ?? 0) < readStart && (start[other] ?? 0) > lastBegun) {
-      lastBegun = start[other] ?? 0;
-      lastBegunLeft = left;
+    const written = writtenBy(history, other);
+    if (written === undefined) continue;
+    lastEnds.set(written, Math.max(lastEnds.get(written) ?? 0, end[other] ?? 0));
+    if ((end[other] ?? 0) < readStart && (start[other] ?? 0) > lastStart) {
+      lastStart = start[other] ?? 0;
+      lastStartValue = written;
     }
   }
   for (const [value, lastEnd] of lastEnds)
-    if (value !== output[row] && value !== lastBegunLeft && lastEnd < lastBegun) return value;
+    if (value !== output[row] && value !== lastStartValue && lastEnd < lastStart) return value;
   return undefined;
 }
 
 /** The id of the value that an operation wrote, if any. */
-function leftBy({ operations, events }: History, row: number): number | undefined {
+function writtenBy({ operations, events }: History, row: number): number | undefined {
   const { fNames, values } = events;
   const f = fNames.get(operations.f[row] ?? 0);
   const input = operations.input[row] ?? 0;

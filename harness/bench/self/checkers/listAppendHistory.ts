@@ -38,7 +38,7 @@ export function listAppendHistory({ transactions, clients, seed, planted }: List
   const lists = inUse.map(() => '');
   let untilPlanted = transactions >> 1;
 
-  const draw = (): Micro => {
+  const randomMicro = (): Micro => {
     const slot = prng.int(0, keysInUse);
     const key = inUse[slot] ?? 0;
     if (prng.chance(0.5)) return { key, element: 0 };
@@ -58,7 +58,7 @@ export function listAppendHistory({ transactions, clients, seed, planted }: List
 
   return takeTurns(builder, prng, { clients, operations: transactions }, () => {
     if (untilPlanted-- === 0 && planted !== undefined) plant(builder, f, planted, clients);
-    const micros = Array.from({ length: prng.int(1, microsMax + 1) }, draw);
+    const micros = Array.from({ length: prng.int(1, microsMax + 1) }, randomMicro);
     const request = micros.map((micro) => textOf(micro, 'null'));
     return {
       f,

@@ -2,15 +2,15 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { readJsonl } from '../../../history/formats/jsonl.ts';
-import type { Place, Work } from './benchCase.ts';
+import type { CasePaths, Work } from './benchCase.ts';
 import { registerHistory } from './registerHistory.ts';
 
 const lines = 1_000_000;
 
-const fileIn = ({ folder }: Place): string => join(folder, 'history.jsonl');
+const fileIn = ({ folder }: CasePaths): string => join(folder, 'history.jsonl');
 
 /** Writes the history as a run would, including the node of each operation. */
-export function writeLines(place: Place): void {
+export function writeLines(place: CasePaths): void {
   const history = registerHistory({ operations: lines / 2, clients: 10, keys: 100, seed: 1 });
   const fd = openSync(fileIn(place), 'w');
   let text = '';
@@ -24,7 +24,7 @@ export function writeLines(place: Place): void {
   closeSync(fd);
 }
 
-export function readLines(place: Place): Work {
+export function readLines(place: CasePaths): Work {
   return {
     operations: lines / 2,
     expected: `${lines} lines`,

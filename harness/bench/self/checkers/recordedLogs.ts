@@ -3,14 +3,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../../contract/exit.ts';
 import { readHistoryFile, recognisedFormat } from '../../../history/formats/index.ts';
-import type { Place, Work } from './benchCase.ts';
-import { judge } from './judging.ts';
+import type { CasePaths, Work } from './benchCase.ts';
+import { checkLevel } from './checking.ts';
 
 /**
  * Checks all `etcd_*.log` files anywhere under the histories folder. If that folder has an EXPECTED.txt, with a line
  * such as `etcd_000.log false` per log, the verdicts are compared with it.
  */
-export function recordedLogs({ histories }: Place): Work {
+export function recordedLogs({ histories }: CasePaths): Work {
   if (histories === undefined)
     throw new UsageError(
       'the etcd logs are not included with Ordeal: pass their folder with --histories DIR',
@@ -30,7 +30,7 @@ export function recordedLogs({ histories }: Place): Work {
     expected: `${logs.length} verdicts as expected`,
     run: () => {
       const wrong = logs.flatMap(({ name, history }) => {
-        const found = String(judge('linearizable', 'cas-register', history).valid);
+        const found = String(checkLevel('linearizable', 'cas-register', history).valid);
         return found === (expectations.get(name) ?? found) && found !== 'unknown' ? [] : [`${name} ${found}`];
       });
       return wrong.length === 0 ? `${logs.length} verdicts as expected` : wrong.join(', ');

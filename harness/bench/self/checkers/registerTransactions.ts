@@ -18,8 +18,8 @@ export interface RegisterTransactionsLoad {
 const keyCount = 1000;
 const microsMin = 4;
 const microsMax = 15;
-const writesPart = 0.4;
-const blindPart = 0.5;
+const writeShare = 0.4;
+const blindShare = 0.5;
 
 /** A generated micro-operation; `value` is 0 for a read. */
 interface Micro {
@@ -54,8 +54,8 @@ export function registerTransactions({
     for (let left = prng.int(microsMin, microsMax + 1); left > 0; left--) {
       const key = firstNotBelow(cumulativeWeights, prng.next() * totalWeight);
       const isKnown = micros.some((micro) => micro.key === key);
-      const isWrite = prng.chance(writesPart);
-      if (isWrite && !isKnown && !prng.chance(blindPart)) micros.push({ key, value: 0 });
+      const isWrite = prng.chance(writeShare);
+      if (isWrite && !isKnown && !prng.chance(blindShare)) micros.push({ key, value: 0 });
       micros.push({ key, value: isWrite ? ++written : 0 });
     }
     const request = micros.map((micro) => textOf(micro, 0));

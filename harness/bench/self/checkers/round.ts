@@ -1,9 +1,9 @@
 /** One round: runs a case once, cold, in its own process, and returns the measurements. */
 import { existsSync, readFileSync } from 'node:fs';
-import type { Measured, RoundOrder } from './benchCase.ts';
+import type { Measured, RoundRequest } from './benchCase.ts';
 import { benchCases } from './cases.ts';
 
-export function measure({ name, place, part }: RoundOrder): Measured | null {
+export function measure({ name, place, part }: RoundRequest): Measured | null {
   const benchCase = benchCases.find((candidate) => candidate.name === name);
   if (!benchCase) throw new RangeError(`unknown case ${name}`);
   if (part === 'files') {

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { HarnessError } from '../../../contract/exit.ts';
-import type { BenchCase, Measured, Place, RoundOrder } from './benchCase.ts';
+import type { BenchCase, Measured, CasePaths, RoundRequest } from './benchCase.ts';
 import { median } from '../../statistics/median.ts';
 
 /** The summary of a case's rounds. `milliseconds` is sorted in ascending order. */
@@ -23,10 +23,10 @@ export interface CaseSummary {
 }
 
 export interface RoundSettings {
-  /** The program that runs a round, and any arguments that precede the `RoundOrder`. */
+  /** The program that runs a round, and any arguments that precede the `RoundRequest`. */
   readonly program: readonly string[];
   readonly rounds: number;
-  readonly place: Place;
+  readonly place: CasePaths;
   readonly onRound: (name: string, measured: Measured) => void;
   /** Aborts the current round. */
   readonly signal: AbortSignal;
@@ -58,9 +58,9 @@ export async function runCase(
 /** Checkers that allocate objects need more than the default heap for large histories. */
 const heapMib = 8192;
 
-async function runPart({ program, signal }: RoundSettings, order: RoundOrder): Promise<Measured | null> {
+async function runPart({ program, signal }: RoundSettings, request: RoundRequest): Promise<Measured | null> {
   try {
-    const args = [`--max-old-space-size=${heapMib}`, ...program, JSON.stringify(order)];
+    const args = [`--max-old-space-size=${heapMib}`, ...program, JSON.stringify(request)];
     const { stdout } = await promisify(execFile)(process.execPath, args, {
       maxBuffer: 1 << 26,
       signal,
@@ -69,7 +69,7 @@ async function runPart({ program, signal }: RoundSettings, order: RoundOrder): P
     return JSON.parse(stdout) as Measured | null;
   } catch (error) {
     const { stderr = '' } = error as { stderr?: string };
-    throw new HarnessError(`the case ${order.name} failed: ${stderr.trim() || String(error)}`);
+    throw new HarnessError(`the case ${request.name} failed: ${stderr.trim() || String(error)}`);
   }
 }
 

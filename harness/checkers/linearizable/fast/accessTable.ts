@@ -40,7 +40,7 @@ function tableOf(history: History, spec: SequentialSpec): Int32Array {
     const isOk = outcome[row] === okOutcome;
     if (outcome[row] === failOutcome) table[at] = nothing;
     else if (!reader.knows(f[row] ?? 0) || !reader.read(row, isOk)) table[at] = foreign;
-    else if (reader.isNothing) table[at] = nothing;
+    else if (reader.isNoOp) table[at] = nothing;
     else {
       table[at] = reader.kind;
       table[at + seenAt] = reader.seen;

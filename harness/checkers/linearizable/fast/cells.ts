@@ -46,12 +46,12 @@ export function cellsOf({ history, spec, rows, initial }: Part): Cells | undefin
   let compared = 0;
   for (let position = 0; position < rows.length; position++) {
     const at = rowSize * (rows[position] ?? 0);
-    const own = table[at] ?? nothing;
-    if (own === foreign) return undefined;
-    if (own === nothing) continue;
-    if (own === updateAccess || own === mismatchAccess) compared++;
+    const access = table[at] ?? nothing;
+    if (access === foreign) return undefined;
+    if (access === nothing) continue;
+    if (access === updateAccess || access === mismatchAccess) compared++;
     row[length] = rows[position] ?? 0;
-    kind[length] = own;
+    kind[length] = access;
     seen[length] = table[at + seenAt] ?? 0;
     left[length] = table[at + leftAt] ?? 0;
     start[length] = table[at + startAt] ?? 0;

@@ -11,15 +11,15 @@ import {
   inversionOf,
   isOpen,
   isRead,
-  known,
+  describeKnown,
   leftBy,
-  notAgain,
+  describeNotRewritten,
   operationOf,
   describeFact,
-  valueIn,
+  describeValueId,
   type Fact,
 } from './facts.ts';
-import { Refusal, type Proof } from './refusal.ts';
+import { Refutation, type Proof } from './refutation.ts';
 import { none } from './scratch.ts';
 
 /**
@@ -52,64 +52,64 @@ function firstReadOf({ length, left, end }: Cells, { of }: Clusters, cluster: nu
 const rowsOf = (facts: readonly Fact[]): number[] => facts.map(({ row }) => row);
 
 /** A cas took effect, but the value that it matched was never written. */
-export function comparedWithNothing(
+export function matchedUnwritten(
   cells: Cells,
   clusters: Clusters,
   chains: Chains,
   cluster: number,
-): Refusal {
+): Refutation {
   const evidence = evidenceOf(cells, clusters, chains, cluster);
   const cas = factOf(cells, clusters.writer[cluster] ?? none);
-  return new Refusal(() => {
-    const nothing = explainUnwritten(cas.history, cas.row, cas.seen);
+  return new Refutation(() => {
+    const unwritten = explainUnwritten(cas.history, cas.row, cas.seen);
     const head = describeOutcome(operationOf(evidence.at(-1) ?? cas));
     const needed = evidence.length > 1 ? `, which requires ${describeFact(cas)}` : '';
     return {
-      rows: [...rowsOf(evidence), ...nothing.rows],
-      sentence: `${head}${needed}, but ${nothing.words}.`,
+      rows: [...rowsOf(evidence), ...unwritten.rows],
+      sentence: `${head}${needed}, but ${unwritten.words}.`,
     };
   });
 }
 
 /** Two cas operations matched the same value, which was written only once. */
-export function foundTwice(
+export function matchedTwice(
   cells: Cells,
   clusters: Clusters,
   chains: Chains,
   both: readonly [number, number],
-): Refusal {
+): Refutation {
   const evidence = both.flatMap((cluster) => evidenceOf(cells, clusters, chains, cluster));
   const [first, last] = both
     .map((cluster) => factOf(cells, clusters.writer[cluster] ?? none))
     .sort((a, b) => a.end - b.end) as [Fact, Fact];
-  return new Refusal(() => {
-    const took = isOpen(last)
+  return new Refutation(() => {
+    const head = isOpen(last)
       ? `${describeFact(last)} is known to have taken effect`
       : describeOutcome(operationOf(last));
-    const value = valueIn(last.history, last.seen);
-    const sentence = `${took}, but ${describeFact(first)} had also replaced ${value}. That value was written only once, so only one cas can replace it.`;
+    const value = describeValueId(last.history, last.seen);
+    const sentence = `${head}, but ${describeFact(first)} had also replaced ${value}. That value was written only once, so only one cas can replace it.`;
     return { rows: rowsOf(evidence), sentence };
   });
 }
 
 /** The cluster is part of a cycle of values that can only result from each other. */
-export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluster: number): Refusal {
-  const made: Fact[] = [];
+export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluster: number): Refutation {
+  const casFacts: Fact[] = [];
   let read: number = none;
   let at = cluster;
   do {
-    made.push(factOf(cells, clusters.writer[at] ?? none));
+    casFacts.push(factOf(cells, clusters.writer[at] ?? none));
     if (read === none) read = firstReadOf(cells, clusters, at);
     at = next[at] ?? none;
   } while (at !== cluster && at !== none);
   // The proof needs a completed operation to show that the cycle took effect at all.
-  const acknowledged = made.filter((fact) => !isOpen(fact)).sort((a, b) => b.end - a.end);
+  const acknowledged = casFacts.filter((fact) => !isOpen(fact)).sort((a, b) => b.end - a.end);
   const shown = acknowledged[0] ?? factOf(cells, read);
-  return new Refusal(() => {
-    const values = made.map((fact) => valueIn(fact.history, fact.left));
-    const only = `${listed(values, 'and')} can only result from each other, through a cycle of cas operations: ${listed(made.map(describeFact), 'and')}`;
+  return new Refutation(() => {
+    const values = casFacts.map((fact) => describeValueId(fact.history, fact.left));
+    const only = `${listed(values, 'and')} can only result from each other, through a cycle of cas operations: ${listed(casFacts.map(describeFact), 'and')}`;
     return {
-      rows: rowsOf([...made, shown]),
+      rows: rowsOf([...casFacts, shown]),
       sentence: `${describeOutcome(operationOf(shown))}, but ${only}.`,
     };
   });
@@ -121,7 +121,7 @@ export function contradictionInChain(
   clusters: Clusters,
   { next }: Chains,
   [head, later]: readonly [number, number],
-): Refusal {
+): Refutation {
   const { firstEnd, lastStart, of } = clusters;
   const ended = firstEnd[later] ?? 0;
   let earlier = head;
@@ -132,7 +132,7 @@ export function contradictionInChain(
     if (of[cell] === earlier && cells.start[cell] === lastStart[earlier]) last = cell;
   }
   const [before, after] = [factOf(cells, first), factOf(cells, last)];
-  return new Refusal(() => inChain(before, after));
+  return new Refutation(() => inChain(before, after));
 }
 
 /** `first` completed before `last` started, but follows it in a chain. */
@@ -141,13 +141,13 @@ function inChain(first: Fact, last: Fact): Proof {
   const rows = [first.row, last.row];
   if (isRead(last)) {
     const head = describeOutcome(operationOf(last));
-    const again = `${notAgain(history, last.seen)}${inversionOf(first, last)}`;
-    return { rows, sentence: `${head}, but ${known(first, last)}, and ${again}.` };
+    const again = `${describeNotRewritten(history, last.seen)}${inversionOf(first, last)}`;
+    return { rows, sentence: `${head}, but ${describeKnown(first, last)}, and ${again}.` };
   }
-  const [head, value] = [describeOutcome(operationOf(first)), valueIn(history, leftBy(last))];
+  const [head, value] = [describeOutcome(operationOf(first)), describeValueId(history, leftBy(last))];
   const later = explainWrittenLater(history.events.values.get(leftBy(last)), operationOf(last));
   const saw = foundBy(first);
   if (saw === leftBy(last)) return { rows, sentence: `${head}, but ${later}.` };
-  const made = `${valueIn(history, saw)} can only result from ${value} through a chain of cas operations`;
-  return { rows, sentence: `${head}, but ${made}, and ${later}.` };
+  const derivation = `${describeValueId(history, saw)} can only result from ${value} through a chain of cas operations`;
+  return { rows, sentence: `${head}, but ${derivation}, and ${later}.` };
 }

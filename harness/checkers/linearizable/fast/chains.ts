@@ -14,10 +14,10 @@
 import { never } from '../../../history/columns/operations.ts';
 import { mismatchAccess, noValue, updateAccess } from '../../accesses.ts';
 import type { Cells } from './cells.ts';
-import { cycle, comparedWithNothing, contradictionInChain, foundTwice } from './chainWitness.ts';
+import { cycle, matchedUnwritten, contradictionInChain, matchedTwice } from './chainWitness.ts';
 import { ambiguous, type Chains, clusterOf, type Clusters, slotAfterClusters } from './clusters.ts';
 import { mismatchesFit } from './mismatches.ts';
-import type { Refusal } from './refusal.ts';
+import type { Refutation } from './refutation.ts';
 import { contradiction } from './registerWitness.ts';
 import { none } from './scratch.ts';
 import type { Decision } from './specialCase.ts';
@@ -26,10 +26,10 @@ import { conflictIn } from './zones.ts';
 /** O(cells), or O(cells log cells) if any cas did not match. */
 export function decideByChains(cells: Cells, clusters: Clusters): Decision | undefined {
   const chains = emptyChains(cells, clusters);
-  const wrongLink = linkChains(cells, clusters, chains);
-  if (wrongLink) return wrongLink === ambiguous ? undefined : wrongLink;
-  const wrongChain = followChains(cells, clusters, chains);
-  if (wrongChain) return wrongChain;
+  const linkFailure = linkChains(cells, clusters, chains);
+  if (linkFailure) return linkFailure === ambiguous ? undefined : linkFailure;
+  const chainViolation = followChains(cells, clusters, chains);
+  if (chainViolation) return chainViolation;
   for (let cell = 0; cell < cells.length; cell++) {
     const cluster = clusters.of[cell] ?? none;
     chains.of[cell] = cluster === none ? none : (chains.head[cluster] ?? none);
@@ -49,7 +49,11 @@ function emptyChains({ scratch, length }: Cells, { count }: Clusters): Chains {
 }
 
 /** The cluster whose value this cluster's cas matched, or undefined if the cluster was not written by a cas. */
-function madeOf(cells: Cells, { writer }: Clusters, cluster: number): number | typeof ambiguous | undefined {
+function sourceCluster(
+  cells: Cells,
+  { writer }: Clusters,
+  cluster: number,
+): number | typeof ambiguous | undefined {
   const cell = writer[cluster] ?? none;
   if (cell === none || cells.kind[cell] !== updateAccess) return undefined;
   return clusterOf(cells, cells.seen[cell] ?? noValue);
@@ -60,7 +64,7 @@ function linkChains(
   cells: Cells,
   clusters: Clusters,
   chains: Chains,
-): Refusal | typeof ambiguous | undefined {
+): Refutation | typeof ambiguous | undefined {
   const { count, counts } = clusters;
   const { next } = chains;
   for (let origin = 0; origin < count; origin++) {
@@ -69,12 +73,12 @@ function linkChains(
     // turn.
     let cluster = origin;
     for (;;) {
-      const from = madeOf(cells, clusters, cluster);
+      const from = sourceCluster(cells, clusters, cluster);
       if (from === undefined) break;
       if (from === ambiguous) return ambiguous;
-      if (from === none) return comparedWithNothing(cells, clusters, chains, cluster);
+      if (from === none) return matchedUnwritten(cells, clusters, chains, cluster);
       if (next[from] !== none && next[from] !== cluster)
-        return foundTwice(cells, clusters, chains, [next[from] ?? none, cluster]);
+        return matchedTwice(cells, clusters, chains, [next[from] ?? none, cluster]);
       next[from] = cluster;
       if (counts[from] === 1) break;
       counts[from] = 1;
@@ -85,12 +89,12 @@ function linkChains(
 }
 
 /** Computes the head and the zone of each chain. */
-function followChains(cells: Cells, clusters: Clusters, chains: Chains): Refusal | undefined {
+function followChains(cells: Cells, clusters: Clusters, chains: Chains): Refutation | undefined {
   const { count, counts } = clusters;
   for (let cluster = 0; cluster < count; cluster++) {
-    if (counts[cluster] === 0 || madeOf(cells, clusters, cluster) !== undefined) continue;
-    const wrong = followChain(cells, clusters, chains, cluster);
-    if (wrong) return wrong;
+    if (counts[cluster] === 0 || sourceCluster(cells, clusters, cluster) !== undefined) continue;
+    const violation = followChain(cells, clusters, chains, cluster);
+    if (violation) return violation;
   }
   // Every cluster that counts derives from one that counts, so a cluster that no head reaches must be in a cycle.
   for (let cluster = 0; cluster < count; cluster++)
@@ -99,7 +103,7 @@ function followChains(cells: Cells, clusters: Clusters, chains: Chains): Refusal
   return undefined;
 }
 
-function followChain(cells: Cells, clusters: Clusters, chains: Chains, head: number): Refusal | undefined {
+function followChain(cells: Cells, clusters: Clusters, chains: Chains, head: number): Refutation | undefined {
   const { firstEnd, lastStart } = clusters;
   let chainEnd: number = never;
   let chainStart = -1;

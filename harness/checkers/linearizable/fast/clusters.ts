@@ -49,7 +49,7 @@ export const ambiguous = 'ambiguous';
 /** The first scratch slot that clusters do not use. */
 export const slotAfterClusters = freeSlot + 5;
 
-/** Computes the clusters of a register. The value notes stay set until `forget` is called. O(cells). */
+/** Computes the clusters of a register. The value notes stay set until `clearNotes` is called. O(cells). */
 export function clustersOf(cells: Cells): Clusters | UnexplainedRead | typeof ambiguous {
   const { scratch, length, left, start, end, initial } = cells;
   const [of, firstEnd, lastStart, writer, counts] = [0, 1, 2, 3, 4].map((slot) =>
@@ -102,7 +102,7 @@ export function clusterOf({ scratch }: Cells, value: number): number | typeof am
 }
 
 /** Clears the value notes. */
-export function forget({ scratch: { notes }, length, left, initial }: Cells): void {
+export function clearNotes({ scratch: { notes }, length, left, initial }: Cells): void {
   notes[initial] = none;
   for (let cell = 0; cell < length; cell++) if (left[cell] !== noValue) notes[left[cell] ?? 0] = none;
 }

@@ -4,26 +4,28 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { firstWhere } from '../../../history/columns/sorted.ts';
 import { describeOutcome, listed, describeOperation } from '../../describe.ts';
 import { explainKnown } from '../../explain.ts';
-import { Refusal } from './refusal.ts';
+import { Refutation } from './refutation.ts';
 import { none } from './scratch.ts';
 import type { Part } from './specialCase.ts';
 
 const asSum = (value: Json | undefined): number => (typeof value === 'number' ? value : 0);
 
 /** A read returned more than could have been added by the time it completed. */
-export function tooHigh(part: Part, row: number): Refusal {
+export function tooHigh(part: Part, row: number): Refutation {
   const { f, start, end, outcome } = part.history.operations;
   const add = part.history.events.fNames.find('add');
-  return new Refusal(() => {
-    const begun = part.rows.filter(
+  return new Refutation(() => {
+    const started = part.rows.filter(
       (other) => f[other] === add && (start[other] ?? 0) < (end[row] ?? 0),
     ).length;
     const acknowledged = part.rows.filter(
       (other) => f[other] === add && outcome[other] === okOutcome && (start[other] ?? 0) < (end[row] ?? 0),
     ).length;
     const open =
-      begun > 1 && begun > acknowledged ? `, ${begun - acknowledged} of them with an unknown outcome,` : '';
-    const adds = begun === 1 ? '1 add' : `${begun} adds`;
+      started > 1 && started > acknowledged
+        ? `, ${started - acknowledged} of them with an unknown outcome,`
+        : '';
+    const adds = started === 1 ? '1 add' : `${started} adds`;
     const sentence = `${describeOutcome(part.history.operation(row))}, but ${origin(part)}only ${adds}${open} had started by the time the read completed.`;
     return { rows: [row], sentence };
   });
@@ -34,8 +36,8 @@ function origin({ initial }: Part): string {
 }
 
 /** A read returned less than had certainly been added before it started. */
-export function tooLow(part: Part, row: number): Refusal {
-  return new Refusal(() => {
+export function tooLow(part: Part, row: number): Refutation {
+  return new Refutation(() => {
     const { from, adds } = shortestProof(part, row);
     const rows = [...(from === none ? [] : [from]), ...adds, row];
     return {

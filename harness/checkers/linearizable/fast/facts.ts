@@ -7,7 +7,7 @@ import { never } from '../../../history/columns/operations.ts';
 import type { Operation } from '../../../contract/event.ts';
 import { describeValue } from '../../../specs/describe.ts';
 import { noValue } from '../../accesses.ts';
-import { describeOperation, describeWithAnswer } from '../../describe.ts';
+import { describeOperation, describeWithResponse } from '../../describe.ts';
 import { newOldInversion, explainKnown, explainNotAgain } from '../../explain.ts';
 import type { Cells } from './cells.ts';
 
@@ -48,20 +48,20 @@ export const leftBy = ({ seen, left }: Fact): number => (left === noValue ? seen
 
 export const operationOf = ({ history, row }: Fact): Operation => history.operation(row);
 export const describeFact = (fact: Fact): string => describeOperation(operationOf(fact));
-export const describeFactWithAnswer = (fact: Fact): string => describeWithAnswer(operationOf(fact));
+export const describeFactWithResponse = (fact: Fact): string => describeWithResponse(operationOf(fact));
 
 /** Formats the value with this id. */
-export function valueIn(history: History, id: number): string {
+export function describeValueId(history: History, id: number): string {
   return describeValue(history.events.values.get(id));
 }
 
 /** States that `fact` wrote or read its value before `blamed` started. */
-export function known(fact: Fact, blamed: Fact): string {
+export function describeKnown(fact: Fact, blamed: Fact): string {
   const value = fact.history.events.values.get(leftBy(fact));
   return explainKnown(operationOf(fact), value, isRead(fact), operationOf(blamed).invocation.f);
 }
 
-export function notAgain(history: History, value: number): string {
+export function describeNotRewritten(history: History, value: number): string {
   return explainNotAgain(history.events.values.get(value));
 }
 

@@ -13,10 +13,16 @@
 import { nullId } from '../../../history/columns/interner.ts';
 import { failOutcome, never } from '../../../history/columns/operations.ts';
 import { queue } from '../../../specs/queue.ts';
-import { dequeuedTwice, fromTheFuture, neverEmpty, neverEnqueued, overtaken } from './queueWitness.ts';
-import type { Refusal } from './refusal.ts';
+import {
+  dequeuedTwice,
+  dequeuedBeforeEnqueue,
+  neverEmpty,
+  neverEnqueued,
+  overtaken,
+} from './queueWitness.ts';
+import type { Refutation } from './refutation.ts';
 import { none, scratchOf } from './scratch.ts';
-import { beginsEmpty, type Decision, type Part, type SpecialCase } from './specialCase.ts';
+import { startsEmpty, type Decision, type Part, type SpecialCase } from './specialCase.ts';
 import { type Elements, elementsOf } from './queueElements.ts';
 
 /** O(n log n). */
@@ -24,7 +30,7 @@ export const fifoQueue: SpecialCase = {
   name: 'FIFO queue of unique elements',
   decide(part: Part): Decision | undefined {
     const { history, spec, rows } = part;
-    if (spec !== queue || !beginsEmpty(part)) return undefined;
+    if (spec !== queue || !startsEmpty(part)) return undefined;
     const scratch = scratchOf(history.events);
     scratch.reserveNotes(history.events.values.size);
     try {
@@ -37,14 +43,14 @@ export const fifoQueue: SpecialCase = {
   },
 };
 
-function violationOf(elements: Elements): Refusal | undefined {
+function violationOf(elements: Elements): Refutation | undefined {
   const unmatched = matchDequeues(elements);
   if (unmatched) return unmatched;
   const { byEnd, count } = byEndOfEnqueue(elements);
   return findOvertaken(elements, byEnd, count) ?? findFalselyEmpty(elements, byEnd, count);
 }
 
-function matchDequeues(elements: Elements): Refusal | undefined {
+function matchDequeues(elements: Elements): Refutation | undefined {
   const { part, enqueue, dequeue, scratch } = elements;
   const { start, end, output, f, outcome } = part.history.operations;
   const dequeueF = part.history.events.fNames.find('dequeue');
@@ -56,7 +62,7 @@ function matchDequeues(elements: Elements): Refusal | undefined {
     const enqueued = enqueue[element] ?? 0;
     const first = dequeue[element] ?? none;
     if (first !== none) return dequeuedTwice(part, enqueued, [first, row]);
-    if ((end[row] ?? 0) < (start[enqueued] ?? 0)) return fromTheFuture(part, enqueued, row);
+    if ((end[row] ?? 0) < (start[enqueued] ?? 0)) return dequeuedBeforeEnqueue(part, enqueued, row);
     dequeue[element] = row;
   }
   return undefined;
@@ -85,15 +91,15 @@ function dequeueStart({ part, dequeue }: Elements, element: number): number {
 }
 
 /** Sweeps enqueues by start. Among the elements whose enqueue has completed, tracks the one that is dequeued last. */
-function findOvertaken(elements: Elements, byEnd: Int32Array, endedCount: number): Refusal | undefined {
+function findOvertaken(elements: Elements, byEnd: Int32Array, endedCount: number): Refutation | undefined {
   const { part, count, enqueue, dequeue } = elements;
   const { start, end } = part.history.operations;
   let at = 0;
   let last: number = none;
   let lastStart = -1;
   for (let element = 0; element < count; element++) {
-    const began = start[enqueue[element] ?? 0] ?? 0;
-    for (; at < endedCount && (end[enqueue[byEnd[at] ?? 0] ?? 0] ?? 0) < began; at++) {
+    const startedAt = start[enqueue[element] ?? 0] ?? 0;
+    for (; at < endedCount && (end[enqueue[byEnd[at] ?? 0] ?? 0] ?? 0) < startedAt; at++) {
       const dequeued = dequeueStart(elements, byEnd[at] ?? 0);
       if (dequeued > lastStart) [last, lastStart] = [byEnd[at] ?? 0, dequeued];
     }
@@ -107,19 +113,19 @@ function findOvertaken(elements: Elements, byEnd: Int32Array, endedCount: number
  * An element is certainly in the queue from the completion of its enqueue to the start of its dequeue. These
  * intervals must not completely cover a dequeue that found the queue empty.
  */
-function findFalselyEmpty(elements: Elements, byEnd: Int32Array, endedCount: number): Refusal | undefined {
+function findFalselyEmpty(elements: Elements, byEnd: Int32Array, endedCount: number): Refutation | undefined {
   const { part, scratch } = elements;
   const { f, start, end, output, outcome } = part.history.operations;
   const dequeueF = part.history.events.fNames.find('dequeue');
   const from = scratch.array(3, endedCount);
   const to = scratch.array(4, endedCount);
-  const stretches = coveredStretches(elements, byEnd, endedCount, from, to);
+  const intervals = coveredIntervals(elements, byEnd, endedCount, from, to);
   let at = 0;
   for (const row of part.rows) {
     if (f[row] !== dequeueF || outcome[row] === failOutcome || output[row] !== nullId) continue;
-    const began = start[row] ?? 0;
-    while (at < stretches && (to[at] ?? 0) < began) at++;
-    if (at < stretches && (from[at] ?? 0) < began && (end[row] ?? 0) < (to[at] ?? 0))
+    const startedAt = start[row] ?? 0;
+    while (at < intervals && (to[at] ?? 0) < startedAt) at++;
+    if (at < intervals && (from[at] ?? 0) < startedAt && (end[row] ?? 0) < (to[at] ?? 0))
       return neverEmpty(elements, coverOf(elements, byEnd.subarray(0, endedCount), row), row);
   }
   return undefined;
@@ -129,7 +135,7 @@ function findFalselyEmpty(elements: Elements, byEnd: Int32Array, endedCount: num
  * Merges the intervals in which some element is certainly present into `from` and `to`. Returns the number of
  * intervals.
  */
-function coveredStretches(
+function coveredIntervals(
   elements: Elements,
   byEnd: Int32Array,
   endedCount: number,

@@ -4,49 +4,56 @@
  * size of the results, plus O(reads log reads).
  */
 import { set } from '../../../specs/set.ts';
-import { forgetElements, growthOf, inversionIn, membersOf, type Answer, type Growth } from './growth.ts';
-import { apart, odd, outOfOrder } from './growthWitness.ts';
-import type { Refusal } from './refusal.ts';
+import {
+  clearElementNotes,
+  growthOf,
+  inversionIn,
+  membersOf,
+  type ReadResult,
+  type Growth,
+} from './growth.ts';
+import { incomparable, invalidResult, outOfOrder } from './growthWitness.ts';
+import type { Refutation } from './refutation.ts';
 import { none } from './scratch.ts';
-import { beginsEmpty, type Decision, type Part, type SpecialCase } from './specialCase.ts';
+import { startsEmpty, type Decision, type Part, type SpecialCase } from './specialCase.ts';
 
 export const growOnlySet: SpecialCase = {
   name: 'grow-only set of unique elements',
   decide(part: Part): Decision | undefined {
-    if (part.spec !== set || !beginsEmpty(part)) return undefined;
+    if (part.spec !== set || !startsEmpty(part)) return undefined;
     try {
       const growth = growthOf(part, 'add');
       return growth && (violationOf(growth) ?? { valid: true });
     } finally {
-      forgetElements(part);
+      clearElementNotes(part);
     }
   },
 };
 
-function violationOf(growth: Growth): Refusal | undefined {
+function violationOf(growth: Growth): Refutation | undefined {
   const { answers, rank, elementCount } = growth;
-  const answerRanks = new Map<number, number>();
+  const resultRanks = new Map<number, number>();
   /** The first read result of each group. */
-  const groups: Answer[] = [];
+  const groups: ReadResult[] = [];
   let seenCount = 0;
-  for (const [at, answer] of answers.entries()) {
-    const members = membersOf(growth, answer, at + 1);
-    if ('what' in members) return odd(growth, members);
-    if (groups.length === 0 || answer.size > seenCount) groups.push(answer);
-    let met = 0;
-    for (let member = 0; member < answer.size; member++) {
+  for (const [at, result] of answers.entries()) {
+    const members = membersOf(growth, result, at + 1);
+    if ('what' in members) return invalidResult(growth, members);
+    if (groups.length === 0 || result.size > seenCount) groups.push(result);
+    let alreadySeen = 0;
+    for (let member = 0; member < result.size; member++) {
       const element = members[member] ?? 0;
       if (rank[element] === none) rank[element] = 2 * (groups.length - 1);
-      else met++;
+      else alreadySeen++;
     }
-    if (met < seenCount) {
+    if (alreadySeen < seenCount) {
       const missing = missingFrom(growth, at + 1, elementCount);
-      return apart(growth, answer, groups[(rank[missing] ?? 0) / 2] ?? answer);
+      return incomparable(growth, result, groups[(rank[missing] ?? 0) / 2] ?? result);
     }
-    seenCount = answer.size;
-    answerRanks.set(answer.id, 2 * groups.length - 1);
+    seenCount = result.size;
+    resultRanks.set(result.id, 2 * groups.length - 1);
   }
-  const inversion = inversionIn(growth, answerRanks, 2 * groups.length);
+  const inversion = inversionIn(growth, resultRanks, 2 * groups.length);
   return inversion && outOfOrder(growth, inversion);
 }
 

@@ -14,7 +14,7 @@ import { none, scratchOf, type Scratch } from './scratch.ts';
 import type { Part } from './specialCase.ts';
 
 /** A distinct read result. */
-export interface Answer {
+export interface ReadResult {
   /** Id in `events.values`. */
   readonly id: number;
   readonly size: number;
@@ -34,7 +34,7 @@ export interface Growth {
   /** Per element, the 1-based number of the last read result that contained it, or 0. */
   readonly stamps: Int32Array;
   /** Shortest first. */
-  readonly answers: readonly Answer[];
+  readonly answers: readonly ReadResult[];
 }
 
 /** A violation: row `first` completed before row `last` started, but has a higher rank. */
@@ -46,8 +46,8 @@ export interface Inversion {
 }
 
 /** A read result that is invalid regardless of the other reads. */
-export interface Oddity {
-  readonly answer: Answer;
+export interface InvalidResult {
+  readonly answer: ReadResult;
   /** Id of the element. */
   readonly value: number;
   readonly what: 'never added' | 'twice';
@@ -63,14 +63,14 @@ export function growthOf(part: Part, add: string): Growth | undefined {
   scratch.reserveNotes(events.values.size);
   const adder = scratch.array(0, rows.length);
   const [addF, readF] = [events.fNames.find(add), events.fNames.find('read')];
-  const answers = new Map<number, Answer>();
+  const results = new Map<number, ReadResult>();
   let elementCount = 0;
   for (const row of rows) {
     if (operations.outcome[row] === failOutcome) continue;
     if (operations.f[row] === readF) {
-      const answer = operations.outcome[row] === okOutcome && answerOf(part, row, answers);
-      if (answer === undefined) return undefined;
-      if (answer) answers.set(answer.id, answer);
+      const result = operations.outcome[row] === okOutcome && resultOf(part, row, results);
+      if (result === undefined) return undefined;
+      if (result) results.set(result.id, result);
       continue;
     }
     const value = operations.input[row] ?? 0;
@@ -85,24 +85,28 @@ export function growthOf(part: Part, add: string): Growth | undefined {
     elementCount,
     rank: scratch.array(1, elementCount).fill(none, 0, elementCount),
     stamps: scratch.array(4, elementCount).fill(0, 0, elementCount),
-    answers: [...answers.values()].sort((a, b) => a.size - b.size || a.row - b.row),
+    answers: [...results.values()].sort((a, b) => a.size - b.size || a.row - b.row),
   };
 }
 
 /** Clears the notes that `growthOf` may have set. */
-export function forgetElements({ history, rows }: Part): void {
+export function clearElementNotes({ history, rows }: Part): void {
   const { notes } = scratchOf(history.events);
   for (const row of rows) notes[history.operations.input[row] ?? 0] = none;
 }
 
 /** The result of a read, or undefined if it is neither an array nor null. */
-function answerOf({ history }: Part, row: number, known: ReadonlyMap<number, Answer>): Answer | undefined {
+function resultOf(
+  { history }: Part,
+  row: number,
+  known: ReadonlyMap<number, ReadResult>,
+): ReadResult | undefined {
   const id = history.operations.output[row] ?? 0;
   const same = known.get(id);
   if (same) return same;
   if (id === nullId) return { id, size: 0, row };
-  const answer = history.events.values.get(id);
-  return Array.isArray(answer) ? { id, size: answer.length, row } : undefined;
+  const value = history.events.values.get(id);
+  return Array.isArray(value) ? { id, size: value.length, row } : undefined;
 }
 
 /**
@@ -111,9 +115,9 @@ function answerOf({ history }: Part, row: number, known: ReadonlyMap<number, Ans
  */
 export function membersOf(
   { part, scratch, stamps }: Growth,
-  answer: Answer,
+  answer: ReadResult,
   stamp: number,
-): Int32Array | Oddity {
+): Int32Array | InvalidResult {
   const { values } = part.history.events;
   const members = scratch.array(5, answer.size);
   const elements = answer.id === nullId ? [] : (values.get(answer.id) as readonly Json[]);
@@ -130,12 +134,12 @@ export function membersOf(
 
 /**
  * Finds an operation that completed before one of lower rank started. Element ranks must already be set, and
- * `answerRanks` holds the ranks of read results. Acknowledged elements that were never read get the highest rank,
+ * `resultRanks` holds the ranks of read results. Acknowledged elements that were never read get the highest rank,
  * `lastRank`. O(rows + ranks).
  */
 export function inversionIn(
   growth: Growth,
-  answerRanks: ReadonlyMap<number, number>,
+  resultRanks: ReadonlyMap<number, number>,
   lastRank: number,
 ): Inversion | undefined {
   const { part, scratch, rank: ranks } = growth;
@@ -148,7 +152,7 @@ export function inversionIn(
     const isOk = outcome[row] === okOutcome;
     if (outcome[row] === failOutcome || (f[row] === readF && !isOk)) continue;
     const element = scratch.notes[input[row] ?? 0] ?? none;
-    let rank = f[row] === readF ? answerRanks.get(output[row] ?? 0) : ranks[element];
+    let rank = f[row] === readF ? resultRanks.get(output[row] ?? 0) : ranks[element];
     if (rank === undefined || rank === none) rank = isOk ? lastRank : none;
     if (rank === none) continue;
     // Rows are sorted by start.
@@ -163,9 +167,9 @@ export function inversionIn(
     if (first === none) continue;
     if (last !== none && (end[first] ?? never) < (start[last] ?? 0))
       return { first, last, firstRank: rank, lastRank: rankOfLast };
-    const own = lastStarted[rank] ?? none;
-    if (last !== none && (start[own] ?? 0) < (start[last] ?? 0)) continue;
-    last = own;
+    const candidate = lastStarted[rank] ?? none;
+    if (last !== none && (start[candidate] ?? 0) < (start[last] ?? 0)) continue;
+    last = candidate;
     rankOfLast = rank;
   }
   return undefined;

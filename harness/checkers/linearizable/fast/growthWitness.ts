@@ -2,18 +2,18 @@
 import { explainUnwritten } from '../../explain.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { describeOperation } from '../../describe.ts';
-import { valueIn } from './facts.ts';
-import type { Answer, Growth, Inversion, Oddity } from './growth.ts';
-import { Refusal, type Proof } from './refusal.ts';
+import { describeValueId } from './facts.ts';
+import type { ReadResult, Growth, Inversion, InvalidResult } from './growth.ts';
+import { Refutation, type Proof } from './refutation.ts';
 import type { Part } from './specialCase.ts';
 
 const describeRow = ({ history }: Part, row: number): string => describeOperation(history.operation(row));
 
 /** The verb for messages: `added` or `appended`. */
-const done = (part: Part): string => (part.history.events.fNames.find('append') < 0 ? 'added' : 'appended');
+const verbOf = (part: Part): string => (part.history.events.fNames.find('append') < 0 ? 'added' : 'appended');
 
 /** The element ids of a read result, in order. */
-function idsIn({ history: { events } }: Part, { id }: Answer): number[] {
+function idsIn({ history: { events } }: Part, { id }: ReadResult): number[] {
   const elements = events.values.get(id);
   return Array.isArray(elements)
     ? (elements as readonly Json[]).map((element) => events.values.idOf(element))
@@ -21,36 +21,39 @@ function idsIn({ history: { events } }: Part, { id }: Answer): number[] {
 }
 
 /** A read returned an element that was never added, or returned an element twice. */
-export function odd({ part, scratch, adder }: Growth, { answer, value, what }: Oddity): Refusal {
+export function invalidResult(
+  { part, scratch, adder }: Growth,
+  { answer, value, what }: InvalidResult,
+): Refutation {
   const { history } = part;
   const add = adder[scratch.notes[value] ?? 0] ?? 0;
-  return new Refusal(() => {
-    const [read, words] = [describeRow(part, answer.row), valueIn(history, value)];
+  return new Refutation(() => {
+    const [read, valueText] = [describeRow(part, answer.row), describeValueId(history, value)];
     if (what === 'twice') {
-      const once = `it was ${done(part)} only once, by ${describeRow(part, add)}`;
-      return { rows: [answer.row, add], sentence: `${read} returned ${words} twice, but ${once}.` };
+      const once = `it was ${verbOf(part)} only once, by ${describeRow(part, add)}`;
+      return { rows: [answer.row, add], sentence: `${read} returned ${valueText} twice, but ${once}.` };
     }
-    const why = explainUnwritten(history, answer.row, value, done(part));
-    return { rows: [answer.row, ...why.rows], sentence: `${read} returned ${words}, but ${why.words}.` };
+    const why = explainUnwritten(history, answer.row, value, verbOf(part));
+    return { rows: [answer.row, ...why.rows], sentence: `${read} returned ${valueText}, but ${why.words}.` };
   });
 }
 
 /** Two reads of a set, neither of which contains the other. */
-export function apart({ part }: Growth, a: Answer, b: Answer): Refusal {
-  return new Refusal(() => {
-    const [own, other] = [lackingIn(part, a, b), lackingIn(part, b, a)];
-    const first = `${describeRow(part, a.row)} returned ${own} but not ${other}`;
-    const second = `${describeRow(part, b.row)} returned ${other} but not ${own}`;
+export function incomparable({ part }: Growth, a: ReadResult, b: ReadResult): Refutation {
+  return new Refutation(() => {
+    const [one, other] = [missingElement(part, a, b), missingElement(part, b, a)];
+    const first = `${describeRow(part, a.row)} returned ${one} but not ${other}`;
+    const second = `${describeRow(part, b.row)} returned ${other} but not ${one}`;
     return { rows: [a.row, b.row], sentence: `${first}, while ${second}, and elements are never removed.` };
   });
 }
 
 /** Two reads of a list, neither of which is a prefix of the other. They differ at the 0-based `position`. */
-export function forked({ part }: Growth, a: Answer, b: Answer, position: number): Refusal {
-  return new Refusal(() => {
-    const [first, second] = [a, b].map((answer) => {
-      const id = idsIn(part, answer)[position];
-      return `${describeRow(part, answer.row)} returned ${id === undefined ? 'nothing' : valueIn(part.history, id)}`;
+export function forked({ part }: Growth, a: ReadResult, b: ReadResult, position: number): Refutation {
+  return new Refutation(() => {
+    const [first, second] = [a, b].map((result) => {
+      const id = idsIn(part, result)[position];
+      return `${describeRow(part, result.row)} returned ${id === undefined ? 'nothing' : describeValueId(part.history, id)}`;
     });
     return {
       rows: [a.row, b.row],
@@ -60,25 +63,25 @@ export function forked({ part }: Growth, a: Answer, b: Answer, position: number)
 }
 
 /** Formats an element that is in `having` but not in `lacking`. */
-function lackingIn(part: Part, having: Answer, lacking: Answer): string {
+function missingElement(part: Part, having: ReadResult, lacking: ReadResult): string {
   const there = new Set(idsIn(part, lacking));
   const element = idsIn(part, having).find((id) => !there.has(id));
-  return element === undefined ? 'nothing' : valueIn(part.history, element);
+  return element === undefined ? 'nothing' : describeValueId(part.history, element);
 }
 
 /** `first` completed before `last` started, but is ordered after it. */
-export function outOfOrder(growth: Growth, { first, last }: Inversion): Refusal {
+export function outOfOrder(growth: Growth, { first, last }: Inversion): Refutation {
   const { part, answers } = growth;
-  return new Refusal(() => {
-    const [early, late] = [answerAt(part, first), answerAt(part, last)];
+  return new Refutation(() => {
+    const [early, late] = [resultAt(part, first), resultAt(part, last)];
     const rows = [first, last];
     if (early && late) {
-      const element = lackingIn(part, early, late);
+      const element = missingElement(part, early, late);
       const seen = `${describeRow(part, first)} had returned it before the read started`;
       return { rows, sentence: `${describeRow(part, last)} is missing ${element}, but ${seen}.` };
     }
     if (early) {
-      const later = `it was not ${done(part)} until later, by ${describeRow(part, last)}`;
+      const later = `it was not ${verbOf(part)} until later, by ${describeRow(part, last)}`;
       return {
         rows,
         sentence: `${describeRow(part, first)} returned ${elementOf(part, last)}, but ${later}.`,
@@ -96,28 +99,28 @@ export function outOfOrder(growth: Growth, { first, last }: Inversion): Refusal 
 }
 
 /** `first` was added before `last`, but a read returned `last` without it or before it. */
-function addedInOrder(part: Part, answers: readonly Answer[], first: number, last: number): Proof {
+function addedInOrder(part: Part, results: readonly ReadResult[], first: number, last: number): Proof {
   const { input } = part.history.operations;
   const order = `${describeRow(part, first)} completed before ${describeRow(part, last)} started`;
-  for (const answer of answers) {
-    const ids = idsIn(part, answer);
+  for (const result of results) {
+    const ids = idsIn(part, result);
     if (!ids.includes(input[last] ?? 0)) continue;
     const [a, b] = [elementOf(part, first), elementOf(part, last)];
     const had = ids.includes(input[first] ?? 0) ? `${b} before ${a}` : `${b} but not ${a}`;
     return {
-      rows: [first, last, answer.row],
-      sentence: `${describeRow(part, answer.row)} returned ${had}, but ${order}.`,
+      rows: [first, last, result.row],
+      sentence: `${describeRow(part, result.row)} returned ${had}, but ${order}.`,
     };
   }
   throw new Error('an unranked element precedes another one');
 }
 
 function elementOf({ history }: Part, add: number): string {
-  return valueIn(history, history.operations.input[add] ?? 0);
+  return describeValueId(history, history.operations.input[add] ?? 0);
 }
 
 /** The result of a row, or undefined if it is not a read. */
-function answerAt({ history: { operations, events } }: Part, row: number): Answer | undefined {
+function resultAt({ history: { operations, events } }: Part, row: number): ReadResult | undefined {
   if (events.fNames.get(operations.f[row] ?? 0) !== 'read') return undefined;
   return { id: operations.output[row] ?? 0, size: 0, row };
 }

@@ -1,14 +1,15 @@
 /** Builds the proofs and messages for a non-linearizable queue. */
 import { explainUnwritten } from '../../explain.ts';
 import { describeValue } from '../../../specs/describe.ts';
-import { describeOutcome, describeOperation, describeWithAnswer } from '../../describe.ts';
-import { Refusal } from './refusal.ts';
+import { describeOutcome, describeOperation, describeWithResponse } from '../../describe.ts';
+import { Refutation } from './refutation.ts';
 import { none } from './scratch.ts';
 import type { Part } from './specialCase.ts';
 import type { Elements } from './queueElements.ts';
 
 const describeRow = ({ history }: Part, row: number): string => describeOperation(history.operation(row));
-const answered = ({ history }: Part, row: number): string => describeWithAnswer(history.operation(row));
+const describeRowResult = ({ history }: Part, row: number): string =>
+  describeWithResponse(history.operation(row));
 const headOf = ({ history }: Part, row: number): string => describeOutcome(history.operation(row));
 
 function elementOf({ history }: Part, enqueue: number): string {
@@ -16,45 +17,45 @@ function elementOf({ history }: Part, enqueue: number): string {
 }
 
 /** A dequeue returned an element that was never enqueued. */
-export function neverEnqueued(part: Part, row: number): Refusal {
+export function neverEnqueued(part: Part, row: number): Refutation {
   const { output } = part.history.operations;
-  return new Refusal(() => {
+  return new Refutation(() => {
     const { words, rows } = explainUnwritten(part.history, row, output[row] ?? 0, 'enqueued');
     return { rows: [row, ...rows], sentence: `${headOf(part, row)}, but ${words}.` };
   });
 }
 
-export function dequeuedTwice(part: Part, enqueue: number, dequeues: readonly [number, number]): Refusal {
+export function dequeuedTwice(part: Part, enqueue: number, dequeues: readonly [number, number]): Refutation {
   const { end } = part.history.operations;
   const [first, last] = [...dequeues].sort((a, b) => (end[a] ?? 0) - (end[b] ?? 0)) as [number, number];
-  return new Refusal(() => ({
+  return new Refutation(() => ({
     rows: [enqueue, first, last],
     sentence: `${headOf(part, last)}, but so did ${describeRow(part, first)}, and ${elementOf(part, enqueue)} was enqueued only once, by ${describeRow(part, enqueue)}.`,
   }));
 }
 
-export function fromTheFuture(part: Part, enqueue: number, dequeue: number): Refusal {
-  return new Refusal(() => ({
+export function dequeuedBeforeEnqueue(part: Part, enqueue: number, dequeue: number): Refutation {
+  return new Refutation(() => ({
     rows: [dequeue, enqueue],
     sentence: `${headOf(part, dequeue)}, but ${elementOf(part, enqueue)} was not enqueued until later, by ${describeRow(part, enqueue)}.`,
   }));
 }
 
 /** `first` was enqueued before `second`, but dequeued after it or not at all. */
-export function overtaken({ part, enqueue, dequeue }: Elements, first: number, second: number): Refusal {
+export function overtaken({ part, enqueue, dequeue }: Elements, first: number, second: number): Refutation {
   const [before, after] = [enqueue[first] ?? 0, enqueue[second] ?? 0];
   const [late, early] = [dequeue[first] ?? none, dequeue[second] ?? none];
-  return new Refusal(() => {
+  return new Refutation(() => {
     const [a, b] = [elementOf(part, before), elementOf(part, after)];
     const order = `${describeRow(part, before)} completed before ${describeRow(part, after)} started`;
-    const fate =
+    const outcome =
       late === none
         ? `${a} had not been dequeued by then`
         : `${a} was not dequeued until ${describeRow(part, late)}`;
     const rows = [before, after, early, ...(late === none ? [] : [late])];
     return {
       rows,
-      sentence: `${headOf(part, early)}, but ${a} was ahead of ${b} in the queue: ${order}, and ${fate}.`,
+      sentence: `${headOf(part, early)}, but ${a} was ahead of ${b} in the queue: ${order}, and ${outcome}.`,
     };
   });
 }
@@ -64,22 +65,22 @@ export function neverEmpty(
   { part, enqueue, dequeue }: Elements,
   cover: readonly number[],
   row: number,
-): Refusal {
-  const stays = cover.map((element) => ({
+): Refutation {
+  const intervals = cover.map((element) => ({
     enqueued: enqueue[element] ?? 0,
     dequeued: dequeue[element] ?? none,
   }));
-  return new Refusal(() => {
-    const words = stays.map(({ enqueued, dequeued }) => {
+  return new Refutation(() => {
+    const clauses = intervals.map(({ enqueued, dequeued }) => {
       const until =
         dequeued === none
           ? 'and had not been dequeued by then'
           : `and until ${describeRow(part, dequeued)} started`;
       return `${elementOf(part, enqueued)} was in the queue after ${describeRow(part, enqueued)} ${until}`;
     });
-    const rows = stays.flatMap(({ enqueued, dequeued }) =>
+    const rows = intervals.flatMap(({ enqueued, dequeued }) =>
       dequeued === none ? [enqueued] : [enqueued, dequeued],
     );
-    return { rows: [...rows, row], sentence: `${answered(part, row)}, but ${words.join('; ')}.` };
+    return { rows: [...rows, row], sentence: `${describeRowResult(part, row)}, but ${clauses.join('; ')}.` };
   });
 }

@@ -8,31 +8,31 @@ import {
   foundBy,
   inversionOf,
   isRead,
-  known,
+  describeKnown,
   leftBy,
-  notAgain,
+  describeNotRewritten,
   operationOf,
   describeFact,
-  describeFactWithAnswer,
-  valueIn,
+  describeFactWithResponse,
+  describeValueId,
   type Fact,
 } from './facts.ts';
-import { Refusal, type Proof } from './refusal.ts';
+import { Refutation, type Proof } from './refutation.ts';
 import { none } from './scratch.ts';
 import type { Conflict } from './zones.ts';
 
 /** A read returned a value that had not been written. */
-export function unexplained(cells: Cells, { cell, writer }: UnexplainedRead): Refusal {
+export function unexplained(cells: Cells, { cell, writer }: UnexplainedRead): Refutation {
   const read = factOf(cells, cell);
   const later = writer === none ? undefined : factOf(cells, writer);
-  return new Refusal(() => {
+  return new Refutation(() => {
     const head = describeOutcome(operationOf(read));
     if (later) {
       const why = explainWrittenLater(read.history.events.values.get(read.seen), operationOf(later));
       return { rows: [read.row, later.row], sentence: `${head}, but ${why}.` };
     }
-    const nothing = explainUnwritten(read.history, read.row, read.seen);
-    return { rows: [read.row, ...nothing.rows], sentence: `${head}, but ${nothing.words}.` };
+    const unwritten = explainUnwritten(read.history, read.row, read.seen);
+    return { rows: [read.row, ...unwritten.rows], sentence: `${head}, but ${unwritten.words}.` };
   });
 }
 
@@ -43,7 +43,7 @@ export function unexplained(cells: Cells, { cell, writer }: UnexplainedRead): Re
  *
  * `zoneOf` maps each cell to its zone (cluster or chain). The zone of the initial value is `initialCluster`.
  */
-export function contradiction(cells: Cells, zoneOf: Int32Array, conflict: Conflict): Refusal {
+export function contradiction(cells: Cells, zoneOf: Int32Array, conflict: Conflict): Refutation {
   // The initial value cannot have overwritten another value.
   const isSwapped = conflict.inner === initialCluster;
   const { outer, inner } = isSwapped ? { outer: conflict.inner, inner: conflict.outer } : conflict;
@@ -54,13 +54,13 @@ export function contradiction(cells: Cells, zoneOf: Int32Array, conflict: Confli
   const single = endedAfter(cells, zoneOf, inner, first?.end ?? -1);
   if (single && single.end < lastStart) {
     const last = firstEnded(outer, single.end);
-    return new Refusal(() => between(first ?? cells.initial, single, last));
+    return new Refutation(() => between(first ?? cells.initial, single, last));
   }
-  const replacing = firstEnded(inner, -1);
-  const last = firstEnded(outer, replacing.end);
+  const overwriter = firstEnded(inner, -1);
+  const last = firstEnded(outer, overwriter.end);
   const later = lastStarted(inner);
   if (!first) throw new Error('a later value falls between the operations on the initial value');
-  return new Refusal(() => crossed(first, later, replacing, last));
+  return new Refutation(() => crossed(first, later, overwriter, last));
 }
 
 /** Among the zone's operations that started after `after`, the first to complete. */
@@ -92,33 +92,33 @@ function lastStartedOf(cells: Cells, zoneOf: Int32Array, zone: number): Fact {
 function between(first: Fact | number, single: Fact, last: Fact): Proof {
   const { history } = last;
   const value = foundBy(last);
-  const [head, replaced] = [describeOutcome(operationOf(last)), known(single, last)];
+  const [head, replaced] = [describeOutcome(operationOf(last)), describeKnown(single, last)];
   const rows = [...(typeof first === 'number' ? [] : [first.row]), single.row, last.row];
   if ((typeof first === 'number' ? first : leftBy(first)) !== value)
-    return { rows, sentence: `${head}, but ${replaced}, and ${madeOf(first, value, last)}.` };
+    return { rows, sentence: `${head}, but ${replaced}, and ${describeChain(first, value, last)}.` };
   const seenFirst =
-    typeof first === 'number' || !isRead(first) ? '' : ` and after ${describeFactWithAnswer(first)}`;
-  const again = `${notAgain(history, value)}${inversionOf(single, last)}`;
+    typeof first === 'number' || !isRead(first) ? '' : ` and after ${describeFactWithResponse(first)}`;
+  const again = `${describeNotRewritten(history, value)}${inversionOf(single, last)}`;
   return { rows, sentence: `${head}, but ${replaced}${seenFirst}, and ${again}.` };
 }
 
 /** States that `value` can only result from an uninterrupted chain of cas operations on an earlier value. */
-function madeOf(first: Fact | number, value: number, { history }: Fact): string {
-  const made = valueIn(history, value);
+function describeChain(first: Fact | number, value: number, { history }: Fact): string {
+  const made = describeValueId(history, value);
   const chain = `${made} can only result from a chain of cas operations on`;
-  if (typeof first === 'number') return `${chain} the initial value ${valueIn(history, first)}`;
-  return `${chain} ${valueIn(history, leftBy(first))}, an earlier value (${describeFact(first)})`;
+  if (typeof first === 'number') return `${chain} the initial value ${describeValueId(history, first)}`;
+  return `${chain} ${describeValueId(history, leftBy(first))}, an earlier value (${describeFact(first)})`;
 }
 
 /**
- * Each of two zones precedes the other: `first` completed before `later` started, and `replacing` before `last`
+ * Each of two zones precedes the other: `first` completed before `later` started, and `overwriter` before `last`
  * started.
  */
-function crossed(first: Fact, later: Fact, replacing: Fact, last: Fact): Proof {
-  const [old, newer] = [leftBy(first), leftBy(later)].map((value) => valueIn(last.history, value));
+function crossed(first: Fact, later: Fact, overwriter: Fact, last: Fact): Proof {
+  const [old, newer] = [leftBy(first), leftBy(later)].map((value) => describeValueId(last.history, value));
   const order = `${describeFact(first)} completed before ${describeFact(later)} started`;
   return {
-    rows: [first.row, later.row, replacing.row, last.row],
-    sentence: `${describeOutcome(operationOf(last))}, but ${known(replacing, last)}. Also, ${order}, so ${old} would have to come both before and after ${newer}.`,
+    rows: [first.row, later.row, overwriter.row, last.row],
+    sentence: `${describeOutcome(operationOf(last))}, but ${describeKnown(overwriter, last)}. Also, ${order}, so ${old} would have to come both before and after ${newer}.`,
   };
 }

@@ -4,7 +4,7 @@
  */
 import { decideByChains } from './chains.ts';
 import { cellsOf, type Cells } from './cells.ts';
-import { ambiguous, clustersOf, forget } from './clusters.ts';
+import { ambiguous, clustersOf, clearNotes } from './clusters.ts';
 import { contradiction, unexplained } from './registerWitness.ts';
 import { repeatsEarly } from './repeats.ts';
 import type { Decision, Part, SpecialCase } from './specialCase.ts';
@@ -20,7 +20,7 @@ export const registers: SpecialCase = {
     try {
       return decideCells(cells);
     } finally {
-      forget(cells);
+      clearNotes(cells);
     }
   },
 };

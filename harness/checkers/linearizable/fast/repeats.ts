@@ -20,14 +20,14 @@ export function repeatsEarly({ history, spec, rows, initial }: Part): boolean {
   const { outcome, f } = history.operations;
   const reader = new AccessReader(history, spec);
   /** Per value, how often it was written. The initial value counts as one write. */
-  const left = new Map<number, number>([[initialId(history, spec, initial), 1]]);
+  const writeCounts = new Map<number, number>([[initialId(history, spec, initial), 1]]);
   for (let at = 0; at < rows.length && at < rowsMax; at++) {
     const row = rows[at] ?? 0;
     if (!reader.knows(f[row] ?? 0) || !reader.read(row, outcome[row] === okOutcome)) return true;
-    if (reader.isNothing) continue;
-    if (reader.left !== noValue) left.set(reader.left, (left.get(reader.left) ?? 0) + 1);
+    if (reader.isNoOp) continue;
+    if (reader.left !== noValue) writeCounts.set(reader.left, (writeCounts.get(reader.left) ?? 0) + 1);
     if (reader.kind !== readAccess) continue;
-    const times = left.get(reader.seen) ?? 0;
+    const times = writeCounts.get(reader.seen) ?? 0;
     if (times !== 1) return times > 1;
   }
   return false;

@@ -34,6 +34,6 @@ export interface SpecialCase {
 }
 
 /** Whether a list, set or queue is initially empty. */
-export function beginsEmpty({ initial }: Part): boolean {
+export function startsEmpty({ initial }: Part): boolean {
   return initial === undefined || initial === null || (Array.isArray(initial) && initial.length === 0);
 }

@@ -35,9 +35,9 @@ export function sweptKeys(
 ): Uint8Array {
   if (!spec.accesses) return new Uint8Array(keys.count);
   const sweep = new Sweep(history, spec, keys, initialId(history, spec, initial));
-  sweep.gather();
+  sweep.buildClusters();
   sweep.findConflicts();
-  return sweep.isSound;
+  return sweep.isLinearizable;
 }
 
 /** How an operation accesses its key. */
@@ -54,8 +54,8 @@ const before = -1;
  */
 class Sweep {
   /** Per key, 1 until the sweep gives up on it. */
-  readonly isSound: Uint8Array;
-  private soundCount: number;
+  readonly isLinearizable: Uint8Array;
+  private remainingCount: number;
   private readonly operations: Operations;
   private readonly keys: Keys;
   private readonly initial: number;
@@ -70,8 +70,8 @@ class Sweep {
 
   constructor({ operations, events }: History, spec: SequentialSpec, keys: Keys, initial: number) {
     const clusterCount = keys.count + events.values.size;
-    this.isSound = new Uint8Array(keys.count).fill(1);
-    this.soundCount = keys.count;
+    this.isLinearizable = new Uint8Array(keys.count).fill(1);
+    this.remainingCount = keys.count;
     this.operations = operations;
     this.keys = keys;
     this.initial = initial;
@@ -86,15 +86,15 @@ class Sweep {
   }
 
   /** Builds the clusters. */
-  gather(): void {
-    const { isSound, initial, accessOf, clusterOf, owner, firstEnd, lastStart } = this;
+  buildClusters(): void {
+    const { isLinearizable, initial, accessOf, clusterOf, owner, firstEnd, lastStart } = this;
     const { count, ofRow } = this.keys;
     const { length, f, outcome, input, output, start, end } = this.operations;
     /** Per key, the number of values that have been read but not yet written. */
     const unwritten = new Int32Array(count);
-    for (let row = 0; row < length && this.soundCount > 0; row++) {
+    for (let row = 0; row < length && this.remainingCount > 0; row++) {
       const key = ofRow[row] as number;
-      if (key === noKey || isSound[key] === 0) continue;
+      if (key === noKey || isLinearizable[key] === 0) continue;
       const access = accessOf[f[row] as number] as number;
       const isRead = access === plainRead;
       const to = outcome[row] === okOutcome ? (end[row] as number) : never;
@@ -104,16 +104,16 @@ class Sweep {
       }
       const value = (isRead ? output[row] : input[row]) as number;
       const cluster = value === initial ? key : count + value;
-      const met = owner[cluster] as number;
+      const clusterOwner = owner[cluster] as number;
       const first = firstEnd[cluster] as number;
       clusterOf[row] = cluster;
-      if (met === 0) {
+      if (clusterOwner === 0) {
         owner[cluster] = isRead ? -key - 1 : key + 1;
         if (isRead) unwritten[key] = (unwritten[key] as number) + 1;
         firstEnd[cluster] = to;
-      } else if (isRead && (met === key + 1 || met === -key - 1)) {
+      } else if (isRead && (clusterOwner === key + 1 || clusterOwner === -key - 1)) {
         if (to < first) firstEnd[cluster] = to;
-      } else if (met === -key - 1 && (start[row] as number) < first) {
+      } else if (clusterOwner === -key - 1 && (start[row] as number) < first) {
         // This write started after some reads of its value, but overlaps all of them.
         owner[cluster] = key + 1;
         unwritten[key] = (unwritten[key] as number) - 1;
@@ -130,15 +130,15 @@ class Sweep {
 
   /** Gives up on every key with conflicting zones. This is `conflictIn` for all keys at once. */
   findConflicts(): void {
-    const { isSound, clusterOf, firstEnd, lastStart } = this;
+    const { isLinearizable, clusterOf, firstEnd, lastStart } = this;
     const { count, ofRow } = this.keys;
     const { length, start } = this.operations;
     // Per key, the most recently visited forward zone. The initial bounds contain nothing.
     const forwardEnd = new Int32Array(count).fill(never);
     const forwardStart = new Int32Array(count);
-    for (let row = length - 1; row >= 0 && this.soundCount > 0; row--) {
+    for (let row = length - 1; row >= 0 && this.remainingCount > 0; row--) {
       const key = ofRow[row] as number;
-      if (key === noKey || isSound[key] === 0) continue;
+      if (key === noKey || isLinearizable[key] === 0) continue;
       const cluster = clusterOf[row] as number;
       const to = lastStart[cluster] as number;
       if (to !== start[row]) continue;
@@ -152,9 +152,9 @@ class Sweep {
   }
 
   private giveUp(key: number): void {
-    if (this.isSound[key] === 0) return;
-    this.isSound[key] = 0;
-    this.soundCount--;
+    if (this.isLinearizable[key] === 0) return;
+    this.isLinearizable[key] = 0;
+    this.remainingCount--;
   }
 }
 

@@ -11,7 +11,7 @@ import { failOutcome, never, okOutcome } from '../../../history/columns/operatio
 import { counter } from '../../../specs/counter.ts';
 import { tooHigh, tooLow } from './counterWitness.ts';
 import { MinHeap } from '../../graph/minHeap.ts';
-import type { Refusal } from './refusal.ts';
+import type { Refutation } from './refutation.ts';
 import { none, scratchOf, type Scratch } from './scratch.ts';
 import type { Decision, Part, SpecialCase } from './specialCase.ts';
 
@@ -21,7 +21,7 @@ export const unitCounter: SpecialCase = {
     const { spec, initial = null } = part;
     const first = initial ?? 0;
     if (spec !== counter || typeof first !== 'number' || !isCountable(first)) return undefined;
-    return isCounting(part) ? (violationOf(part, first) ?? { valid: true }) : undefined;
+    return isUnitCounter(part) ? (violationOf(part, first) ?? { valid: true }) : undefined;
   },
 };
 
@@ -30,12 +30,12 @@ const isCountable = (sum: number): boolean => Number.isInteger(sum) && Math.abs(
 
 /** The value that a row read, or undefined if it is not a countable integer. */
 function sumOf({ history: { operations, events } }: Part, row: number): number | undefined {
-  const answer = events.values.get(operations.output[row] ?? 0) ?? 0;
-  return typeof answer === 'number' && isCountable(answer) ? answer : undefined;
+  const result = events.values.get(operations.output[row] ?? 0) ?? 0;
+  return typeof result === 'number' && isCountable(result) ? result : undefined;
 }
 
 /** Whether every add is 1, and every read returned an integer or null (which counts as 0). */
-function isCounting(part: Part): boolean {
+function isUnitCounter(part: Part): boolean {
   const { events, operations } = part.history;
   const [add, read, one] = [events.fNames.find('add'), events.fNames.find('read'), events.values.idOf(1)];
   for (const row of part.rows) {
@@ -48,7 +48,7 @@ function isCounting(part: Part): boolean {
   return true;
 }
 
-function violationOf(part: Part, first: number): Refusal | undefined {
+function violationOf(part: Part, first: number): Refutation | undefined {
   const { history, rows } = part;
   const { start } = history.operations;
   const sweep = new Sweep(part, first);
@@ -58,8 +58,8 @@ function violationOf(part: Part, first: number): Refusal | undefined {
   while (started < rows.length || ended < ends.length) {
     const row = rows[started] ?? 0;
     const isStart = started < rows.length && !((ends[ended] ?? never) < (start[row] ?? 0));
-    const wrong = isStart ? sweep.begin(row) : sweep.complete(ends[ended] ?? 0);
-    if (wrong) return wrong;
+    const violation = isStart ? sweep.begin(row) : sweep.complete(ends[ended] ?? 0);
+    if (violation) return violation;
     if (isStart) started++;
     else ended++;
   }
@@ -101,19 +101,19 @@ class Sweep {
     return ends.subarray(0, count).sort();
   }
 
-  begin(row: number): Refusal | undefined {
+  begin(row: number): Refutation | undefined {
     const { outcome, f, end } = this.part.history.operations;
     if (outcome[row] === failOutcome) return undefined;
     if (f[row] !== this.addF) {
-      const isPassed = outcome[row] === okOutcome && this.sum > (sumOf(this.part, row) ?? 0);
-      return isPassed ? tooLow(this.part, row) : undefined;
+      const isTooLow = outcome[row] === okOutcome && this.sum > (sumOf(this.part, row) ?? 0);
+      return isTooLow ? tooLow(this.part, row) : undefined;
     }
     if (outcome[row] === okOutcome) this.inFlight.push(end[row] ?? 0);
     else this.open++;
     return undefined;
   }
 
-  complete(at: number): Refusal | undefined {
+  complete(at: number): Refutation | undefined {
     const row = this.scratch.atEvent[at] ?? none;
     if (row === none) return undefined;
     if (this.part.history.operations.f[row] === this.addF) {

@@ -4,19 +4,19 @@
  * independently confirms the solver's result.
  */
 import { never } from '../../../history/columns/operations.ts';
-import { initially } from '../inference.ts';
+import { initialSource } from '../inference.ts';
 import type { Footprints } from './footprints.ts';
 import { knownPairs, type Part } from './part.ts';
-import type { Promised } from './points.ts';
+import type { PromisedOrder } from './points.ts';
 
 /** Why one transaction precedes another. */
-export type Because = 'observed' | 'overwritten' | 'order' | 'known' | 'assumed';
+export type Reason = 'observed' | 'overwritten' | 'order' | 'known' | 'assumed';
 
 /** `from` precedes `to`. Both are transaction numbers in the full history. */
 export interface Dependency {
   readonly from: number;
   readonly to: number;
-  readonly because: Because;
+  readonly because: Reason;
   /** The key involved, or −1. */
   readonly key: number;
 }
@@ -38,23 +38,23 @@ const casesMax = 32;
 const membersMax = 10;
 
 /** All cases, each with its cycle, or undefined if there are too many. Throws if a valid order exists. */
-export function casesOf(part: Part, whole: Footprints, promise: Promised): readonly Case[] | undefined {
+export function casesOf(part: Part, whole: Footprints, promise: PromisedOrder): readonly Case[] | undefined {
   if (part.length > membersMax) return undefined;
   return new CaseAnalysis(part, whole, promise).cases([]);
 }
 
 class CaseAnalysis {
   private readonly part: Part;
-  private readonly promise: Promised;
+  private readonly promise: PromisedOrder;
   private readonly known: readonly Dependency[];
   private readonly pairs: readonly Assumption[];
   private count = 0;
 
-  constructor(part: Part, whole: Footprints, promise: Promised) {
+  constructor(part: Part, whole: Footprints, promise: PromisedOrder) {
     this.part = part;
     this.promise = promise;
-    this.known = [...observed(part), ...ordered(part, whole, promise), ...follows(part, whole)];
-    this.pairs = writersOfOneKey(part);
+    this.known = [...observed(part), ...ordered(part, whole, promise), ...knownWriteOrder(part, whole)];
+    this.pairs = writerPairs(part);
   }
 
   cases(assumed: readonly Assumption[]): readonly Case[] | undefined {
@@ -63,12 +63,12 @@ class CaseAnalysis {
     const open = this.pairs.filter((pair) => !assumed.some((other) => isSamePair(pair, other)));
     if (open.length === 0) throw new Error('the solver rejected transactions that have a valid order');
     // Prefer pairs for which one or both orders yield a cycle immediately, since those need no further branching.
-    const closed = ({ first, second, key }: Assumption): number =>
+    const closedCount = ({ first, second, key }: Assumption): number =>
       [
         { first, second, key },
         { first: second, second: first, key },
       ].filter((each) => this.cycleIn([...assumed, each])).length;
-    const [pair] = open.toSorted((a, b) => closed(b) - closed(a));
+    const [pair] = open.toSorted((a, b) => closedCount(b) - closedCount(a));
     if (!pair) return undefined;
     const { first, second, key } = pair;
     const one = this.cases([...assumed, pair]);
@@ -97,7 +97,7 @@ const isSamePair = (a: Assumption, b: Assumption): boolean =>
 function observed(part: Part): Dependency[] {
   return part.flatMap(({ txn, reads }) =>
     reads.flatMap(({ key, from }) =>
-      from === initially ? [] : [{ from, to: txn, because: 'observed' as const, key }],
+      from === initialSource ? [] : [{ from, to: txn, because: 'observed' as const, key }],
     ),
   );
 }
@@ -105,7 +105,7 @@ function observed(part: Part): Dependency[] {
 /** A reader precedes every writer of a later version than the one it read. */
 function overwritten(part: Part, writes: readonly Dependency[]): Dependency[] {
   const isLater = (from: number, other: number): boolean =>
-    from === initially || writes.some((write) => write.from === from && write.to === other);
+    from === initialSource || writes.some((write) => write.from === from && write.to === other);
   return part.flatMap(({ txn, reads }) =>
     reads.flatMap(({ key, from }) =>
       part
@@ -116,12 +116,12 @@ function overwritten(part: Part, writes: readonly Dependency[]): Dependency[] {
   );
 }
 
-function ordered(part: Part, { row, operations }: Footprints, { order }: Promised): Dependency[] {
+function ordered(part: Part, { row, operations }: Footprints, { order }: PromisedOrder): Dependency[] {
   const { start, end, process } = operations;
   const rowOf = (txn: number): number => row[txn] ?? 0;
   const isBefore = (a: number, b: number): boolean => {
-    const isOver = (end[rowOf(a)] ?? never) < (start[rowOf(b)] ?? 0);
-    return isOver && (order === 'realtime' || process[rowOf(a)] === process[rowOf(b)]);
+    const hasEnded = (end[rowOf(a)] ?? never) < (start[rowOf(b)] ?? 0);
+    return hasEnded && (order === 'realtime' || process[rowOf(a)] === process[rowOf(b)]);
   };
   if (order === 'none') return [];
   return part.flatMap(({ txn: from }) =>
@@ -131,7 +131,7 @@ function ordered(part: Part, { row, operations }: Footprints, { order }: Promise
   );
 }
 
-function follows(part: Part, whole: Footprints): Dependency[] {
+function knownWriteOrder(part: Part, whole: Footprints): Dependency[] {
   const writes = new Map(part.map((member) => [member.txn, member.writes]));
   return knownPairs(part, whole).map(([from, to]) => {
     const key = writes.get(from)?.find((each) => writes.get(to)?.includes(each)) ?? -1;
@@ -139,7 +139,7 @@ function follows(part: Part, whole: Footprints): Dependency[] {
   });
 }
 
-function writersOfOneKey(part: Part): Assumption[] {
+function writerPairs(part: Part): Assumption[] {
   return part.flatMap((a, at) =>
     part.slice(at + 1).flatMap((b) => {
       const key = a.writes.find((each) => b.writes.includes(each));
@@ -154,20 +154,20 @@ function writersOfOneKey(part: Part): Assumption[] {
  */
 function shortestCycle(all: readonly Dependency[], isSnapshot: boolean): readonly Dependency[] | undefined {
   let best: readonly Dependency[] | undefined;
-  const mayFollow = (before: Dependency, next: Dependency): boolean =>
+  const canFollow = (before: Dependency, next: Dependency): boolean =>
     before.to === next.from &&
     !(isSnapshot && before.because === 'overwritten' && next.because === 'overwritten');
   for (const first of all) {
-    let ways: (readonly Dependency[])[] = [[first]];
+    let paths: (readonly Dependency[])[] = [[first]];
     const reached = new Set([first]);
-    for (let length = 1; ways.length > 0 && length < (best?.length ?? Infinity); length++) {
-      best = ways.find((way) => mayFollow(way.at(-1) ?? first, first)) ?? best;
-      ways = ways.flatMap((way) =>
+    for (let length = 1; paths.length > 0 && length < (best?.length ?? Infinity); length++) {
+      best = paths.find((path) => canFollow(path.at(-1) ?? first, first)) ?? best;
+      paths = paths.flatMap((path) =>
         all
-          .filter((next) => !reached.has(next) && mayFollow(way.at(-1) ?? first, next))
+          .filter((next) => !reached.has(next) && canFollow(path.at(-1) ?? first, next))
           .map((next) => {
             reached.add(next);
-            return [...way, next];
+            return [...path, next];
           }),
       );
     }

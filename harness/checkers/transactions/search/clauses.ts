@@ -6,7 +6,7 @@
  * it. A literal implied by facts alone is a fact (level 0) wherever it is derived, and is reassigned after
  * backtracking.
  */
-import { Literals, opposite } from './literals.ts';
+import { Literals, negate } from './literals.ts';
 import { isKnownEdge, type TotalOrder } from './totalOrder.ts';
 
 /** A disjunction of literals. The first two are watched, if there are two. */
@@ -42,7 +42,7 @@ export class Clauses {
   private linked = 0;
   private watched = 0;
   /** Facts that were derived at a higher level and undone by backtracking. */
-  private lost: number[] = [];
+  private undoneFacts: number[] = [];
   private readonly order: TotalOrder;
 
   constructor(order: TotalOrder) {
@@ -100,13 +100,13 @@ export class Clauses {
    */
   insert(literal: number): Clause | undefined {
     const { order, literals } = this;
-    const way = order.insert(literals.before(literal), literals.after(literal), literal);
-    if (!way) return undefined;
-    const labels = way.map((edge) => order.label[edge] as number);
+    const reversePath = order.insert(literals.before(literal), literals.after(literal), literal);
+    if (!reversePath) return undefined;
+    const labels = reversePath.map((edge) => order.label[edge] as number);
     return {
-      literals: [opposite(literal), ...labels.filter((label) => !isKnownEdge(label)).map(opposite)],
+      literals: [negate(literal), ...labels.filter((label) => !isKnownEdge(label)).map(negate)],
       parents: none,
-      way: way.map((edge) => order.from[edge] as number),
+      way: reversePath.map((edge) => order.from[edge] as number),
     };
   }
 
@@ -131,7 +131,7 @@ export class Clauses {
         if (conflict) return conflict;
         this.linked++;
       } else if (this.watched < this.trail.length) {
-        const conflict = this.followRefuted(opposite(this.trail[this.watched++] as number));
+        const conflict = this.propagateFalse(negate(this.trail[this.watched++] as number));
         if (conflict) return conflict;
       } else return undefined;
     }
@@ -149,9 +149,9 @@ export class Clauses {
     const back = learned.literals.length > 1 ? this.watch(learned) : 0;
     this.undo(back);
     this.assign(learned.literals[0] as number, learned);
-    const { lost } = this;
-    this.lost = [];
-    for (const literal of lost) {
+    const { undoneFacts } = this;
+    this.undoneFacts = [];
+    for (const literal of undoneFacts) {
       const reason = this.reason[literal >> 1];
       if (this.valueOf(literal) === 0 && reason) this.assign(literal, reason);
     }
@@ -159,7 +159,7 @@ export class Clauses {
   }
 
   /** All points mentioned by a clause or by the clauses that it was derived from. */
-  pointsBehind(clause: Clause): ReadonlySet<number> {
+  pointsInvolved(clause: Clause): ReadonlySet<number> {
     const points = new Set<number>();
     const clauses = new Set([clause]);
     for (const { literals, parents, way } of clauses) {
@@ -187,12 +187,12 @@ export class Clauses {
   }
 
   /** Visits the clauses that watch a literal that has just become false. */
-  private followRefuted(gone: number): Clause | undefined {
-    const watching = this.watching[gone] as Clause[];
+  private propagateFalse(falsified: number): Clause | undefined {
+    const watching = this.watching[falsified] as Clause[];
     let kept = 0;
     let conflict: Clause | undefined;
     for (const clause of watching) {
-      if (!conflict && this.watchesAnother(clause.literals, gone, clause)) continue;
+      if (!conflict && this.moveWatch(clause.literals, falsified, clause)) continue;
       watching[kept++] = clause;
       const [first = 0] = clause.literals;
       if (conflict || this.valueOf(first) > 0) continue;
@@ -204,17 +204,17 @@ export class Clauses {
   }
 
   /** Moves the false literal to the second position and tries to swap in a non-false one. Returns whether it did. */
-  private watchesAnother(literals: number[], gone: number, clause: Clause): boolean {
-    if (literals[0] === gone) {
+  private moveWatch(literals: number[], falsified: number, clause: Clause): boolean {
+    if (literals[0] === falsified) {
       literals[0] = literals[1] as number;
-      literals[1] = gone;
+      literals[1] = falsified;
     }
     if (this.valueOf(literals[0] as number) > 0) return false;
     for (let at = 2; at < literals.length; at++) {
       const other = literals[at] as number;
       if (this.valueOf(other) < 0) continue;
       literals[1] = other;
-      literals[at] = gone;
+      literals[at] = falsified;
       this.watching[other]?.push(clause);
       return true;
     }
@@ -230,7 +230,7 @@ export class Clauses {
         this.order.removeLast();
         this.linked--;
       }
-      if (this.levelOf(literal) === 0) this.lost.push(literal);
+      if (this.levelOf(literal) === 0) this.undoneFacts.push(literal);
       this.value[literal >> 1] = 0;
     }
     this.marks.length = level;
@@ -267,12 +267,12 @@ export class Clauses {
     const kept = lower.filter((literal) => {
       const reason = this.reason[literal >> 1];
       const isImplied = reason?.literals.every(
-        (other) => other === opposite(literal) || this.levelOf(other) === 0 || isSeen[other >> 1] === true,
+        (other) => other === negate(literal) || this.levelOf(other) === 0 || isSeen[other >> 1] === true,
       );
       if (reason && isImplied === true) parents.push(reason);
       return isImplied !== true;
     });
     for (const variable of seen) isSeen[variable] = false;
-    return { literals: [opposite(asserted), ...kept], parents, way: none };
+    return { literals: [negate(asserted), ...kept], parents, way: none };
   }
 }

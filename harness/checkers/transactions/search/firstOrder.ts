@@ -28,38 +28,38 @@ export interface FirstOrder {
 export function firstOrder(graph: LinkedGraph, hint: Float64Array): FirstOrder {
   const { points, edges, to, firstOut, nextOut } = graph;
   /** Per point: the number of incoming edges from unplaced points. */
-  const open = new Int32Array(points);
+  const indegree = new Int32Array(points);
   for (let edge = 0; edge < edges; edge++)
-    open[to[edge] as number] = (open[to[edge] as number] as number) + 1;
+    indegree[to[edge] as number] = (indegree[to[edge] as number] as number) + 1;
   const at = new Int32Array(points);
   const ready = new MinHeap(new Int32Array(points), hint);
-  for (let point = 0; point < points; point++) if (open[point] === 0) ready.push(point);
+  for (let point = 0; point < points; point++) if (indegree[point] === 0) ready.push(point);
   let placed = 0;
   while (ready.size > 0) {
     const point = ready.pop();
     at[placed++] = point;
     for (let edge = firstOut[point] as number; edge >= 0; edge = nextOut[edge] as number) {
       const target = to[edge] as number;
-      const left = (open[target] as number) - 1;
-      open[target] = left;
+      const left = (indegree[target] as number) - 1;
+      indegree[target] = left;
       if (left === 0) ready.push(target);
     }
   }
-  return { at, cycle: placed === points ? undefined : cycleAmong(graph, open) };
+  return { at, cycle: placed === points ? undefined : cycleAmong(graph, indegree) };
 }
 
 /**
  * Every unplaced point has an unplaced predecessor, so a backward walk must revisit a point. Returns the shortest
  * cycle through that point.
  */
-function cycleAmong(graph: LinkedGraph, open: Int32Array): readonly number[] {
+function cycleAmong(graph: LinkedGraph, indegree: Int32Array): readonly number[] {
   const { points, from, to, firstIn, nextIn, firstOut, nextOut } = graph;
-  let start = open.findIndex((count) => count > 0);
-  const been = new Uint8Array(points);
-  while (been[start] === 0) {
-    been[start] = 1;
+  let start = indegree.findIndex((count) => count > 0);
+  const visited = new Uint8Array(points);
+  while (visited[start] === 0) {
+    visited[start] = 1;
     let edge = firstIn[start] as number;
-    while (open[from[edge] as number] === 0) edge = nextIn[edge] as number;
+    while (indegree[from[edge] as number] === 0) edge = nextIn[edge] as number;
     start = from[edge] as number;
   }
   function* edgesFrom(point: number): Iterable<number> {

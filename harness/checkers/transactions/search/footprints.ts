@@ -2,11 +2,11 @@
  * Reduces transactions to what constrains their order: their external reads and the keys that they wrote. Reads that
  * no order can explain, such as aborted or internally inconsistent reads, have been reported before this stage.
  */
-import { Growing } from '../../../history/columns/growing.ts';
+import { GrowableArray } from '../../../history/columns/growing.ts';
 import type { Operations } from '../../../history/columns/operations.ts';
 import type { Analysis } from '../analysis.ts';
 import { wwEdge } from '../edges.ts';
-import { initially, unknownSource } from '../inference.ts';
+import { initialSource, unknownSource } from '../inference.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
 import { committed, type Transactions } from '../transactions.ts';
 
@@ -19,7 +19,7 @@ export interface Footprints {
   readonly operations: Operations;
   /**
    * The reads of transaction t are `firstRead[t] … firstRead[t + 1] − 1`. Each has a key, and a writer or
-   * `initially`.
+   * `initialSource`.
    */
   readonly firstRead: Int32Array;
   readonly readKey: Int32Array;
@@ -35,38 +35,39 @@ export interface Footprints {
 /** O(micro-operations + edges). */
 export function footprintsOf({ txns, graph, found }: Analysis): Footprints {
   const { status, length, firstMicro, key, kind, owner } = txns;
-  const number = new Int32Array(length).fill(-1);
-  const row = new Growing(Int32Array);
+  const numberOf = new Int32Array(length).fill(-1);
+  const row = new GrowableArray(Int32Array);
   for (let txn = 0; txn < length; txn++) {
     if (status[txn] !== committed) continue;
-    number[txn] = row.length;
+    numberOf[txn] = row.length;
     row.push(txn);
   }
-  const gathered = new Gathered(row.length);
+  const builder = new FootprintsBuilder(row.length);
   const writtenBy = new Int32Array(txns.keyCount).fill(-1);
   for (let txn = 0; txn < row.length; txn++) {
     const own = row.at(txn) ?? 0;
     for (let micro = firstMicro[own] ?? 0; micro < (firstMicro[own + 1] ?? 0); micro++) {
-      const of = key[micro] ?? 0;
+      const keyId = key[micro] ?? 0;
       if (kind[micro] !== readMicro) {
-        if (writtenBy[of] !== txn) gathered.write(of);
-        writtenBy[of] = txn;
-      } else if (isNews(txns, micro)) {
+        if (writtenBy[keyId] !== txn) builder.write(keyId);
+        writtenBy[keyId] = txn;
+      } else if (isNewRead(txns, micro)) {
         const source = found.source(micro);
-        if (source === initially) gathered.read(of, initially);
-        else if (source !== unknownSource) gathered.read(of, number[owner[source] ?? 0] ?? initially);
+        if (source === initialSource) builder.read(keyId, initialSource);
+        else if (source !== unknownSource) builder.read(keyId, numberOf[owner[source] ?? 0] ?? initialSource);
       }
     }
-    gathered.end(txn);
+    builder.end(txn);
   }
   for (let from = 0; from < length; from++)
     for (let edge = graph.offset[from] ?? 0; edge < (graph.offset[from + 1] ?? 0); edge++)
-      if (graph.kind[edge] === wwEdge) gathered.follow(number[from] ?? 0, number[graph.to[edge] ?? 0] ?? 0);
-  return gathered.footprints(row.filled(), txns.history.operations, txns.keyCount);
+      if (graph.kind[edge] === wwEdge)
+        builder.follow(numberOf[from] ?? 0, numberOf[graph.to[edge] ?? 0] ?? 0);
+  return builder.footprints(row.filled(), txns.history.operations, txns.keyCount);
 }
 
 /** Whether a read is external and differs from its transaction's previous read of the key. */
-function isNews({ isExternal, earlier, token, listStart, listEnd }: Transactions, read: number): boolean {
+function isNewRead({ isExternal, earlier, token, listStart, listEnd }: Transactions, read: number): boolean {
   const before = earlier[read] ?? -1;
   if (isExternal[read] !== 1) return false;
   if (before < 0 || token[before] !== token[read]) return true;
@@ -74,14 +75,14 @@ function isNews({ isExternal, earlier, token, listStart, listEnd }: Transactions
 }
 
 /** Builds footprints one transaction at a time. */
-export class Gathered {
+export class FootprintsBuilder {
   private readonly firstRead: Int32Array;
-  private readonly readKey = new Growing(Int32Array);
-  private readonly readFrom = new Growing(Int32Array);
+  private readonly readKey = new GrowableArray(Int32Array);
+  private readonly readFrom = new GrowableArray(Int32Array);
   private readonly firstWrite: Int32Array;
-  private readonly writeKey = new Growing(Int32Array);
-  private readonly earlier = new Growing(Int32Array);
-  private readonly later = new Growing(Int32Array);
+  private readonly writeKey = new GrowableArray(Int32Array);
+  private readonly earlier = new GrowableArray(Int32Array);
+  private readonly later = new GrowableArray(Int32Array);
 
   constructor(transactions: number) {
     this.firstRead = new Int32Array(transactions + 1);

@@ -1,20 +1,20 @@
 /** Searches, within the budget, for a verdict on transactions whose reads do not determine the write order. */
-import { undecided, type Verdict } from '../../../contract/verdict.ts';
+import { unknownVerdict, type Verdict } from '../../../contract/verdict.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { shareOf } from '../../budget.ts';
 import type { Budget } from '../../checker.ts';
 import type { Analysis } from '../analysis.ts';
 import { committed } from '../transactions.ts';
 import { footprintsOf, type Footprints } from './footprints.ts';
-import type { Promised } from './points.ts';
+import type { PromisedOrder } from './points.ts';
 import { searchOrder } from './search.ts';
 import { anomalyOf, smallestRefutation } from './witness.ts';
 
 /** Cached because several levels need the same footprints. */
-const known = new WeakMap<Analysis, Footprints>();
+const cache = new WeakMap<Analysis, Footprints>();
 
 /** Whether inference alone may miss a violation. */
-export function leavesOpen({ txns, found }: Analysis, { isSnapshot, order }: Promised): boolean {
+export function needsSearch({ txns, found }: Analysis, { isSnapshot, order }: PromisedOrder): boolean {
   // In a serial order, unread appends can go at the end of their lists.
   const isOrderOpen = found.isOrderOpen && (isSnapshot || txns.dialect === 'registers');
   return isOrderOpen || (order === 'process' && hasOpenBetween(txns));
@@ -26,33 +26,33 @@ export function leavesOpen({ txns, found }: Analysis, { isSnapshot, order }: Pro
  */
 function hasOpenBetween({ status, history, length }: Analysis['txns']): boolean {
   const { outcome, process } = history.operations;
-  const goesOn = new Set<number>();
+  const continuing = new Set<number>();
   for (let txn = length - 1; txn >= 0; txn--) {
     if (status[txn] !== committed) continue;
-    if (outcome[txn] !== okOutcome && goesOn.has(process[txn] ?? 0)) return true;
-    goesOn.add(process[txn] ?? 0);
+    if (outcome[txn] !== okOutcome && continuing.has(process[txn] ?? 0)) return true;
+    continuing.add(process[txn] ?? 0);
   }
   return false;
 }
 
 /** Runs the search. `inferred` is the verdict from inference, which found no anomaly. */
-export function searched(analysis: Analysis, promise: Promised, inferred: Verdict, budget: Budget): Verdict {
-  const footprints = known.get(analysis) ?? footprintsOf(analysis);
-  known.set(analysis, footprints);
+export function searchVerdict(
+  analysis: Analysis,
+  promise: PromisedOrder,
+  inferred: Verdict,
+  budget: Budget,
+): Verdict {
+  const footprints = cache.get(analysis) ?? footprintsOf(analysis);
+  cache.set(analysis, footprints);
   const outcome = searchOrder(footprints, promise, budget);
-  if (outcome === 'unknown') return { ...undecided(stillOpen), stats: inferred.stats };
+  if (outcome === 'unknown') return { ...unknownVerdict(unfinishedReason), stats: inferred.stats };
   if ('sequence' in outcome) return inferred;
-  const refutation = smallestRefutation(
-    footprints,
-    outcome.refutedBy,
-    promise,
-    shareOf(budget, shrinkingPart),
-  );
+  const refutation = smallestRefutation(footprints, outcome.refutedBy, promise, shareOf(budget, shrinkShare));
   return { ...inferred, valid: false, anomalies: [anomalyOf(analysis, footprints, refutation)] };
 }
 
 /** The share of the remaining budget that is spent on shrinking a refutation. */
-const shrinkingPart = 0.2;
+const shrinkShare = 0.2;
 
-const stillOpen =
+const unfinishedReason =
   'the check ran out of budget: the reads show no anomaly, but the search for a valid order of the writes did not finish';

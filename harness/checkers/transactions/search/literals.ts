@@ -44,4 +44,4 @@ export class Literals {
 }
 
 /** The negation: the same pair in the opposite order. */
-export const opposite = (literal: number): number => literal ^ 1;
+export const negate = (literal: number): number => literal ^ 1;

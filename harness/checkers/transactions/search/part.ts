@@ -3,9 +3,9 @@
  * is valid for every such part, so refuting a part refutes the history. Two to six transactions are usually enough.
  */
 import type { Budget } from '../../checker.ts';
-import { initially } from '../inference.ts';
-import { Gathered, type Footprints } from './footprints.ts';
-import type { Promised } from './points.ts';
+import { initialSource } from '../inference.ts';
+import { FootprintsBuilder, type Footprints } from './footprints.ts';
+import type { PromisedOrder } from './points.ts';
 import { searchOrder } from './search.ts';
 
 export interface Member {
@@ -24,16 +24,16 @@ export function partOf(whole: Footprints, txns: readonly number[]): Part {
     .map((txn): Member => {
       const reads: { key: number; from: number }[] = [];
       for (let read = firstRead[txn] ?? 0; read < (firstRead[txn + 1] ?? 0); read++)
-        reads.push({ key: readKey[read] ?? 0, from: readFrom[read] ?? initially });
+        reads.push({ key: readKey[read] ?? 0, from: readFrom[read] ?? initialSource });
       return { txn, reads, writes: [...writeKey.subarray(firstWrite[txn], firstWrite[txn + 1])] };
     });
-  return consistent(members);
+  return withoutDanglingReads(members);
 }
 
 /** Standalone footprints for the part, with its transactions renumbered from 0. */
 export function footprintsOfPart(part: Part, whole: Footprints): Footprints {
-  const gathered = new Gathered(part.length);
-  const number = new Map(part.map(({ txn }, at) => [txn, at]));
+  const builder = new FootprintsBuilder(part.length);
+  const numberOf = new Map(part.map(({ txn }, at) => [txn, at]));
   const keys = new Map<number, number>();
   const keyOf = (key: number): number => {
     const known = keys.get(key) ?? keys.size;
@@ -41,14 +41,14 @@ export function footprintsOfPart(part: Part, whole: Footprints): Footprints {
     return known;
   };
   for (const [at, { reads, writes }] of part.entries()) {
-    for (const { key, from } of reads) gathered.read(keyOf(key), number.get(from) ?? initially);
-    for (const key of writes) gathered.write(keyOf(key));
-    gathered.end(at);
+    for (const { key, from } of reads) builder.read(keyOf(key), numberOf.get(from) ?? initialSource);
+    for (const key of writes) builder.write(keyOf(key));
+    builder.end(at);
   }
   for (const [earlier, later] of knownPairs(part, whole))
-    gathered.follow(number.get(earlier) ?? 0, number.get(later) ?? 0);
+    builder.follow(numberOf.get(earlier) ?? 0, numberOf.get(later) ?? 0);
   const rows = Int32Array.from(part, ({ txn }) => whole.row[txn] ?? 0);
-  return gathered.footprints(rows, whole.operations, keys.size);
+  return builder.footprints(rows, whole.operations, keys.size);
 }
 
 /** The known write order between the part's transactions. O(known pairs in the full history). */
@@ -63,16 +63,16 @@ export function knownPairs(part: Part, { earlier, later }: Footprints): (readonl
 }
 
 /** Whether the search proves that the part has no order that satisfies `promise`. */
-export function isRefuted(part: Part, whole: Footprints, promise: Promised, budget: Budget): boolean {
+export function isRefuted(part: Part, whole: Footprints, promise: PromisedOrder, budget: Budget): boolean {
   const outcome = searchOrder(footprintsOfPart(part, whole), promise, budget);
   return outcome !== 'unknown' && 'refutedBy' in outcome;
 }
 
 /** Greedily removes transactions, and then single reads and writes, as long as the rest is still refuted. */
-export function smallestPart(part: Part, whole: Footprints, promise: Promised, budget: Budget): Part {
+export function smallestPart(part: Part, whole: Footprints, promise: PromisedOrder, budget: Budget): Part {
   let smallest = part;
   const tryWithout = (change: (member: Member) => readonly Member[]): boolean => {
-    const rest = consistent(smallest.flatMap(change));
+    const rest = withoutDanglingReads(smallest.flatMap(change));
     if (!isRefuted(rest, whole, promise, budget)) return false;
     smallest = rest;
     return true;
@@ -97,10 +97,12 @@ const isSame = (a: Member['reads'][number], b: Member['reads'][number]): boolean
   a.key === b.key && a.from === b.from;
 
 /** Drops reads whose writes are not in the part. */
-function consistent(members: readonly Member[]): Part {
+function withoutDanglingReads(members: readonly Member[]): Part {
   const written = new Map(members.map(({ txn, writes }) => [txn, new Set(writes)]));
   return members.map((member) => {
-    const reads = member.reads.filter(({ key, from }) => from === initially || written.get(from)?.has(key));
+    const reads = member.reads.filter(
+      ({ key, from }) => from === initialSource || written.get(from)?.has(key),
+    );
     return reads.length === member.reads.length ? member : { ...member, reads };
   });
 }

@@ -3,14 +3,14 @@
  * commit point. The two are merged when nothing can come between them: always under serializability, and for
  * read-only or write-only transactions under snapshot isolation.
  */
-import { Growing } from '../../../history/columns/growing.ts';
+import { GrowableArray } from '../../../history/columns/growing.ts';
 import { never } from '../../../history/columns/operations.ts';
 import type { OrderKind } from '../successors.ts';
 import type { Footprints } from './footprints.ts';
 import type { PartialOrder } from './totalOrder.ts';
 
 /** The constraints that a level places on an order. */
-export interface Promised {
+export interface PromisedOrder {
   /** Whether a transaction may read from a snapshot and commit later. */
   readonly isSnapshot: boolean;
   readonly order: OrderKind;
@@ -28,7 +28,7 @@ export interface Points extends PartialOrder {
 export const moment = -1;
 
 /** O(n log n) in transactions, reads and writes. */
-export function pointsOf(footprints: Footprints, { isSnapshot, order }: Promised): Points {
+export function pointsOf(footprints: Footprints, { isSnapshot, order }: PromisedOrder): Points {
   const points = new PointsBuilder(footprints, isSnapshot);
   points.followReads();
   if (order === 'process') points.followSessions();
@@ -40,10 +40,10 @@ class PointsBuilder {
   private readonly footprints: Footprints;
   private readonly begin: Int32Array;
   private readonly commit: Int32Array;
-  private readonly txn = new Growing(Int32Array);
-  private readonly hint = new Growing(Float64Array);
-  private readonly from = new Growing(Int32Array);
-  private readonly to = new Growing(Int32Array);
+  private readonly txn = new GrowableArray(Int32Array);
+  private readonly hint = new GrowableArray(Float64Array);
+  private readonly from = new GrowableArray(Int32Array);
+  private readonly to = new GrowableArray(Int32Array);
 
   constructor(footprints: Footprints, isSnapshot: boolean) {
     const { count, row, operations, firstRead, firstWrite } = footprints;
@@ -112,13 +112,13 @@ class PointsBuilder {
     let last = -1;
     for (let txn = 0; txn < count; txn++) {
       const start = operations.start[row[txn] ?? 0] ?? 0;
-      const isOver = (at: number): boolean =>
+      const hasEnded = (at: number): boolean =>
         at < ended.length && (operations.end[row[ended[at] ?? 0] ?? 0] ?? never) < start;
-      if (isOver(next)) {
+      if (hasEnded(next)) {
         // The hint of −1 places the moment as early as possible.
         const now = this.point(moment, -1);
         if (last >= 0) this.edge(last, now);
-        for (; isOver(next); next++) this.edge(this.commit[ended[next] ?? 0] ?? 0, now);
+        for (; hasEnded(next); next++) this.edge(this.commit[ended[next] ?? 0] ?? 0, now);
         last = now;
       }
       if (last >= 0) this.edge(last, this.begin[txn] ?? 0);

@@ -13,7 +13,7 @@ import type { Replay, Report } from './solver.ts';
 import type { TotalOrder } from './totalOrder.ts';
 
 /** Maximum number of intervening writers reported per read. A replay does not have to report every violation. */
-const namedMax = 4;
+const reportedMax = 4;
 
 export function replayOf(
   footprints: Footprints,
@@ -41,7 +41,7 @@ class Replayer {
   private readonly before: Int32Array;
   /** Per key: a linked list of writes whose transactions begin in the replayed range and commit after it. */
   private readonly open: Int32Array;
-  private readonly alsoOpen: Int32Array;
+  private readonly nextOpen: Int32Array;
   private report: Report = () => undefined;
 
   constructor(footprints: Footprints, points: Points, isSnapshot: boolean, order: TotalOrder) {
@@ -57,7 +57,7 @@ class Replayer {
     this.last = new Int32Array(keyCount).fill(-1);
     this.before = new Int32Array(writeKey.length);
     this.open = new Int32Array(keyCount).fill(-1);
-    this.alsoOpen = new Int32Array(writeKey.length);
+    this.nextOpen = new Int32Array(writeKey.length);
     for (let read = 0; read < readKey.length; read++) {
       const source = readFrom[read] as number;
       if (source < 0) continue;
@@ -76,20 +76,20 @@ class Replayer {
       const point = at[place] as number;
       const own = txn[point] as number;
       if (own === moment) continue;
-      if (begin[own] === point) this.begins(own, high);
-      if (commit[own] === point) this.commits(own, high);
+      if (begin[own] === point) this.onBegin(own, high);
+      if (commit[own] === point) this.onCommit(own, high);
     }
-    this.forget(low, high);
+    this.reset(low, high);
   }
 
-  private begins(txn: number, high: number): void {
+  private onBegin(txn: number, high: number): void {
     const { firstRead, readKey, readFrom, firstWrite, writeKey } = this.footprints;
-    const { last, before, writer, open, alsoOpen } = this;
+    const { last, before, writer, open, nextOpen } = this;
     const readsEnd = firstRead[txn + 1] as number;
     for (let read = firstRead[txn] as number; read < readsEnd; read++) {
       let write = last[readKey[read] as number] as number;
-      for (let left = namedMax; left > 0 && write >= 0 && writer[write] !== readFrom[read]; left--) {
-        this.misread(read, writer[write] as number);
+      for (let left = reportedMax; left > 0 && write >= 0 && writer[write] !== readFrom[read]; left--) {
+        this.reportRead(read, writer[write] as number);
         write = before[write] as number;
       }
     }
@@ -99,60 +99,60 @@ class Replayer {
     const writesEnd = firstWrite[txn + 1] as number;
     for (let write = firstWrite[txn] as number; write < writesEnd; write++) {
       const key = writeKey[write] as number;
-      alsoOpen[write] = open[key] as number;
+      nextOpen[write] = open[key] as number;
       open[key] = write;
     }
   }
 
-  private commits(txn: number, high: number): void {
+  private onCommit(txn: number, high: number): void {
     const { firstWrite, writeKey } = this.footprints;
     const { begin, commit } = this.points;
     const { last, before, writer } = this;
     const { place } = this.order;
-    const isPart = high < place.length - 1;
-    const began = place[begin[txn] as number] as number;
+    const isPartial = high < place.length - 1;
+    const beginAt = place[begin[txn] as number] as number;
     const writesEnd = firstWrite[txn + 1] as number;
     for (let write = firstWrite[txn] as number; write < writesEnd; write++) {
       const key = writeKey[write] as number;
       const previous = last[key] as number;
       if (this.isSnapshot) {
-        if (previous >= 0 && (place[commit[writer[previous] as number] as number] as number) > began)
-          this.overlap(writer[previous] as number, txn);
-        for (let other = this.open[key] as number; other >= 0; other = this.alsoOpen[other] as number)
-          this.overlap(txn, writer[other] as number);
+        if (previous >= 0 && (place[commit[writer[previous] as number] as number] as number) > beginAt)
+          this.reportOverlap(writer[previous] as number, txn);
+        for (let other = this.open[key] as number; other >= 0; other = this.nextOpen[other] as number)
+          this.reportOverlap(txn, writer[other] as number);
       }
-      if (previous >= 0 && isPart) this.overwrites(previous, txn, high);
+      if (previous >= 0 && isPartial) this.checkLaterReaders(previous, txn, high);
       before[write] = previous;
       last[key] = write;
     }
   }
 
   /** Readers of `previous` that begin after the range would now see a different write. */
-  private overwrites(previous: number, txn: number, high: number): void {
+  private checkLaterReaders(previous: number, txn: number, high: number): void {
     const { firstReader, nextReader, reader } = this;
     const { begin } = this.points;
     for (let read = firstReader[previous] as number; read >= 0; read = nextReader[read] as number)
       if ((this.order.place[begin[reader[read] as number] as number] as number) > high)
-        this.misread(read, txn);
+        this.reportRead(read, txn);
   }
 
   /** Reports a violation of R. The initial value precedes every write. */
-  private misread(read: number, other: number): void {
+  private reportRead(read: number, other: number): void {
     const { begin, commit } = this.points;
     const source = this.footprints.readFrom[read] as number;
-    const begun = begin[this.reader[read] as number] as number;
-    const written = commit[other] as number;
-    if (source < 0) this.report(-1, -1, begun, written);
-    else this.report(written, commit[source] as number, begun, written);
+    const readPoint = begin[this.reader[read] as number] as number;
+    const writePoint = commit[other] as number;
+    if (source < 0) this.report(-1, -1, readPoint, writePoint);
+    else this.report(writePoint, commit[source] as number, readPoint, writePoint);
   }
 
   /** Reports a violation of W. */
-  private overlap(a: number, b: number): void {
+  private reportOverlap(a: number, b: number): void {
     const { begin, commit } = this.points;
     this.report(commit[a] as number, begin[b] as number, commit[b] as number, begin[a] as number);
   }
 
-  private forget(low: number, high: number): void {
+  private reset(low: number, high: number): void {
     const { firstWrite, writeKey } = this.footprints;
     const { txn } = this.points;
     const { at } = this.order;

@@ -5,7 +5,7 @@
 import { atMost } from '../../budget.ts';
 import type { Budget } from '../../checker.ts';
 import type { Footprints } from './footprints.ts';
-import { moment, pointsOf, type Points, type Promised } from './points.ts';
+import { moment, pointsOf, type Points, type PromisedOrder } from './points.ts';
 import { replayOf } from './replay.ts';
 import { Solver } from './solver.ts';
 import { TotalOrder } from './totalOrder.ts';
@@ -25,13 +25,13 @@ const turnNodesMin = 10_000;
 const orders = ['realtime', 'process', 'none'] as const;
 
 /** Whether every order that satisfies `stronger` also satisfies `weaker`. */
-function implies(stronger: Promised, weaker: Promised): boolean {
+function implies(stronger: PromisedOrder, weaker: PromisedOrder): boolean {
   const isOrderKept = orders.indexOf(stronger.order) <= orders.indexOf(weaker.order);
   return isOrderKept && (weaker.isSnapshot || !stronger.isSnapshot);
 }
 
 /** All promises, the strongest first. */
-const promises: readonly Promised[] = [false, true].flatMap((isSnapshot) =>
+const promises: readonly PromisedOrder[] = [false, true].flatMap((isSnapshot) =>
   orders.map((order) => ({ isSnapshot, order })),
 );
 
@@ -40,7 +40,7 @@ const promises: readonly Promised[] = [false, true].flatMap((isSnapshot) =>
  * constrained. The searches for the promise and for all stronger ones therefore take turns, so the total time is
  * within a small factor of the fastest.
  */
-export function searchOrder(footprints: Footprints, promise: Promised, budget: Budget): Outcome {
+export function searchOrder(footprints: Footprints, promise: PromisedOrder, budget: Budget): Outcome {
   const turnNodes = Math.max(turnNodesMin, turnNodesPerTransaction * footprints.count);
   let attempts = promises
     .filter((each) => implies(each, promise))
@@ -59,12 +59,12 @@ export function searchOrder(footprints: Footprints, promise: Promised, budget: B
 
 /** A resumable search for one promise. */
 class Attempt {
-  readonly promise: Promised;
+  readonly promise: PromisedOrder;
   private readonly footprints: Footprints;
   private started: { readonly points: Points; readonly order: TotalOrder } | undefined;
   private solver: Solver | undefined;
 
-  constructor(footprints: Footprints, promise: Promised) {
+  constructor(footprints: Footprints, promise: PromisedOrder) {
     this.footprints = footprints;
     this.promise = promise;
   }
@@ -77,10 +77,10 @@ class Attempt {
       this.started = { points: all, order: new TotalOrder(all) };
     }
     const { points, order } = this.started;
-    const transactionsAt = (some: Int32Array): Int32Array =>
-      some.map((point) => points.txn[point] ?? moment).filter((txn) => txn !== moment);
-    const refutedBy = (some: Iterable<number>): Outcome => ({
-      refutedBy: [...new Set(transactionsAt(Int32Array.from(some)))],
+    const transactionsAt = (subset: Int32Array): Int32Array =>
+      subset.map((point) => points.txn[point] ?? moment).filter((txn) => txn !== moment);
+    const refutedBy = (subset: Iterable<number>): Outcome => ({
+      refutedBy: [...new Set(transactionsAt(Int32Array.from(subset)))],
     });
     if (order.cycle) return refutedBy(order.cycle);
     this.solver ??= new Solver(order, replayOf(footprints, points, promise.isSnapshot, order));

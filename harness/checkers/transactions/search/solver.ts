@@ -5,7 +5,7 @@
  */
 import type { Budget } from '../../checker.ts';
 import { Clauses, ruleOf, type Clause } from './clauses.ts';
-import { opposite } from './literals.ts';
+import { negate } from './literals.ts';
 import type { TotalOrder } from './totalOrder.ts';
 
 /** Receives a violated rule, "a before b, or c before d". If a = −1, the rule is just "c before d". */
@@ -21,18 +21,18 @@ export type Replay = (low: number, high: number, report: Report) => void;
  * `order`: the given order has been repaired and is valid. `refutedBy`: no order exists, because of these points.
  * `unknown`: the budget ran out.
  */
-export type Found = 'order' | 'unknown' | { readonly refutedBy: ReadonlySet<number> };
+export type SolverResult = 'order' | 'unknown' | { readonly refutedBy: ReadonlySet<number> };
 
 interface Rule extends Clause {
   /** How many times the order was repaired for this rule. */
   repaired: number;
 }
 
-/** Hints are abandoned after `conflictsByHint` conflicts, plus one per `pointsAConflict` points. */
-const conflictsByHint = 100;
-const pointsAConflict = 50;
+/** Hints are abandoned after `hintConflictsMax` conflicts, plus one per `pointsPerConflict` points. */
+const hintConflictsMax = 100;
+const pointsPerConflict = 50;
 /** The number of steps between budget checks. */
-const stepsASpending = 64;
+const stepsPerSpend = 64;
 /** Multiplier that gives each pair of literals a unique key. */
 const literalsMax = 2 ** 26;
 
@@ -42,8 +42,8 @@ export class Solver {
   private readonly clauses: Clauses;
   private readonly rules = new Map<number, Rule>();
   /** Rules that were violated when they were reported. */
-  private broken: Rule[] = [];
-  /** The index of the first rule in `broken` that may still be violated. */
+  private violated: Rule[] = [];
+  /** The index of the first rule in `violated` that may still be violated. */
   private next = 0;
   private conflicts = 0;
   private replayed = 0;
@@ -57,25 +57,25 @@ export class Solver {
   }
 
   /** After `unknown`, another call continues the search. */
-  solve(budget: Budget): Found {
+  solve(budget: Budget): SolverResult {
     for (let steps = 1; ; steps++) {
-      if (steps % stepsASpending === 0 && !this.spend(budget)) return 'unknown';
+      if (steps % stepsPerSpend === 0 && !this.spend(budget)) return 'unknown';
       const conflict = this.clauses.propagate();
       if (conflict) {
         if (!this.learn(conflict)) return this.refutedBy(conflict);
         continue;
       }
-      const rule = this.broken[this.next];
+      const rule = this.violated[this.next];
       if (!rule) {
         this.next = 0;
-        if (!this.isBroken()) return 'order';
+        if (!this.hasViolations()) return 'order';
       } else if (rule.literals.some((literal) => this.distance(literal) < 0)) this.next++;
       else if (!this.repair(rule)) return this.refutedBy(rule);
     }
   }
 
-  private refutedBy(clause: Clause): Found {
-    return { refutedBy: this.clauses.pointsBehind(clause) };
+  private refutedBy(clause: Clause): SolverResult {
+    return { refutedBy: this.clauses.pointsInvolved(clause) };
   }
 
   private learn(conflict: Clause): boolean {
@@ -85,20 +85,20 @@ export class Solver {
 
   private spend(budget: Budget): boolean {
     const done = this.order.visited + this.replayed;
-    const isLeft = budget.spend(stepsASpending + done - this.spent);
+    const hasBudget = budget.spend(stepsPerSpend + done - this.spent);
     this.spent = done;
-    return isLeft;
+    return hasBudget;
   }
 
   /**
    * Whether any rule is violated. A partial replay may miss violations, so only a full replay can show that there are
    * none.
    */
-  private isBroken(): boolean {
-    this.broken = [];
+  private hasViolations(): boolean {
+    this.violated = [];
     this.replayMoved();
-    if (this.broken.length === 0) this.replayPart(0, this.order.points - 1);
-    return this.broken.length > 0;
+    if (this.violated.length === 0) this.replayPart(0, this.order.points - 1);
+    return this.violated.length > 0;
   }
 
   /** Only moves can introduce violations, so replay just the moved ranges, merging those that overlap. */
@@ -123,14 +123,14 @@ export class Solver {
   private readonly report: Report = (a, b, c, d) => {
     const second = this.clauses.literal(c, d);
     const first = a < 0 ? second : this.clauses.literal(a, b);
-    const name = first * literalsMax + second;
-    let rule = this.rules.get(name);
+    const ruleKey = first * literalsMax + second;
+    let rule = this.rules.get(ruleKey);
     if (!rule) {
       rule = { ...ruleOf(a < 0 ? [second] : [first, second]), repaired: 0 };
-      this.rules.set(name, rule);
+      this.rules.set(ruleKey, rule);
       this.clauses.watchRule(rule);
     }
-    this.broken.push(rule);
+    this.violated.push(rule);
   };
 
   /** How far the order is from satisfying a literal. Negative if it already does. */
@@ -141,7 +141,7 @@ export class Solver {
   }
 
   /** How strongly the hints contradict a literal. */
-  private doubt(literal: number): number {
+  private hintDistance(literal: number): number {
     const { literals } = this.clauses;
     const { hint } = this.order;
     return (hint[literals.before(literal)] as number) - (hint[literals.after(literal)] as number);
@@ -167,16 +167,16 @@ export class Solver {
    */
   private choose(rule: Rule, first: number, second: number): void {
     const { clauses, order } = this;
-    const byHint = this.conflicts < conflictsByHint + order.points / pointsAConflict;
+    const byHint = this.conflicts < hintConflictsMax + order.points / pointsPerConflict;
     const isFirst = byHint
-      ? this.doubt(first) <= this.doubt(second)
+      ? this.hintDistance(first) <= this.hintDistance(second)
       : this.distance(first) <= this.distance(second);
     const chosen = isFirst ? first : second;
     const forbidden = clauses.insert(chosen);
     if (forbidden) {
       // Short clauses are worth keeping.
       if (forbidden.literals.length === 2 || forbidden.literals.length === 3) clauses.watch(forbidden);
-      clauses.assign(opposite(chosen), forbidden);
+      clauses.assign(negate(chosen), forbidden);
     } else if (rule.repaired++ === 0) order.removeLast();
     else clauses.decide(chosen);
   }

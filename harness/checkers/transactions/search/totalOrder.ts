@@ -49,14 +49,14 @@ export class TotalOrder {
 
   /** O(points · log points + edges). */
   constructor({ points, from, to, hint }: PartialOrder) {
-    const room = from.length + 1024;
+    const capacity = from.length + 1024;
     this.points = points;
     this.hint = hint;
-    this.from = new Int32Array(room);
-    this.to = new Int32Array(room);
-    this.label = new Int32Array(room);
-    this.nextOut = new Int32Array(room);
-    this.nextIn = new Int32Array(room);
+    this.from = new Int32Array(capacity);
+    this.to = new Int32Array(capacity);
+    this.label = new Int32Array(capacity);
+    this.nextOut = new Int32Array(capacity);
+    this.nextIn = new Int32Array(capacity);
     this.firstOut = new Int32Array(points).fill(-1);
     this.firstIn = new Int32Array(points).fill(-1);
     this.stamp = new Int32Array(points);
@@ -92,9 +92,9 @@ export class TotalOrder {
     const low = this.place[b] as number;
     const high = this.place[a] as number;
     if (high >= low) {
-      const count = this.followFrom(b, a, high);
-      if (count < 0) return this.wayBack(b, a);
-      this.reorder(this.leadingTo(a, low), count);
+      const count = this.searchForward(b, a, high);
+      if (count < 0) return this.pathBetween(b, a);
+      this.reorder(this.searchBackward(a, low), count);
       this.moves.push(low * this.points + high);
     }
     this.link(a, b, label);
@@ -130,7 +130,7 @@ export class TotalOrder {
    * Fills `ahead` with the points reachable from `start` up to position `high`, breadth first. Returns their number,
    * or −1 if `goal` is reachable.
    */
-  private followFrom(start: number, goal: number, high: number): number {
+  private searchForward(start: number, goal: number, high: number): number {
     const { place, stamp, via, ahead, firstOut, nextOut, to } = this;
     const round = ++this.round;
     let count = 1;
@@ -152,15 +152,15 @@ export class TotalOrder {
     return count;
   }
 
-  private wayBack(start: number, goal: number): readonly number[] {
-    const way: number[] = [];
+  private pathBetween(start: number, goal: number): readonly number[] {
+    const path: number[] = [];
     for (let point = goal; point !== start; point = this.from[this.via[point] as number] as number)
-      way.push(this.via[point] as number);
-    return way.reverse();
+      path.push(this.via[point] as number);
+    return path.reverse();
   }
 
   /** Fills `behind` with the points that reach `goal`, down to position `low`. Returns their number. */
-  private leadingTo(goal: number, low: number): number {
+  private searchBackward(goal: number, low: number): number {
     const { place, stamp, behind, firstIn, nextIn, from } = this;
     const round = ++this.round;
     let count = 1;

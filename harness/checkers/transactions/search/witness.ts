@@ -2,22 +2,22 @@
 import type { Budget } from '../../checker.ts';
 import type { Anomaly } from '../../../contract/verdict.ts';
 import type { Analysis } from '../analysis.ts';
-import { provenBy } from '../anomalies.ts';
+import { witnessOf } from '../anomalies.ts';
 import { kindOfCycle } from '../cycleKind.ts';
 import { assumedEdge, noMicro, rwEdge, wrEdge, wwEdge } from '../edges.ts';
 import { explainCases, explainCycle, explainMany } from '../explainCycle.ts';
 import { cycleClasses, type CycleKind, splitKind } from '../findings.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
 import { orderStep, type Step } from '../shortestCycle.ts';
-import { casesOf, type Because, type Case, type Dependency } from './cases.ts';
+import { casesOf, type Reason, type Case, type Dependency } from './cases.ts';
 import type { Footprints } from './footprints.ts';
 import { isRefuted, partOf, smallestPart, type Part } from './part.ts';
-import type { Promised } from './points.ts';
+import type { PromisedOrder } from './points.ts';
 
 /**
  * The promises that a promise implies, weakest first. An anomaly is named after the weakest promise that it violates.
  */
-function promisesWithin({ isSnapshot, order }: Promised): readonly Promised[] {
+function impliedPromises({ isSnapshot, order }: PromisedOrder): readonly PromisedOrder[] {
   const orders = (['none', 'process', 'realtime'] as const).slice(0, orderRank[order] + 1);
   const kinds = isSnapshot ? [true] : [true, false];
   return orders.flatMap((each) => kinds.map((snapshot) => ({ isSnapshot: snapshot, order: each })));
@@ -28,33 +28,33 @@ const orderRank = { none: 0, process: 1, realtime: 2 } as const;
 /** The transactions that remain after shrinking, and the weakest promise that they violate. */
 export interface Refutation {
   readonly part: Part;
-  readonly promise: Promised;
+  readonly promise: PromisedOrder;
 }
 
 export function smallestRefutation(
   whole: Footprints,
   refutedBy: readonly number[],
-  promise: Promised,
+  promise: PromisedOrder,
   budget: Budget,
 ): Refutation {
   const part = partOf(whole, refutedBy);
-  const weakest = promisesWithin(promise).find((each) => isRefuted(part, whole, each, budget)) ?? promise;
+  const weakest = impliedPromises(promise).find((each) => isRefuted(part, whole, each, budget)) ?? promise;
   return { part: smallestPart(part, whole, weakest, budget), promise: weakest };
 }
 
 export function anomalyOf(analysis: Analysis, whole: Footprints, { part, promise }: Refutation): Anomaly {
   const cases = casesOf(part, whole, promise);
-  if (cases) return told(analysis, whole, part, cases);
+  if (cases) return anomalyOfCases(analysis, whole, part, cases);
   const rows = part.map(({ txn }) => whole.row[txn] ?? 0);
   const suffix = suffixes[orderRank[promise.order]] ?? '';
   return {
     kind: `${promise.isSnapshot ? 'G-nonadjacent' : 'G2-item'}${suffix}`,
-    ...provenBy(analysis, rows),
+    ...witnessOf(analysis, rows),
     explanation: explainMany(analysis, rows),
   };
 }
 
-function told(analysis: Analysis, whole: Footprints, part: Part, cases: readonly Case[]): Anomaly {
+function anomalyOfCases(analysis: Analysis, whole: Footprints, part: Part, cases: readonly Case[]): Anomaly {
   const edges = new WitnessEdges(analysis, whole);
   const steps = cases.map(({ cycle }) => cycle.map((each) => edges.step(each)));
   const { graph, process } = edges;
@@ -68,7 +68,7 @@ function told(analysis: Analysis, whole: Footprints, part: Part, cases: readonly
   const [only = []] = steps;
   return {
     kind: mildest(steps.map((each) => kindOfCycle(each, graph, process))),
-    ...provenBy(analysis, rows),
+    ...witnessOf(analysis, rows),
     explanation: steps.length === 1 ? explainCycle(shown, only) : explainCases(shown, rows, explained),
   };
 }
@@ -81,12 +81,12 @@ const suffixes = ['', '-process', '-realtime'] as const;
  */
 function mildest(kinds: readonly CycleKind[]): CycleKind {
   const parts = kinds.map(splitKind);
-  const of = cycleClasses.findLast((each) => parts.some(([base]) => base === each)) ?? 'G2-item';
+  const cycleClass = cycleClasses.findLast((each) => parts.some(([base]) => base === each)) ?? 'G2-item';
   const suffix = suffixes.findLast((each) => parts.some(([, own]) => own === each));
-  return `${of}${suffix ?? ''}`;
+  return `${cycleClass}${suffix ?? ''}`;
 }
 
-const kindOfEdge: Readonly<Record<Exclude<Because, 'order'>, number>> = {
+const kindOfEdge: Readonly<Record<Exclude<Reason, 'order'>, number>> = {
   observed: wrEdge,
   overwritten: rwEdge,
   known: wwEdge,

@@ -80,9 +80,9 @@ class SessionWalk {
     this.last = new Int32Array(footprints.keyCount);
   }
 
-  compare(writing: number, clocks: Int32Array, column: number, width: number): void {
+  compare(writerSession: number, clocks: Int32Array, column: number, width: number): void {
     const { firstWrite, writeKey } = this.footprints;
-    const writers = this.sessions.members[writing] ?? [];
+    const writers = this.sessions.members[writerSession] ?? [];
     for (const readers of this.sessions.members) {
       let next = 0;
       for (const txn of readers) {

@@ -2,12 +2,12 @@
  * Exact checkers for levels that constrain what a transaction sees but guarantee no total execution order: read
  * atomic (Bailis et al., SIGMOD 2014) and causal consistency.
  */
-import { undecided, type Verdict } from '../../../contract/verdict.ts';
+import { unknownVerdict, type Verdict } from '../../../contract/verdict.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 import type { Budget, Checker } from '../../checker.ts';
-import { budgetUsedUp } from '../../undecided.ts';
+import { budgetUsedUp } from '../../conclude.ts';
 import type { Analysis } from '../analysis.ts';
-import { dependent, dirt, judge, phenomenaIn, type Phenomena } from '../phenomena.ts';
+import { g1Classes, dirtyReads, checkTransactions, phenomenaIn, type Phenomena } from '../phenomena.ts';
 import { footprintsOf, type Footprints } from '../search/footprints.ts';
 import { TotalOrder } from '../search/totalOrder.ts';
 import type { Dialect } from '../transactions.ts';
@@ -17,7 +17,7 @@ import { directConflicts } from './direct.ts';
 import { Explainer } from './explainer.ts';
 import { ListReads } from './lists.ts';
 import { sessionsOf, type Sessions } from './sessions.ts';
-import { Sight } from './sight.ts';
+import { VisibilityGraph } from './graph.ts';
 import { sourcesInRegisters, type Sources } from './sources.ts';
 
 export const visibilityLevels = ['read-atomic', 'transactional-causal'] as const;
@@ -30,14 +30,14 @@ interface Level extends Phenomena {
 const levels: Readonly<Record<VisibilityLevel, Level>> = {
   'read-atomic': {
     meaning: 'a transaction sees either all or none of another transaction’s writes',
-    anomalies: [...dirt, 'internal'],
-    classes: dependent,
+    anomalies: [...dirtyReads, 'internal'],
+    classes: g1Classes,
     order: 'none',
   },
   'transactional-causal': {
     meaning: 'transactions see their whole causal past, and agree on the order of writes',
-    anomalies: [...dirt, 'internal'],
-    classes: dependent,
+    anomalies: [...dirtyReads, 'internal'],
+    classes: g1Classes,
     order: 'process',
   },
 };
@@ -62,31 +62,31 @@ export function visibility(level: VisibilityLevel, spec: SequentialSpec): Checke
     meaning,
     check: (history, budget) =>
       dialect !== undefined
-        ? judge(history, dialect, budget, (analysis) => {
+        ? checkTransactions(history, dialect, budget, (analysis) => {
             const verdict = phenomenaIn(phenomena, analysis, budget);
-            return verdict.valid === true ? decided(level, analysis, verdict, budget) : verdict;
+            return verdict.valid === true ? decide(level, analysis, verdict, budget) : verdict;
           })
-        : undecided(`${spec.name} histories have no transactions`),
+        : unknownVerdict(`${spec.name} histories have no transactions`),
   };
 }
 
 /** Checks visibility in a history where inference found no anomaly. */
-function decided(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budget: Budget): Verdict {
+function decide(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budget: Budget): Verdict {
   const footprints = footprintsOf(analysis);
   const sessions = level === 'read-atomic' ? undefined : sessionsOf(footprints);
   const check = { analysis, footprints, sessions, seen, budget };
   const { lists } = analysis.found;
-  if (!lists) return judged(check, sourcesInRegisters(footprints));
+  if (!lists) return checkSources(check, sourcesInRegisters(footprints));
   const reads = new ListReads(analysis, footprints, lists);
-  if (sessions) return judged(check, reads.ofSessions(sessions), reads);
-  const verdict = judged(check, reads.ofFractured(false), reads);
+  if (sessions) return checkSources(check, reads.ofSessions(sessions), reads);
+  const verdict = checkSources(check, reads.ofFractured(false), reads);
   if (verdict.valid !== false) return verdict;
-  const ofLast = judged(check, reads.ofFractured(true), reads);
-  return ofLast.valid === true ? undecided(buried) : ofLast;
+  const lastOnly = checkSources(check, reads.ofFractured(true), reads);
+  return lastOnly.valid === true ? unknownVerdict(disputedReason) : lastOnly;
 }
 
 /** By the definition of Bailis et al., a superseded version is not read. A list, however, still shows its element. */
-const buried =
+const disputedReason =
   'a transaction saw one of another transaction’s appends and missed another; since a later element followed the visible append, ' +
   'only some definitions of read atomic count this as a violation';
 
@@ -100,28 +100,28 @@ interface VisibilityCheck {
   readonly budget: Budget;
 }
 
-function judged(
+function checkSources(
   { analysis, footprints, sessions, seen, budget }: VisibilityCheck,
   sources: Sources,
   lists?: ListReads,
 ): Verdict {
-  const sight = new Sight(sources, sessions);
-  const first = orderOf(sight);
-  const explainer = new Explainer(analysis, footprints, sight);
+  const graph = new VisibilityGraph(sources, sessions);
+  const first = orderOf(graph);
+  const explainer = new Explainer(analysis, footprints, graph);
   if (first.cycle) return { ...seen, valid: false, anomalies: [explainer.ofCycle(first.cycle)] };
   const conflicts = new Conflicts(footprints, lists);
-  if (!sessions) directConflicts(footprints, sight, conflicts);
+  if (!sessions) directConflicts(footprints, graph, conflicts);
   else if (!causalConflicts(footprints, sessions, sources, first.at, conflicts, budget))
-    return undecided(budgetUsedUp);
-  if (!budget.spend(footprints.count)) return undecided(budgetUsedUp);
+    return unknownVerdict(budgetUsedUp);
+  if (!budget.spend(footprints.count)) return unknownVerdict(budgetUsedUp);
   if (conflicts.contradiction >= 0)
     return { ...seen, valid: false, anomalies: [explainer.ofContradiction(conflicts)] };
-  const { cycle } = orderOf(sight, conflicts);
+  const { cycle } = orderOf(graph, conflicts);
   return cycle ? { ...seen, valid: false, anomalies: [explainer.ofCycle(cycle, conflicts)] } : seen;
 }
 
 /** An order of the transactions that respects visibility and the conflicts, or else a cycle. */
-function orderOf({ count, from, to }: Sight, conflicts?: Conflicts): TotalOrder {
+function orderOf({ count, from, to }: VisibilityGraph, conflicts?: Conflicts): TotalOrder {
   const edges = conflicts?.length ?? 0;
   const all = { from: new Int32Array(from.length + edges), to: new Int32Array(to.length + edges) };
   all.from.set(from);

@@ -2,13 +2,13 @@
  * Visibility derived from list reads. A list holds every element appended to it, so a reader sees the writers of all
  * its elements, and it is known which of their appends the read lacks.
  */
-import { Growing } from '../../../history/columns/growing.ts';
+import { GrowableArray } from '../../../history/columns/growing.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
 import type { Analysis } from '../analysis.ts';
 import type { SeenLists } from '../inference.ts';
 import type { Footprints } from '../search/footprints.ts';
 import { noTransaction, type Sessions } from './sessions.ts';
-import { GatheredSources, type Sources } from './sources.ts';
+import { SourcesBuilder, type Sources } from './sources.ts';
 
 /** The position of an element that was never read: after all others. */
 const unread = 2 ** 31 - 1;
@@ -21,8 +21,8 @@ export class ListReads {
   private readonly numbers: Int32Array;
   /** Per transaction: the keys that it read, and for each the position just past the last element it saw. */
   private readonly first: Int32Array;
-  private readonly key = new Growing(Int32Array);
-  private readonly end = new Growing(Int32Array);
+  private readonly key = new GrowableArray(Int32Array);
+  private readonly end = new GrowableArray(Int32Array);
   /** The same end position per footprint read, and the last position per footprint write. */
   private readonly endOfRead: Int32Array;
   private readonly placeOfWrite: Int32Array;
@@ -39,19 +39,19 @@ export class ListReads {
     this.placeOfWrite = new Int32Array(footprints.writeKey.length);
     const ends = new Int32Array(footprints.keyCount).fill(-1);
     const places = new Int32Array(footprints.keyCount);
-    for (let txn = 0; txn < footprints.count; txn++) this.note(txn, ends, places);
+    for (let txn = 0; txn < footprints.count; txn++) this.indexTxn(txn, ends, places);
   }
 
   /** Indexes one transaction. `ends` and `places` are per-key scratch arrays, restored before returning. */
-  private note(txn: number, ends: Int32Array, places: Int32Array): void {
+  private indexTxn(txn: number, ends: Int32Array, places: Int32Array): void {
     const { row, firstRead, readKey, firstWrite, writeKey } = this.footprints;
     const { firstMicro, kind, key } = this.analysis.txns;
     const { order, placeOf } = this.lists;
     const own = row[txn] ?? 0;
     for (let micro = firstMicro[own] ?? 0; micro < (firstMicro[own + 1] ?? 0); micro++) {
-      const of = key[micro] ?? 0;
-      if (kind[micro] !== readMicro) places[of] = Math.max(places[of] ?? 0, placeOf[micro] || unread);
-      else if ((order.seen[micro] ?? 0) >= 0) ends[of] = this.lists.seenEnd(micro);
+      const keyId = key[micro] ?? 0;
+      if (kind[micro] !== readMicro) places[keyId] = Math.max(places[keyId] ?? 0, placeOf[micro] || unread);
+      else if ((order.seen[micro] ?? 0) >= 0) ends[keyId] = this.lists.seenEnd(micro);
     }
     for (let read = firstRead[txn] ?? 0; read < (firstRead[txn + 1] ?? 0); read++)
       this.endOfRead[read] = ends[readKey[read] ?? 0] ?? 0;
@@ -60,11 +60,11 @@ export class ListReads {
       places[writeKey[write] ?? 0] = 0;
     }
     for (let micro = firstMicro[own] ?? 0; micro < (firstMicro[own + 1] ?? 0); micro++) {
-      const of = key[micro] ?? 0;
-      if ((ends[of] ?? -1) < 0) continue;
-      this.key.push(of);
-      this.end.push(ends[of] ?? 0);
-      ends[of] = -1;
+      const keyId = key[micro] ?? 0;
+      if ((ends[keyId] ?? -1) < 0) continue;
+      this.key.push(keyId);
+      this.end.push(ends[keyId] ?? 0);
+      ends[keyId] = -1;
     }
     this.first[txn + 1] = this.key.length;
   }
@@ -74,7 +74,7 @@ export class ListReads {
    * read).
    */
   ofSessions({ members, session }: Sessions): Sources {
-    const gathered = new GatheredSources(this.footprints.count);
+    const builder = new SourcesBuilder(this.footprints.count);
     /** Per key and session: how much of the list has been seen. */
     const known = new Map<number, number>();
     for (let txn = 0; txn < this.footprints.count; txn++) {
@@ -87,13 +87,13 @@ export class ListReads {
         for (let at = end - 1; at >= from; at--) {
           const source = this.writerAt(at);
           if (source === noTransaction || source === txn) continue;
-          gathered.add(source, key);
+          builder.add(source, key);
           from = Math.max(from, this.endSeenBy(source, key));
         }
       }
-      gathered.end(txn);
+      builder.end(txn);
     }
-    return gathered.sources();
+    return builder.sources();
   }
 
   /**
@@ -101,7 +101,7 @@ export class ListReads {
    * missing from others. With `isLastOnly`, considers only the writer of each list's last element. O(elements read).
    */
   ofFractured(isLastOnly: boolean): Sources {
-    const gathered = new GatheredSources(this.footprints.count);
+    const builder = new SourcesBuilder(this.footprints.count);
     const ends = new Int32Array(this.footprints.keyCount).fill(unread);
     for (let txn = 0; txn < this.footprints.count; txn++) {
       const [from = 0, to = 0] = this.first.subarray(txn, txn + 2);
@@ -111,14 +111,14 @@ export class ListReads {
         for (let at = (this.end.at(read) ?? 0) - 1; at >= (this.lists.order.firstPlace[key] ?? 0); at--) {
           const source = this.writerAt(at);
           if (source === noTransaction || source === txn) continue;
-          if (this.isBeyond(source, ends)) gathered.add(source, key);
+          if (this.isBeyond(source, ends)) builder.add(source, key);
           if (isLastOnly) break;
         }
       }
       for (let read = from; read < to; read++) ends[this.key.at(read) ?? 0] = unread;
-      gathered.end(txn);
+      builder.end(txn);
     }
-    return gathered.sources();
+    return builder.sources();
   }
 
   /** The number of the transaction that appended an element. */

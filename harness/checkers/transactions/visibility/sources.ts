@@ -1,5 +1,5 @@
 /** The transactions that each transaction directly read from, and through which key. */
-import { Growing } from '../../../history/columns/growing.ts';
+import { GrowableArray } from '../../../history/columns/growing.ts';
 import type { Footprints } from '../search/footprints.ts';
 
 export interface Sources {
@@ -11,20 +11,20 @@ export interface Sources {
 
 /** For registers, the sources are the writers of the values read. O(reads). */
 export function sourcesInRegisters({ count, firstRead, readKey, readFrom }: Footprints): Sources {
-  const gathered = new GatheredSources(count);
+  const builder = new SourcesBuilder(count);
   for (let txn = 0; txn < count; txn++) {
     for (let read = firstRead[txn] ?? 0; read < (firstRead[txn + 1] ?? 0); read++)
-      if ((readFrom[read] ?? -1) >= 0) gathered.add(readFrom[read] ?? 0, readKey[read] ?? 0);
-    gathered.end(txn);
+      if ((readFrom[read] ?? -1) >= 0) builder.add(readFrom[read] ?? 0, readKey[read] ?? 0);
+    builder.end(txn);
   }
-  return gathered.sources();
+  return builder.sources();
 }
 
 /** Builds sources one transaction at a time. */
-export class GatheredSources {
+export class SourcesBuilder {
   private readonly first: Int32Array;
-  private readonly from = new Growing(Int32Array);
-  private readonly key = new Growing(Int32Array);
+  private readonly from = new GrowableArray(Int32Array);
+  private readonly key = new GrowableArray(Int32Array);
 
   constructor(transactions: number) {
     this.first = new Int32Array(transactions + 1);

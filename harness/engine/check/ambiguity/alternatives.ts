@@ -1,5 +1,5 @@
 /** Generates the other plausible mappings of a file. Settings that the user chose explicitly have no alternatives. */
-import { describeWithAnswer } from '../../../checkers/describe.ts';
+import { describeWithResponse } from '../../../checkers/describe.ts';
 import { nullId } from '../../../history/columns/interner.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { inEnglish } from '../../../history/inEnglish.ts';
@@ -7,7 +7,7 @@ import { overridden, type Mapping } from '../../../history/tables/mapping.ts';
 import { typeOf } from '../../../history/tables/statuses.ts';
 import { isRun, possibleErrors, possibleKeys } from '../../../history/tables/unmapped.ts';
 import { shellQuote } from '../../../contract/shellQuote.ts';
-import { checkInputOf, isStartOpen, type CheckInput } from '../input.ts';
+import { checkInputOf, isInitialUnspecified, type CheckInput } from '../input.ts';
 import { readRecording, tableOf } from '../recording.ts';
 import { distinct } from '../shapes.ts';
 import { untimedPlan } from '../untimed.ts';
@@ -35,9 +35,9 @@ const mappingFlag = (mapping: Mapping): string => `--mapping ${shellQuote(JSON.s
 export function* eventOrders({ recording, options }: CheckInput, valid: boolean): Iterable<Alternative> {
   if (recording.isOutOfOrder !== true || options.sort !== undefined) return;
   const sorted = { ...options, sort: 'time' } as const;
-  const [inFile, inTime] = valid ? ['valid', 'invalid'] : ['invalid', 'valid'];
+  const [inFileOrder, inTimeOrder] = valid ? ['valid', 'invalid'] : ['invalid', 'valid'];
   yield {
-    choice: `the history is ${inFile} in file order but ${inTime} in time order; pass --sort file or --sort time`,
+    choice: `the history is ${inFileOrder} in file order but ${inTimeOrder} in time order; pass --sort file or --sort time`,
     apply: () => checkInputOf(readRecording(recording.source, sorted), sorted),
   };
 }
@@ -109,20 +109,20 @@ function mayStartWithData({ recording: { mapped }, options: { mapping } }: Check
 /** A value that was never written, such as -1, may be a client's placeholder for a missing value. */
 export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alternative> {
   const { history, spec, options, recording } = input;
-  if (valid || !isStartOpen(input) || options.mapping.nulls !== undefined) return;
-  const [take] = ['dequeue', 'pop'].filter((f) => spec.operations.some((operation) => operation.f === f));
-  const isOfRows = spec.operations.some(({ f }) => f === 'txn');
-  if (take === undefined && !isOfRows && !isKeyValue(history, spec)) return;
+  if (valid || !isInitialUnspecified(input) || options.mapping.nulls !== undefined) return;
+  const [removeOp] = ['dequeue', 'pop'].filter((f) => spec.operations.some((operation) => operation.f === f));
+  const hasTransactions = spec.operations.some(({ f }) => f === 'txn');
+  if (removeOp === undefined && !hasTransactions && !isKeyValue(history, spec)) return;
   const unwritten = [...valueFlow(history, spec).unwritten.keys()].map((id) => history.events.values.get(id));
-  const token = isOfRows && mayStartWithData(input) ? unwritten[0] : unwritten.find(isNullToken);
+  const token = hasTransactions && mayStartWithData(input) ? unwritten[0] : unwritten.find(isNullToken);
   if (token === undefined) return;
   const [text, known] = [JSON.stringify(token), recording.mapped?.mapping.nulls ?? []];
   const nulls = [...known, token];
   yield {
     choice:
-      take === undefined
+      removeOp === undefined
         ? `a read returned ${text}, which was never written; if that is the initial value, pass --initial '${text}'; if not, pass --initial null`
-        : `${take} returned ${text}, which was never added; if it means empty, pass ${mappingFlag({ nulls })}; if not, pass ${mappingFlag({ nulls: known })}`,
+        : `${removeOp} returned ${text}, which was never added; if it means empty, pass ${mappingFlag({ nulls })}; if not, pass ${mappingFlag({ nulls: known })}`,
     apply: remapped(input, { nulls }),
   };
 }
@@ -155,7 +155,7 @@ export function* initialStates(input: CheckInput, valid: boolean): Iterable<Alte
     if (spec.step(spec.init(), request, { value: values.get(result) }) === 'inconsistent')
       yield {
         choice:
-          `${describeWithAnswer(history.operation(row))} before anything was added. Pass the ` +
+          `${describeWithResponse(history.operation(row))} before anything was added. Pass the ` +
           `initial state as JSON with --initial, or --initial '${empty}' if it started empty`,
       };
   }
@@ -171,11 +171,12 @@ export function* clockSkew(input: CheckInput, valid: boolean): Iterable<Alternat
       mapping: { initial, spec: chosen },
     },
   } = input;
-  const early = !valid && recording.hasClocks && chosen === undefined ? readBeforeWritten(history, spec) : -1;
+  const early =
+    !valid && recording.hasWallClocks && chosen === undefined ? readBeforeWritten(history, spec) : -1;
   if (early === -1) return;
   yield {
     choice:
-      `${describeWithAnswer(history.operation(early))} before any write of that value started. If the clients' ` +
+      `${describeWithResponse(history.operation(early))} before any write of that value started. If the clients' ` +
       'clocks differ, pass --guarantee sequential, which ignores real time. If the key started with that value, pass ' +
       `--initial. If neither applies, pass --spec ${spec.name}: with an explicit spec, the timestamps are trusted`,
     apply: () => ({

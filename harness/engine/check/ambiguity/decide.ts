@@ -2,9 +2,9 @@
  * Handles ambiguous files with one rule: if plausible mappings give different verdicts, withhold the verdict and
  * report the ambiguity.
  */
-import { undecided } from '../../../contract/verdict.ts';
+import { unknownVerdict } from '../../../contract/verdict.ts';
 import { levelsIn } from '../../../verdict/strongest.ts';
-import { checked, evaluate, verdictOn, type CheckedFile } from '../evaluate.ts';
+import { checkedFileOf, evaluate, verdictOf, type CheckedFile } from '../evaluate.ts';
 import type { CheckInput } from '../input.ts';
 import type { Effort } from '../options.ts';
 import { unlessRejected } from '../recording.ts';
@@ -43,8 +43,8 @@ export function decide(input: CheckInput, effort: Effort): CheckedFile {
 
 export function withoutVerdict(input: CheckInput, reason: string, milliseconds: number): CheckedFile {
   const { history, plan } = input;
-  const checkers = new Map(plan.levels.map((level) => [level, undecided(reason)]));
-  return checked(
+  const checkers = new Map(plan.levels.map((level) => [level, unknownVerdict(reason)]));
+  return checkedFileOf(
     input,
     { history, plan, valid: 'unknown', levels: levelsIn(checkers), checkers, deciding: plan.levels },
     milliseconds,
@@ -55,16 +55,21 @@ export function withoutVerdict(input: CheckInput, reason: string, milliseconds: 
 function decisiveChoice(
   input: CheckInput,
   valid: boolean,
-  among: readonly Alternatives[],
+  generators: readonly Alternatives[],
   effort: Effort,
 ): string | undefined {
-  for (const [at, alternativesOf] of among.entries())
+  for (const [at, alternativesOf] of generators.entries())
     for (const { choice, apply } of alternativesOf(input, valid)) {
       if (apply === undefined) return choice;
       const other = unlessRejected(apply);
-      const verdict = other && verdictOn(other, effort);
+      const verdict = other && verdictOf(other, effort);
       if (verdict === !valid) return choice;
-      if (other && !valid && verdict === false && decisiveChoice(other, valid, among.slice(at + 1), effort))
+      if (
+        other &&
+        !valid &&
+        verdict === false &&
+        decisiveChoice(other, valid, generators.slice(at + 1), effort)
+      )
         return choice;
     }
   return undefined;

@@ -9,7 +9,7 @@ import { falseId, nullId, trueId } from '../../../history/columns/interner.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { retireProcesses } from '../../../history/formats/retiredProcesses.ts';
 import { failureWords } from '../../../history/tables/statuses.ts';
-import { describeValue, withoutMiddle } from '../../../specs/describe.ts';
+import { describeValue, elideMiddle } from '../../../specs/describe.ts';
 import type { CheckInput } from '../input.ts';
 import { distinct, isNumber } from '../shapes.ts';
 import { isNullToken, kindsOf, valueFlow } from '../valueFlow.ts';
@@ -27,13 +27,13 @@ const waiting = /held|taken|lock|wait|queue|pending|already/i;
 export function* uncertainOutcomes(input: CheckInput, valid: boolean): Iterable<Alternative> {
   if (valid) return;
   const { operations, events, reading } = input.history;
-  const doubtAbout = doubter(input);
+  const whyUncertain = uncertaintyExplainer(input);
   const type = Uint8Array.from(events.type);
   let choice: string | undefined;
   for (const [row, at] of operations.completion.entries()) {
-    const doubt = type[at] === okType || type[at] === failType ? doubtAbout(row, at) : undefined;
-    if (doubt !== undefined) type[at] = infoType;
-    choice ??= doubt;
+    const reason = type[at] === okType || type[at] === failType ? whyUncertain(row, at) : undefined;
+    if (reason !== undefined) type[at] = infoType;
+    choice ??= reason;
   }
   if (choice === undefined) return;
   yield {
@@ -43,7 +43,7 @@ export function* uncertainOutcomes(input: CheckInput, valid: boolean): Iterable<
 }
 
 /** Returns a function that explains why the outcome of operation `row`, completed at event `at`, is uncertain. */
-function doubter(input: CheckInput): (row: number, at: number) => string | undefined {
+function uncertaintyExplainer(input: CheckInput): (row: number, at: number) => string | undefined {
   const { history, spec, options } = input;
   const { operations, events } = history;
   const kinds = kindsOf(history, spec);
@@ -68,18 +68,18 @@ function doubter(input: CheckInput): (row: number, at: number) => string | undef
         : undefined;
     if (indefinite.test(error))
       return (
-        `${f} is recorded as ${isOk ? 'ok' : 'fail'} with error '${withoutMiddle(error)}' (op ${at}), so it may or may not ` +
+        `${f} is recorded as ${isOk ? 'ok' : 'fail'} with error '${elideMiddle(error)}' (op ${at}), so it may or may not ` +
         'have taken effect; record such outcomes as info, and use fail only for operations that definitely had no effect'
       );
     if (isOk && result === falseId && given !== falseId && infallible.test(f))
       return `${returned()}; if that means it failed, record it as fail, or as info if the outcome is unknown`;
     if (!isOk || !isLock || f !== 'acquire') return undefined;
     const response = events.values.get(result);
-    const isUnclear =
+    const isAmbiguous =
       response === null
         ? hasGrants
         : result !== given && typeof response === 'string' && waiting.test(response);
-    return isUnclear
+    return isAmbiguous
       ? `${returned()}, so it is unclear whether the lock was granted; record true or false instead`
       : undefined;
   };

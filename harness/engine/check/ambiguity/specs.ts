@@ -13,7 +13,7 @@ import type { CheckInput } from '../input.ts';
 import { distinct } from '../shapes.ts';
 import { remapped, type Alternative } from './alternatives.ts';
 
-interface Relative {
+interface RelatedSpec {
   readonly of: string;
   readonly spec: string;
   /** By default, plausible if the history is invalid. */
@@ -24,7 +24,7 @@ interface Relative {
 const isJepsenQueue = ({ recording }: CheckInput, valid: boolean): boolean =>
   !valid && recording.source.format.rows === undefined;
 
-const relatives: readonly Relative[] = [
+const relations: readonly RelatedSpec[] = [
   { of: 'stack', spec: 'queue' },
   { of: 'queue', spec: 'unordered-queue', isPlausible: isJepsenQueue },
   { of: 'queue', spec: 'at-least-once-queue', isPlausible: isJepsenQueue },
@@ -61,7 +61,7 @@ export function* relatedSpecs(input: CheckInput, valid: boolean): Iterable<Alter
       choice: `release returned false while the lock was held; if only the holder may release the lock, pass --columns value=${client} to use each client as the owner`,
       apply: remapped(input, { columns: { value: client } }),
     };
-  for (const { of, spec: other, isPlausible = () => !valid } of relatives) {
+  for (const { of, spec: other, isPlausible = () => !valid } of relations) {
     if (of !== spec.name || !isPlausible(input, valid)) continue;
     const [rejecting, accepting] = valid ? [other, of] : [of, other];
     yield {

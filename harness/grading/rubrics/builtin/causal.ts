@@ -1,7 +1,7 @@
 /** The rubric for causal consistency. */
 import type { Rubric } from '../../../contract/grading.ts';
 import { durable, starts, underFaults } from './sharedItems.ts';
-import { replicas, restarts } from './eventual.ts';
+import { replicaItems, restartTests } from './eventual.ts';
 
 export const causal: Rubric = {
   version: 1,
@@ -19,8 +19,8 @@ export const causal: Rubric = {
       tests: ['effect-before-cause', 'seen-elsewhere', 'state-replaced'],
       requires: ['starts'],
     },
-    ...replicas,
-    durable(5, ...restarts),
+    ...replicaItems,
+    durable(5, ...restartTests),
     underFaults(10),
   ],
 };

@@ -2,7 +2,7 @@
 import type { Rubric, RubricItem } from '../../../contract/grading.ts';
 import { catchesUp, durable, starts, underFaults } from './sharedItems.ts';
 
-export const replicas: readonly RubricItem[] = [
+export const replicaItems: readonly RubricItem[] = [
   {
     id: 'alone',
     title: {
@@ -47,11 +47,11 @@ export const replicas: readonly RubricItem[] = [
 ];
 
 /** A node that numbers its own writes must persist that counter too. */
-export const restarts = ['forgets-after-kill', 'written-after-restart', 'numbered-again'] as const;
+export const restartTests = ['forgets-after-kill', 'written-after-restart', 'numbered-again'] as const;
 
 export const eventual: Rubric = {
   version: 1,
   title: { en: 'Eventual consistency', es: 'Consistencia eventual' },
   model: 'eventual',
-  items: [starts('write-and-read'), ...replicas, durable(10, ...restarts), underFaults(15)],
+  items: [starts('write-and-read'), ...replicaItems, durable(10, ...restartTests), underFaults(15)],
 };

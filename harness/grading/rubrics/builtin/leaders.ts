@@ -1,8 +1,8 @@
 /** The rubrics for Raft and leader-follower replication. */
 import type { Rubric, RubricItem, Text } from '../../../contract/grading.ts';
-import { durable, oneCopy, starts, underFaults } from './sharedItems.ts';
+import { durable, singleCopyItems, starts, underFaults } from './sharedItems.ts';
 
-const ofLeaders: readonly RubricItem[] = [
+const leaderItems: readonly RubricItem[] = [
   {
     id: 'leader-lost',
     title: {
@@ -58,8 +58,8 @@ const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
   model,
   items: [
     starts('write-and-read'),
-    ...oneCopy,
-    ...ofLeaders,
+    ...singleCopyItems,
+    ...leaderItems,
     durable(
       10,
       'forgets-after-kill',

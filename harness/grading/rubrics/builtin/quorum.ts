@@ -1,6 +1,6 @@
 /** The rubric for quorum replication. */
 import type { Rubric } from '../../../contract/grading.ts';
-import { catchesUp, durable, oneCopy, starts, underFaults } from './sharedItems.ts';
+import { catchesUp, durable, singleCopyItems, starts, underFaults } from './sharedItems.ts';
 
 export const quorum: Rubric = {
   version: 1,
@@ -8,7 +8,7 @@ export const quorum: Rubric = {
   model: 'quorum',
   items: [
     starts('write-and-read'),
-    ...oneCopy,
+    ...singleCopyItems,
     {
       id: 'versions',
       title: {

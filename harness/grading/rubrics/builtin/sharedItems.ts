@@ -47,7 +47,7 @@ export const underFaults = (points: number): RubricItem => ({
 });
 
 /** For systems that behave like a single copy of the data. */
-export const oneCopy: readonly RubricItem[] = [
+export const singleCopyItems: readonly RubricItem[] = [
   {
     id: 'fresh-reads',
     title: {

@@ -46,7 +46,7 @@ export async function bundle(entry: string): Promise<Bundle> {
     .finally(() => void esbuild.stop());
   if (rejected[0] !== undefined) throw new Unsupported(rejected[0]);
   const [map = '', code = ''] = ['.map', '.js'].map(
-    (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text,
+    (extension) => outputFiles.find(({ path }) => path.endsWith(extension))?.text,
   );
   // Modules share one scope, so they are strict only if every file is: CommonJS may assign to undeclared variables.
   const isStrict = Object.entries(metafile.inputs).every(

@@ -21,8 +21,8 @@ export function parseCommand([first = '', ...rest]: readonly string[], folder: s
   const interpreters = shebang.split(/[\s/]+/);
   const other = interpreters.find((word) => word === 'deno' || word === 'bun');
   if (other !== undefined) throw new Unsupported(`${other} (only Node's API is simulated)`);
-  const isOurs = scriptName.test(name) || interpreters.some((word) => runners.test(word));
-  return isOurs ? launchOf(path, rest) : null;
+  const isJavaScript = scriptName.test(name) || interpreters.some((word) => runners.test(word));
+  return isJavaScript ? launchOf(path, rest) : null;
 }
 
 function parseRunner([word, ...rest]: readonly string[], folder: string): Launch | null {

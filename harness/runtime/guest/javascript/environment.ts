@@ -48,19 +48,19 @@ export class Environment implements ModuleParts {
     const { machine, clocks } = this;
     const { stdin, stdout, stderr } = this.stdio;
     const { platform, arch, version, versions, release, execPath } = process;
-    const own = new EventEmitter();
+    const guestProcess = new EventEmitter();
     let isExiting = false;
-    const exit = (code: unknown = Reflect.get(own, 'exitCode') ?? 0): never => {
+    const exit = (code: unknown = Reflect.get(guestProcess, 'exitCode') ?? 0): never => {
       if (!isExiting) {
         isExiting = true;
-        own.emit('exit', code);
+        guestProcess.emit('exit', code);
       }
       machine.exit(`exited with code ${String(code)}`);
       // Unwinds the guest's stack. Whatever still runs has no effect.
       throw new Error('the process has exited');
     };
     const memory = { rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 };
-    Object.assign(own, ipc, {
+    Object.assign(guestProcess, ipc, {
       ...{ stdin, stdout, stderr, platform, arch, version, versions, release, execPath, exit },
       ...{ title: 'node', argv0: 'node', ppid: 1, config: process.config, features: process.features },
       argv: [execPath, machine.script, ...machine.args],
@@ -77,6 +77,6 @@ export class Environment implements ModuleParts {
       emitWarning: (warning: unknown) => machine.write('stderr', `Warning: ${String(warning)}\n`),
       getBuiltinModule: this.require,
     });
-    return rejectMissing(own, process, (name) => machine.unsupported(`process.${name}`));
+    return rejectMissing(guestProcess, process, (name) => machine.unsupported(`process.${name}`));
   }
 }

@@ -4,7 +4,7 @@
  */
 import realFs from 'node:fs';
 import { promisify } from 'node:util';
-import { drawUs, type Latency } from '../../sim/latency.ts';
+import { sampleUs, type Latency } from '../../sim/latency.ts';
 import type { Machine } from '../machine.ts';
 import { SyncFs } from './fsSync.ts';
 import { unsupportedValue } from './unsupported.ts';
@@ -42,7 +42,7 @@ export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown
   const fs: Record<string, unknown> = {};
 
   const later = (name: string, args: readonly unknown[], done: Done): void =>
-    machine.schedule(drawUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
+    machine.schedule(sampleUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
       let result: unknown;
       try {
         result = core[name]?.(...args);
@@ -52,7 +52,7 @@ export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown
       done(null, result);
     });
 
-  const promised = (name: string, ...args: unknown[]): Promise<unknown> =>
+  const callAsync = (name: string, ...args: unknown[]): Promise<unknown> =>
     new Promise((resolve, reject) =>
       later(name, args, (error, result) => {
         const field = transfers[name];
@@ -70,7 +70,7 @@ export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown
           : callback?.(error, result, ...(name in transfers ? [args[1]] : [])),
       );
     };
-    fs[name] = Object.assign(withCallback, { [promisify.custom]: promised.bind(null, name) });
+    fs[name] = Object.assign(withCallback, { [promisify.custom]: callAsync.bind(null, name) });
     fs[`${name}Sync`] = core[name]?.bind(core);
   }
 
@@ -90,7 +90,7 @@ export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown
   const handleOf = (fd: unknown): object => ({
     fd,
     ...Object.fromEntries(
-      Object.entries(handleMethods).map(([method, name]) => [method, promised.bind(null, name, fd)]),
+      Object.entries(handleMethods).map(([method, name]) => [method, callAsync.bind(null, name, fd)]),
     ),
     createWriteStream: (options?: object) => streams.createWriteStream('', { ...options, fd }),
     createReadStream: (options?: object) => streams.createReadStream('', { ...options, fd: fd as number }),
@@ -100,11 +100,11 @@ export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown
     ...Object.fromEntries(
       Object.keys(realFs.promises).map((name) => [
         name,
-        names.includes(name) ? promised.bind(null, name) : unsupportedValue(machine, `fs.promises.${name}`),
+        names.includes(name) ? callAsync.bind(null, name) : unsupportedValue(machine, `fs.promises.${name}`),
       ]),
     ),
     constants: realFs.constants,
-    open: (...args: unknown[]) => promised('open', ...args).then(handleOf),
+    open: (...args: unknown[]) => callAsync('open', ...args).then(handleOf),
   };
   return Object.assign(fs, streams, { promises });
 }

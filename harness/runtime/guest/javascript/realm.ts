@@ -32,12 +32,15 @@ export class Realm {
 
   constructor() {
     for (const name of intrinsics) {
-      const [own, twin] = [this.global[name] as Constructor, host[name] as Constructor];
-      this.prototypes.set(twin.prototype, own.prototype as object);
-      Object.defineProperty(own, Symbol.hasInstance, {
+      const [guestClass, hostClass] = [this.global[name] as Constructor, host[name] as Constructor];
+      this.prototypes.set(hostClass.prototype, guestClass.prototype as object);
+      Object.defineProperty(guestClass, Symbol.hasInstance, {
         value(this: Constructor, value: unknown): boolean {
           // Subclasses inherit this method.
-          return isInstance.call(this, value) || (this.prototype === own.prototype && value instanceof twin);
+          return (
+            isInstance.call(this, value) ||
+            (this.prototype === guestClass.prototype && value instanceof hostClass)
+          );
         },
       });
     }

@@ -9,17 +9,17 @@
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../../nodes/kernel/prng.ts';
 import type { NetworkLatency } from '../../../contract/latency.ts';
-import type { LinkRule } from '../../../contract/world.ts';
+import type { LinkRule } from '../../../contract/runtime.ts';
 import type { MessageGate } from '../../messageGate.ts';
 import { SimNetwork, type OnFault } from '../../sim/network.ts';
-import { calm } from '../../sim/personality.ts';
-import { Courier, messagesIn } from './courier.ts';
+import { quietPersonality } from '../../sim/personality.ts';
+import { PeerSender, messagesIn } from './peerSender.ts';
 import type { Frame } from './frameParser.ts';
 import { headEnd } from './httpHead.ts';
 import type { RealTime } from './realTime.ts';
 
 /** Whether a message makes its receiver store data (nodes/kernel/model.ts). */
-export type Stores = (message: unknown) => boolean;
+export type WritePredicate = (message: unknown) => boolean;
 
 export interface DatagramParts {
   readonly travel: NetworkLatency;
@@ -31,36 +31,36 @@ export interface DatagramParts {
 }
 
 const requestStart = 'POST /peer ';
-const nothing = '{"messages":[]}';
+const emptyBatch = '{"messages":[]}';
 /** An immediate empty response. It does not promise delivery (host law 4). */
 const receipt =
-  `HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: ${nothing.length}` +
-  `${headEnd}${nothing}`;
+  `HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: ${emptyBatch.length}` +
+  `${headEnd}${emptyBatch}`;
 
 export class Datagrams {
   private readonly parts: DatagramParts;
   private readonly network: SimNetwork;
-  private readonly couriers = new Map<string, Courier>();
-  private readonly speakers = new Map<NodeId, Stores>();
+  private readonly senders = new Map<string, PeerSender>();
+  private readonly writePredicates = new Map<NodeId, WritePredicate>();
 
   constructor(parts: DatagramParts) {
     this.parts = parts;
     const deliver = (from: NodeId, to: NodeId, message: unknown): void => {
       parts.onDelivered(from, to);
-      this.courier(from, to).bring(message);
+      this.sender(from, to).enqueue(message);
     };
-    const personality = { ...calm.network, travel: parts.travel };
+    const personality = { ...quietPersonality.network, travel: parts.travel };
     this.network = new SimNetwork(parts.time.scheduler, personality, parts.prng, deliver, parts.onFault);
   }
 
   /** Registers a reference node, whose batches can be split. */
-  introduce(node: NodeId, stores: Stores): void {
-    this.speakers.set(node, stores);
+  registerNode(node: NodeId, stores: WritePredicate): void {
+    this.writePredicates.set(node, stores);
   }
 
   /** Consumes a `/peer` request and returns the response to send; null for any other request. */
   take(from: NodeId, to: NodeId, { bytes, opaque }: Frame): string | null {
-    if (opaque || !this.speakers.has(from) || !this.speakers.has(to)) return null;
+    if (opaque || !this.writePredicates.has(from) || !this.writePredicates.has(to)) return null;
     if (bytes.toString('latin1', 0, requestStart.length) !== requestStart) return null;
     const bodyAt = bytes.indexOf(headEnd, 0, 'latin1') + headEnd.length;
     const messages = messagesIn(bytes.toString('utf8', bodyAt));
@@ -78,25 +78,25 @@ export class Datagrams {
   }
 
   close(): void {
-    for (const courier of this.couriers.values()) courier.close();
+    for (const sender of this.senders.values()) sender.close();
   }
 
   private send(from: NodeId, to: NodeId, messages: readonly unknown[]): void {
-    const stores = this.speakers.get(from);
+    const stores = this.writePredicates.get(from);
     this.parts.time.now(() => {
       for (const message of messages)
         this.network.send(from, to, message, stores?.(message) === true ? 'write' : 'other');
     });
   }
 
-  private courier(from: NodeId, to: NodeId): Courier {
+  private sender(from: NodeId, to: NodeId): PeerSender {
     const key = `${from}>${to}`;
-    let courier = this.couriers.get(key);
-    if (courier === undefined) {
+    let sender = this.senders.get(key);
+    if (sender === undefined) {
       const port = (): number => this.parts.portOf(to);
-      courier = new Courier({ from, port, onMessages: (messages) => this.send(to, from, messages) });
-      this.couriers.set(key, courier);
+      sender = new PeerSender({ from, port, onMessages: (messages) => this.send(to, from, messages) });
+      this.senders.set(key, sender);
     }
-    return courier;
+    return sender;
   }
 }

@@ -27,7 +27,7 @@ interface Grammar {
    * Whether a message can start with these bytes, so that other protocols are not kept waiting for a header.
    * `start` is the first line with its terminator, or a prefix of it.
    */
-  mayBegin(start: string): boolean;
+  mayStart(start: string): boolean;
   readonly bodyRule: BodyRule;
 }
 
@@ -100,7 +100,7 @@ export class FrameParser {
     if (end < 0) {
       const line = bytes.indexOf('\n', 0, 'latin1') + 1;
       const start = bytes.toString('latin1', 0, line > 0 ? line : startBytes);
-      this.isOpaque = bytes.length > headBytesMax || !this.grammar.mayBegin(start);
+      this.isOpaque = bytes.length > headBytesMax || !this.grammar.mayStart(start);
       return;
     }
     const head = parseHead(bytes.toString('latin1', 0, end));
@@ -134,7 +134,7 @@ const methods = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'PATCH', 'OPTIONS'];
  */
 export function requestParser(): FrameParser {
   return new FrameParser({
-    mayBegin: (start) =>
+    mayStart: (start) =>
       start.endsWith('\n')
         ? requestLine.test(start)
         : /^[A-Z]+ [/*h]/.test(start) || methods.some((method) => `${method} `.startsWith(start)),
@@ -149,9 +149,9 @@ export function requestParser(): FrameParser {
  * Frames responses. `nextMethod` gives the method of the request that the next final response belongs to. A
  * response without a length lasts until the connection closes.
  */
-export function answerParser(nextMethod: () => string | undefined): FrameParser {
+export function responseParser(nextMethod: () => string | undefined): FrameParser {
   return new FrameParser({
-    mayBegin: (start) =>
+    mayStart: (start) =>
       start.endsWith('\n')
         ? statusLine.test(start)
         : start.startsWith('HTTP/1.') || 'HTTP/1.'.startsWith(start),

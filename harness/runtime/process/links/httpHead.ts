@@ -13,11 +13,11 @@ export interface HttpHead {
   readonly startLine: string;
   /** Null if the headers specify no length. */
   readonly body: BodyLength;
-  readonly next: Next;
+  readonly next: KeepAlive;
 }
 
 /** The sender's stated intent for the connection. Some servers close it without notice. */
-export type Next = 'keep' | 'close' | 'unsaid';
+export type KeepAlive = 'keep' | 'close' | 'unsaid';
 
 /** The separator between the head and the body. */
 export const headEnd = '\r\n\r\n';
@@ -32,12 +32,12 @@ export function parseHead(head: string): HttpHead {
   const lineEnd = head.indexOf('\r\n');
   const startLine = lineEnd < 0 ? head : head.slice(0, lineEnd);
   const connection = connectionHeader.exec(head)?.[1]?.toLowerCase() ?? '';
-  const keeps = connection.includes('keep-alive');
-  const isOld = startLine.startsWith('HTTP/1.0') || startLine.endsWith('HTTP/1.0');
+  const isKeepAlive = connection.includes('keep-alive');
+  const isHttp10 = startLine.startsWith('HTTP/1.0') || startLine.endsWith('HTTP/1.0');
   return {
     startLine,
     body: bodyLength(head),
-    next: connection.includes('close') ? 'close' : keeps ? 'keep' : isOld ? 'close' : 'unsaid',
+    next: connection.includes('close') ? 'close' : isKeepAlive ? 'keep' : isHttp10 ? 'close' : 'unsaid',
   };
 }
 

@@ -6,8 +6,8 @@
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Prng } from '../../../../nodes/kernel/prng.ts';
 import type { Leg, Legs } from '../../../contract/latency.ts';
-import { openLink, type LinkRule } from '../../../contract/world.ts';
-import { drawUs } from '../../../latency/draw.ts';
+import { openLink, type LinkRule } from '../../../contract/runtime.ts';
+import { sampleUs } from '../../../latency/sample.ts';
 import type { MessageGate } from '../../messageGate.ts';
 import type { RealTime } from './realTime.ts';
 
@@ -110,7 +110,7 @@ export class DirectedLink {
 
   /** Samples the base latency of the next message. */
   travelMs(leg: Leg): number {
-    return this.legs === null ? 0 : drawUs(this.legs[leg], this.travelPrng) / 1000;
+    return this.legs === null ? 0 : sampleUs(this.legs[leg], this.travelPrng) / 1000;
   }
 
   /** Reserves bandwidth for `bytes` and returns when they will have been sent. */

@@ -7,7 +7,7 @@
  */
 import { connect, type Socket } from 'node:net';
 import type { MessageLabel } from '../../../contract/breakpoint.ts';
-import { answerParser, requestParser, type Frame, type FrameParser } from './frameParser.ts';
+import { responseParser, requestParser, type Frame, type FrameParser } from './frameParser.ts';
 import type { DirectedLink } from './link.ts';
 import { MessageStream, type Item } from './messageStream.ts';
 
@@ -15,7 +15,7 @@ import { MessageStream, type Item } from './messageStream.ts';
  * HTTP clients send the whole header soon after connecting. A header that stays incomplete is another
  * protocol, and a silent client may be waiting for the server to speak first.
  */
-const headMsMax = 300;
+const headerTimeoutMs = 300;
 const nameLengthMax = 60;
 
 export interface ConnectionContext {
@@ -26,7 +26,7 @@ export interface ConnectionContext {
   /** The peer's current port. */
   readonly targetPort: () => number;
   /** Delivers a request on a new connection and discards the response. */
-  readonly sendApart: (request: Buffer) => void;
+  readonly sendDetached: (request: Buffer) => void;
   /** Consumes a batch of datagrams and returns the immediate response; null for other requests. */
   readonly takeApart: (request: Frame) => string | null;
   readonly onClosed: (connection: LinkConnection) => void;
@@ -38,47 +38,47 @@ export class LinkConnection {
   /** Opened by the first delivery, so that a cut link does not reveal whether the peer is alive. */
   private upstream: Socket | undefined;
   private readonly requests: MessageStream;
-  private readonly answers: MessageStream;
+  private readonly responses: MessageStream;
   private readonly requestFrames = requestParser();
-  private readonly answerFrames: FrameParser;
+  private readonly responseFrames: FrameParser;
   /** Methods of delivered requests that have no final response yet. */
   private readonly methods: string[] = [];
   private lastRequest: Frame | undefined;
   private isClosed = false;
-  private silence: NodeJS.Timeout | undefined;
+  private silenceTimer: NodeJS.Timeout | undefined;
 
   constructor(client: Socket, context: ConnectionContext) {
     this.client = client;
     this.context = context;
-    this.answerFrames = answerParser(() => this.methods.shift());
+    this.responseFrames = responseParser(() => this.methods.shift());
     this.requests = new MessageStream(context.there, 'requests', {
       deliver: (item) => this.deliverRequest(item),
       label: (frame) => labelOf(frame, frame),
       reset: () => this.close(true),
       backPressure: (on) => throttle(client, on),
     });
-    this.answers = new MessageStream(context.back, 'answers', {
-      deliver: (item) => this.deliverAnswer(item),
+    this.responses = new MessageStream(context.back, 'answers', {
+      deliver: (item) => this.deliverResponse(item),
       label: (frame) => labelOf(frame, this.lastRequest),
       reset: () => this.close(true),
       backPressure: (on) => this.upstream && throttle(this.upstream, on),
     });
-    this.attach(client, this.requestFrames, this.requests, this.answers, (frame) => {
+    this.attach(client, this.requestFrames, this.requests, this.responses, (frame) => {
       const receipt = context.takeApart(frame);
       if (receipt !== null) client.write(receipt);
       return receipt !== null;
     });
-    this.awaitFirstWord();
-    client.once('data', () => clearTimeout(this.silence));
+    this.connectAfterSilence();
+    client.once('data', () => clearTimeout(this.silenceTimer));
   }
 
   /** Closes both sides. With `byReset`, the dialling node sees a reset rather than an orderly close. */
   close(byReset: boolean): void {
     if (this.isClosed) return;
     this.isClosed = true;
-    clearTimeout(this.silence);
+    clearTimeout(this.silenceTimer);
     this.requests.close();
-    this.answers.close();
+    this.responses.close();
     if (byReset) this.client.resetAndDestroy();
     else this.client.destroy();
     // Flush the data that was delivered before the connection broke.
@@ -87,30 +87,30 @@ export class LinkConnection {
   }
 
   /** Connects so that the peer can speak first, but not while the link is cut. */
-  private awaitFirstWord(): void {
-    this.silence = setTimeout(() => {
+  private connectAfterSilence(): void {
+    this.silenceTimer = setTimeout(() => {
       if (this.context.there.rule.mode === 'pass') this.upstream ??= this.openUpstream();
-      else this.awaitFirstWord();
-    }, headMsMax);
+      else this.connectAfterSilence();
+    }, headerTimeoutMs);
   }
 
-  /** Feeds the socket's frames into `incoming` unless `isTaken` consumes them. `outgoing` writes to this socket. */
+  /** Feeds the socket's frames into `incoming` unless `isIntercepted` consumes them. `outgoing` writes to this socket. */
   private attach(
     socket: Socket,
     frames: FrameParser,
     incoming: MessageStream,
     outgoing: MessageStream,
-    isTaken: (frame: Frame) => boolean = () => false,
+    isIntercepted: (frame: Frame) => boolean = () => false,
   ): void {
     let hasEnded = false;
-    let doubt: NodeJS.Timeout | undefined;
+    let headerTimer: NodeJS.Timeout | undefined;
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
       const complete = frames.push(chunk);
       if (frames.opaque) this.becomeOpaque();
-      for (const frame of complete) if (!isTaken(frame)) incoming.push({ kind: 'frame', frame });
-      clearTimeout(doubt);
-      if (frames.waitsForHead) doubt = setTimeout(() => this.becomeOpaque(), headMsMax);
+      for (const frame of complete) if (!isIntercepted(frame)) incoming.push({ kind: 'frame', frame });
+      clearTimeout(headerTimer);
+      if (frames.waitsForHead) headerTimer = setTimeout(() => this.becomeOpaque(), headerTimeoutMs);
     });
     socket.on('end', () => {
       hasEnded = true;
@@ -121,7 +121,7 @@ export class LinkConnection {
     // A broken connection is queued behind earlier messages and delayed like them.
     socket.on('error', () => incoming.push({ kind: 'break' }));
     socket.on('close', () => {
-      clearTimeout(doubt);
+      clearTimeout(headerTimer);
       if (!hasEnded) incoming.push({ kind: 'break' });
       if (this.client.closed && this.upstream?.closed !== false) this.close(false);
     });
@@ -131,8 +131,8 @@ export class LinkConnection {
   private becomeOpaque(): void {
     for (const frame of this.requestFrames.opaque ? [] : this.requestFrames.becomeOpaque())
       this.requests.push({ kind: 'frame', frame });
-    for (const frame of this.answerFrames.opaque ? [] : this.answerFrames.becomeOpaque())
-      this.answers.push({ kind: 'frame', frame });
+    for (const frame of this.responseFrames.opaque ? [] : this.responseFrames.becomeOpaque())
+      this.responses.push({ kind: 'frame', frame });
   }
 
   private deliverRequest(item: Item): boolean {
@@ -153,13 +153,13 @@ export class LinkConnection {
     const { rule, prng, traffic } = this.context.there;
     if (!frame.opaque && rule.duplicateRatio > 0 && prng.chance(rule.duplicateRatio)) {
       traffic.duplicated += 1;
-      this.context.sendApart(frame.bytes);
+      this.context.sendDetached(frame.bytes);
     }
     const upstream = (this.upstream ??= this.openUpstream());
     if (upstream.readableEnded || upstream.destroyed) {
       // The peer closed the connection while the message was held. `hold` guarantees delivery, so use a new
       // connection.
-      if (!frame.opaque) this.context.sendApart(frame.bytes);
+      if (!frame.opaque) this.context.sendDetached(frame.bytes);
       return true;
     }
     this.lastRequest = frame;
@@ -167,7 +167,7 @@ export class LinkConnection {
     return upstream.write(frame.bytes);
   }
 
-  private deliverAnswer(item: Item): boolean {
+  private deliverResponse(item: Item): boolean {
     switch (item.kind) {
       case 'frame':
         return this.client.write(item.frame.bytes);
@@ -182,7 +182,7 @@ export class LinkConnection {
 
   private openUpstream(): Socket {
     const upstream = connect({ port: this.context.targetPort(), host: '127.0.0.1', allowHalfOpen: true });
-    this.attach(upstream, this.answerFrames, this.answers, this.requests);
+    this.attach(upstream, this.responseFrames, this.responses, this.requests);
     return upstream;
   }
 }

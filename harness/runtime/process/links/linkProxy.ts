@@ -6,27 +6,27 @@ import type { Frame } from './frameParser.ts';
 import { LinkConnection, type ConnectionContext } from './linkConnection.ts';
 
 /** The timeout of a request that is sent on a separate connection. */
-const apartMs = 5_000;
+const detachedTimeoutMs = 5_000;
 
 export type ProxyParts = Pick<ConnectionContext, 'there' | 'back' | 'targetPort' | 'takeApart'>;
 
 export class LinkProxy implements RuleWatcher {
-  private readonly there: DirectedLink;
+  private readonly outbound: DirectedLink;
   private readonly back: DirectedLink;
   private readonly targetPort: () => number;
-  private readonly takeApart: (request: Frame) => string | null;
+  private readonly intercept: (request: Frame) => string | null;
   private readonly connections = new Set<LinkConnection>();
-  private readonly apart = new Set<Socket>();
+  private readonly detached = new Set<Socket>();
   private server: Server;
   private listenPort = 0;
   /** The most recent opening or closing of the listener. These changes are serialized. */
   private settling: Promise<void> = Promise.resolve();
 
   constructor({ there, back, targetPort, takeApart }: ProxyParts) {
-    this.there = there;
+    this.outbound = there;
     this.back = back;
     this.targetPort = targetPort;
-    this.takeApart = takeApart;
+    this.intercept = takeApart;
     this.server = this.createServer();
     there.watch(this);
   }
@@ -41,8 +41,8 @@ export class LinkProxy implements RuleWatcher {
 
   /** `refuse` closes the port, so that the kernel refuses connections. Every other mode keeps it open. */
   onRule(): void {
-    const wanted = this.there.rule.mode !== 'refuse';
-    this.settling = this.settling.then(() => this.settle(wanted));
+    const shouldListen = this.outbound.rule.mode !== 'refuse';
+    this.settling = this.settling.then(() => this.settle(shouldListen));
   }
 
   /** Resolves once the port has been opened or closed to match the rule. */
@@ -51,16 +51,16 @@ export class LinkProxy implements RuleWatcher {
   }
 
   close(): void {
-    this.there.unwatch(this);
+    this.outbound.unwatch(this);
     this.server.close();
     releasePort(this.listenPort);
     for (const connection of [...this.connections]) connection.close(true);
-    for (const socket of this.apart) socket.destroy();
+    for (const socket of this.detached) socket.destroy();
   }
 
-  private async settle(wanted: boolean): Promise<void> {
-    if (wanted === this.server.listening) return;
-    if (!wanted) {
+  private async settle(shouldListen: boolean): Promise<void> {
+    if (shouldListen === this.server.listening) return;
+    if (!shouldListen) {
       this.server.close();
       return;
     }
@@ -73,33 +73,33 @@ export class LinkProxy implements RuleWatcher {
   }
 
   private accept(socket: Socket): void {
-    if (closesConnections(this.there.rule)) {
-      this.there.traffic.reset += 1;
+    if (closesConnections(this.outbound.rule)) {
+      this.outbound.traffic.reset += 1;
       socket.on('error', () => socket.destroy());
       socket.resetAndDestroy();
       return;
     }
     this.connections.add(
       new LinkConnection(socket, {
-        there: this.there,
+        there: this.outbound,
         back: this.back,
         targetPort: this.targetPort,
-        takeApart: this.takeApart,
-        sendApart: (request) => this.sendApart(request),
+        takeApart: this.intercept,
+        sendDetached: (request) => this.sendDetached(request),
         onClosed: (connection) => this.connections.delete(connection),
       }),
     );
   }
 
-  private sendApart(request: Buffer): void {
+  private sendDetached(request: Buffer): void {
     const socket = connect({ port: this.targetPort(), host: '127.0.0.1' });
-    this.apart.add(socket);
-    const deadline = setTimeout(() => socket.destroy(), apartMs);
+    this.detached.add(socket);
+    const deadline = setTimeout(() => socket.destroy(), detachedTimeoutMs);
     socket.on('data', () => socket.end());
     socket.on('error', () => socket.destroy());
     socket.on('close', () => {
       clearTimeout(deadline);
-      this.apart.delete(socket);
+      this.detached.delete(socket);
     });
     socket.write(request);
   }

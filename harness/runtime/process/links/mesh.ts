@@ -5,10 +5,10 @@
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import { createPrng, type Prng } from '../../../../nodes/kernel/prng.ts';
 import type { NetworkLatency } from '../../../contract/latency.ts';
-import type { LinkRule } from '../../../contract/world.ts';
+import type { LinkRule } from '../../../contract/runtime.ts';
 import { legsBetween } from '../../../latency/networks.ts';
 import type { MessageGate } from '../../messageGate.ts';
-import { Datagrams, type Stores } from './datagrams.ts';
+import { Datagrams, type WritePredicate } from './datagrams.ts';
 import { DirectedLink, type LinkTraffic } from './link.ts';
 import { LinkProxy } from './linkProxy.ts';
 import { RealTime } from './realTime.ts';
@@ -52,8 +52,8 @@ export class Mesh {
   }
 
   /** Registers a reference node. `stores` identifies its write messages. */
-  introduce(node: NodeId, stores: Stores): void {
-    this.datagrams?.introduce(node, stores);
+  registerNode(node: NodeId, stores: WritePredicate): void {
+    this.datagrams?.registerNode(node, stores);
   }
 
   /** Adds nodes, with links from and to every other node; returns the addresses of the new links. */

@@ -31,7 +31,7 @@ interface Queued {
   /** The base latency of this message; 0 without `--latency`. */
   readonly travelMs: number;
   /** The fraction of the link's jitter applied to this message, in [0, 1). */
-  readonly luck: number;
+  readonly jitterShare: number;
   held: boolean;
   /** When its transmission ends, under a bandwidth limit. */
   sentMs?: number;
@@ -49,7 +49,7 @@ export class MessageStream implements RuleWatcher {
   private readonly queue: Queued[] = [];
   private queuedBytes = 0;
   /** The next scheduled wake-up; Infinity if there is none. */
-  private wakesMs = Infinity;
+  private wakeAtMs = Infinity;
   /** The last frame that a gate counted or let through as part of a burst, and the gate's total after it. */
   private last: { gate: MessageGate; total: number; arrivedMs: number } | undefined;
   private isBlocked = false;
@@ -65,9 +65,9 @@ export class MessageStream implements RuleWatcher {
   push(item: Item): void {
     if (this.isClosed) return;
     const bytes = item.kind === 'frame' ? item.frame.bytes.length : 0;
-    const luck = this.link.rule.jitterMs > 0 ? this.link.prng.next() : 0;
+    const jitterShare = this.link.rule.jitterMs > 0 ? this.link.prng.next() : 0;
     const travelMs = item.kind === 'frame' ? this.link.travelMs(this.legOf(item.frame)) : 0;
-    this.queue.push({ item, bytes, arrivedMs: now(), travelMs, luck, held: false });
+    this.queue.push({ item, bytes, arrivedMs: now(), travelMs, jitterShare, held: false });
     this.queuedBytes += bytes;
     this.pump();
     if (this.queuedBytes > queuedBytesMax) this.outlet.backPressure(true);
@@ -91,7 +91,7 @@ export class MessageStream implements RuleWatcher {
    * drops responses, or a one-way fault would also block the other node's requests.
    */
   onRule(): void {
-    if (this.kind === 'requests' && closesConnections(this.link.rule)) return this.swallow();
+    if (this.kind === 'requests' && closesConnections(this.link.rule)) return this.dropAll();
     this.pump();
   }
 
@@ -108,7 +108,7 @@ export class MessageStream implements RuleWatcher {
       if (head === undefined) return;
       const { mode } = this.link.rule;
       if (mode === 'hold') return this.hold();
-      if (mode !== 'pass') return this.swallow();
+      if (mode !== 'pass') return this.dropAll();
       const dueMs = this.dueMs(head);
       if (dueMs > now()) return this.wakeAt(dueMs);
       if (!this.passGate(head)) return;
@@ -137,10 +137,10 @@ export class MessageStream implements RuleWatcher {
   }
 
   private wakeAt(dueMs: number): void {
-    if (dueMs >= this.wakesMs) return;
-    this.wakesMs = dueMs;
+    if (dueMs >= this.wakeAtMs) return;
+    this.wakeAtMs = dueMs;
     this.link.time.at(dueMs, () => {
-      this.wakesMs = Infinity;
+      this.wakeAtMs = Infinity;
       this.pump();
     });
   }
@@ -155,7 +155,7 @@ export class MessageStream implements RuleWatcher {
     }
   }
 
-  private swallow(): void {
+  private dropAll(): void {
     const lost = this.queue.filter(({ item }) => item.kind === 'frame').length;
     this.link.traffic.dropped += lost;
     this.link.traffic.reset += 1;
@@ -165,7 +165,7 @@ export class MessageStream implements RuleWatcher {
   /** Uses the current rule, not the one at arrival, so a slow link drains as soon as it heals. */
   private dueMs(head: Queued): number {
     const { delayMs, jitterMs, bytesPerSecond } = this.link.rule;
-    const arrivesMs = head.arrivedMs + head.travelMs + delayMs + head.luck * jitterMs;
+    const arrivesMs = head.arrivedMs + head.travelMs + delayMs + head.jitterShare * jitterMs;
     if (bytesPerSecond === null || arrivesMs > now()) return arrivesMs;
     head.sentMs ??= this.link.transmit(head.bytes, bytesPerSecond, now());
     return head.sentMs;
@@ -174,7 +174,7 @@ export class MessageStream implements RuleWatcher {
   private release(head: Queued): void {
     const { rule, prng } = this.link;
     if (head.item.kind === 'frame' && rule.resetRatio > 0 && prng.chance(rule.resetRatio))
-      return this.swallow();
+      return this.dropAll();
     this.queue.shift();
     this.queuedBytes -= head.bytes;
     if (head.item.kind === 'frame') this.link.countDelivered(head.sentMs !== undefined);

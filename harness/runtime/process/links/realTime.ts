@@ -7,7 +7,7 @@ import { Scheduler } from '../../sim/scheduler.ts';
 
 /** How late a timer typically fires. */
 const lateMs = 1.2;
-const napMs = 0.1;
+const shortSleepMs = 0.1;
 const timerMsMax = 60_000;
 
 const nowUs = (): number => Math.floor(performance.now() * 1000);
@@ -15,9 +15,9 @@ const nowUs = (): number => Math.floor(performance.now() * 1000);
 export class RealTime {
   readonly scheduler = new Scheduler();
   private readonly isExact: boolean;
-  private readonly bed = new Int32Array(new SharedArrayBuffer(4));
+  private readonly waitCell = new Int32Array(new SharedArrayBuffer(4));
   private timer: NodeJS.Timeout | undefined;
-  private nap: NodeJS.Immediate | undefined;
+  private shortSleep: NodeJS.Immediate | undefined;
   private isStopped = false;
 
   /** Without `isExact`, events are up to two milliseconds late and waiting is almost free. */
@@ -25,43 +25,43 @@ export class RealTime {
     this.isExact = isExact;
   }
 
-  /** Runs due events, then `plan` with the scheduler's clock up to date. */
-  now(plan: () => void = () => undefined): void {
+  /** Runs due events, then `action` with the scheduler's clock up to date. */
+  now(action: () => void = () => undefined): void {
     if (this.isStopped) return;
     this.scheduler.runUntil(nowUs());
-    plan();
-    this.awaitNext();
+    action();
+    this.scheduleNext();
   }
 
   /** Schedules `run` at a `performance.now()` time. */
   at(dueMs: number, run: () => void): void {
     this.scheduler.at(Math.ceil(dueMs * 1000), run);
-    this.awaitNext();
+    this.scheduleNext();
   }
 
   stop(): void {
     this.isStopped = true;
     clearTimeout(this.timer);
-    clearImmediate(this.nap);
+    clearImmediate(this.shortSleep);
   }
 
-  private awaitNext(): void {
+  private scheduleNext(): void {
     const waitMs = this.waitMs();
     clearTimeout(this.timer);
     // A pending nap schedules the next wait itself.
-    if (waitMs === null || this.nap !== undefined || this.isStopped) return;
+    if (waitMs === null || this.shortSleep !== undefined || this.isStopped) return;
     const isNear = this.isExact && waitMs < lateMs + 1;
-    if (isNear) this.nap = setImmediate(() => this.takeNap());
+    if (isNear) this.shortSleep = setImmediate(() => this.sleepBriefly());
     else {
       const timerMs = this.isExact ? Math.floor(waitMs - lateMs) : Math.ceil(waitMs);
       this.timer = setTimeout(() => this.now(), Math.min(timerMs, timerMsMax));
     }
   }
 
-  private takeNap(): void {
-    this.nap = undefined;
+  private sleepBriefly(): void {
+    this.shortSleep = undefined;
     const waitMs = this.waitMs() ?? 0;
-    if (waitMs > 0) Atomics.wait(this.bed, 0, 0, Math.min(waitMs, napMs));
+    if (waitMs > 0) Atomics.wait(this.waitCell, 0, 0, Math.min(waitMs, shortSleepMs));
     this.now();
   }
 

@@ -6,7 +6,7 @@ import type { Writable } from 'node:stream';
 import type { NodeId } from '../../../../nodes/kernel/ids.ts';
 import type { Breakpoint, ObservedMessage } from '../../../contract/breakpoint.ts';
 import type { Limits } from './limits.ts';
-import type { Answer, ClientRequest } from '../../switchboard/message.ts';
+import type { ClientResponse, ClientRequest } from '../../switchboard/message.ts';
 import type { SwitchboardReport } from '../../switchboard/switchboard.ts';
 import type { LinkTraffic } from '../links/link.ts';
 import type { LinkAddress, LinkSetting } from '../links/mesh.ts';
@@ -67,7 +67,7 @@ export interface OrderResult {
   stop: null;
   pause: null;
   resume: null;
-  ask: Answer;
+  ask: ClientResponse;
   'keep-messages': null;
   messages: SwitchboardReport;
   close: null;
@@ -92,7 +92,7 @@ export interface Exit {
   readonly stderrTail: string;
 }
 
-export type NewsLine =
+export type SupervisorMessage =
   | { readonly kind: 'ready' }
   | { readonly kind: 'done'; readonly id: number; readonly result: unknown }
   | { readonly kind: 'failed'; readonly id: number; readonly why: string }

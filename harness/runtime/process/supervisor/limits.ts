@@ -6,7 +6,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { allProcesses, readProc, type ProcessState } from '../../platform.ts';
-import { familyOf } from './processGroup.ts';
+import { processTreeOf } from './processGroup.ts';
 
 export interface Limits {
   readonly memoryMiB: number;
@@ -23,10 +23,10 @@ export interface Watched {
   readonly limits: Limits;
   readonly folders: readonly string[];
   /** Called once, with the reason, as in "using more than …". */
-  readonly onBroken: (why: string) => void;
+  readonly onExceeded: (why: string) => void;
 }
 
-const lookMs = 200;
+const pollMs = 200;
 /** `du` is slow, so the pause after it is at least `times` its duration. */
 const diskPause = { leastMs: 1_000, times: 20 };
 /** The unit of CPU times in /proc on all common architectures. */
@@ -41,7 +41,7 @@ export class LimitWatch {
   /** Watches a program until the returned function is called. */
   add(program: Watched): () => void {
     this.watched.add(program);
-    this.timer ??= setInterval(() => this.look(), lookMs);
+    this.timer ??= setInterval(() => this.poll(), pollMs);
     void this.watchDisk(program);
     return () => this.remove(program);
   }
@@ -53,12 +53,12 @@ export class LimitWatch {
     this.timer = undefined;
   }
 
-  private look(): void {
+  private poll(): void {
     const all = allProcesses();
     for (const program of [...this.watched]) {
       // The sandbox's init adopts orphans, so they remain descendants.
-      const broken = brokenLimit(program.limits, familyOf(program.processId, all));
-      if (broken !== null) this.end(program, broken);
+      const exceeded = exceededLimit(program.limits, processTreeOf(program.processId, all));
+      if (exceeded !== null) this.end(program, exceeded);
     }
   }
 
@@ -79,11 +79,11 @@ export class LimitWatch {
   private end(program: Watched, why: string): void {
     if (!this.watched.has(program)) return;
     this.remove(program);
-    program.onBroken(why);
+    program.onExceeded(why);
   }
 }
 
-function brokenLimit(limits: Limits, processes: readonly ProcessState[]): string | null {
+function exceededLimit(limits: Limits, processes: readonly ProcessState[]): string | null {
   if (processes.length > limits.processes) return `having more than ${limits.processes} processes`;
   const cpuSeconds = processes.reduce((sum, process) => sum + process.cpuTicks, 0) / ticksPerSecond;
   if (cpuSeconds > limits.cpuSeconds) return `using more than ${limits.cpuSeconds} s of CPU time`;
@@ -91,9 +91,9 @@ function brokenLimit(limits: Limits, processes: readonly ProcessState[]): string
     processes.reduce((sum, { id }) => sum + kibibytes(id, file, field), 0) / 1024;
   // RSS counts shared pages once per process. PSS is accurate but slower, so it is read only when RSS exceeds the
   // limit.
-  const isOver =
+  const isExceeded =
     mebibytes('status', 'VmRSS') > limits.memoryMiB && mebibytes('smaps_rollup', 'Pss') > limits.memoryMiB;
-  return isOver ? `using more than ${limits.memoryMiB} MiB of memory` : null;
+  return isExceeded ? `using more than ${limits.memoryMiB} MiB of memory` : null;
 }
 
 function kibibytes(processId: number, file: string, field: string): number {

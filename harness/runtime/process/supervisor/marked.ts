@@ -11,13 +11,13 @@ export const markVariable = 'ORDEAL_CLUSTER';
 /** Marks the processes of a user's program with their node id. */
 export const nodeVariable = 'ORDEAL_NODE';
 
-export class Marked {
-  private readonly wanted: readonly string[];
+export class MarkedProcesses {
+  private readonly variables: readonly string[];
   /** Groups that were killed but still exist. A dying process has no environment but briefly keeps its ports. */
-  private readonly ending = new Set<number>();
+  private readonly dying = new Set<number>();
 
   constructor(mark: string, node?: string) {
-    this.wanted = [`${markVariable}=${mark}`, ...(node === undefined ? [] : [`${nodeVariable}=${node}`])];
+    this.variables = [`${markVariable}=${mark}`, ...(node === undefined ? [] : [`${nodeVariable}=${node}`])];
   }
 
   /**
@@ -25,12 +25,12 @@ export class Marked {
    * it repeatedly until then, since they may spawn more. O(processes on the machine).
    */
   kill(): boolean {
-    const found = new Set(processesWithVariables(this.wanted).flatMap((id) => stateOf(id)?.group ?? []));
+    const found = new Set(processesWithVariables(this.variables).flatMap((id) => stateOf(id)?.group ?? []));
     for (const group of found) {
       killGroup(group);
-      this.ending.add(group);
+      this.dying.add(group);
     }
-    for (const group of this.ending) if (isGroupGone(group)) this.ending.delete(group);
-    return found.size === 0 && this.ending.size === 0;
+    for (const group of this.dying) if (isGroupGone(group)) this.dying.delete(group);
+    return found.size === 0 && this.dying.size === 0;
   }
 }

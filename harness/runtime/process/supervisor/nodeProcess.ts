@@ -8,7 +8,7 @@ import { constants } from 'node:os';
 import { dirname } from 'node:path';
 import type { Exit, Launch } from './control.ts';
 import type { LimitWatch } from './limits.ts';
-import { Marked, markVariable, nodeVariable } from './marked.ts';
+import { MarkedProcesses, markVariable, nodeVariable } from './marked.ts';
 import { openPipes } from './openedPipes.ts';
 import { OutputFile } from './outputFile.ts';
 import {
@@ -19,14 +19,14 @@ import {
   isStopped,
   killGroup,
   signalEach,
-  signalFollowers,
+  signalNonLeaders,
   signalGroup,
   within,
 } from './processGroup.ts';
 
 /** SIGKILL takes effect within milliseconds. A process that survives this long is stuck in the kernel. */
-const deathMs = 5_000;
-const stopMs = 2_000;
+const killTimeoutMs = 5_000;
+const pauseTimeoutMs = 2_000;
 /** How long to wait for remaining output after the process exits. */
 const lastOutputMs = 500;
 
@@ -40,11 +40,11 @@ export class NodeProcess {
    * Finds processes that left the group, which could keep serving or hold the port after a kill. Null for
    * unmarked nodes.
    */
-  private readonly strays: Marked | null;
-  private isOrdered = false;
+  private readonly strays: MarkedProcesses | null;
+  private isExitExpected = false;
   private hasExited = false;
   /** Escaped processes that were killed. */
-  private ending: readonly number[] = [];
+  private dying: readonly number[] = [];
   private broken: string | null = null;
 
   readonly pipes: Pick<ChildProcess, 'stdin' | 'stdout' | 'stderr'>;
@@ -61,7 +61,7 @@ export class NodeProcess {
   ) {
     this.launch = launch;
     const { [markVariable]: mark, [nodeVariable]: node } = launch.env;
-    this.strays = mark === undefined || node === undefined ? null : new Marked(mark, node);
+    this.strays = mark === undefined || node === undefined ? null : new MarkedProcesses(mark, node);
     const [program = '', ...args] = launch.command;
     const opened = launch.speaksLines === true ? openPipes(dirname(launch.stdout)) : undefined;
     this.child = spawn(program, args, {
@@ -84,7 +84,7 @@ export class NodeProcess {
     this.child.once('exit', (code, signal) => {
       unwatch();
       stdin?.destroy();
-      this.onLeaderExit(endOf(code, signal, launch), onExit);
+      this.onLeaderExit(exitStatusOf(code, signal, launch), onExit);
     });
   }
 
@@ -95,15 +95,15 @@ export class NodeProcess {
 
   async kill(): Promise<void> {
     this.sweep();
-    await this.gone();
+    await this.waitUntilGone();
   }
 
   async stop(graceMs: number): Promise<void> {
-    this.isOrdered = true;
-    if (!this.isRunning) return this.gone();
+    this.isExitExpected = true;
+    if (!this.isRunning) return this.waitUntilGone();
     // The sandbox's leader would exit instead of forwarding the signal.
     if (this.launch.sandbox === null) signalGroup(this.group, 'SIGTERM');
-    else signalFollowers(this.group, 'SIGTERM');
+    else signalNonLeaders(this.group, 'SIGTERM');
     // A stopped process cannot handle the signal.
     this.resume();
     await within(graceMs, () => !this.isRunning);
@@ -113,12 +113,12 @@ export class NodeProcess {
   async pause(): Promise<void> {
     signalGroup(this.group, 'SIGSTOP');
     const hasStopped = (): boolean => {
-      const moving = this.escapees().filter((process) => !isStopped(process));
-      signalEach(moving, 'SIGSTOP');
-      return moving.length === 0 && isGroupStopped(this.group);
+      const running = this.escapees().filter((process) => !isStopped(process));
+      signalEach(running, 'SIGSTOP');
+      return running.length === 0 && isGroupStopped(this.group);
     };
-    if (!(await within(stopMs, () => this.hasExited || hasStopped())))
-      throw new Error(`${this.launch.node} did not stop within ${stopMs} ms of SIGSTOP`);
+    if (!(await within(pauseTimeoutMs, () => this.hasExited || hasStopped())))
+      throw new Error(`${this.launch.node} did not stop within ${pauseTimeoutMs} ms of SIGSTOP`);
   }
 
   resume(): void {
@@ -129,11 +129,11 @@ export class NodeProcess {
 
   /** Kills the group and its escaped descendants without waiting. */
   sweep(): void {
-    this.isOrdered = true;
+    this.isExitExpected = true;
     if (!this.isRunning) return;
-    this.ending = this.escapees();
+    this.dying = this.escapees();
     killGroup(this.group);
-    signalEach(this.ending, 'SIGKILL');
+    signalEach(this.dying, 'SIGKILL');
   }
 
   /**
@@ -145,14 +145,14 @@ export class NodeProcess {
   }
 
   isGone(): boolean {
-    return this.group === 0 || (this.hasExited && isGroupGone(this.group) && !this.ending.some(isAlive));
+    return this.group === 0 || (this.hasExited && isGroupGone(this.group) && !this.dying.some(isAlive));
   }
 
-  private async gone(): Promise<void> {
+  private async waitUntilGone(): Promise<void> {
     // Group first: once it is gone, only strays can spawn more strays.
-    if (await within(deathMs, () => this.isGone() && this.strays?.kill() !== false)) return;
+    if (await within(killTimeoutMs, () => this.isGone() && this.strays?.kill() !== false)) return;
     throw new Error(
-      `${this.launch.node} (process group ${this.group}) is still running ${deathMs} ms after SIGKILL`,
+      `${this.launch.node} (process group ${this.group}) is still running ${killTimeoutMs} ms after SIGKILL`,
     );
   }
 
@@ -160,16 +160,16 @@ export class NodeProcess {
     const { sandbox } = this.launch;
     if (sandbox === null) return () => undefined;
     const { limits, writable: folders } = sandbox;
-    const onBroken = (why: string): void => {
+    const onExceeded = (why: string): void => {
       this.broken = why;
       if (this.isRunning) killGroup(this.group);
     };
-    return watch.add({ processId: this.group, limits, folders, onBroken });
+    return watch.add({ processId: this.group, limits, folders, onExceeded });
   }
 
   private onLeaderExit(end: Pick<Exit, 'code' | 'signal'>, onExit: (exit: Exit) => void): void {
     this.hasExited = true;
-    const isUnexpected = !this.isOrdered;
+    const isUnexpected = !this.isExitExpected;
     killGroup(this.group);
     this.strays?.kill();
     // The child's 'close' event does not cover named pipes.
@@ -190,7 +190,7 @@ export class NodeProcess {
 }
 
 /** Like a shell, the sandbox reports death by signal N as exit code 128 + N. */
-function endOf(
+function exitStatusOf(
   code: number | null,
   signal: string | null,
   { sandbox }: Launch,

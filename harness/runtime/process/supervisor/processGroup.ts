@@ -19,7 +19,7 @@ export function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean 
 }
 
 /** Signals every member except the leader. */
-export function signalFollowers(group: number, signal: NodeJS.Signals): void {
+export function signalNonLeaders(group: number, signal: NodeJS.Signals): void {
   const followers = membersOf(group).filter((id) => id !== group);
   signalEach(followers, signal);
 }
@@ -36,16 +36,16 @@ export function signalEach(processes: readonly number[], signal: NodeJS.Signals)
 
 /** The leader's descendants that have left its group. */
 export function escapeesOf(group: number): readonly number[] {
-  return familyOf(group, allProcesses())
+  return processTreeOf(group, allProcesses())
     .filter((one) => one.group !== group)
     .map(({ id }) => id);
 }
 
 /** A process and its descendants. */
-export function familyOf(first: number, all: readonly ProcessState[]): readonly ProcessState[] {
-  const family = new Set(all.filter(({ id, parent }) => id === first || parent === first));
-  for (const { id } of family) for (const child of all) if (child.parent === id) family.add(child);
-  return [...family];
+export function processTreeOf(root: number, all: readonly ProcessState[]): readonly ProcessState[] {
+  const tree = new Set(all.filter(({ id, parent }) => id === root || parent === root));
+  for (const { id } of tree) for (const child of all) if (child.parent === id) tree.add(child);
+  return [...tree];
 }
 
 /** False for zombies. */

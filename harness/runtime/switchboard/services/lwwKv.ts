@@ -1,6 +1,6 @@
 /** `lww-kv`: a last-write-wins store. Each request goes to a random replica, which may have missed some writes. */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
-import { nameOf, step } from './requests.ts';
+import { canonicalText, step } from './requests.ts';
 import type { MakeService } from './service.ts';
 
 const replicaCount = 5;
@@ -21,7 +21,7 @@ export const lwwKv: MakeService = (prng) => {
   const replicas = Array.from({ length: replicaCount }, (): Replica => ({ clock: 0, held: new Map() }));
   return {
     answer: (_client, request) => {
-      const key = nameOf(request['key'] ?? null);
+      const key = canonicalText(request['key'] ?? null);
       const by = prng.int(0, replicaCount);
       const replica = replicas[by] as Replica;
       // Unlike Maelstrom's other stores, its lww-kv ignores `create_if_not_exists`.
@@ -31,13 +31,13 @@ export const lwwKv: MakeService = (prng) => {
       );
       if (written !== undefined) replica.held.set(key, { value: written, at: ++replica.clock, by });
       // One gossip round per request, so reads converge soon after writes stop.
-      tell(replica, prng.pick(replicas));
+      gossip(replica, prng.pick(replicas));
       return answer;
     },
   };
 };
 
-function tell(from: Replica, to: Replica): void {
+function gossip(from: Replica, to: Replica): void {
   to.clock = Math.max(to.clock, from.clock);
   for (const [key, theirs] of from.held) {
     const ours = to.held.get(key);

@@ -11,39 +11,45 @@ export interface Step {
   readonly written?: Json;
 }
 
-/** Applies a request to the key's current value. `held` is undefined if the key was never written. */
-export function step(request: JsonObject, held: Json | undefined): Step {
+/** Applies a request to the key's current value. `current` is undefined if the key was never written. */
+export function step(request: JsonObject, current: Json | undefined): Step {
   const { type, value = null, from = null, to = null } = request;
   switch (type) {
     case 'read':
-      return { answer: held === undefined ? missing(request) : { type: 'read_ok', value: held } };
+      return { answer: current === undefined ? missing(request) : { type: 'read_ok', value: current } };
     case 'write':
-      return { answer: { type: 'write_ok' }, ...changed(held, value) };
+      return { answer: { type: 'write_ok' }, ...changed(current, value) };
     case 'cas': {
-      if (held === undefined && request['create_if_not_exists'] !== true) return { answer: missing(request) };
-      if (held !== undefined && nameOf(held) !== nameOf(from))
+      if (current === undefined && request['create_if_not_exists'] !== true)
+        return { answer: missing(request) };
+      if (current !== undefined && canonicalText(current) !== canonicalText(from))
         return {
-          answer: errorBody('precondition-failed', `current value ${nameOf(held)} is not ${nameOf(from)}`),
+          answer: errorBody(
+            'precondition-failed',
+            `current value ${canonicalText(current)} is not ${canonicalText(from)}`,
+          ),
         };
-      return { answer: { type: 'cas_ok' }, ...changed(held, to) };
+      return { answer: { type: 'cas_ok' }, ...changed(current, to) };
     }
     default:
-      return { answer: errorBody('not-supported', `unsupported request type ${nameOf(type ?? null)}`) };
+      return {
+        answer: errorBody('not-supported', `unsupported request type ${canonicalText(type ?? null)}`),
+      };
   }
 }
 
 /** A canonical encoding: equal values produce equal strings. */
-export function nameOf(value: Json): string {
-  if (Array.isArray(value)) return `[${(value as readonly Json[]).map(nameOf).join()}]`;
+export function canonicalText(value: Json): string {
+  if (Array.isArray(value)) return `[${(value as readonly Json[]).map(canonicalText).join()}]`;
   if (!isObject(value)) return JSON.stringify(value);
-  const members = Object.keys(value).sort();
-  return `{${members.map((name) => `${JSON.stringify(name)}:${nameOf(value[name] ?? null)}`).join()}}`;
+  const fields = Object.keys(value).sort();
+  return `{${fields.map((name) => `${JSON.stringify(name)}:${canonicalText(value[name] ?? null)}`).join()}}`;
 }
 
 function missing({ key = null }: JsonObject): JsonObject {
-  return errorBody('key-does-not-exist', `key ${nameOf(key)} does not exist`);
+  return errorBody('key-does-not-exist', `key ${canonicalText(key)} does not exist`);
 }
 
-function changed(held: Json | undefined, value: Json): Pick<Step, 'written'> {
-  return held !== undefined && nameOf(held) === nameOf(value) ? {} : { written: value };
+function changed(current: Json | undefined, value: Json): Pick<Step, 'written'> {
+  return current !== undefined && canonicalText(current) === canonicalText(value) ? {} : { written: value };
 }

@@ -3,11 +3,11 @@
  * already seen. Updates apply to the latest state.
  */
 import type { Json } from '../../../../nodes/kernel/wire.ts';
-import { nameOf, step } from './requests.ts';
+import { canonicalText, step } from './requests.ts';
 import type { MakeService } from './service.ts';
 
 /** Reads lag by at most this many changes. */
-const pastMax = 32;
+const lagMax = 32;
 
 interface Version {
   /** The sequence number of the change that wrote this version. */
@@ -21,27 +21,27 @@ export const seqKv: MakeService = (prng) => {
   const seen = new Map<string, number>();
   let latest = 0;
 
-  const heldAt = (key: string, moment: number): Json | undefined =>
+  const valueAt = (key: string, moment: number): Json | undefined =>
     versions.get(key)?.findLast(({ at }) => at <= moment)?.value;
   const write = (key: string, value: Json): void => {
     latest += 1;
     const kept = versions.get(key) ?? [];
     // Keep the newest version outside the window, because it is still visible in the oldest readable state.
-    const tooOld = kept.findLastIndex(({ at }) => at <= latest - pastMax);
+    const tooOld = kept.findLastIndex(({ at }) => at <= latest - lagMax);
     versions.set(key, [...kept.slice(Math.max(0, tooOld)), { at: latest, value }]);
   };
 
   return {
     answer: (client, request) => {
-      const key = nameOf(request['key'] ?? null);
-      const first = Math.max(seen.get(client) ?? 0, latest - pastMax);
+      const key = canonicalText(request['key'] ?? null);
+      const first = Math.max(seen.get(client) ?? 0, latest - lagMax);
       const moment = prng.int(first, latest + 1);
-      const past = step(request, heldAt(key, moment));
+      const past = step(request, valueAt(key, moment));
       if (past.written === undefined) {
         seen.set(client, moment);
         return past.answer;
       }
-      const { answer, written } = step(request, heldAt(key, latest));
+      const { answer, written } = step(request, valueAt(key, latest));
       if (written !== undefined) write(key, written);
       seen.set(client, latest);
       return answer;

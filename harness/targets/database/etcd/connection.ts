@@ -11,7 +11,7 @@ export interface Connection {
 }
 
 /** An upper bound; the run's own timeout is shorter. */
-const answerMs = 5_000;
+const requestTimeoutMs = 5_000;
 
 export function connect({
   address: host,
@@ -25,17 +25,17 @@ export function close({ http }: Connection): void {
 }
 
 /** Only a request that was never sent is a definite failure. A request that times out in etcd may still commit. */
-export async function ask(
+export async function post(
   { http, endpoint }: Connection,
   path: string,
   body: Json,
-  timeoutMs = answerMs,
+  timeoutMs = requestTimeoutMs,
 ): Promise<JsonObject> {
   const outcome = await http.send(endpoint, { method: 'POST', path: `/v3/${path}`, body }, timeoutMs);
   if (outcome.kind === 'refused') throw new NotApplied('connection refused');
   if (outcome.kind !== 'answer') throw new Error(outcome.kind === 'broken' ? outcome.why : 'no response');
-  const { status, body: answer } = outcome;
-  const fields = fieldsOf(answer);
+  const { status, body: response } = outcome;
+  const fields = fieldsOf(response);
   // etcd 3.6 no longer sends `error`.
   if (status !== 200) throw new Error(`${status} ${JSON.stringify(fields['error'] ?? fields['message'])}`);
   return fields;

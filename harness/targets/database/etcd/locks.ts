@@ -9,8 +9,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
 import type { DatabaseNode } from '../database.ts';
 import { NotApplied } from '../../../contract/definiteErrors.ts';
-import { ask, close, connect, type Connection } from './connection.ts';
-import { commit, holds, put } from './store.ts';
+import { post, close, connect, type Connection } from './connection.ts';
+import { commit, hasValue, put } from './store.ts';
 
 interface Lock {
   readonly key: string;
@@ -20,14 +20,14 @@ interface Lock {
 interface Lease {
   readonly id: string;
   /** Time to live without renewal. */
-  readonly lifeMs: number;
+  readonly ttlMs: number;
   isReleased: boolean;
 }
 
 /** Each cluster's leases, by lock and owner. The nodes of a cluster share one `addresses` array. */
 const leases = new WeakMap<DatabaseNode['addresses'], Map<string, Lease>>();
 
-const grantMs = 500;
+const grantTimeoutMs = 500;
 
 /** Returns the revision at which the lock was acquired, which is its fencing token. */
 export async function acquire(
@@ -36,18 +36,21 @@ export async function acquire(
   node: DatabaseNode,
 ): Promise<number> {
   // If the grant fails, the lock was definitely not acquired.
-  const granted = await ask(connection, 'lease/grant', { TTL: node.options['ttl'] ?? 0 }, grantMs).catch(
-    (error: Error) => {
-      throw new NotApplied(error.message);
-    },
-  );
-  const lease = { id: granted['ID'] as string, lifeMs: Number(granted['TTL']) * 1000, isReleased: false };
+  const granted = await post(
+    connection,
+    'lease/grant',
+    { TTL: node.options['ttl'] ?? 0 },
+    grantTimeoutMs,
+  ).catch((error: Error) => {
+    throw new NotApplied(error.message);
+  });
+  const lease = { id: granted['ID'] as string, ttlMs: Number(granted['TTL']) * 1000, isReleased: false };
   void renew(lease, node);
   try {
     const token = await commit(
       connection,
       [put(key, owner, lease.id)],
-      [holds(key, null)],
+      [hasValue(key, null)],
       `${key} is already locked`,
     );
     leasesOf(node).set(nameOf(key, owner), lease);
@@ -67,7 +70,7 @@ export async function release(
   const name = nameOf(key, owner);
   const lease = leasesOf(node).get(name);
   if (lease === undefined) throw new NotApplied(`${JSON.stringify(owner)} never held ${key}`);
-  const error = await ask(connection, 'lease/revoke', { ID: lease.id }).then(
+  const error = await post(connection, 'lease/revoke', { ID: lease.id }).then(
     () => null,
     (error: Error) => error,
   );
@@ -90,18 +93,18 @@ function leasesOf({ addresses }: DatabaseNode): Map<string, Lease> {
  * takes seconds to detect on a partitioned node.
  */
 async function renew(lease: Lease, { address, addresses, port }: DatabaseNode): Promise<void> {
-  const { id, lifeMs } = lease;
+  const { id, ttlMs } = lease;
   let at = addresses.indexOf(address);
-  let endMs = performance.now() + lifeMs;
+  let endMs = performance.now() + ttlMs;
   for (;;) {
-    await sleep(lifeMs / 3, undefined, { ref: false });
+    await sleep(ttlMs / 3, undefined, { ref: false });
     const nowMs = performance.now();
     if (lease.isReleased || nowMs > endMs) return;
     const connection = await connect({ address: addresses[at % addresses.length] ?? address, port });
-    const answer = await ask(connection, 'lease/keepalive', { ID: id }).catch(() => null);
+    const response = await post(connection, 'lease/keepalive', { ID: id }).catch(() => null);
     close(connection);
-    if (answer === null) at++;
-    else if (fieldsOf(answer['result'])['TTL'] === undefined) return;
-    else endMs = nowMs + lifeMs;
+    if (response === null) at++;
+    else if (fieldsOf(response['result'])['TTL'] === undefined) return;
+    else endMs = nowMs + ttlMs;
   }
 }

@@ -4,12 +4,13 @@ import type { Operations } from '../database.ts';
 import { Rejected } from '../../../contract/definiteErrors.ts';
 import type { Connection } from './connection.ts';
 import { acquire, release } from './locks.ts';
-import { commit, holds, look, put, remove, update } from './store.ts';
+import { commit, hasValue, readKeys, put, remove, update } from './store.ts';
 
 type Micro = readonly [f: string, key: string, value: Json];
 
 export const operations: Operations<Connection> = {
-  read: async (connection, { key }, { options }) => (await look(connection, [key], options)).get(key)?.value,
+  read: async (connection, { key }, { options }) =>
+    (await readKeys(connection, [key], options)).get(key)?.value,
   write: async (connection, { key, value }) => {
     await commit(connection, [put(key, value)]);
   },
@@ -17,7 +18,7 @@ export const operations: Operations<Connection> = {
     await commit(
       connection,
       [put(key, to)],
-      [holds(key, from)],
+      [hasValue(key, from)],
       `${key} does not hold ${JSON.stringify(from)}`,
     );
   },
@@ -39,12 +40,12 @@ export const operations: Operations<Connection> = {
   },
   transfer: (connection, { from, to, amount }, { options }) =>
     update(connection, options, [from, to], (values, changes) => {
-      const [paying, paid] = [Number(values.get(from)), Number(values.get(to))];
-      if (paying < amount) throw new Rejected(`${from} has less than ${amount}`);
-      changes.set(from, paying - amount).set(to, paid + amount);
+      const [fromBalance, toBalance] = [Number(values.get(from)), Number(values.get(to))];
+      if (fromBalance < amount) throw new Rejected(`${from} has less than ${amount}`);
+      changes.set(from, fromBalance - amount).set(to, toBalance + amount);
     }),
   balances: async (connection, { accounts }, { options }) => {
-    const seen = await look(connection, accounts, options);
+    const seen = await readKeys(connection, accounts, options);
     return Object.fromEntries([...seen].map(([account, { value }]) => [account, value]));
   },
   acquire,
@@ -56,8 +57,8 @@ function applyMicro(
   values: ReadonlyMap<string, Json>,
   changes: Map<string, Json>,
 ): Json {
-  const held = (changes.has(key) ? changes : values).get(key) ?? null;
-  if (f === 'r') return [f, key, held];
-  changes.set(key, f === 'append' ? [...((held ?? []) as readonly Json[]), value] : value);
+  const current = (changes.has(key) ? changes : values).get(key) ?? null;
+  if (f === 'r') return [f, key, current];
+  changes.set(key, f === 'append' ? [...((current ?? []) as readonly Json[]), value] : value);
   return [f, key, value];
 }

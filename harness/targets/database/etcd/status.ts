@@ -1,18 +1,18 @@
 /** A node's view of the cluster. */
 import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
 import type { Status } from '../database.ts';
-import { ask, type Connection } from './connection.ts';
-import { look } from './store.ts';
+import { post, type Connection } from './connection.ts';
+import { readKeys } from './store.ts';
 
 /** A node is ready when it knows the leader and serves a linearizable read. */
 export async function status(connection: Connection): Promise<Status> {
   const [{ leader: id, raftTerm }, { members }] = await Promise.all([
-    ask(connection, 'maintenance/status', {}),
-    ask(connection, 'cluster/member/list', {}),
+    post(connection, 'maintenance/status', {}),
+    post(connection, 'cluster/member/list', {}),
   ]);
   const leader = (members as readonly JsonObject[]).find(({ ID }) => ID === id);
   if (leader === undefined) return { isReady: false };
-  const isReady = await look(connection, ['ready']).then(
+  const isReady = await readKeys(connection, ['ready']).then(
     () => true,
     () => false,
   );

@@ -5,9 +5,9 @@
 import type { OptionValues } from '../../../../nodes/kernel/model.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
 import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
-import { ask, type Connection } from './connection.ts';
+import { post, type Connection } from './connection.ts';
 
-interface Found {
+interface Entry {
   /** Null if the key does not exist. */
   readonly value: Json;
   /** The revision of the last change; 0 if the key does not exist. */
@@ -15,26 +15,28 @@ interface Found {
 }
 
 /** Shorter than the run's timeout, so that an update whose read fails is a definite failure. */
-const readMs = 500;
+const readTimeoutMs = 500;
 
 const encoded = (text: string): string => Buffer.from(text).toString('base64');
 const textOf = (value: Json): string => encoded(JSON.stringify(value));
 
 /** With `reads=serializable` the node reads its local state. Any failure is definite. */
-export async function look(
+export async function readKeys(
   connection: Connection,
   keys: readonly string[],
   options: OptionValues = {},
-): Promise<ReadonlyMap<string, Found>> {
+): Promise<ReadonlyMap<string, Entry>> {
   const serializable = options['reads'] === 'serializable';
   const reads = keys.map((key) => ({ request_range: { key: encoded(key), serializable } }));
-  const { responses } = await ask(connection, 'kv/txn', { success: reads }, readMs).catch((error: Error) => {
-    throw new NotApplied(error.message);
-  });
-  return new Map(keys.map((key, at) => [key, found((responses as readonly JsonObject[])[at])]));
+  const { responses } = await post(connection, 'kv/txn', { success: reads }, readTimeoutMs).catch(
+    (error: Error) => {
+      throw new NotApplied(error.message);
+    },
+  );
+  return new Map(keys.map((key, at) => [key, entryOf((responses as readonly JsonObject[])[at])]));
 }
 
-function found(response: JsonObject | undefined): Found {
+function entryOf(response: JsonObject | undefined): Entry {
   const { kvs = [] } = fieldsOf(response?.['response_range']);
   const [pair] = kvs as readonly JsonObject[];
   if (pair === undefined) return { value: null, revision: '0' };
@@ -47,7 +49,7 @@ export const put = (key: string, value: Json, lease = '0'): JsonObject => ({
 });
 export const remove = (key: string): JsonObject => ({ request_delete_range: { key: encoded(key) } });
 
-export const holds = (key: string, value: Json): JsonObject =>
+export const hasValue = (key: string, value: Json): JsonObject =>
   value === null ? isUnchanged(key, '0') : { key: encoded(key), target: 'VALUE', value: textOf(value) };
 export const isUnchanged = (key: string, revision: string): JsonObject => ({
   key: encoded(key),
@@ -65,7 +67,7 @@ export async function commit(
   conditions: readonly JsonObject[] = [],
   otherwise = '',
 ): Promise<number> {
-  const { succeeded, header } = await ask(connection, 'kv/txn', { compare: conditions, success: changes });
+  const { succeeded, header } = await post(connection, 'kv/txn', { compare: conditions, success: changes });
   if (succeeded !== true) throw new Rejected(otherwise);
   return Number(fieldsOf(header)['revision']);
 }
@@ -77,7 +79,7 @@ export async function update<Result>(
   keys: readonly string[],
   next: (values: ReadonlyMap<string, Json>, changes: Map<string, Json>) => Result,
 ): Promise<Result> {
-  const seen = await look(connection, keys, options);
+  const seen = await readKeys(connection, keys, options);
   const changes = new Map<string, Json>();
   const result = next(new Map([...seen].map(([key, { value }]) => [key, value])), changes);
   if (changes.size === 0) return result;

@@ -6,7 +6,7 @@ import { Rejected } from '../../../contract/definiteErrors.ts';
 import type { SqlConnection } from '../sql.ts';
 import { name, port } from './server.ts';
 
-const connectMs = 1_000;
+const connectTimeoutMs = 1_000;
 
 /** Definite aborts: deadlock, lock timeout, or a row that changed after it was read. */
 const conflicts: ReadonlySet<unknown> = new Set(['ER_LOCK_DEADLOCK', 'ER_LOCK_WAIT_TIMEOUT', 'ER_CHECKREAD']);
@@ -32,7 +32,7 @@ export class Connection implements SqlConnection {
       port,
       user: name,
       database: name,
-      connectTimeout: connectMs,
+      connectTimeout: connectTimeoutMs,
       // Without this, whether the driver parses JSON depends on the server version.
       jsonStrings: true,
       // Capturing the first stack trace takes seconds, and deadlocks are routine here.

@@ -2,7 +2,7 @@
 import type { Guarantee, OptionValues } from '../../../../nodes/kernel/model.ts';
 import type { Database } from '../database.ts';
 import { compareVersions, versionOf } from '../installed.ts';
-import { operations, reliedOn } from '../sql.ts';
+import { operations, expectedGuarantees } from '../sql.ts';
 import { Connection } from './connection.ts';
 import { command, port, prepare } from './server.ts';
 
@@ -63,7 +63,7 @@ export const mariadb: Database<Connection> = {
   },
   // Applications that choose repeatable read expect read-modify-write to be safe.
   judged: (workload, { isolation }) =>
-    reliedOn[workload] ?? (isolation === 'repeatable-read' ? 'snapshot-isolation' : null),
+    expectedGuarantees[workload] ?? (isolation === 'repeatable-read' ? 'snapshot-isolation' : null),
   readySeconds: 60,
   prepare,
   command,

@@ -6,13 +6,13 @@ import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import type { SqlConnection } from '../sql.ts';
 import { port, standbyName, user } from './server.ts';
 
-const connectMs = 1_000;
+const connectTimeoutMs = 1_000;
 
 /**
  * The driver reads unspecified settings from the user's PG* environment variables, which are meant for another
  * server.
  */
-const independentOfEnvironment = {
+const pinnedSettings = {
   ssl: false,
   sslnegotiation: 'postgres',
   options: '-c search_path=public',
@@ -23,7 +23,7 @@ const independentOfEnvironment = {
 /** SQLSTATEs for a transaction that was rolled back because of a conflict or deadlock. */
 const rolledBack = /^40(?!003)/;
 /** SQLSTATEs with which a standby rejects writes and serializable transactions. */
-const ofStandby: ReadonlySet<string> = new Set(['25006', '0A000']);
+const standbyCodes: ReadonlySet<string> = new Set(['25006', '0A000']);
 
 export class Connection implements SqlConnection {
   isOpen = true;
@@ -48,8 +48,8 @@ export class Connection implements SqlConnection {
       port,
       user,
       database: user,
-      connectionTimeoutMillis: connectMs,
-      ...independentOfEnvironment,
+      connectionTimeoutMillis: connectTimeoutMs,
+      ...pinnedSettings,
     });
     const connection = new Connection(client);
     await client.connect();
@@ -70,7 +70,7 @@ export class Connection implements SqlConnection {
     try {
       await this.query(`begin isolation level ${level} read write`);
     } catch (error) {
-      if (!ofStandby.has(codeOf(error))) throw error;
+      if (!standbyCodes.has(codeOf(error))) throw error;
       throw new NotApplied('the node is a standby', (await this.place()).leader ?? undefined);
     }
   }
@@ -115,9 +115,9 @@ export class Connection implements SqlConnection {
   }
 
   /** The primary according to this server and, on a primary, the number of standbys. */
-  async place(): Promise<Place> {
-    const { rows } = await this.query(placeQuery, [standbyName]);
-    return rows[0] as Place;
+  async place(): Promise<ReplicationState> {
+    const { rows } = await this.query(replicationQuery, [standbyName]);
+    return rows[0] as ReplicationState;
   }
 }
 
@@ -125,7 +125,7 @@ function codeOf(error: unknown): string {
   return (error as { readonly code?: string }).code ?? '';
 }
 
-interface Place {
+interface ReplicationState {
   readonly isStandby: boolean;
   /** The primary's address; null on a standby that is not connected to its primary. */
   readonly leader: string | null;
@@ -134,7 +134,7 @@ interface Place {
 }
 
 /** Every promotion starts a new timeline. */
-const placeQuery = `
+const replicationQuery = `
 select pg_is_in_recovery() as "isStandby",
   case when pg_is_in_recovery() then sender_host else host(inet_server_addr()) end as leader,
   case when pg_is_in_recovery() then received_tli

@@ -4,27 +4,27 @@
  */
 import type { DatabaseNode } from '../database.ts';
 import { Connection } from './connection.ts';
-import { follow, isToldToFollow } from './server.ts';
+import { follow, isFollowPending } from './server.ts';
 
-const lookMs = 200;
+const pollMs = 200;
 /** How long a standby must be disconnected from its primary before it is promoted. */
-const patienceMs = 1_000;
+const promoteAfterMs = 1_000;
 
 /** Monitors the cluster until the returned function is called. */
 export function operate(nodes: readonly DatabaseNode[]): () => void {
-  const watches = nodes.length > 1 ? nodes.map((node) => new Watch(node, nodes)) : [];
-  const timers = watches.map((watch) => setInterval(() => void watch.look(), lookMs));
+  const monitors = nodes.length > 1 ? nodes.map((node) => new Monitor(node, nodes)) : [];
+  const timers = monitors.map((monitor) => setInterval(() => void monitor.look(), pollMs));
   return () => {
     timers.forEach(clearInterval);
-    watches.forEach((watch) => watch.close());
+    monitors.forEach((monitor) => monitor.close());
   };
 }
 
-class Watch {
+class Monitor {
   private readonly node: DatabaseNode;
   private readonly others: readonly DatabaseNode[];
   private connection: Connection | undefined;
-  private isLooking = false;
+  private isPolling = false;
   /** When this standby lost its primary. */
   private lostAtMs: number | null = null;
 
@@ -34,27 +34,27 @@ class Watch {
   }
 
   async look(): Promise<void> {
-    if (this.isLooking) return;
-    this.isLooking = true;
+    if (this.isPolling) return;
+    this.isPolling = true;
     try {
       this.connection ??= await Connection.to(this.node);
-      await this.lookThrough(this.connection);
+      await this.promoteIfOrphaned(this.connection);
     } catch {
       // The node is down or starting, so earlier observations are stale.
       this.lostAtMs = null;
       this.close();
     }
-    this.isLooking = false;
+    this.isPolling = false;
   }
 
-  private async lookThrough(connection: Connection): Promise<void> {
+  private async promoteIfOrphaned(connection: Connection): Promise<void> {
     const { isStandby, leader } = await connection.place();
-    if (!isStandby || leader !== null || isToldToFollow(this.node)) {
+    if (!isStandby || leader !== null || isFollowPending(this.node)) {
       this.lostAtMs = null;
       return;
     }
     this.lostAtMs ??= performance.now();
-    if (performance.now() - this.lostAtMs < patienceMs) return;
+    if (performance.now() - this.lostAtMs < promoteAfterMs) return;
     // Demote before promoting. Otherwise an old primary that restarted in between would become a second primary.
     for (const other of this.others) follow(other, this.node.address);
     await connection.query('select pg_promote()');

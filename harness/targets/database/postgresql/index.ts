@@ -1,7 +1,7 @@
 /** PostgreSQL: one server, or a primary with a standby. */
 import type { Guarantee, OptionValues } from '../../../../nodes/kernel/model.ts';
 import type { Database } from '../database.ts';
-import { operations, reliedOn } from '../sql.ts';
+import { operations, expectedGuarantees } from '../sql.ts';
 import { Connection, status } from './connection.ts';
 import { operate } from './failover.ts';
 import { command, port, prepare } from './server.ts';
@@ -66,12 +66,12 @@ export const postgresql: Database<Connection> = {
     return { guarantees: [level], because };
   },
   judged: (workload, options) => {
-    const level = reliedOn[workload];
+    const level = expectedGuarantees[workload];
     if (level !== undefined) return level;
-    const [[isolated], isLossy] = [levelOf(options), options['standby'] === 'asynchronous'];
+    const [[isolationLevel], isLossy] = [levelOf(options), options['standby'] === 'asynchronous'];
     // The bank workload cannot check levels weaker than snapshot isolation.
-    if (workload === 'bank' && (isLossy || isolated === 'read-committed')) return 'snapshot-isolation';
-    return isLossy ? isolated : null;
+    if (workload === 'bank' && (isLossy || isolationLevel === 'read-committed')) return 'snapshot-isolation';
+    return isLossy ? isolationLevel : null;
   },
   readySeconds: 60,
   first: 1,

@@ -14,7 +14,7 @@ const schema = 'create table store (key text primary key, value jsonb not null)'
 
 export async function prepare(node: DatabaseNode): Promise<void> {
   const { number, folder, addresses } = node;
-  if (existsSync(join(folder, 'database')) || isToldToFollow(node)) return;
+  if (existsSync(join(folder, 'database')) || isFollowPending(node)) return;
   if (number > 1) return follow(node, addresses[0] ?? '');
   const [initdb, postgres] = [node.program('initdb'), node.program('postgres')];
   await node.run([
@@ -32,7 +32,7 @@ export function follow({ folder }: DatabaseNode, leader: string): void {
 }
 
 /** Whether a `follow` request is still pending. */
-export function isToldToFollow({ folder }: DatabaseNode): boolean {
+export function isFollowPending({ folder }: DatabaseNode): boolean {
   return existsSync(join(folder, 'follow'));
 }
 

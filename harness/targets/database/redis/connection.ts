@@ -9,10 +9,10 @@ export interface Connection {
   sentinel?: Redis;
 }
 
-const connectMs = 500;
-const lookMs = 500;
+const connectTimeoutMs = 500;
+const sentinelPeriodMs = 500;
 /** An upper bound; the run's own timeout is shorter. */
-const answerMs = 5_000;
+const commandTimeoutMs = 5_000;
 
 export async function connect({ address }: Pick<DatabaseNode, 'address'>): Promise<Connection> {
   return { server: await dial(address, port) };
@@ -28,14 +28,14 @@ export function isOpen({ server }: Connection): boolean {
 }
 
 /** By default ioredis resends commands in flight and queues those it cannot send. */
-async function dial(host: string, at: number): Promise<Redis> {
+async function dial(host: string, targetPort: number): Promise<Redis> {
   const { Redis: Client } = await import('ioredis');
   const client = new Client({
     host,
-    port: at,
+    port: targetPort,
     lazyConnect: true,
-    connectTimeout: connectMs,
-    commandTimeout: answerMs,
+    connectTimeout: connectTimeoutMs,
+    commandTimeout: commandTimeoutMs,
     retryStrategy: () => null,
     maxRetriesPerRequest: 0,
     enableOfflineQueue: false,
@@ -55,8 +55,8 @@ async function dial(host: string, at: number): Promise<Redis> {
  */
 async function sentinelAt(address: string): Promise<Redis> {
   const sentinel = await dial(address, sentinelPort);
-  const often = ['INFO-PERIOD', lookMs, 'PUBLISH-PERIOD', lookMs];
-  await sentinel.call('SENTINEL', 'DEBUG', ...often).catch(() => undefined);
+  const periods = ['INFO-PERIOD', sentinelPeriodMs, 'PUBLISH-PERIOD', sentinelPeriodMs];
+  await sentinel.call('SENTINEL', 'DEBUG', ...periods).catch(() => undefined);
   return sentinel;
 }
 
@@ -66,21 +66,22 @@ async function sentinelAt(address: string): Promise<Redis> {
  */
 export async function status(connection: Connection, { address, addresses }: DatabaseNode): Promise<Status> {
   connection.sentinel ??= await sentinelAt(address);
-  const [role, told] = await Promise.all([
+  const [role, sentinelView] = await Promise.all([
     connection.server.role() as Promise<readonly unknown[]>,
     connection.sentinel.call('SENTINEL', 'MASTER', groupName) as Promise<readonly string[]>,
   ]);
-  const of = (field: string): string => told[told.indexOf(field) + 1] ?? '';
-  const leader = of('ip');
+  const sentinelField = (field: string): string => sentinelView[sentinelView.indexOf(field) + 1] ?? '';
+  const leader = sentinelField('ip');
   const others = addresses.length - 1;
   const isPrimary = role[0] === 'master';
   const replicates = isPrimary
     ? address === leader && (role[2] as readonly unknown[]).length === others
     : role[1] === leader && role[3] === 'connected';
-  const seesAll = Number(of('num-slaves')) === others && Number(of('num-other-sentinels')) === others;
+  const seesAll =
+    Number(sentinelField('num-slaves')) === others && Number(sentinelField('num-other-sentinels')) === others;
   return {
-    isReady: replicates && seesAll && of('flags') === 'master',
+    isReady: replicates && seesAll && sentinelField('flags') === 'master',
     leader,
-    term: Number(of('config-epoch')),
+    term: Number(sentinelField('config-epoch')),
   };
 }

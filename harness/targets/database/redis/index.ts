@@ -40,10 +40,10 @@ export const redis: Database<Connection> = {
     },
   ],
   refuses: ({ wait, minReplicas }, nodes) => {
-    const most = Math.max(Number(wait), Number(minReplicas));
-    return most < nodes
+    const required = Math.max(Number(wait), Number(minReplicas));
+    return required < nodes
       ? null
-      : `these options need ${most} replicas besides the primary: use --nodes ${most + 1} or more`;
+      : `these options need ${required} replicas besides the primary: use --nodes ${required + 1} or more`;
   },
   workloads: ['register', 'set', 'counter', 'queue', 'lock'],
   claim: () => ({

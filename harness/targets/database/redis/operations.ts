@@ -22,7 +22,7 @@ if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
 return redis.call('DEL', KEYS[1])`;
 
 export const operations: Operations<Connection> = {
-  read: async (connection, { key }, node) => valueOf(await read(connection, node, (all) => all.get(key))),
+  read: async (connection, { key }, node) => valueOf(await read(connection, node, (multi) => multi.get(key))),
   write: async (connection, { key, value }, node) => {
     await write(connection, node, () => connection.server.set(key, text(value)));
   },
@@ -42,11 +42,12 @@ export const operations: Operations<Connection> = {
     await write(connection, node, () => connection.server.srem(key, text(element)));
   },
   elements: async (connection, { key }, node) =>
-    ((await read(connection, node, (all) => all.smembers(key))) as readonly string[]).map(valueOf),
+    ((await read(connection, node, (multi) => multi.smembers(key))) as readonly string[]).map(valueOf),
   increment: async (connection, { key, amount }, node) => {
     await write(connection, node, () => connection.server.incrby(key, amount));
   },
-  count: async (connection, { key }, node) => valueOf(await read(connection, node, (all) => all.get(key))),
+  count: async (connection, { key }, node) =>
+    valueOf(await read(connection, node, (multi) => multi.get(key))),
   enqueue: async (connection, { key, value }, node) => {
     await write(connection, node, () => connection.server.rpush(key, text(value)));
   },
@@ -70,10 +71,10 @@ export const operations: Operations<Connection> = {
 async function read(
   { server }: Connection,
   { options }: DatabaseNode,
-  asked: (all: ChainableCommander) => ChainableCommander,
+  addCommand: (multi: ChainableCommander) => ChainableCommander,
 ): Promise<unknown> {
-  const answers = await asked(server.multi().role()).exec();
-  const [[, role] = [], [error, value] = []] = answers ?? [];
+  const replies = await addCommand(server.multi().role()).exec();
+  const [[, role] = [], [error, value] = []] = replies ?? [];
   if (error) throw error;
   if (options['reads'] === 'primary') requirePrimary(role);
   return value;
@@ -98,8 +99,9 @@ async function write<T>(
   });
   const wanted = Number(options['wait']);
   if (wanted > 0) {
-    const reached = await server.wait(wanted, waitMs);
-    if (reached < wanted) throw new Error(`only ${reached} of ${wanted} replicas acknowledged the write`);
+    const acknowledged = await server.wait(wanted, waitMs);
+    if (acknowledged < wanted)
+      throw new Error(`only ${acknowledged} of ${wanted} replicas acknowledged the write`);
   }
   return result;
 }

@@ -2,7 +2,7 @@
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import type { LoadPlan, Probe, TimedOperation } from '../../../../harness/bench/load/loadPlan.ts';
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
-import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { simulate, type Simulated } from '../../../../harness/runtime/sim/simulation.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import type { OptionValues } from '../../../../nodes/kernel/model.ts';
@@ -10,7 +10,7 @@ import { defaultOptions } from '../../../../nodes/kernel/options.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import { models } from '../../../../nodes/index.ts';
 
-export interface Told extends Omit<Simulated, 'probes'> {
+export interface LoadResult extends Omit<Simulated, 'probes'> {
   readonly operations: readonly TimedOperation[];
   readonly probes: readonly Probe[];
   /** `measured begin`, `failure heal` … with their times. */
@@ -18,7 +18,7 @@ export interface Told extends Omit<Simulated, 'probes'> {
 }
 
 /** One second at 300 operations per second, half of them reads. */
-export const usualLoad: LoadPlan = {
+export const defaultLoad: LoadPlan = {
   keys: 20,
   keyChoice: 'uniform',
   readShare: 0.5,
@@ -32,7 +32,7 @@ export function loadInSim(
   name: string,
   plan: Partial<LoadPlan> = {},
   { seed = 1, options: given = {} }: { readonly seed?: number; readonly options?: OptionValues } = {},
-): Told {
+): LoadResult {
   const model = models.find((known) => known.name === name);
   if (model === undefined) throw new RangeError(`there is no model ${name}`);
   const chosen = { ...defaultOptions(model), ...model.defaultsFor?.('register'), ...given };
@@ -45,7 +45,7 @@ export function loadInSim(
     options,
     nodes: 3,
     profile: apiProfileOf(model, options),
-    plan: { ...usualLoad, ...plan },
+    plan: { ...defaultLoad, ...plan },
     seed,
     observer: {
       onOperation: (operation) => operations.push(operation),
@@ -59,7 +59,7 @@ export function loadInSim(
     options,
     bug: null,
     nodes: [1, 2, 3].map(nodeId),
-    personality: calm,
+    personality: quietPersonality,
     run,
     prng: createPrng(seed).fork('world'),
     limitMs: 120_000,

@@ -5,10 +5,10 @@ import { operationsOf } from '../../../../harness/contract/event.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { models } from '../../../../nodes/index.ts';
 import { register } from '../../../../workloads/register.ts';
-import { loadInSim, type Told } from './loadInSim.ts';
+import { loadInSim, type LoadResult } from './loadInSim.ts';
 
 function countOf(
-  { operations }: Told,
+  { operations }: LoadResult,
   outcome: TimedOperation['outcome'],
   fromNs = 0,
   toNs = Infinity,
@@ -18,7 +18,7 @@ function countOf(
   ).length;
 }
 
-function isLinearizable({ history }: Told): unknown {
+function isLinearizable({ history }: LoadResult): unknown {
   return register.checker('linearizable')?.check(History.of(history), nodeBudget(5_000_000)).valid;
 }
 
@@ -27,11 +27,11 @@ const probes = { perSecond: 500, afterMs: [0, 10] };
 describe('a load', () => {
   for (const { name } of models) {
     it(`runs on ${name}, and all operations succeed`, () => {
-      const told = loadInSim(name);
-      assert.equal(told.failure, null);
-      assert(told.operations.length > 200);
-      assert.equal(countOf(told, 'ok'), told.operations.length);
-      assert.deepEqual(new Set(told.operations.map(({ kind }) => kind)), new Set(['read', 'write']));
+      const result = loadInSim(name);
+      assert.equal(result.failure, null);
+      assert(result.operations.length > 200);
+      assert.equal(countOf(result, 'ok'), result.operations.length);
+      assert.deepEqual(new Set(result.operations.map(({ kind }) => kind)), new Set(['read', 'write']));
     });
   }
 
@@ -54,11 +54,14 @@ describe('a load', () => {
 
   it('starts open-loop operations without waiting for earlier ones, and drops the excess', () => {
     // Each operation takes at least a millisecond, so five in flight cannot reach 20,000 per second.
-    const told = loadInSim('quorum', { lastsMs: 200, pace: { kind: 'open', perSecond: 20_000, openMax: 5 } });
-    const measured = told.operations.filter(({ phase }) => phase === 'measured');
+    const result = loadInSim('quorum', {
+      lastsMs: 200,
+      pace: { kind: 'open', perSecond: 20_000, openMax: 5 },
+    });
+    const measured = result.operations.filter(({ phase }) => phase === 'measured');
     assert(Math.abs(measured.length - 4000) < 4 * Math.sqrt(4000), `${measured.length} operations`);
-    assert(countOf(told, 'dropped') > measured.length / 2);
-    assert(countOf(told, 'ok') > 0);
+    assert(countOf(result, 'dropped') > measured.length / 2);
+    assert(countOf(result, 'ok') > 0);
   });
 
   it('keeps one operation per client in flight in a closed loop', () => {
@@ -74,10 +77,10 @@ describe('a load', () => {
   });
 
   it('probes for stale reads: fewer after a delay, and none with overlapping quorums', () => {
-    const shareAfter = (told: Told, afterMs: number): number => {
-      const asked = told.probes.filter((probe) => probe.afterMs === afterMs);
-      assert(asked.length > 200);
-      return asked.filter(({ isFresh }) => isFresh).length / asked.length;
+    const shareAfter = (result: LoadResult, afterMs: number): number => {
+      const matching = result.probes.filter((probe) => probe.afterMs === afterMs);
+      assert(matching.length > 200);
+      return matching.filter(({ isFresh }) => isFresh).length / matching.length;
     };
     const options = { r: 1, w: 1, readRepair: 'off' };
     const weak = loadInSim('quorum', { probes }, { options });
@@ -89,19 +92,19 @@ describe('a load', () => {
 
   it('kills the leader, and continues with the next one', () => {
     const failure = { failure: 'leader-killed', atMs: 500, lastsMs: 3000 } as const;
-    const told = loadInSim('raft', { failure, lastsMs: 4000 });
-    const failedNs = told.marks.get('failure begin') ?? 0;
-    const healedNs = told.marks.get('failure heal') ?? 0;
+    const result = loadInSim('raft', { failure, lastsMs: 4000 });
+    const failedNs = result.marks.get('failure begin') ?? 0;
+    const healedNs = result.marks.get('failure heal') ?? 0;
     assert.equal(healedNs - failedNs, 3e9);
-    assert.equal(countOf(told, 'fail', 0, failedNs - 50e6), 0);
-    assert(countOf(told, 'fail', failedNs, failedNs + 500e6) > 10);
-    assert.equal(countOf(told, 'fail', healedNs - 1e9, healedNs), 0);
+    assert.equal(countOf(result, 'fail', 0, failedNs - 50e6), 0);
+    assert(countOf(result, 'fail', failedNs, failedNs + 500e6) > 10);
+    assert.equal(countOf(result, 'fail', healedNs - 1e9, healedNs), 0);
   });
 
   it('spares the leader when another node goes down', () => {
     const failure = { failure: 'node-down', atMs: 200, lastsMs: 600 } as const;
-    const told = loadInSim('raft', { failure });
-    assert(told.history.some(({ f }) => f === 'start-kill'));
-    assert.equal(countOf(told, 'ok'), told.operations.length);
+    const result = loadInSim('raft', { failure });
+    assert(result.history.some(({ f }) => f === 'start-kill'));
+    assert.equal(countOf(result, 'ok'), result.operations.length);
   });
 });

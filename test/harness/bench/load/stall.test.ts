@@ -3,8 +3,8 @@ import type { LoadPlan } from '../../../../harness/bench/load/loadPlan.ts';
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import { RunTimes } from '../../../../harness/bench/load/operationTimes.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
-import { ToyWorld } from '../../run/toyWorld.ts';
-import { usualLoad } from './loadInSim.ts';
+import { ToyRuntime } from '../../run/toyRuntime.ts';
+import { defaultLoad } from './loadInSim.ts';
 
 const everyMs = 3000;
 const lastsMs = 2 * everyMs;
@@ -17,11 +17,11 @@ describe('a server that stalls for 400 ms every 3 s', () => {
       options: {},
       nodes: 1,
       profile: keyValueProfile,
-      plan: { ...usualLoad, pace, lastsMs },
+      plan: { ...defaultLoad, pace, lastsMs },
       seed: 1,
       observer: { onOperation: (operation) => times.add(operation) },
     });
-    new ToyWorld({ nodes: 1, stalls: { everyMs, lastsMs: 400 } }).drive(run, 2 * lastsMs);
+    new ToyRuntime({ nodes: 1, stalls: { everyMs, lastsMs: 400 } }).drive(run, 2 * lastsMs);
     return times.all.response.msAt(99);
   }
 

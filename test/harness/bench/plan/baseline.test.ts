@@ -28,7 +28,7 @@ function inSim(seed: number, factor: number) {
   );
 }
 
-const usual = [5.1, 5.3, 4.9, 5, 5.2, 5.4, 4.8, 5.05];
+const normal = [5.1, 5.3, 4.9, 5, 5.2, 5.4, 4.8, 5.05];
 
 function withFresh(fresh: number, half: number) {
   const share = { afterMs: 10, fresh, reads: 1000, low: fresh - half, high: fresh + half, predicted: null };
@@ -44,14 +44,14 @@ function withFresh(fresh: number, half: number) {
 describe('comparison with a baseline', () => {
   it('reports a latency increase only if it is significant and large enough', () => {
     const slower = (factor: number): readonly string[] =>
-      regressionsSince(withRuns(usual), withRuns(usual.map((ms) => ms * factor))).map(({ found }) => found);
+      regressionsSince(withRuns(normal), withRuns(normal.map((ms) => ms * factor))).map(({ found }) => found);
     assert.deepEqual(slower(1.3), ['p50 latency rose from 5.07 ms to 6.6 ms']);
     assert.deepEqual([slower(1.02), slower(1), slower(0.5)], [[], [], []]);
   });
 
   it('tolerates a few disturbed runs', () => {
-    const disturbed = [40, 50, ...usual.slice(2)];
-    assert.deepEqual(regressionsSince(withRuns(usual), withRuns(disturbed)), []);
+    const disturbed = [40, 50, ...normal.slice(2)];
+    assert.deepEqual(regressionsSince(withRuns(normal), withRuns(disturbed)), []);
   });
 
   it('reports a regression in virtual time if the confidence intervals are disjoint', () => {
@@ -119,26 +119,29 @@ describe('comparison with a baseline', () => {
 
   it('rejects a baseline with different settings, and names the difference', () => {
     const earlier = results(subject('quorum r=1', { sim: measured() }));
-    const asked = {
+    const planned = {
       network: earlier.network,
       subjects: earlier.subjects.map((one) => one.subject),
       loads: [{ readShare: 0.5, keys: 'uniform' as const }],
       modes: { sim: true, real: true },
     };
-    const refuse = (change: Partial<typeof asked>) => (): void =>
-      checkComparable(earlier, { ...asked, ...change }, 'old.json');
-    assert.doesNotThrow(refuse({}));
-    assert.throws(refuse({ network: { ...earlier.network, name: 'wan' } }), /its network was lan, not wan/);
+    const compareWith = (change: Partial<typeof planned>) => (): void =>
+      checkComparable(earlier, { ...planned, ...change }, 'old.json');
+    assert.doesNotThrow(compareWith({}));
     assert.throws(
-      refuse({ loads: [{ readShare: 0.95, keys: 'uniform' }] }),
+      compareWith({ network: { ...earlier.network, name: 'wan' } }),
+      /its network was lan, not wan/,
+    );
+    assert.throws(
+      compareWith({ loads: [{ readShare: 0.95, keys: 'uniform' }] }),
       /its load was 50 % reads of uniform keys, not 95 % reads/,
     );
     assert.throws(
-      refuse({ modes: { sim: false, real: true } }),
+      compareWith({ modes: { sim: false, real: true } }),
       /it measured simulated runs, not real processes/,
     );
     assert.throws(
-      refuse({ subjects: [subject('raft', {}).subject] }),
+      compareWith({ subjects: [subject('raft', {}).subject] }),
       /old.json is not comparable with this benchmark: it compared quorum r=1, not raft. The baseline's command was\n {2}npm run bench/,
     );
   });

@@ -25,15 +25,15 @@ export function times(at: Partial<Percentiles['at']>, counts: Partial<Times> = {
 }
 
 export function load(changes: Partial<LoadResults> = {}): LoadResults {
-  const usual = times({ p50: 5, p90: 8, p99: 20 });
+  const defaultTimes = times({ p50: 5, p90: 8, p99: 20 });
   return {
     readShare: 0.5,
     keys: 'uniform',
     perSecond: 100,
     ofCapacity: null,
-    read: usual,
-    write: usual,
-    all: usual,
+    read: defaultTimes,
+    write: defaultTimes,
+    all: defaultTimes,
     runs: [],
     ...changes,
   };

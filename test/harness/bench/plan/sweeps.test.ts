@@ -4,18 +4,22 @@ import { models } from '../../../../nodes/index.ts';
 import { subjectsOf, type SubjectRequest } from '../../../../harness/bench/plan/subjects.ts';
 import { parseSweeps } from '../../../../harness/bench/plan/sweep.ts';
 
-function asked(names: string, sweeps: readonly string[], more: Partial<SubjectRequest> = {}): SubjectRequest {
+function requestOf(
+  names: string,
+  sweeps: readonly string[],
+  more: Partial<SubjectRequest> = {},
+): SubjectRequest {
   const chosen = names.split(',').flatMap((name) => models.filter((model) => model.name === name));
   const sweep = { sweeps: parseSweeps(sweeps), nodes: null, whyNot: () => null };
   return { models: chosen, others: models, set: [], ...sweep, ...more };
 }
 
-const namesOf = (question: SubjectRequest): readonly string[] =>
-  subjectsOf(question).subjects.map(({ name }) => name);
+const namesOf = (request: SubjectRequest): readonly string[] =>
+  subjectsOf(request).subjects.map(({ name }) => name);
 
 describe('a sweep', () => {
   it('combines all values, the last option changing fastest', () => {
-    assert.deepEqual(namesOf(asked('quorum', ['r=1..2', 'w=3,1'])), [
+    assert.deepEqual(namesOf(requestOf('quorum', ['r=1..2', 'w=3,1'])), [
       'quorum r=1 w=3',
       'quorum r=1 w=1',
       'quorum r=2 w=3',
@@ -25,24 +29,24 @@ describe('a sweep', () => {
 
   it('accepts an earlier option as a bound, even one derived from the cluster size', () => {
     assert.deepEqual(
-      namesOf(asked('quorum', ['n=1,2', 'r=1..n', 'w=n'])),
+      namesOf(requestOf('quorum', ['n=1,2', 'r=1..n', 'w=n'])),
       ['n=1 r=1 w=1', 'n=2 r=1 w=2', 'n=2 r=2 w=2'].map((rest) => `quorum ${rest}`),
     );
-    assert.equal(namesOf(asked('quorum', ['r=1..n', 'w=1..n'])).length, 9);
-    assert.equal(namesOf(asked('quorum', ['nodes=3,5', 'r=1..n'])).length, 8);
+    assert.equal(namesOf(requestOf('quorum', ['r=1..n', 'w=1..n'])).length, 9);
+    assert.equal(namesOf(requestOf('quorum', ['nodes=3,5', 'r=1..n'])).length, 8);
   });
 
   it('resolves equivalent values and removes duplicates', () => {
-    assert.deepEqual(namesOf(asked('quorum', ['r=0..2'])), ['quorum r=2', 'quorum r=1']);
+    assert.deepEqual(namesOf(requestOf('quorum', ['r=0..2'])), ['quorum r=2', 'quorum r=1']);
   });
 
   it('makes the cluster as large as n needs, unless its size is given', () => {
-    const { subjects } = subjectsOf(asked('quorum', ['n=3,5']));
+    const { subjects } = subjectsOf(requestOf('quorum', ['n=3,5']));
     assert.deepEqual(
       subjects.map(({ nodes, options, swept }) => ({ nodes, options, swept })),
       [3, 5].map((n) => ({ nodes: n, options: { n }, swept: { n } })),
     );
-    const fixed = subjectsOf(asked('quorum', ['n=3,5'], { nodes: 4 }));
+    const fixed = subjectsOf(requestOf('quorum', ['n=3,5'], { nodes: 4 }));
     assert.deepEqual(
       fixed.subjects.map(({ nodes }) => nodes),
       [4],
@@ -51,18 +55,18 @@ describe('a sweep', () => {
   });
 
   it('skips invalid combinations, and fails if none remain', () => {
-    const { subjects, skipped } = subjectsOf(asked('quorum', ['r=2,4']));
+    const { subjects, skipped } = subjectsOf(requestOf('quorum', ['r=2,4']));
     assert.deepEqual([subjects.length, skipped.length], [1, 1]);
     assert.match(skipped[0]?.why ?? '', /r is 4, but a key has 3 replicas/);
-    assert.throws(() => subjectsOf(asked('quorum', ['r=4'])), /quorum r=4: r is 4/);
+    assert.throws(() => subjectsOf(requestOf('quorum', ['r=4'])), /quorum r=4: r is 4/);
     assert.throws(
-      () => subjectsOf(asked('crdt', [], { whyNot: () => 'it has no registers' })),
+      () => subjectsOf(requestOf('crdt', [], { whyNot: () => 'it has no registers' })),
       /crdt: it has no registers/,
     );
   });
 
   it('applies only to the models that have the option', () => {
-    assert.deepEqual(namesOf(asked('raft,quorum', ['reads=read-index,lease'], { set: ['w=3'] })), [
+    assert.deepEqual(namesOf(requestOf('raft,quorum', ['reads=read-index,lease'], { set: ['w=3'] })), [
       'raft reads=read-index',
       'raft reads=lease',
       'quorum',
@@ -71,11 +75,11 @@ describe('a sweep', () => {
 
   it('gives compared models the same cluster size, and a single model its default', () => {
     const sizes = (names: string): readonly number[] =>
-      subjectsOf(asked(names, [])).subjects.map(({ nodes }) => nodes);
+      subjectsOf(requestOf(names, [])).subjects.map(({ nodes }) => nodes);
     assert.deepEqual([sizes('raft'), sizes('raft,quorum')], [[5], [3, 3]]);
   });
 
-  const refusals: readonly (readonly [string, readonly string[], RegExp])[] = [
+  const rejections: readonly (readonly [string, readonly string[], RegExp])[] = [
     ['quorum', ['r'], /not of the form option=values/],
     ['quorum', ['r=1,,2'], /an extra comma/],
     ['quorum', ['r=1-3'], /with two dots: r=1\.\.3/],
@@ -93,13 +97,13 @@ describe('a sweep', () => {
     ['quorum', ['nodes=26'], /from 1 to 25/],
     ['raft', ['reads=leese'], /option "reads" must be one of/],
   ];
-  for (const [model, sweeps, why] of refusals)
+  for (const [model, sweeps, why] of rejections)
     it(`rejects --sweep ${sweeps.join(' --sweep ')} for ${model}`, () => {
-      assert.throws(() => subjectsOf(asked(model, sweeps)), why);
+      assert.throws(() => subjectsOf(requestOf(model, sweeps)), why);
     });
 
   it('rejects an option that is also fixed', () => {
-    assert.throws(() => subjectsOf(asked('quorum', ['r=1'], { set: ['r=2'] })), /swept and fixed/);
-    assert.throws(() => subjectsOf(asked('quorum', ['nodes=3'], { nodes: 3 })), /swept and fixed/);
+    assert.throws(() => subjectsOf(requestOf('quorum', ['r=1'], { set: ['r=2'] })), /swept and fixed/);
+    assert.throws(() => subjectsOf(requestOf('quorum', ['nodes=3'], { nodes: 3 })), /swept and fixed/);
   });
 });

@@ -107,7 +107,7 @@ describe('a threshold', () => {
     ]);
   });
 
-  const refusals: Readonly<Record<string, readonly [RegExp, number]>> = {
+  const rejections: Readonly<Record<string, readonly [RegExp, number]>> = {
     '': [/expected a metric: p50/, 0],
     'p100>5ms': [/unknown metric 'p100'. Metrics: p50/, 0],
     ' troughput<5': [/Did you mean 'throughput'\?/, 1],
@@ -128,7 +128,7 @@ describe('a threshold', () => {
     'errors>5': [/a fraction and cannot exceed 1 \(100%\). For 5 percent, write 5%/, 7],
     'errors>1': [/For 1 percent, write 1%/, 7],
   };
-  for (const [text, [why, at]] of Object.entries(refusals))
+  for (const [text, [why, at]] of Object.entries(rejections))
     it(`rejects '${text}', with the position and examples`, () => {
       assert.throws(
         () => parseThreshold(text),

@@ -17,7 +17,7 @@ const profile: ApiProfile = {
 
 describe('a closed loop', function () {
   this.timeout(20_000);
-  const asked: string[] = [];
+  const received: string[] = [];
   let server: Server;
   let loop: ClosedLoop;
 
@@ -27,7 +27,7 @@ describe('a closed loop', function () {
       let body = '';
       request.on('data', (chunk: Buffer) => (body += chunk.toString()));
       request.on('end', () => {
-        asked.push(`${request.method} ${request.url} ${body}`);
+        received.push(`${request.method} ${request.url} ${body}`);
         response.statusCode = body.includes('"bad"') ? 503 : Number(/"status-(\d+)"/.exec(body)?.[1] ?? 200);
         setTimeout(() => response.end(JSON.stringify({ value: 1, seen: 7 })), 5);
       });
@@ -39,7 +39,7 @@ describe('a closed loop', function () {
       profile,
       clients: 4,
       warmUpMs: 100,
-      countedMs: 900,
+      measuredMs: 900,
       draw: () => ({ kind: 'read', key: 'a' }),
       signal: new AbortController().signal,
     };
@@ -60,10 +60,10 @@ describe('a closed loop', function () {
       { kind: 'read', key: 'b' },
     ];
     let next = 0;
-    asked.length = 0;
+    received.length = 0;
     const draw = (): Action => actions[Math.min(next++, 1)] ?? { kind: 'read', key: 'b' };
     await runClosedLoop({ ...loop, clients: 1, draw });
-    assert.deepEqual(asked.slice(0, 2), ['POST /put {"key":"b","value":3}', 'GET /get/b?seen=7 ']);
+    assert.deepEqual(received.slice(0, 2), ['POST /put {"key":"b","value":3}', 'GET /get/b?seen=7 ']);
   });
 
   it('counts rejections as errors and excludes them from the latencies', async () => {
@@ -86,7 +86,7 @@ describe('a closed loop', function () {
     const interruption = new AbortController();
     setTimeout(() => interruption.abort(), 100);
     await assert.rejects(
-      runClosedLoop({ ...loop, countedMs: 60_000, signal: interruption.signal }),
+      runClosedLoop({ ...loop, measuredMs: 60_000, signal: interruption.signal }),
       Interrupted,
     );
   });

@@ -3,7 +3,7 @@ import { freshnessOf } from '../../../../harness/bench/simulated/freshness.ts';
 import { plainQuorums } from './systems.ts';
 
 /** `test/long/staleness.ts` measures more quorum sizes, more precisely. */
-const effort = { afterMs: [0, 10], readsOnce: 1000, errorMax: 1 };
+const effort = { afterMs: [0, 10], readsPerRun: 1000, errorMax: 1 };
 
 describe('measured freshness', () => {
   for (const [r, w, network] of [
@@ -24,7 +24,7 @@ describe('measured freshness', () => {
   }
 
   it('takes more probes while a lucky sample contradicts the prediction', () => {
-    const few = { afterMs: [10], readsOnce: 5, errorMax: 1 };
+    const few = { afterMs: [10], readsPerRun: 5, errorMax: 1 };
     const [lucky] = freshnessOf(plainQuorums(2, 1, 'lnkd-disk'), few).fresh;
     const [settled] = freshnessOf(plainQuorums(2, 1, 'lnkd-disk'), { ...few, readsMax: 6000 }).fresh;
     assert.equal(lucky?.fresh, 1);

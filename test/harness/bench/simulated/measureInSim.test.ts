@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { failureOf, failuresOf } from '../../../../harness/bench/simulated/failures.ts';
-import { lastingMs, latenciesOf } from '../../../../harness/bench/simulated/latencies.ts';
+import { runDurationMs, latenciesOf } from '../../../../harness/bench/simulated/latencies.ts';
 import { measureInSim } from '../../../../harness/bench/simulated/measureInSim.ts';
 import { throughputOf } from '../../../../harness/bench/simulated/throughput.ts';
 import { verdictOf } from '../../../../harness/bench/simulated/verdict.ts';
@@ -25,9 +25,9 @@ describe('a system in virtual time', () => {
   });
 
   it('runs long enough for a p99 of the rarer kind of operation', () => {
-    assert.equal(lastingMs({ readShare: 0.5 }), 2500);
+    assert.equal(runDurationMs({ readShare: 0.5 }), 2500);
     // Four runs at 1,000 operations per second must yield 2,000 writes.
-    for (const readShare of [0.95, 0.05]) assert(lastingMs({ readShare }) * 4 * 0.05 > 2100);
+    for (const readShare of [0.95, 0.05]) assert(runDurationMs({ readShare }) * 4 * 0.05 > 2100);
   });
 
   it('has empty results, without throwing, if it cannot elect a leader', () => {

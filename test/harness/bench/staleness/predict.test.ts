@@ -10,20 +10,20 @@ import { predict, type QuorumSystem } from '../../../../harness/bench/staleness/
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
 import type { Distribution } from '../../../../harness/contract/latency.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
-import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { simulate } from '../../../../harness/runtime/sim/simulation.ts';
 import { models } from '../../../../nodes/index.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { defaultOptions } from '../../../../nodes/kernel/options.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 
-const usual = { n: 3, nodes: 3, timestamps: 'logical', readRepair: 'off' } as const;
+const defaults = { n: 3, nodes: 3, timestamps: 'logical', readRepair: 'off' } as const;
 const near = (found: number, expected: number, by = 0.01): void =>
   assert(Math.abs(found - expected) <= by, `${found}, not ${expected}`);
 
 describe('quorum predictions with a constant latency of 5 ms', () => {
   const of = (system: Partial<QuorumSystem> & { readonly r: number; readonly w: number }) =>
-    predict({ ...usual, network: networkNamed('5ms'), ...system }, 20_000, createPrng('by hand'));
+    predict({ ...defaults, network: networkNamed('5ms'), ...system }, 20_000, createPrng('by hand'));
 
   it('with r=1 and w=1, a read is fresh immediately only at the node that took the write', () => {
     const one = of({ r: 1, w: 1 });
@@ -69,7 +69,7 @@ describe('quorum predictions', () => {
     for (const network of ['lnkd-disk', 'wan']) {
       const freshAt0 = (r: number, w: number): number =>
         predict(
-          { ...usual, n: 4, nodes: 5, r, w, network: networkNamed(network) },
+          { ...defaults, n: 4, nodes: 5, r, w, network: networkNamed(network) },
           2000,
           createPrng('plane'),
         ).freshAt(0);
@@ -113,8 +113,8 @@ describe('quorum predictions', () => {
     });
     const instant = { minUs: 1, meanUs: 0, tailRatio: 0 };
     const personality = {
-      ...calm,
-      network: { ...calm.network, travel: network },
+      ...quietPersonality,
+      network: { ...quietPersonality.network, travel: network },
       client: instant,
       fsync: instant,
     };
@@ -123,7 +123,7 @@ describe('quorum predictions', () => {
       nodes: Array.from({ length: nodes }, (_, at) => nodeId(at + 1)),
       prng: createPrng('nodes'),
     });
-    const prediction = predict({ ...usual, ...quorums, nodes, network }, 50_000, createPrng('prediction'));
+    const prediction = predict({ ...defaults, ...quorums, nodes, network }, 50_000, createPrng('prediction'));
     for (const [afterMs, { reads, fresh }] of probed) {
       assert(reads > 1200, `only ${reads} reads`);
       near(fresh / reads, prediction.freshAt(afterMs), 0.03);

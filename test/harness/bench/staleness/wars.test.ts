@@ -1,7 +1,7 @@
 /** Predicted staleness, compared with the published results and with a direct implementation of the definition. */
 import assert from 'node:assert/strict';
 import type { Legs } from '../../../../harness/contract/latency.ts';
-import { drawUs } from '../../../../harness/latency/draw.ts';
+import { sampleUs } from '../../../../harness/latency/sample.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { wars, type Quorums } from '../../../../harness/bench/staleness/wars.ts';
 import { createPrng, type Prng } from '../../../../nodes/kernel/prng.ts';
@@ -15,7 +15,7 @@ function legsOf(network: string): Legs {
 /** Whether a read that starts `afterUs` after a write's acknowledgement sees the write. */
 function isFresh({ n, r, w }: Quorums, legs: Legs, afterUs: number, prng: Prng): boolean {
   const [writes, acknowledgements, reads, responses] = [legs.write, legs.other, legs.other, legs.other].map(
-    (distribution) => Array.from({ length: n }, () => drawUs(distribution, prng)),
+    (distribution) => Array.from({ length: n }, () => sampleUs(distribution, prng)),
   ) as [number[], number[], number[], number[]];
   const acknowledgedAt = writes.map((us, at) => us + (acknowledgements[at] ?? 0)).sort((a, b) => a - b);
   const readAt = (acknowledgedAt[w - 1] ?? NaN) + afterUs;

@@ -7,7 +7,7 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { casRegister } from '../../../../harness/specs/register.ts';
 import { agreesOn } from '../fuzz.ts';
-import { actsOf, everyOrder, isCausal, isPram, leastOrder, type CausalOrders } from './definitions.ts';
+import { accessesOf, everyOrder, isCausal, isPram, leastOrder, type CausalOrders } from './definitions.ts';
 import { sessionHistories, type SessionShape } from './randomSessions.ts';
 
 const shape: SessionShape = {
@@ -22,15 +22,15 @@ function holds(level: CausalLevel, history: readonly Op[]): boolean | 'unknown' 
   return causal(level, casRegister).check(History.of(history), unlimited).valid;
 }
 
-function twin(level: CausalLevel, history: readonly Op[], orders: CausalOrders): boolean {
-  const acts = actsOf(history);
+function oracle(level: CausalLevel, history: readonly Op[], orders: CausalOrders): boolean {
+  const acts = accessesOf(history);
   return level === 'pram' ? isPram(acts) : isCausal(level, acts, orders);
 }
 
 describe('causal levels agree with their definitions', () => {
   for (const level of ['cc', 'ccv', 'cm', 'pram'] as const)
     agreesOn(level, sessionHistories(shape), (history) => {
-      assert.equal(holds(level, history), twin(level, history, leastOrder));
+      assert.equal(holds(level, history), oracle(level, history, leastOrder));
     });
 
   agreesOn(
@@ -56,7 +56,7 @@ describe('causal levels agree with their definitions', () => {
       `${level}, over every causal order`,
       sessionHistories({ ...shape, operationsMax: 4, openOneIn: 0, keysMax: 1 }),
       (history) => {
-        assert.equal(holds(level, history), twin(level, history, everyOrder));
+        assert.equal(holds(level, history), oracle(level, history, everyOrder));
       },
       50,
     );

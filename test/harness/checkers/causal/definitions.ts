@@ -7,7 +7,7 @@ import type { Op } from '../../../../harness/contract/event.ts';
 import { operationsOf } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 
-export interface Act {
+export interface Access {
   readonly session: number;
   readonly key: string;
   /** The value that it saw; undefined for a blind write. */
@@ -20,8 +20,8 @@ export interface Act {
 /**
  * The relevant operations of a history. An open operation that is not the last of its process gets its own session.
  */
-export function actsOf(history: readonly Op[]): Act[] {
-  const acts: Act[] = [];
+export function accessesOf(history: readonly Op[]): Access[] {
+  const accesses: Access[] = [];
   const kept = operationsOf(history).filter(({ invocation, completion }) => {
     const isOpen = completion?.type !== 'ok';
     return completion?.type !== 'fail' && !(isOpen && isReading(invocation));
@@ -32,12 +32,12 @@ export function actsOf(history: readonly Op[]): Act[] {
     const isLast = !kept.slice(at + 1).some((later) => later.invocation.process === process);
     const session = isOpen && !isLast ? 1000 + at : (process as number);
     const pair = value as readonly Json[];
-    if (f === 'cas' && isReading(invocation)) acts.push({ session, key, seen: pair[0] ?? null, isOpen });
-    else if (f === 'read') acts.push({ session, key, seen: completion?.value ?? null, isOpen });
-    else if (f === 'write') acts.push({ session, key, left: value, isOpen });
-    else acts.push({ session, key, seen: pair[0] ?? null, left: pair[1] ?? null, isOpen });
+    if (f === 'cas' && isReading(invocation)) accesses.push({ session, key, seen: pair[0] ?? null, isOpen });
+    else if (f === 'read') accesses.push({ session, key, seen: completion?.value ?? null, isOpen });
+    else if (f === 'write') accesses.push({ session, key, left: value, isOpen });
+    else accesses.push({ session, key, seen: pair[0] ?? null, left: pair[1] ?? null, isOpen });
   }
-  return acts;
+  return accesses;
 }
 
 /** A cas from a value to itself is a read of it. */
@@ -48,22 +48,25 @@ function isReading({ f, value }: Op): boolean {
 type Relation = readonly (readonly boolean[])[];
 
 /** Whether the property holds for some choice of which open operations took effect. */
-export function happens(acts: readonly Act[], property: (acts: readonly Act[]) => boolean): boolean {
-  const open = acts.flatMap(({ isOpen }, at) => (isOpen ? [at] : []));
+export function happens(
+  accesses: readonly Access[],
+  property: (accesses: readonly Access[]) => boolean,
+): boolean {
+  const open = accesses.flatMap(({ isOpen }, at) => (isOpen ? [at] : []));
   for (let chosen = 0; chosen < 2 ** open.length; chosen++) {
     const isOut = (at: number): boolean => open.includes(at) && ((chosen >> open.indexOf(at)) & 1) === 0;
-    if (property(acts.filter((_, at) => !isOut(at)))) return true;
+    if (property(accesses.filter((_, at) => !isOut(at)))) return true;
   }
   return false;
 }
 
-export function sessionOrder(acts: readonly Act[]): Relation {
-  return acts.map((a, i) => acts.map((b, j) => a.session === b.session && i < j));
+export function sessionOrder(accesses: readonly Access[]): Relation {
+  return accesses.map((a, i) => accesses.map((b, j) => a.session === b.session && i < j));
 }
 
 /** Whether these operations have an order that extends `before` and in which every checked read is correct. */
 export function hasOrder(
-  acts: readonly Act[],
+  accesses: readonly Access[],
   members: readonly number[],
   before: Relation,
   isChecked: (at: number) => boolean,
@@ -72,7 +75,7 @@ export function hasOrder(
     if (left.length === 0) return true;
     return left.some((at) => {
       if (left.some((other) => before[other]?.[at])) return false;
-      const { key, seen, left: leaves } = acts[at] as Act;
+      const { key, seen, left: leaves } = accesses[at] as Access;
       if (isChecked(at) && seen !== undefined && (values.get(key) ?? null) !== seen) return false;
       const next = leaves === undefined ? values : new Map([...values, [key, leaves]]);
       return search(
@@ -84,14 +87,14 @@ export function hasOrder(
   return search(members, new Map());
 }
 
-const all = (acts: readonly Act[]): number[] => acts.map((_, at) => at);
+const all = (accesses: readonly Access[]): number[] => accesses.map((_, at) => at);
 
-export function isSequential(acts: readonly Act[]): boolean {
-  return happens(acts, (real) => hasOrder(real, all(real), sessionOrder(real), () => true));
+export function isSequential(accesses: readonly Access[]): boolean {
+  return happens(accesses, (real) => hasOrder(real, all(real), sessionOrder(real), () => true));
 }
 
-export function isPram(acts: readonly Act[]): boolean {
-  return happens(acts, (real) =>
+export function isPram(accesses: readonly Access[]): boolean {
+  return happens(accesses, (real) =>
     [...new Set(real.map(({ session }) => session))].every((session) => {
       const isOwn = (at: number): boolean => real[at]?.session === session;
       const members = all(real).filter((at) => isOwn(at) || real[at]?.left !== undefined);
@@ -101,41 +104,45 @@ export function isPram(acts: readonly Act[]): boolean {
 }
 
 /** The causal orders to try. With unique writes, `leastOrder` is enough; `everyOrder` tries them all. */
-export type CausalOrders = (acts: readonly Act[]) => Iterable<Relation>;
+export type CausalOrders = (accesses: readonly Access[]) => Iterable<Relation>;
 
-export function isCausal(level: 'cc' | 'ccv' | 'cm', acts: readonly Act[], orders: CausalOrders): boolean {
-  return happens(acts, (real) => {
+export function isCausal(
+  level: 'cc' | 'ccv' | 'cm',
+  accesses: readonly Access[],
+  orders: CausalOrders,
+): boolean {
+  return happens(accesses, (real) => {
     for (const order of orders(real)) if (explains(level, real, order)) return true;
     return false;
   });
 }
 
-function explains(level: 'cc' | 'ccv' | 'cm', acts: readonly Act[], order: Relation): boolean {
-  if (level === 'ccv') return isConvergent(acts, order);
-  return all(acts).every((at) => {
-    const past = all(acts).filter((other) => other === at || order[other]?.[at]);
+function explains(level: 'cc' | 'ccv' | 'cm', accesses: readonly Access[], order: Relation): boolean {
+  if (level === 'ccv') return isConvergent(accesses, order);
+  return all(accesses).every((at) => {
+    const past = all(accesses).filter((other) => other === at || order[other]?.[at]);
     const isChecked = (other: number): boolean =>
-      other === at || (level === 'cm' && acts[other]?.session === acts[at]?.session && other < at);
-    return hasOrder(acts, past, order, isChecked);
+      other === at || (level === 'cm' && accesses[other]?.session === accesses[at]?.session && other < at);
+    return hasOrder(accesses, past, order, isChecked);
   });
 }
 
 /**
  * Whether some total order extends the causal order such that each read returns the last write in its causal past.
  */
-function isConvergent(acts: readonly Act[], order: Relation): boolean {
-  const sawRightly = (arbitration: readonly number[]): boolean =>
-    acts.every(({ key, seen }, at) => {
+function isConvergent(accesses: readonly Access[], order: Relation): boolean {
+  const explainsReads = (arbitration: readonly number[]): boolean =>
+    accesses.every(({ key, seen }, at) => {
       if (seen === undefined) return true;
       const visible = arbitration.filter(
-        (other) => order[other]?.[at] && acts[other]?.key === key && acts[other]?.left !== undefined,
+        (other) => order[other]?.[at] && accesses[other]?.key === key && accesses[other]?.left !== undefined,
       );
       const last = visible.at(-1);
-      return (last === undefined ? null : acts[last]?.left) === seen;
+      return (last === undefined ? null : accesses[last]?.left) === seen;
     });
   const search = (done: readonly number[], left: readonly number[]): boolean =>
     left.length === 0
-      ? sawRightly(done)
+      ? explainsReads(done)
       : left.some(
           (at) =>
             !left.some((other) => order[other]?.[at]) &&
@@ -146,7 +153,7 @@ function isConvergent(acts: readonly Act[], order: Relation): boolean {
         );
   return search(
     [],
-    all(acts).filter((at) => acts[at]?.left !== undefined),
+    all(accesses).filter((at) => accesses[at]?.left !== undefined),
   );
 }
 
@@ -164,10 +171,10 @@ const isAcyclic = (relation: Relation): boolean => relation.every((row, at) => !
  * The closure of session order and reads-from, which every causal order contains if values are unique. Empty if it is
  * cyclic.
  */
-export const leastOrder: CausalOrders = (acts) => {
+export const leastOrder: CausalOrders = (accesses) => {
   const order = closed(
-    acts.map((a, i) =>
-      acts.map(
+    accesses.map((a, i) =>
+      accesses.map(
         (b, j) =>
           (a.session === b.session && i < j) ||
           (i !== j && a.key === b.key && a.left !== undefined && a.left === b.seen),
@@ -196,9 +203,9 @@ function partialOrdersOf(count: number): readonly Relation[] {
 }
 
 /** Every strict partial order that contains session order. Practical for at most four operations. */
-export const everyOrder: CausalOrders = (acts) => {
-  const session = sessionOrder(acts);
+export const everyOrder: CausalOrders = (accesses) => {
+  const session = sessionOrder(accesses);
   const keepsSessions = (order: Relation): boolean =>
     session.every((row, i) => row.every((is, j) => !is || order[i]?.[j]));
-  return partialOrdersOf(acts.length).filter(keepsSessions);
+  return partialOrdersOf(accesses.length).filter(keepsSessions);
 };

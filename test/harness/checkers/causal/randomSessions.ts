@@ -77,17 +77,17 @@ function interleave(planned: readonly Planned[], seenAt: (key: string) => Json, 
     open.get(operation.process)?.();
     open.delete(operation.process);
     const seen = operation.f === 'write' ? null : seenAt(operation.key);
-    const asked =
+    const input =
       operation.f === 'read'
         ? null
         : operation.f === 'write'
           ? (operation.left ?? null)
           : [seen, operation.left ?? null];
-    record(operation, 'invoke', asked);
+    record(operation, 'invoke', input);
     const { type } = operation;
     if (type !== 'none')
       open.set(operation.process, () =>
-        record(operation, type, type === 'ok' && operation.f === 'read' ? seen : asked),
+        record(operation, type, type === 'ok' && operation.f === 'read' ? seen : input),
       );
     for (const [process, complete] of [...open])
       if (draw(3) > 0) {

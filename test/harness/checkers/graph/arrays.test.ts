@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { arrayOf, lengthened, zeros } from '../../../../harness/checkers/graph/arrays.ts';
+import { arrayOf, resized, zeros } from '../../../../harness/checkers/graph/arrays.ts';
 
 describe('pooled arrays', () => {
   it('start zeroed and never overlap, for any length', () => {
@@ -14,7 +14,7 @@ describe('pooled arrays', () => {
 
   it('can be copied from a list, padded with zeros and truncated', () => {
     assert.deepEqual([...arrayOf([3, -1, 2])], [3, -1, 2]);
-    assert.deepEqual([...lengthened(arrayOf([3, -1, 2]), 5)], [3, -1, 2, 0, 0]);
-    assert.deepEqual([...lengthened(arrayOf([3, -1, 2]), 2)], [3, -1]);
+    assert.deepEqual([...resized(arrayOf([3, -1, 2]), 5)], [3, -1, 2, 0, 0]);
+    assert.deepEqual([...resized(arrayOf([3, -1, 2]), 2)], [3, -1]);
   });
 });

@@ -3,7 +3,7 @@ import { registerHistory } from '../../../../harness/bench/self/checkers/registe
 import { withCorruptedRead } from '../../../../harness/bench/self/checkers/corruptRead.ts';
 import { nodeBudget, unlimited } from '../../../../harness/checkers/budget.ts';
 import type { Budget } from '../../../../harness/checkers/checker.ts';
-import { explanationPart } from '../../../../harness/checkers/linearizable/effort.ts';
+import { explanationShare } from '../../../../harness/checkers/linearizable/effort.ts';
 import { linearizable } from '../../../../harness/checkers/linearizable/linearizable.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
@@ -56,12 +56,12 @@ describe('explanations of violations found by search', () => {
       'cas [1,3] by process 0 (ops 8–9) succeeded, but write 3 by process 1 (ops 5–7) was acknowledged before the cas started, and 1 was not written again.',
     );
     assert(ops.includes(8));
-    const refused = anomalyIn(
+    const mismatch = anomalyIn(
       'p0  |- write 1 -|  |- write 1 -|  |- read -> 1 -|',
       'p1                                                  |- cas [1, 2] -> false -|',
     );
     assert.equal(
-      refused.explanation,
+      mismatch.explanation,
       'cas [1,2] by process 1 (ops 6–7) returned false, but the state at that point had to be 1; this conflicts with read by process 0 (ops 4–5) returning 1.',
     );
   });
@@ -202,7 +202,7 @@ describe('the cost of an explanation', () => {
   }
 
   /** The first anomaly, and the nodes spent on finding it and on explaining it. */
-  function told(
+  function explainWithCost(
     history: History,
     spec: SequentialSpec,
     budget: Budget,
@@ -220,15 +220,15 @@ describe('the cost of an explanation', () => {
   it('is limited to a fraction of the remaining budget, with a note if it runs out', () => {
     const load = { operations: 10_000, clients: 10, keys: 1, values: 5, seed: 1 };
     const history = withCorruptedRead(registerHistory(load));
-    const whole = told(history, casRegister, unlimited);
+    const whole = explainWithCost(history, casRegister, unlimited);
     assert.doesNotMatch(whole.anomaly.explanation, /budget/);
     const left = 80_000;
-    const short = told(history, casRegister, nodeBudget(whole.found + left));
+    const short = explainWithCost(history, casRegister, nodeBudget(whole.found + left));
     assert(whole.explained > short.explained);
     // The last slice may exceed the limit.
-    assert(short.explained <= explanationPart * left + 4_096, `${short.explained} nodes`);
+    assert(short.explained <= explanationShare * left + 4_096, `${short.explained} nodes`);
     assert(short.anomaly.explanation.endsWith(caveat), short.anomaly.explanation);
-    const none = told(history, casRegister, nodeBudget(whole.found));
+    const none = explainWithCost(history, casRegister, nodeBudget(whole.found));
     assert(none.explained <= 4_096, `${none.explained} nodes`);
     assert(none.anomaly.explanation.endsWith(caveat), none.anomaly.explanation);
   });
@@ -237,8 +237,11 @@ describe('the cost of an explanation', () => {
     const history = withCorruptedRead(
       registerHistory({ operations: 60, clients: 5, keys: 1, values: 5, seed: 2 }),
     );
-    const { anomaly, found } = told(history, casRegister, unlimited);
-    assert.equal(told(history, casRegister, nodeBudget(found)).anomaly.explanation, anomaly.explanation);
+    const { anomaly, found } = explainWithCost(history, casRegister, unlimited);
+    assert.equal(
+      explainWithCost(history, casRegister, nodeBudget(found)).anomaly.explanation,
+      anomaly.explanation,
+    );
   });
 
   it('is capped for a special case, which falls back to its original proof', () => {
@@ -252,9 +255,9 @@ describe('the cost of an explanation', () => {
       ops.push({ ...op, index: ops.length, type: 'ok', value });
     }
     const history = History.of(ops);
-    const whole = told(history, register, unlimited).anomaly.explanation;
+    const whole = explainWithCost(history, register, unlimited).anomaly.explanation;
     assert.match(whole, /^read of x by process 0 \(ops 79994–79995\) returned 39994, but /);
-    const spent = told(history, register, nodeBudget(0)).anomaly.explanation;
+    const spent = explainWithCost(history, register, nodeBudget(0)).anomaly.explanation;
     assert(spent.endsWith(caveat), spent);
     assert.match(spent, /^read of x by process 0 \(ops \d+–\d+\) returned \d+, but /);
   });

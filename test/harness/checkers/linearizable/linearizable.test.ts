@@ -206,13 +206,15 @@ describe('the linearizability checker', () => {
         crashOneIn: 10,
         failOneIn: 10,
       });
-      const spoiled = history.map((op) => (op.type === 'ok' && op.value === null ? { ...op, value: 1 } : op));
+      const corrupted = history.map((op) =>
+        op.type === 'ok' && op.value === null ? { ...op, value: 1 } : op,
+      );
       const checker = linearizable(behaviour.spec);
       const isList = ['set', 'append'].includes(behaviour.spec.name);
-      const judged = isList ? history : spoiled;
+      const checked = isList ? history : corrupted;
       assert.deepEqual(
-        checker.check(History.of(judged), unlimited),
-        checker.check(History.of(judged), unlimited),
+        checker.check(History.of(checked), unlimited),
+        checker.check(History.of(checked), unlimited),
       );
     }
   });

@@ -8,7 +8,7 @@ import type { Linearization } from '../../../../harness/contract/linearization.t
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
-import { behaviours, correctHistory, drawFrom, spoiled } from '../randomHistory.ts';
+import { behaviours, correctHistory, drawFrom, corrupted } from '../randomHistory.ts';
 
 const endOf = ({ completion }: Operation): number =>
   completion?.type === 'ok' ? completion.index : Infinity;
@@ -48,7 +48,7 @@ describe('the linearization for a report', () => {
       fc.assert(
         fc.property(tapes, fc.nat(2), (tape, wrong) => {
           const draw = drawFrom(tape);
-          const ops = spoiled(correctHistory(behaviour, draw, shape), draw, wrong);
+          const ops = corrupted(correctHistory(behaviour, draw, shape), draw, wrong);
           const checker = linearizable(behaviour.spec);
           const { valid, anomalies } = checker.check(History.of(ops), unlimited);
           const all = checker.linearize?.(History.of(ops), unlimited) ?? [];

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { known, Memo } from '../../../../harness/checkers/linearizable/memo.ts';
+import { alreadyVisited, Memo } from '../../../../harness/checkers/linearizable/memo.ts';
 import { OpenGroups } from '../../../../harness/checkers/linearizable/openGroups.ts';
 import { never } from '../../../../harness/history/columns/operations.ts';
 
@@ -55,7 +55,7 @@ describe('groups of open operations', () => {
 
 describe('the memo of configurations', () => {
   const isNew = (memo: Memo, number: number, state: number, mask: number, counts: Int32Array): boolean =>
-    memo.add(number, state, Int32Array.of(mask, ...counts)) !== known;
+    memo.add(number, state, Int32Array.of(mask, ...counts)) !== alreadyVisited;
 
   it('recognises equal configurations, and no others', () => {
     const memo = new Memo(1, new Int32Array(0), { wordsLeft: 1e6 }, 1);

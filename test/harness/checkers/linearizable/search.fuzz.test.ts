@@ -10,10 +10,10 @@ import { orderOf } from '../../../../harness/checkers/linearizable/order.ts';
 import { partsOf } from '../../../../harness/checkers/linearizable/parts.ts';
 import type { Search } from '../../../../harness/checkers/linearizable/search.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
-import { cutAt, firstWrongEnd, isLinearizable } from '../bruteForce.ts';
+import { cutAt, firstInvalidEnd, isLinearizable } from '../bruteForce.ts';
 import { partitionsOf, type Call } from '../calls.ts';
 import { agreesOn } from '../fuzz.ts';
-import { behaviours, correctHistory, drawFrom, spoiled, type HistoryShape } from '../randomHistory.ts';
+import { behaviours, correctHistory, drawFrom, corrupted, type HistoryShape } from '../randomHistory.ts';
 import { wingGongLowe } from './wingGongLowe.ts';
 
 type Behaviour = (typeof behaviours)[number];
@@ -27,8 +27,8 @@ const long: HistoryShape = { operations: 25, processes: 4, keys: 1, crashOneIn: 
 
 function historyOf(behaviour: Behaviour, tape: readonly number[], shape: HistoryShape): History {
   const draw = drawFrom(tape);
-  const answers = draw(4);
-  return History.of(spoiled(correctHistory(behaviour, draw, shape), draw, answers));
+  const corruptions = draw(4);
+  return History.of(corrupted(correctHistory(behaviour, draw, shape), draw, corruptions));
 }
 
 function callsOf(history: History, spec: SequentialSpec): readonly Call[] {
@@ -38,12 +38,12 @@ function callsOf(history: History, spec: SequentialSpec): readonly Call[] {
 function search(history: History, spec: SequentialSpec, slice = 1_000, stepsBack = 0): Search {
   const parts = partsOf(history, spec);
   const rows = parts.count === 0 ? new Int32Array(0) : parts.rowsOf(0);
-  const begun = searchOf(history, rows, spec, undefined, { wordsLeft: 1 << 26 });
-  while (begun.status === 'searching') {
-    begun.run(slice);
-    if (stepsBack > 0) begun.stepBack(stepsBack);
+  const running = searchOf(history, rows, spec, undefined, { wordsLeft: 1 << 26 });
+  while (running.status === 'searching') {
+    running.run(slice);
+    if (stepsBack > 0) running.stepBack(stepsBack);
   }
-  return begun;
+  return running;
 }
 
 /** The calls at these positions of a problem. */
@@ -80,7 +80,7 @@ function assertExplained(found: Search, calls: readonly Call[]): void {
   const { blocked, order, possible } = furthestOf(found, new Effort(unlimited, true));
   const [call] = callsAt(calls, problem, [blocked]);
   assert(call);
-  assert.equal(call.end, firstWrongEnd(spec, calls));
+  assert.equal(call.end, firstInvalidEnd(spec, calls));
   assertLegal(spec, calls, callsAt(calls, problem, order.place), call.end);
   assert(possible.size > 0);
 }

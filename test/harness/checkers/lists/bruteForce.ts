@@ -3,7 +3,7 @@ import type { ListLevel } from '../../../../harness/checkers/lists/listLevel.ts'
 import type { Operation } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 
-interface Act {
+interface Access {
   readonly session: number;
   readonly key: string;
   /** The element that it appends; undefined for a read. */
@@ -13,8 +13,8 @@ interface Act {
 }
 
 /** The relevant operations, in invocation order. Open appends that were never read are omitted. */
-function actsOf(operations: readonly Operation[]): Act[] {
-  const acts = operations.flatMap(({ invocation, completion }): (Act & { isOpen: boolean })[] => {
+function accessesOf(operations: readonly Operation[]): Access[] {
+  const accesses = operations.flatMap(({ invocation, completion }): (Access & { isOpen: boolean })[] => {
     const { process, key = '', f, value } = invocation;
     const common = { session: Number(process), key, isOpen: completion?.type !== 'ok' };
     if (completion?.type === 'fail') return [];
@@ -23,31 +23,31 @@ function actsOf(operations: readonly Operation[]): Act[] {
     const list = (completion.value ?? []) as readonly Json[];
     return [{ ...common, shown: list.map((element) => `${key} ${JSON.stringify(element)}`) }];
   });
-  const seen = new Set(acts.flatMap(({ shown = [] }) => shown));
-  return acts.filter(({ isOpen, element }) => !isOpen || element === undefined || seen.has(element));
+  const seen = new Set(accesses.flatMap(({ shown = [] }) => shown));
+  return accesses.filter(({ isOpen, element }) => !isOpen || element === undefined || seen.has(element));
 }
 
 export function holds(level: ListLevel, operations: readonly Operation[]): boolean {
-  const acts = actsOf(operations);
+  const accesses = accessesOf(operations);
   switch (level) {
     case 'sequential':
-      return isSequential(acts);
+      return isSequential(accesses);
     case 'ccv':
-      return isConvergent(acts);
+      return isConvergent(accesses);
     default:
-      return keepsSessions(level, acts);
+      return keepsSessions(level, accesses);
   }
 }
 
 const same = (a: readonly string[], b: readonly string[]): boolean => a.join('|') === b.join('|');
 
 /** Some interleaving of the sessions is a legal order. */
-function isSequential(acts: readonly Act[]): boolean {
-  const sessions = [...new Set(acts.map(({ session }) => session))].map((session) =>
-    acts.filter((act) => act.session === session),
+function isSequential(accesses: readonly Access[]): boolean {
+  const sessions = [...new Set(accesses.map(({ session }) => session))].map((session) =>
+    accesses.filter((access) => access.session === session),
   );
   const search = (
-    left: readonly (readonly Act[])[],
+    left: readonly (readonly Access[])[],
     lists: ReadonlyMap<string, readonly string[]>,
   ): boolean =>
     left.every((session) => session.length === 0) ||
@@ -66,40 +66,42 @@ function isSequential(acts: readonly Act[]): boolean {
 }
 
 /** Some order of all appends extends causality and explains every read. */
-function isConvergent(acts: readonly Act[]): boolean {
-  const before = causality(acts);
-  if (acts.some((_, at) => before[at]?.has(at))) return false;
-  const appends = acts.flatMap(({ element }, at) => (element === undefined ? [] : [at]));
-  if (acts.some(({ shown = [] }) => shown.some((name) => !acts.some(({ element }) => element === name))))
+function isConvergent(accesses: readonly Access[]): boolean {
+  const before = causality(accesses);
+  if (accesses.some((_, at) => before[at]?.has(at))) return false;
+  const appends = accesses.flatMap(({ element }, at) => (element === undefined ? [] : [at]));
+  if (
+    accesses.some(({ shown = [] }) => shown.some((name) => !accesses.some(({ element }) => element === name)))
+  )
     return false;
   return permutations(appends).some(
     (order) =>
       order.every((append, at) => order.slice(at + 1).every((later) => !before[append]?.has(later))) &&
-      acts.every(({ shown, key }, at) => {
+      accesses.every(({ shown, key }, at) => {
         if (!shown) return true;
-        const visible = order.filter((append) => acts[append]?.key === key && before[at]?.has(append));
+        const visible = order.filter((append) => accesses[append]?.key === key && before[at]?.has(append));
         return same(
           shown,
-          visible.map((append) => acts[append]?.element ?? ''),
+          visible.map((append) => accesses[append]?.element ?? ''),
         );
       }),
   );
 }
 
 /** The causal past of each operation: the transitive closure of session order and reads-from. */
-function causality(acts: readonly Act[]): Set<number>[] {
-  const before = acts.map(
-    (act, at) =>
+function causality(accesses: readonly Access[]): Set<number>[] {
+  const before = accesses.map(
+    (access, at) =>
       new Set(
-        acts.flatMap((other, from) =>
-          (from < at && other.session === act.session) ||
-          (other.element !== undefined && act.shown?.includes(other.element))
+        accesses.flatMap((other, from) =>
+          (from < at && other.session === access.session) ||
+          (other.element !== undefined && access.shown?.includes(other.element))
             ? [from]
             : [],
         ),
       ),
   );
-  for (let round = 0; round < acts.length; round++)
+  for (let round = 0; round < accesses.length; round++)
     for (const past of before)
       for (const from of [...past]) for (const far of before[from] ?? []) past.add(far);
   return before;
@@ -112,23 +114,23 @@ function permutations(items: readonly number[]): (readonly number[])[] {
   );
 }
 
-function keepsSessions(level: ListLevel, acts: readonly Act[]): boolean {
-  const known = new Set(acts.flatMap(({ element }) => element ?? []));
-  return acts.every((act, at) => {
-    const earlier = acts
+function keepsSessions(level: ListLevel, accesses: readonly Access[]): boolean {
+  const known = new Set(accesses.flatMap(({ element }) => element ?? []));
+  return accesses.every((access, at) => {
+    const earlier = accesses
       .slice(0, at)
-      .filter(({ session, key }) => session === act.session && key === act.key);
+      .filter(({ session, key }) => session === access.session && key === access.key);
     const own = earlier.flatMap(({ element }) => element ?? []);
     const seen = earlier.flatMap(({ shown = [] }) => shown.filter((name) => known.has(name)));
-    const { shown, element } = act;
+    const { shown, element } = access;
     if (level === 'read-your-writes') return !shown || own.every((name) => shown.includes(name));
     if (level === 'monotonic-reads') return !shown || seen.every((name) => shown.includes(name));
     const first = level === 'monotonic-writes' ? own : seen;
     return (
       element === undefined ||
-      acts.every(({ shown: list = [] }) => {
-        const stands = list.indexOf(element);
-        return stands < 0 || first.every((name) => list.includes(name) && list.indexOf(name) <= stands);
+      accesses.every(({ shown: list = [] }) => {
+        const position = list.indexOf(element);
+        return position < 0 || first.every((name) => list.includes(name) && list.indexOf(name) <= position);
       })
     );
   });

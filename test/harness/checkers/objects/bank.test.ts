@@ -8,12 +8,12 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 type Step = readonly [f: string, value: Json, type: 'ok' | 'fail' | 'info', answered?: Json];
 
 /** The validity and the anomaly kinds of a sequential history. */
-function judged(steps: readonly Step[], reads: 'current' | 'past' = 'current'): [unknown, string[]] {
-  const events = steps.flatMap(([f, value, type, answered = value], at): Op[] => {
+function outcomeOf(steps: readonly Step[], reads: 'current' | 'past' = 'current'): [unknown, string[]] {
+  const events = steps.flatMap(([f, value, type, output = value], at): Op[] => {
     const op = { timeNs: at, process: at, f };
     return [
       { ...op, index: 2 * at, type: 'invoke', value },
-      { ...op, index: 2 * at + 1, type, value: answered },
+      { ...op, index: 2 * at + 1, type, value: output },
     ];
   });
   const { valid, anomalies } = bank({ overdraft: 'forbidden', reads }).check(
@@ -23,35 +23,41 @@ function judged(steps: readonly Step[], reads: 'current' | 'past' = 'current'): 
   return [valid, anomalies.map(({ kind }) => kind)];
 }
 
-const nobody = { a: null, b: null };
+const noAccounts = { a: null, b: null };
 const open = (type: Step[2]): Step => ['open', { a: 5, b: 5 }, type];
 const read = (balances: Json): Step => ['read', null, 'ok', balances];
 
 describe('opened accounts', () => {
   it('determine the expected total', () => {
-    assert.deepEqual(judged([open('ok'), read({ a: 4, b: 6 })]), [true, []]);
-    assert.deepEqual(judged([open('info'), read({ a: 4, b: 5 })]), [false, ['wrong-total']]);
-    assert.deepEqual(judged([open('ok'), open('ok'), read({ a: 11, b: -1 })]), [false, ['negative-balance']]);
+    assert.deepEqual(outcomeOf([open('ok'), read({ a: 4, b: 6 })]), [true, []]);
+    assert.deepEqual(outcomeOf([open('info'), read({ a: 4, b: 5 })]), [false, ['wrong-total']]);
+    assert.deepEqual(outcomeOf([open('ok'), open('ok'), read({ a: 11, b: -1 })]), [
+      false,
+      ['negative-balance'],
+    ]);
   });
 
   it('may be missing until the opening is acknowledged, but not afterwards', () => {
-    assert.deepEqual(judged([open('info'), read(nobody), open('ok'), read({ a: 5, b: 5 })]), [true, []]);
-    assert.deepEqual(judged([read({}), read({ a: 0 }), open('ok'), read({ a: 5, b: 5 })]), [true, []]);
-    assert.deepEqual(judged([read({}), open('ok'), read({})]), [false, ['wrong-total']]);
-    assert.deepEqual(judged([read({ a: 1, b: -1 }), open('ok'), read({ a: 5, b: 5 })])[0], false);
-    assert.deepEqual(judged([open('fail'), read(nobody)]), [true, []]);
-    assert.deepEqual(judged([read(nobody), open('ok'), read(nobody)]), [
+    assert.deepEqual(outcomeOf([open('info'), read(noAccounts), open('ok'), read({ a: 5, b: 5 })]), [
+      true,
+      [],
+    ]);
+    assert.deepEqual(outcomeOf([read({}), read({ a: 0 }), open('ok'), read({ a: 5, b: 5 })]), [true, []]);
+    assert.deepEqual(outcomeOf([read({}), open('ok'), read({})]), [false, ['wrong-total']]);
+    assert.deepEqual(outcomeOf([read({ a: 1, b: -1 }), open('ok'), read({ a: 5, b: 5 })])[0], false);
+    assert.deepEqual(outcomeOf([open('fail'), read(noAccounts)]), [true, []]);
+    assert.deepEqual(outcomeOf([read(noAccounts), open('ok'), read(noAccounts)]), [
       false,
       ['nil-balance', 'nil-balance'],
     ]);
   });
 
   it('may all be missing from an old snapshot, but not just some of them', () => {
-    assert.deepEqual(judged([open('ok'), read(nobody), read({ a: 4, b: 6 })], 'past'), [true, []]);
-    assert.deepEqual(judged([open('ok'), read({ a: 5, b: null })], 'past'), [false, ['nil-balance']]);
+    assert.deepEqual(outcomeOf([open('ok'), read(noAccounts), read({ a: 4, b: 6 })], 'past'), [true, []]);
+    assert.deepEqual(outcomeOf([open('ok'), read({ a: 5, b: null })], 'past'), [false, ['nil-balance']]);
   });
 
   it('do not exist if every attempt to open them failed', () => {
-    assert.equal(judged([open('fail'), read({ a: 5, b: 5 })])[0], false);
+    assert.equal(outcomeOf([open('fail'), read({ a: 5, b: 5 })])[0], false);
   });
 });

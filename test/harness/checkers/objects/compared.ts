@@ -5,15 +5,15 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { agreesOn } from '../fuzz.ts';
 import { historyOf, menuOf, tapes, type Menu } from './randomObjects.ts';
-import { deedsOf, type Deed } from './deeds.ts';
+import { recordsOf, type OpRecord } from './opRecords.ts';
 import type { Verdict } from '../../../../harness/contract/verdict.ts';
 
 /** Runs the checker on random histories with one or two keys, and passes each verdict to `compare`. */
-export function twins(
+export function agreesWithReference(
   title: string,
   menu: Menu,
   checker: Checker,
-  compare: (verdict: Verdict, twin: Twin) => void,
+  compare: (verdict: Verdict, sample: Sample) => void,
 ): void {
   agreesOn(
     title,
@@ -21,27 +21,27 @@ export function twins(
     (tape) => {
       const ops = historyOf(menu, tape, 9, 1 + ((tape[0] ?? 0) % 2));
       const history = History.of(ops);
-      compare(checker.check(history, unlimited), { ops, history, menu, ...deedsOf(ops) });
+      compare(checker.check(history, unlimited), { ops, history, menu, ...recordsOf(ops) });
     },
     250,
   );
 }
 
-export interface Twin {
+export interface Sample {
   readonly ops: readonly Op[];
   readonly history: History;
   readonly menu: Menu;
-  readonly deeds: readonly Deed[];
-  readonly failed: readonly Deed[];
+  readonly records: readonly OpRecord[];
+  readonly failed: readonly OpRecord[];
 }
 
-export const onKey = (deeds: readonly Deed[], key: string): Deed[] =>
-  deeds.filter((deed) => deed.key === key);
+export const onKey = (records: readonly OpRecord[], key: string): OpRecord[] =>
+  records.filter((record) => record.key === key);
 export const kindsIn = ({ anomalies }: Verdict): string[] =>
   [...new Set(anomalies.map(({ kind }) => kind))].sort();
 
-export function amountsOf(deeds: readonly Deed[]): (readonly [Deed, number])[] {
-  return deeds.filter(({ f }) => f === 'add').map((deed) => [deed, deed.asked as number] as const);
+export function amountsOf(records: readonly OpRecord[]): (readonly [OpRecord, number])[] {
+  return records.filter(({ f }) => f === 'add').map((record) => [record, record.asked as number] as const);
 }
 
 /** Registers whose reads return siblings, most of which have a single writer. */

@@ -41,8 +41,11 @@ describe('a linearizable history passes all object checkers of its spec', () => 
         linearizable++;
         for (const checker of impliedCheckers(menu.spec)) {
           const { valid, anomalies } = checker.check(history, unlimited);
-          const refused = anomalies.filter((anomaly) => !isOfCommitted(anomaly));
-          assert(valid !== false || refused.length === 0, `${checker.name}: ${refused[0]?.explanation}`);
+          const violations = anomalies.filter((anomaly) => !isOfCommitted(anomaly));
+          assert(
+            valid !== false || violations.length === 0,
+            `${checker.name}: ${violations[0]?.explanation}`,
+          );
         }
       },
       300,

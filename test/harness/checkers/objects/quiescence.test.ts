@@ -11,7 +11,7 @@ import type { Verdict } from '../../../../harness/contract/verdict.ts';
 const folder = new URL('../histories/objects/invalid/', import.meta.url);
 
 /** Drawn histories that are invalid only because of their final reads. */
-const refusedInTheEnd = [
+const finalReadViolations = [
   'replicas-diverged',
   'lost-register-replaced',
   'lost-register-is-initial-again',
@@ -36,7 +36,7 @@ function verdictOf(name: string, healed: 'before' | 'after'): Verdict {
 }
 
 describe('reads count as final only after the last heal', () => {
-  for (const name of refusedInTheEnd) {
+  for (const name of finalReadViolations) {
     it(`${name} is unknown if the heal follows the reads`, () => {
       assert.equal(verdictOf(name, 'after').valid, 'unknown');
     });

@@ -31,7 +31,7 @@ const pick = <T>(draw: Draw, ...items: readonly T[]): T => items[draw(items.leng
 const subset = (draw: Draw, elements: readonly Json[]): Json => elements.filter(() => draw(3) > 0);
 const readNull = ['read', null] as const;
 
-const counterAsk = (draw: Draw): readonly [string, Json] =>
+const counterInput = (draw: Draw): readonly [string, Json] =>
   pick<readonly [string, Json]>(draw, readNull, ['add', 1], ['add', 2], ['add', -1]);
 
 export const menus: readonly Menu[] = [
@@ -89,13 +89,13 @@ export const menus: readonly Menu[] = [
   },
   {
     spec: named('counter'),
-    ask: counterAsk,
+    ask: counterInput,
     answer: (f, value, draw) => (f === 'read' ? pick<Json>(draw, null, 0, 1, 2, 3, -1) : value),
     final: readNull,
   },
   {
     spec: named('bounded-counter'),
-    ask: counterAsk,
+    ask: counterInput,
     answer: (f, value, draw) =>
       f === 'read' ? pick<Json>(draw, null, 0, 1, 2, -1) : value === -1 && draw(3) === 0 ? false : value,
     final: readNull,
@@ -251,16 +251,16 @@ export function historyOf(menu: Menu, tape: readonly number[], operations = 7, k
   };
   const complete = (lane: number): void => {
     const process = lanes[lane] ?? 0;
-    const asked = open.get(process);
-    if (!asked) return;
+    const request = open.get(process);
+    if (!request) return;
     open.delete(process);
     const outcome = draw(8);
     // Most processes stay at one node.
     const node = draw(4) === 0 ? draw(3) : lane;
-    if (outcome === 0) record(process, 'fail', asked, asked[1], node);
-    else if (outcome > 1) record(process, 'ok', asked, menu.answer(asked[0], asked[1], draw), node);
+    if (outcome === 0) record(process, 'fail', request, request[1], node);
+    else if (outcome > 1) record(process, 'ok', request, menu.answer(request[0], request[1], draw), node);
     else {
-      if (draw(2) === 1) record(process, 'info', asked, asked[1], node);
+      if (draw(2) === 1) record(process, 'info', request, request[1], node);
       lanes[lane] = process + 10;
     }
   };
@@ -270,9 +270,9 @@ export function historyOf(menu: Menu, tape: readonly number[], operations = 7, k
       complete(lane);
       continue;
     }
-    const asked = [...menu.ask(draw), `k${draw(Math.max(1, keys))}`] as const;
-    open.set(lanes[lane] ?? 0, asked);
-    record(lanes[lane] ?? 0, 'invoke', asked, asked[1], lane);
+    const request = [...menu.ask(draw), `k${draw(Math.max(1, keys))}`] as const;
+    open.set(lanes[lane] ?? 0, request);
+    record(lanes[lane] ?? 0, 'invoke', request, request[1], lane);
     invoked++;
   }
   for (const lane of lanes.keys()) complete(lane);
@@ -287,22 +287,22 @@ function finish(
   record: (
     process: number,
     type: Op['type'],
-    asked: readonly [string, Json, string],
+    request: readonly [string, Json, string],
     value: Json,
     node: number,
   ) => void,
 ): void {
   const [f, value] = menu.final ?? ['read', null];
-  const asked = [f, value, 'k0'] as const;
+  const request = [f, value, 'k0'] as const;
   const common = menu.answer(f, value, draw);
-  const usual = [0, 1, 2].map(() => (draw(3) === 0 ? menu.answer(f, value, draw) : common));
+  const typical = [0, 1, 2].map(() => (draw(3) === 0 ? menu.answer(f, value, draw) : common));
   const rounds = 1 + draw(3);
   const silent = draw(5) === 0 ? draw(3) : undefined;
   for (let round = 0; round < rounds; round++)
     for (const node of [0, 1, 2]) {
-      const answer = draw(6) === 0 ? menu.answer(f, value, draw) : (usual[node] ?? null);
-      record(100 + node, 'invoke', asked, value, node);
-      record(100 + node, node === silent ? 'fail' : 'ok', asked, answer, node);
+      const answer = draw(6) === 0 ? menu.answer(f, value, draw) : (typical[node] ?? null);
+      record(100 + node, 'invoke', request, value, node);
+      record(100 + node, node === silent ? 'fail' : 'ok', request, answer, node);
     }
 }
 

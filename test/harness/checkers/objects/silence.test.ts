@@ -36,12 +36,12 @@ const gone: readonly Pick<Op, 'f' | 'value'>[] = [
 function verdictOf(checker: Checker, drawing: string, event?: Pick<Op, 'f' | 'value'>): Verdict {
   const { history } = parseDrawing(drawing);
   const nemesis = { timeNs: 0, process: 'nemesis', type: 'info' } as const;
-  const firstLook = history.findIndex(({ f }) => f === 'read' || f === 'dequeue');
+  const firstRead = history.findIndex(({ f }) => f === 'read' || f === 'dequeue');
   const events = [
-    ...history.slice(0, firstLook),
+    ...history.slice(0, firstRead),
     { ...nemesis, f: 'heal', value: null },
     ...(event ? [{ ...nemesis, ...event }] : []),
-    ...history.slice(firstLook),
+    ...history.slice(firstRead),
   ];
   return checker.check(History.of(events.map((one, index) => ({ ...one, index }))), unlimited);
 }
@@ -61,8 +61,8 @@ describe('a node that is unresponsive at the end', () => {
 
   it('makes a missing write unknown if its final read failed', () => {
     const spec = specNamed('counter') ?? assert.fail();
-    const refused = `${losses['counter']}  |- read -> 0 -|\np0@n1                 |- read -x`;
-    assert.equal(verdictOf(noLostWrites(spec), refused).valid, 'unknown');
+    const rejected = `${losses['counter']}  |- read -> 0 -|\np0@n1                 |- read -x`;
+    assert.equal(verdictOf(noLostWrites(spec), rejected).valid, 'unknown');
   });
 
   it('makes missing set elements unknown', () => {

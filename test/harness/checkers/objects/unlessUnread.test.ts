@@ -12,7 +12,7 @@ const checker = unlessUnread(
 );
 
 /** The validity of a history whose failed reads have this error. */
-function judged(drawing: string, error = 'timeout'): Validity {
+function validityOf(drawing: string, error = 'timeout'): Validity {
   const history = parseDrawing(drawing).history.map((op) => (op.type === 'fail' ? { ...op, error } : op));
   return checker.check(History.of(history), nodeBudget(1000)).valid;
 }
@@ -23,21 +23,21 @@ describe('a level that implies durability', () => {
 
   it('is unknown if every read of acknowledged data fails or times out', () => {
     for (const error of ['timeout', '503 no quorum', 'connection refused'])
-      assert.equal(judged(alone(tries(3)), error), 'unknown', error);
-    assert.equal(judged(`p0@n1  |- x: write 1 -|  ${tries(3)}`), 'unknown', 'no node responds');
+      assert.equal(validityOf(alone(tries(3)), error), 'unknown', error);
+    assert.equal(validityOf(`p0@n1  |- x: write 1 -|  ${tries(3)}`), 'unknown', 'no node responds');
   });
 
   it('holds if reads fail only occasionally, or the run is cut short', () => {
-    assert.equal(judged(alone(tries(2))), true);
-    assert.equal(judged(alone(`${tries(3)}|- x: read -> 1 -|`)), true);
-    assert.equal(judged(alone(`${tries(3)}|- y: write 1 -|`)), true);
+    assert.equal(validityOf(alone(tries(2))), true);
+    assert.equal(validityOf(alone(`${tries(3)}|- x: read -> 1 -|`)), true);
+    assert.equal(validityOf(alone(`${tries(3)}|- y: write 1 -|`)), true);
   });
 
   it('holds if the failed reads all went to a node that is down while others respond', () => {
-    const asked = (node: string): string => `
+    const readingAt = (node: string): string => `
 p0@n1  |- x: write 1 -|                                    |- y: read -> null -|
 p1@${node}                   ${tries(3)}`;
-    assert.equal(judged(asked('n1')), 'unknown');
-    assert.equal(judged(asked('n2')), true);
+    assert.equal(validityOf(readingAt('n1')), 'unknown');
+    assert.equal(validityOf(readingAt('n2')), true);
   });
 });

@@ -13,14 +13,14 @@ function verdictOf(drawing: string, error: string): Verdict {
   return noLostWrites(register).check(History.of(ops), unlimited);
 }
 
-const allRefuse = `
+const allFail = `
 p0@n1  |- x: write 1 -|  |- x: read -x
 p1@n2  |- y: write 1 -|  |- x: read -x  |- y: read -> 1 -|
 p2@n1                                   |- y: read -> 1 -|`;
 
 describe('a key whose final reads all fail', () => {
   it('is lost if all nodes return 404 for it while serving other keys', () => {
-    const { valid, anomalies } = verdictOf(allRefuse, '404');
+    const { valid, anomalies } = verdictOf(allFail, '404');
     assert.equal(valid, false);
     assert.match(
       anomalies[0]?.explanation ?? '',
@@ -39,12 +39,12 @@ p1@n2                    |- x: read -> 1 -|                    |- x: read -x`;
 
   it('is unknown if the reads fail with other errors', () => {
     for (const error of ['503 no quorum', 'timeout', '4040'])
-      assert.equal(verdictOf(allRefuse, error).valid, 'unknown', error);
+      assert.equal(verdictOf(allFail, error).valid, 'unknown', error);
   });
 
   it('is unknown if a node was not queried, or no read ever succeeded', () => {
-    const oneRefuses = allRefuse.replace('p1@n2  |- y: write 1 -|  |- x: read -x', 'p1@n2  |- y: write 1 -|');
-    assert.equal(verdictOf(oneRefuses, '404').valid, 'unknown');
-    assert.equal(verdictOf(allRefuse.replaceAll('y: read -> 1 -|', 'y: read -x'), '404').valid, 'unknown');
+    const oneFails = allFail.replace('p1@n2  |- y: write 1 -|  |- x: read -x', 'p1@n2  |- y: write 1 -|');
+    assert.equal(verdictOf(oneFails, '404').valid, 'unknown');
+    assert.equal(verdictOf(allFail.replaceAll('y: read -> 1 -|', 'y: read -x'), '404').valid, 'unknown');
   });
 });

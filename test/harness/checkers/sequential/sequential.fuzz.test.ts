@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { nodeBudget, unlimited } from '../../../../harness/checkers/budget.ts';
 import { findingsOf } from '../../../../harness/checkers/causal/findings.ts';
 import { readsFromOf } from '../../../../harness/checkers/readsFrom.ts';
-import { incoherences } from '../../../../harness/checkers/sequential/coherence.ts';
+import { coherenceViolations } from '../../../../harness/checkers/sequential/coherence.ts';
 import { Search } from '../../../../harness/checkers/sequential/search.ts';
 import { sequential } from '../../../../harness/checkers/sequential/sequential.ts';
 import { specProblem } from '../../../../harness/checkers/sequential/specProblem.ts';
@@ -10,7 +10,7 @@ import { valueProblem } from '../../../../harness/checkers/sequential/valueProbl
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { casRegister } from '../../../../harness/specs/register.ts';
-import { actsOf, isSequential, type Act } from '../causal/definitions.ts';
+import { accessesOf, isSequential, type Access } from '../causal/definitions.ts';
 import { sessionHistories } from '../causal/randomSessions.ts';
 import { agreesOn } from '../fuzz.ts';
 
@@ -31,12 +31,12 @@ function assertLegal(search: Search, history: History): void {
     position[session] = id + 1;
     const { invocation, completion } = history.operation(problem.row[id] ?? 0);
     const { f, key = '', value } = invocation;
-    const stands = values.get(key) ?? null;
-    if (f === 'read') assert.deepEqual(stands, completion?.value);
+    const current = values.get(key) ?? null;
+    if (f === 'read') assert.deepEqual(current, completion?.value);
     else if (f === 'write') values.set(key, value);
     else {
       const [from, to] = value as unknown as readonly [unknown, unknown];
-      assert.deepEqual(stands, from);
+      assert.deepEqual(current, from);
       values.set(key, to);
     }
   }
@@ -47,11 +47,11 @@ function assertLegal(search: Search, history: History): void {
 
 describe('sequential consistency agrees with its definition', () => {
   agreesOn('with unique values', sessionHistories(shape), (history) => {
-    assert.equal(holds(history), isSequential(actsOf(history)));
+    assert.equal(holds(history), isSequential(accessesOf(history)));
   });
 
   agreesOn('with repeated values', sessionHistories({ ...shape, withRepeats: true }), (history) => {
-    assert.equal(holds(history), isSequential(actsOf(history)));
+    assert.equal(holds(history), isSequential(accessesOf(history)));
   });
 
   agreesOn(
@@ -60,11 +60,11 @@ describe('sequential consistency agrees with its definition', () => {
     (history) => {
       const columns = History.of(history);
       const checker = sequential(casRegister);
-      const answers = Array.from({ length: 40 }, (_, at) =>
+      const verdicts = Array.from({ length: 40 }, (_, at) =>
         checker.check(columns, nodeBudget(2 ** (at / 2))),
       );
-      const decided = new Set(answers.map(({ valid }) => valid).filter((valid) => valid !== 'unknown'));
-      assert.deepEqual([...decided], [isSequential(actsOf(history))]);
+      const decided = new Set(verdicts.map(({ valid }) => valid).filter((valid) => valid !== 'unknown'));
+      assert.deepEqual([...decided], [isSequential(accessesOf(history))]);
     },
   );
 
@@ -74,11 +74,11 @@ describe('sequential consistency agrees with its definition', () => {
     const findings = findingsOf(readsFrom, unlimited);
     assert(findings);
     if (findings.isCyclic || readsFrom.thinAir.length > 0) return;
-    const acts = actsOf(history);
-    const keys = new Set(acts.map(({ key }) => key));
-    const ofKey = (key: string): Act[] => acts.filter((act) => act.key === key);
+    const accesses = accessesOf(history);
+    const keys = new Set(accesses.map(({ key }) => key));
+    const ofKey = (key: string): Access[] => accesses.filter((access) => access.key === key);
     assert.equal(
-      incoherences(readsFrom).length === 0,
+      coherenceViolations(readsFrom).length === 0,
       [...keys].every((key) => isSequential(ofKey(key))),
     );
   });

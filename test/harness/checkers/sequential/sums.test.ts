@@ -25,12 +25,12 @@ function correctHistory(rounds: number): Op[] {
       ...(prng.chance(0.5) ? { f: 'read', value: null } : { f: 'add', value: prng.int(-3, 6) }),
     }));
     for (const operation of operations) record({ ...operation, type: 'invoke' });
-    const answers = prng.shuffle(operations).map((operation) => {
+    const completions = prng.shuffle(operations).map((operation) => {
       const sum = (sums.get(operation.key) ?? 0) + (operation.value ?? 0);
       sums.set(operation.key, sum);
       return { ...operation, type: 'ok' as const, value: operation.f === 'read' ? sum : operation.value };
     });
-    for (const answer of prng.shuffle(answers)) record(answer);
+    for (const completion of prng.shuffle(completions)) record(completion);
   }
   return history;
 }

@@ -1,81 +1,87 @@
 /** Direct, set-based definitions of the session guarantees. */
-import { happens, type Act } from '../causal/definitions.ts';
+import { happens, type Access } from '../causal/definitions.ts';
 import type { SessionLevel } from '../../../../harness/checkers/sessions/sessionGuarantee.ts';
 
 type At = number;
 
 /** Whether the guarantee holds for some choice of open operations that includes every write that was read. */
-export function keeps(level: SessionLevel, acts: readonly Act[]): boolean {
-  const isWritten = (by: readonly Act[], { key, seen }: Act): boolean =>
-    by.some((act) => act.key === key && act.left !== undefined && act.left === seen);
+export function holds(level: SessionLevel, accesses: readonly Access[]): boolean {
+  const isWritten = (by: readonly Access[], { key, seen }: Access): boolean =>
+    by.some((access) => access.key === key && access.left !== undefined && access.left === seen);
   return happens(
-    acts,
+    accesses,
     (real) =>
-      real.every((act) => act.seen === undefined || isWritten(real, act) || !isWritten(acts, act)) &&
-      guarantees[level](real),
+      real.every(
+        (access) => access.seen === undefined || isWritten(real, access) || !isWritten(accesses, access),
+      ) && guarantees[level](real),
   );
 }
 
-const guarantees: Readonly<Record<SessionLevel, (acts: readonly Act[]) => boolean>> = {
-  'read-your-writes': (acts) =>
-    reads(acts).every((read) => {
-      const own = before(acts, read).filter((at) => isWriteOf(acts, at, read));
+const guarantees: Readonly<Record<SessionLevel, (accesses: readonly Access[]) => boolean>> = {
+  'read-your-writes': (accesses) =>
+    reads(accesses).every((read) => {
+      const own = before(accesses, read).filter((at) => isWriteOf(accesses, at, read));
       const last = own.at(-1);
       if (last === undefined) return true;
-      return acts[read]?.seen !== null && !own.slice(0, -1).some((at) => acts[at]?.left === acts[read]?.seen);
+      return (
+        accesses[read]?.seen !== null &&
+        !own.slice(0, -1).some((at) => accesses[at]?.left === accesses[read]?.seen)
+      );
     }),
 
-  'monotonic-reads': (acts) =>
-    reads(acts).every((read) => {
-      const earlier = before(acts, read).filter(
-        (at) => isReadOf(acts, at, read) && sourceOf(acts, at) !== undefined,
+  'monotonic-reads': (accesses) =>
+    reads(accesses).every((read) => {
+      const earlier = before(accesses, read).filter(
+        (at) => isReadOf(accesses, at, read) && sourceOf(accesses, at) !== undefined,
       );
-      if (acts[read]?.seen === null) return earlier.length === 0;
-      const source = sourceOf(acts, read);
+      if (accesses[read]?.seen === null) return earlier.length === 0;
+      const source = sourceOf(accesses, read);
       if (source === undefined) return true;
-      const first = earlier.findIndex((at) => sourceOf(acts, at) === source);
-      const returns = first !== -1 && earlier.slice(first).some((at) => sourceOf(acts, at) !== source);
+      const first = earlier.findIndex((at) => sourceOf(accesses, at) === source);
+      const returns = first !== -1 && earlier.slice(first).some((at) => sourceOf(accesses, at) !== source);
       const older = earlier.some((at) => {
-        const seen = sourceOf(acts, at);
-        return seen !== undefined && isBefore(acts, source, seen);
+        const seen = sourceOf(accesses, at);
+        return seen !== undefined && isBefore(accesses, source, seen);
       });
       return !returns && !older;
     }),
 
-  'monotonic-writes': (acts) =>
-    reads(acts).every((read) => {
-      const seen = before(acts, read).flatMap((at) => {
-        const source = sourceOf(acts, at);
-        return source === undefined ? [] : [source, ...before(acts, source)];
+  'monotonic-writes': (accesses) =>
+    reads(accesses).every((read) => {
+      const seen = before(accesses, read).flatMap((at) => {
+        const source = sourceOf(accesses, at);
+        return source === undefined ? [] : [source, ...before(accesses, source)];
       });
-      return !misses(acts, read, new Set(seen), (a, b) => isBefore(acts, a, b));
+      return !misses(accesses, read, new Set(seen), (a, b) => isBefore(accesses, a, b));
     }),
 
-  'writes-follow-reads': (acts) => {
+  'writes-follow-reads': (accesses) => {
     // a precedes b if b's session read from a before writing b, or in b itself (a cas).
-    const direct = acts.map((_, b) =>
-      acts[b]?.left === undefined ? [] : [...before(acts, b), b].flatMap((at) => sourceOf(acts, at) ?? []),
+    const direct = accesses.map((_, b) =>
+      accesses[b]?.left === undefined
+        ? []
+        : [...before(accesses, b), b].flatMap((at) => sourceOf(accesses, at) ?? []),
     );
-    const past = acts.map((_, at) => reachable(direct, at));
+    const past = accesses.map((_, at) => reachable(direct, at));
     if (past.some((members, at) => members.has(at))) return false;
-    return reads(acts).every((read) => {
-      const sources = before(acts, read).flatMap((at) => sourceOf(acts, at) ?? []);
+    return reads(accesses).every((read) => {
+      const sources = before(accesses, read).flatMap((at) => sourceOf(accesses, at) ?? []);
       const seen = new Set(sources.flatMap((source) => [source, ...(past[source] ?? [])]));
-      return !misses(acts, read, seen, (a, b) => past[b]?.has(a) ?? false);
+      return !misses(accesses, read, seen, (a, b) => past[b]?.has(a) ?? false);
     });
   },
 };
 
 /** Whether a read returns the initial value or an older write although a newer write of its key was seen. */
 function misses(
-  acts: readonly Act[],
+  accesses: readonly Access[],
   read: At,
   seen: ReadonlySet<At>,
   isOlder: (a: At, b: At) => boolean,
 ): boolean {
-  const ofKey = [...seen].filter((at) => isWriteOf(acts, at, read));
-  if (acts[read]?.seen === null) return ofKey.length > 0;
-  const source = sourceOf(acts, read);
+  const ofKey = [...seen].filter((at) => isWriteOf(accesses, at, read));
+  if (accesses[read]?.seen === null) return ofKey.length > 0;
+  const source = sourceOf(accesses, read);
   return source !== undefined && ofKey.some((at) => isOlder(source, at));
 }
 
@@ -90,29 +96,31 @@ function reachable(direct: readonly (readonly At[])[], from: At): Set<At> {
   return found;
 }
 
-function reads(acts: readonly Act[]): At[] {
-  return acts.flatMap(({ seen }, at) => (seen === undefined ? [] : [at]));
+function reads(accesses: readonly Access[]): At[] {
+  return accesses.flatMap(({ seen }, at) => (seen === undefined ? [] : [at]));
 }
 
-function isBefore(acts: readonly Act[], a: At, b: At): boolean {
-  return acts[a]?.session === acts[b]?.session && a < b;
+function isBefore(accesses: readonly Access[], a: At, b: At): boolean {
+  return accesses[a]?.session === accesses[b]?.session && a < b;
 }
 
-function before(acts: readonly Act[], at: At): At[] {
-  return acts.flatMap((_, other) => (isBefore(acts, other, at) ? [other] : []));
+function before(accesses: readonly Access[], at: At): At[] {
+  return accesses.flatMap((_, other) => (isBefore(accesses, other, at) ? [other] : []));
 }
 
-function isWriteOf(acts: readonly Act[], at: At, read: At): boolean {
-  return acts[at]?.key === acts[read]?.key && acts[at]?.left !== undefined;
+function isWriteOf(accesses: readonly Access[], at: At, read: At): boolean {
+  return accesses[at]?.key === accesses[read]?.key && accesses[at]?.left !== undefined;
 }
 
-function isReadOf(acts: readonly Act[], at: At, read: At): boolean {
-  return acts[at]?.key === acts[read]?.key && acts[at]?.seen !== undefined;
+function isReadOf(accesses: readonly Access[], at: At, read: At): boolean {
+  return accesses[at]?.key === accesses[read]?.key && accesses[at]?.seen !== undefined;
 }
 
 /** The write that an operation read from. */
-function sourceOf(acts: readonly Act[], read: At): At | undefined {
-  const { key, seen } = acts[read] as Act;
-  const found = acts.findIndex((act) => act.key === key && act.left !== undefined && act.left === seen);
+function sourceOf(accesses: readonly Access[], read: At): At | undefined {
+  const { key, seen } = accesses[read] as Access;
+  const found = accesses.findIndex(
+    (access) => access.key === key && access.left !== undefined && access.left === seen,
+  );
   return seen === undefined || found === -1 ? undefined : found;
 }

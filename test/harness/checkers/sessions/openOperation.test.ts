@@ -9,15 +9,15 @@ function historyOf(
   ...operations: readonly (readonly [f: string, value: unknown, answer?: unknown])[]
 ): History {
   return History.of(
-    operations.flatMap(([f, value, answer = value], at) =>
-      ['invoke', answer === '?' ? 'info' : 'ok'].map((type, half) => ({
+    operations.flatMap(([f, value, output = value], at) =>
+      ['invoke', output === '?' ? 'info' : 'ok'].map((type, half) => ({
         index: 2 * at + half,
         timeNs: 2 * at + half,
         process: 0,
         type: type as 'invoke' | 'ok' | 'info',
         f,
         key: 'k',
-        value: (half === 1 && answer !== '?' ? answer : value) as null,
+        value: (half === 1 && output !== '?' ? output : value) as null,
       })),
     ),
   );

@@ -13,7 +13,7 @@ import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 import { agreesOn } from '../fuzz.ts';
 import { historiesOf, type Behaviour } from '../linearizable/fast/histories.ts';
 import { isAllowed, wholeOf } from '../linearizable/fast/orders.ts';
-import { isAtomic, isRegular, stepsOf, stretched, withEarlierReads, type Step } from './twins.ts';
+import { isAtomic, isRegular, stepsOf, stretched, withEarlierReads, type Step } from './reference.ts';
 
 function behaviourOf(spec: SequentialSpec, isUnique: boolean): Behaviour {
   return {
@@ -55,10 +55,12 @@ describe('staleness checkers agree with their definitions', () => {
   const kAgrees = (spec: SequentialSpec) => (ops: readonly Op[]) => {
     const history = History.of(ops);
     const valid = [1, 2, 3].map((k) => kAtomic(k, spec).check(history, unlimited).valid);
-    const twins = [1, 2, 3].map((k) => isAllowed(wholeOf(history, lastValuesOf(k, spec) as SequentialSpec)));
-    assert.deepEqual(valid, twins);
-    assert.equal(twins[0], isAllowed(wholeOf(history, spec)));
-    assert.deepEqual([...twins].sort(), twins, 'k-atomic, but not for a larger k');
+    const expected = [1, 2, 3].map((k) =>
+      isAllowed(wholeOf(history, lastValuesOf(k, spec) as SequentialSpec)),
+    );
+    assert.deepEqual(valid, expected);
+    assert.equal(expected[0], isAllowed(wholeOf(history, spec)));
+    assert.deepEqual([...expected].sort(), expected, 'k-atomic, but not for a larger k');
   };
   agreesOn('k-atomicity, unique values', uniqueHistories, kAgrees(register), 200);
   agreesOn('k-atomicity with cas, few values', repeatingHistories, kAgrees(casRegister), 150);
@@ -118,21 +120,21 @@ function countedStaleness(
   const writes = steps.filter(({ left }) => left !== undefined);
   const reads = steps.filter(({ left }) => left === undefined);
   const writerOf = (read: Step): Step | undefined => writes.find(({ left }) => left === read.seen);
-  const isJudged = (read: Step): boolean => {
+  const isMatched = (read: Step): boolean => {
     const writer = writerOf(read);
     return writer ? writer.start < read.end : read.seen === initial;
   };
-  const judged = reads.filter(isJudged);
+  const matched = reads.filter(isMatched);
   const presentAt = (read: Step): number => {
     const writer = writerOf(read);
-    const ends = judged.filter(({ seen }) => seen === read.seen).map(({ end }) => end);
+    const ends = matched.filter(({ seen }) => seen === read.seen).map(({ end }) => end);
     return writer ? Math.min(writer.end, ...ends) : -1;
   };
-  const lags = judged.map(
+  const lags = matched.map(
     (read) => writes.filter(({ start, end }) => start > presentAt(read) && end < read.start).length,
   );
-  const goesBack = judged.filter((read) =>
-    judged.some(
+  const goesBack = matched.filter((read) =>
+    matched.some(
       (earlier) =>
         earlier.session === read.session &&
         earlier.end < read.start &&

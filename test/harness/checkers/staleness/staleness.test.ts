@@ -23,7 +23,7 @@ function accepts(checker: Checker, text: string): void {
   assert.deepEqual({ valid, anomalies }, { valid: true, anomalies: [] });
 }
 
-function refuses(checker: Checker, text: string, kind: string, explanation: string): void {
+function rejects(checker: Checker, text: string, kind: string, explanation: string): void {
   const { valid, anomalies } = verdictOf(checker, text);
   assert.equal(valid, false);
   assert.deepEqual(
@@ -64,7 +64,7 @@ p1                                |- write 1 -|  |- read -> 1 -|`,
   });
 
   it('rejects a value that was overwritten before the read started', () => {
-    refuses(
+    rejects(
       regular(register),
       staleRead,
       'stale-read',
@@ -73,7 +73,7 @@ p1                                |- write 1 -|  |- read -> 1 -|`,
   });
 
   it('rejects the initial value after a write', () => {
-    refuses(
+    rejects(
       regular(register),
       `
 p0  |- x: write 1 -|
@@ -84,7 +84,7 @@ p1                    |- x: read -> null -|`,
   });
 
   it('rejects an overwritten value even if a concurrent write completes later', () => {
-    refuses(
+    rejects(
       regular(register),
       `
 p0  |- write 1 -|       |- write 3 -|
@@ -96,7 +96,7 @@ p2                                             |- read -> 1 -|`,
   });
 
   it('rejects a value that was written only after the read, or never', () => {
-    refuses(
+    rejects(
       regular(register),
       `
 p0                  |- write 1 -|
@@ -104,7 +104,7 @@ p1  |- read -> 1 -|`,
       'future-read',
       'read by process 1 (ops 0–1) returned 1, but 1 was not written until later, by write 1 by process 0 (ops 2–3).',
     );
-    refuses(
+    rejects(
       regular(register),
       `
 p0  |- write 7 -x  |- read -> 7 -|`,
@@ -114,7 +114,7 @@ p0  |- write 7 -x  |- read -> 7 -|`,
   });
 
   it('checks the value that a cas matched like a read', () => {
-    refuses(
+    rejects(
       regular(casRegister),
       `
 p0  |- write 1 -|  |- write 2 -|  |- cas [1,3] -|`,
@@ -148,7 +148,7 @@ describe('k-atomicity', () => {
   });
 
   it('rejects a read that is separated from its write by k writes', () => {
-    refuses(
+    rejects(
       kAtomic(2, register),
       `
 p0  |- write 1 -|  |- write 2 -|  |- write 3 -|  |- read -> 1 -|`,
@@ -189,7 +189,7 @@ describe('Δ-atomicity', () => {
   });
 
   it('rejects reads that are stale by more than Δ', () => {
-    refuses(
+    rejects(
       deltaAtomic(2, register),
       staleRead,
       'staler-than-delta',

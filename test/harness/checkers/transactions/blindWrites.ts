@@ -7,7 +7,7 @@ import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { Draw } from '../randomHistory.ts';
 import type { Micro } from './databases.ts';
 
-interface Drawn {
+interface RandomTxn {
   readonly process: number;
   readonly start: number;
   readonly end: number;
@@ -17,15 +17,15 @@ interface Drawn {
 
 /** Two to six transactions of one to five micro-operations. One in six fails or stays open. Values are unique. */
 export function smallHistory(draw: Draw): Op[] {
-  return drawnHistory(draw, (written) => written + 1);
+  return randomHistory(draw, (written) => written + 1);
 }
 
 /** The same with repeated values, including the initial null. */
 export function repetitiveHistory(draw: Draw): Op[] {
-  return drawnHistory(draw, () => [null, 1, 2, 3, 4, 5][draw(6)] ?? null);
+  return randomHistory(draw, () => [null, 1, 2, 3, 4, 5][draw(6)] ?? null);
 }
 
-function drawnHistory(draw: Draw, valueOf: (written: number) => Json): Op[] {
+function randomHistory(draw: Draw, valueOf: (written: number) => Json): Op[] {
   const count = 2 + draw(5);
   const keys = 1 + draw(4);
   const clock: number[] = Array.from({ length: 1 + draw(5) }, () => 0);
@@ -33,7 +33,7 @@ function drawnHistory(draw: Draw, valueOf: (written: number) => Json): Op[] {
   const trust = draw(5);
   const store = new Map<string, Json>();
   const values: Micro[] = [];
-  const drawn: Drawn[] = [];
+  const txns: RandomTxn[] = [];
   for (let txn = 0; txn < count; txn++) {
     const process = draw(clock.length);
     const start = (clock[process] ?? 0) + draw(6);
@@ -61,9 +61,9 @@ function drawnHistory(draw: Draw, valueOf: (written: number) => Json): Op[] {
     }
     if (type === 'ok' || (type === 'info' && draw(2) === 1))
       for (const [key, value] of own) store.set(key, value);
-    drawn.push({ process, start, end, type, micros: done });
+    txns.push({ process, start, end, type, micros: done });
   }
-  return eventsOf(drawn);
+  return eventsOf(txns);
 }
 
 /** Four to six concurrent transactions with blind writes to two or three keys, and random reads. */
@@ -73,7 +73,7 @@ export function tangle(draw: Draw): Op[] {
   const writes = Array.from({ length: count }, (_, txn) =>
     keys.filter(() => draw(5) < 2).map((key): Micro => ['w', key, txn + 1]),
   );
-  const drawn = writes.map((own, txn): Drawn => {
+  const txns = writes.map((own, txn): RandomTxn => {
     const reads = keys.flatMap((key): Micro[] => {
       const values = writes.flat().filter(([, on]) => on === key);
       const isRead = draw(3) === 0 && values.length > 0 && !own.some(([, on]) => on === key);
@@ -84,7 +84,7 @@ export function tangle(draw: Draw): Op[] {
   // The transactions of one process must not overlap.
   const last = new Map<number, number>();
   return eventsOf(
-    drawn.map((txn, at) => {
+    txns.map((txn, at) => {
       const before = last.get(txn.process);
       last.set(txn.process, at);
       return before === undefined ? txn : { ...txn, process: count + at };
@@ -92,12 +92,12 @@ export function tangle(draw: Draw): Op[] {
   );
 }
 
-function eventsOf(drawn: readonly Drawn[]): Op[] {
-  const events = drawn.flatMap(({ process, start, end, type, micros }) => {
-    const asked = micros.map(([f, key, value]): Micro => [f, key, f === 'r' ? null : value]);
+function eventsOf(txns: readonly RandomTxn[]): Op[] {
+  const events = txns.flatMap(({ process, start, end, type, micros }) => {
+    const input = micros.map(([f, key, value]): Micro => [f, key, f === 'r' ? null : value]);
     return [
-      { time: start, rank: 0, process, type: 'invoke' as const, value: asked },
-      { time: end, rank: 1, process, type, value: type === 'ok' ? micros : asked },
+      { time: start, rank: 0, process, type: 'invoke' as const, value: input },
+      { time: end, rank: 1, process, type, value: type === 'ok' ? micros : input },
     ];
   });
   // A transaction that ends just as another starts overlaps it.

@@ -224,9 +224,9 @@ class Database {
 }
 
 /** Replaces the results of some reads with those of other reads of the same key. */
-export function spoiled(history: readonly Op[], draw: Draw, answers: number): Op[] {
+export function corrupted(history: readonly Op[], draw: Draw, count: number): Op[] {
   const wrong = [...history];
-  for (let times = 0; times < answers; times++) {
+  for (let times = 0; times < count; times++) {
     const reads = wrong.flatMap((op) =>
       op.type === 'ok'
         ? (op.value as readonly Micro[]).flatMap((micro, at) => (micro[0] === 'r' ? [{ op, at, micro }] : []))

@@ -54,13 +54,13 @@ function eventsOf(line: string): DrawnEvent[] {
   return [...line.matchAll(/\|-+ (.*?) -+([|x?])/g)].flatMap(([whole, drawn = '', end], at, all) => {
     const column = all[at]?.index ?? 0;
     const micros = drawn.split(', ').map(microOf);
-    const asked = micros.map(([f, key, value]) => [f, key, f === 'r' ? null : value]);
+    const input = micros.map(([f, key, value]) => [f, key, f === 'r' ? null : value]);
     const type = end === '|' ? 'ok' : end === 'x' ? 'fail' : 'info';
     const common = { process, f: 'txn' };
     if (type === 'info') process += 100;
     return [
-      { ...common, column, type: 'invoke' as const, value: asked },
-      { ...common, column: column + whole.length - 1, type, value: type === 'ok' ? micros : asked },
+      { ...common, column, type: 'invoke' as const, value: input },
+      { ...common, column: column + whole.length - 1, type, value: type === 'ok' ? micros : input },
     ];
   });
 }

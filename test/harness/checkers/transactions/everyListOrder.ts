@@ -6,7 +6,7 @@
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { isSame, sessionPrecedence, type Txn } from './bruteForce.ts';
 
-export interface Sight {
+export interface Visibility {
   /** Whether visibility includes session order and is transitive. */
   readonly isCausal: boolean;
   /** Whether a read sees only the transaction that appended the list's last element. */
@@ -17,7 +17,7 @@ const elements = (list: Json): readonly Json[] => (list ?? []) as readonly Json[
 
 const placed = (key: string, element: Json): string => JSON.stringify([key, element]);
 
-export function hasListOrder(txns: readonly Txn[], { isCausal, isLastOnly }: Sight): boolean {
+export function hasListOrder(txns: readonly Txn[], { isCausal, isLastOnly }: Visibility): boolean {
   const read = new Set(
     txns.flatMap(({ isOk, micros }) =>
       isOk

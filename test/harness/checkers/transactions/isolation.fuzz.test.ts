@@ -22,7 +22,7 @@ import {
   type Txn,
 } from './bruteForce.ts';
 import { hasOrder } from './everyOrder.ts';
-import { record, spoiled, type Isolation } from './databases.ts';
+import { record, corrupted, type Isolation } from './databases.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 
 const isolations: readonly Isolation[] = ['locking', 'snapshot', 'committed', 'uncommitted', 'arbitrary'];
@@ -48,7 +48,7 @@ function smallHistory(
     processesGoOn: draw(2) === 1,
     readsBeforeWrites,
   };
-  return spoiled(record(isolated, shape, draw), draw, draw(3));
+  return corrupted(record(isolated, shape, draw), draw, draw(3));
 }
 
 const orders: Readonly<Partial<Record<IsolationLevel, Precedence>>> = {
@@ -61,7 +61,7 @@ const orders: Readonly<Partial<Record<IsolationLevel, Precedence>>> = {
 };
 
 /** The oracle's result for a level, or undefined if it would take too long. */
-function twin(level: IsolationLevel, txns: readonly Txn[]): boolean | undefined {
+function oracle(level: IsolationLevel, txns: readonly Txn[]): boolean | undefined {
   const before = orders[level] ?? noPrecedence;
   const writers = txns.filter(({ micros }) => micros.some(([f]) => f !== 'r'));
   switch (level) {
@@ -97,7 +97,7 @@ function verdicts(history: readonly Op[], held: 'lists' | 'registers'): Map<Isol
   );
 }
 
-function wrong(level: IsolationLevel, what: string, history: readonly Op[]): string {
+function failureMessage(level: IsolationLevel, what: string, history: readonly Op[]): string {
   const events = history.map(({ process, type, value }) => `p${process} ${type} ${JSON.stringify(value)}`);
   return [`${level} ${what}`, ...events].join('\n');
 }
@@ -115,10 +115,10 @@ describe('isolation levels against their definitions', () => {
         const history = smallHistory(numbers, held, readsBeforeWrites);
         const txns = txnsOf(history);
         for (const [level, valid] of verdicts(history, held)) {
-          const expected = twin(level, txns);
+          const expected = oracle(level, txns);
           if (expected === undefined) continue;
           const what = expected ? 'holds, but was rejected' : 'does not hold, but was accepted';
-          assert.equal(valid, expected, wrong(level, what, history));
+          assert.equal(valid, expected, failureMessage(level, what, history));
         }
       },
       runs,

@@ -190,11 +190,11 @@ describe('isolation', () => {
 
   it('requires a session to read its latest write only at strong session levels', () => {
     const history = serial([['w', 'x', 1]], [['w', 'x', 2]], [['r', 'x', 1]]);
-    const judge = (level: IsolationLevel): Verdict =>
+    const verdictOf = (level: IsolationLevel): Verdict =>
       isolation(level, rwRegister).check(History.of(history), unlimited);
-    assert.equal(judge('serializable').valid, true);
+    assert.equal(verdictOf('serializable').valid, true);
     assert.deepEqual(
-      judge('strong-session-serializable').anomalies.map(({ kind, explanation }) => [kind, explanation]),
+      verdictOf('strong-session-serializable').anomalies.map(({ kind, explanation }) => [kind, explanation]),
       [
         [
           'cyclic-versions-process',
@@ -262,20 +262,20 @@ describe('long forks', () => {
   });
 
   it('are not checked if the requested level allows them', () => {
-    for (const [level, isLookedFor] of [
+    for (const [level, isChecked] of [
       ['read-committed', false],
       ['snapshot-isolation', true],
       ['serializable', true],
       ['strict-serializable', true],
     ] as const)
-      assert.equal(objectCheckers({ spec: longForkStore }, [level]).length === 1, isLookedFor, level);
+      assert.equal(objectCheckers({ spec: longForkStore }, [level]).length === 1, isChecked, level);
   });
 
-  const judge = (text: string, spec: SequentialSpec = longForkStore): Verdict =>
+  const verdictOf = (text: string, spec: SequentialSpec = longForkStore): Verdict =>
     longFork(spec).check(History.of(parseTransactions(text).history), unlimited);
 
   it('are not reported if each read sees every write that the previous one saw', () => {
-    const { valid, stats } = judge(`
+    const { valid, stats } = verdictOf(`
 p0  |- w x 1 -|
 p1  |- w y 1 -|
 p2    |- r x 1, r y null -|  |- r x 1, r y 1 -|
@@ -284,7 +284,7 @@ p3  |- r y null, r x null -|`);
   });
 
   it('are reported if reads see two writes in opposite orders', () => {
-    const { valid, anomalies } = judge(`
+    const { valid, anomalies } = verdictOf(`
 p0  |- w x 1 -|
 p1  |- w y 1 -|
 p2    |- r x 1, r y null -|
@@ -301,13 +301,13 @@ p3    |- r y 1, r x null -|`);
   });
 
   it('explains why a history cannot be checked', () => {
-    assert.equal(judge('p0 |- w x 1 -|').reason, 'no transaction read two keys');
+    assert.equal(verdictOf('p0 |- w x 1 -|').reason, 'no transaction read two keys');
     assert.equal(
-      judge('p0 |- w x 1 -|  |- w x 2 -|  |- r x 2, r y null -|').reason,
+      verdictOf('p0 |- w x 1 -|  |- w x 2 -|  |- r x 2, r y null -|').reason,
       '"x" was written twice: a long fork can only be found if every key is written once',
     );
     assert.equal(
-      judge('p0 |- r x null -|', listAppend).reason,
+      verdictOf('p0 |- r x null -|', listAppend).reason,
       'list-append histories have no read/write register transactions',
     );
   });

@@ -69,7 +69,7 @@ function txnsOfPart(part: Part, { row, operations }: Footprints): Txn[] {
   });
 }
 
-function judge(history: readonly Op[]): void {
+function assertAgrees(history: readonly Op[]): void {
   const columns = History.of(history);
   const txns = txnsOf(history);
   for (const [level, isSnapshot, order] of levels) {
@@ -93,7 +93,7 @@ function judge(history: readonly Op[]): void {
 }
 
 /** Repeated values may make the result unknown, but any definite result must be correct. */
-function judgeRepetitive(history: readonly Op[]): void {
+function assertSound(history: readonly Op[]): void {
   const columns = History.of(history);
   const txns = txnsOf(history);
   for (const [level, isSnapshot, order] of levels) {
@@ -113,14 +113,14 @@ describe('transactions with blind writes against every order', () => {
     agreesOn(
       `${name}: all levels are decided exactly, and the witness is itself a violation`,
       tape,
-      (numbers) => judge(make(drawFrom(numbers))),
+      (numbers) => assertAgrees(make(drawFrom(numbers))),
       runs,
     );
 
   agreesOn(
     'repeated values: every definite verdict is correct',
     tape,
-    (numbers) => judgeRepetitive(repetitiveHistory(drawFrom(numbers))),
+    (numbers) => assertSound(repetitiveHistory(drawFrom(numbers))),
     runs,
   );
 });

@@ -9,7 +9,7 @@ import { agreesOn } from '../fuzz.ts';
 import { drawFrom } from '../randomHistory.ts';
 import { smallHistory, tangle } from './blindWrites.ts';
 import { txnsOf } from './bruteForce.ts';
-import { record, spoiled, type Isolation } from './databases.ts';
+import { record, corrupted, type Isolation } from './databases.ts';
 import { hasCommitOrder } from './everyCommitOrder.ts';
 import { hasListOrder } from './everyListOrder.ts';
 
@@ -28,8 +28,8 @@ describe('visibility levels against every commit order', () => {
           const events = history.map(
             ({ process, type, value }) => `p${process} ${type} ${JSON.stringify(value)}`,
           );
-          const told = anomalies.map(({ kind, explanation }) => `${kind}: ${explanation}`);
-          assert.equal(valid, expected, [level, ...events, ...told].join('\n'));
+          const explanations = anomalies.map(({ kind, explanation }) => `${kind}: ${explanation}`);
+          assert.equal(valid, expected, [level, ...events, ...explanations].join('\n'));
           for (const { ops, explanation } of anomalies) assert(ops.length > 0 && explanation.length > 0);
         }
       },
@@ -52,7 +52,7 @@ describe('visibility levels against every commit order', () => {
         failOneIn: draw(2) * 5,
         processesGoOn: draw(2) === 1,
       } as const;
-      const history = spoiled(record(isolations[draw(4)] ?? 'locking', shape, draw), draw, draw(3));
+      const history = corrupted(record(isolations[draw(4)] ?? 'locking', shape, draw), draw, draw(3));
       for (const level of visibilityLevels) {
         const isCausal = level === 'transactional-causal';
         const { valid, anomalies } = visibility(level, listAppend).check(History.of(history), unlimited);
@@ -63,8 +63,8 @@ describe('visibility levels against every commit order', () => {
         const events = history.map(
           ({ process, type, value }) => `p${process} ${type} ${JSON.stringify(value)}`,
         );
-        const told = anomalies.map(({ kind, explanation }) => `${kind}: ${explanation}`);
-        assert.equal(valid, expected, [level, ...events, ...told].join('\n'));
+        const explanations = anomalies.map(({ kind, explanation }) => `${kind}: ${explanation}`);
+        assert.equal(valid, expected, [level, ...events, ...explanations].join('\n'));
       }
     },
     400,

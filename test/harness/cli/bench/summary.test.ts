@@ -1,7 +1,7 @@
 /** The terminal output of a benchmark: progress and summary. */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
-import { lasting, secondsLeft } from '../../../../harness/cli/workProgress.ts';
+import { formatSeconds, secondsLeft } from '../../../../harness/cli/workProgress.ts';
 import { BenchSteps } from '../../../../harness/bench/steps.ts';
 import { assessmentLines, benchSummary } from '../../../../harness/cli/bench/summary.ts';
 import { assess } from '../../../../harness/bench/assessment.ts';
@@ -137,6 +137,6 @@ describe('the steps of a benchmark', () => {
   it('estimate the remaining time from the pace of the completed ones', () => {
     assert.equal(secondsLeft(0, 0, 300), 300);
     assert.equal(secondsLeft(120, 60, 300), 360);
-    assert.deepEqual([2, 44, 300, 9000].map(lasting), ['1 s', '45 s', '5 min', '2.5 h']);
+    assert.deepEqual([2, 44, 300, 9000].map(formatSeconds), ['1 s', '45 s', '5 min', '2.5 h']);
   });
 });

@@ -27,7 +27,7 @@ const registers = (seen: 'nil' | '1'): Readonly<Record<string, string>> => ({
 });
 
 /** The ways in which tools save the same text. */
-const savings: Readonly<Record<string, (text: string) => Buffer>> = {
+const encodings: Readonly<Record<string, (text: string) => Buffer>> = {
   'with a byte order mark': (text) => Buffer.from(`\uFEFF${text}`),
   'with the line ends of Windows': (text) => Buffer.from(text.replaceAll('\n', '\r\n')),
   'with carriage returns alone': (text) => Buffer.from(text.replaceAll('\n', '\r')),
@@ -54,7 +54,7 @@ describe('npm run check on file encodings and layouts', () => {
     for (const [format, text] of Object.entries(registers(seen)))
       it(`${format}, a read of ${seen}: same verdict in every encoding`, async () => {
         const clean = await rowOf(file(`clean.${format}`, text));
-        for (const [how, save] of Object.entries(savings))
+        for (const [how, save] of Object.entries(encodings))
           assert.deepEqual(same(await rowOf(file(`saved.${format}`, save(text)))), same(clean), how);
       });
 

@@ -1,8 +1,8 @@
 /** A program that Ctrl-C interrupts while it writes. Its later output must still arrive. */
-import { finished } from '../../../../harness/cli/check/interruptible.ts';
+import { runInterruptibly } from '../../../../harness/cli/check/interruptible.ts';
 import { unbuffered } from '../../../../harness/cli/check/unbuffered.ts';
 
-const isFinished = finished(() => {
+const isFinished = runInterruptibly(() => {
   for (let line = 0; ; line++) {
     unbuffered.stderr.write(`line ${line}\n`);
     if (line === 5) process.kill(process.pid, 'SIGINT');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { deadlineBudget } from '../../../../harness/checkers/budget.ts';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
-import { ownHistories } from '../../../../harness/cli/check/catalogues.ts';
+import { sampleHistories } from '../../../../harness/cli/check/catalogues.ts';
 import { progressPrinter } from '../../../../harness/cli/check/progress.ts';
 import { inferSpecs } from '../../../../harness/engine/check/inferSpec.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
@@ -85,7 +85,7 @@ describe('check --list', () => {
 
 describe('the sample histories in the help', () => {
   const folder = temporaryFolder();
-  for (const [name, text] of Object.entries(ownHistories))
+  for (const [name, text] of Object.entries(sampleHistories))
     it(`${name} is valid`, async () => {
       const { exitCode, stdout, stderr } = await check(fileIn(folder(), name, text));
       assert.deepEqual([exitCode, stderr], [0, '']);

@@ -28,15 +28,22 @@ describe('npm run check infers the spec', () => {
   const folder = temporaryFolder();
 
   /** The spec and the verdict. */
-  async function judged(steps: readonly Step[], ...flags: readonly string[]): Promise<readonly unknown[]> {
+  async function specAndVerdict(
+    steps: readonly Step[],
+    ...flags: readonly string[]
+  ): Promise<readonly unknown[]> {
     const { stdout } = await check(fileIn(folder(), 'a.edn', edn(steps)), '--json', ...flags);
     const [row] = JSON.parse(stdout) as [{ spec: string; valid: unknown }];
     return [row.spec, row.valid];
   }
 
   /** Asserts a usage error that asks the user to choose. */
-  async function asks(steps: readonly Step[], what: RegExp, ...flags: readonly string[]): Promise<void> {
-    await assert.rejects(judged(steps, ...flags), (error: unknown) => {
+  async function assertRejected(
+    steps: readonly Step[],
+    what: RegExp,
+    ...flags: readonly string[]
+  ): Promise<void> {
+    await assert.rejects(specAndVerdict(steps, ...flags), (error: unknown) => {
       assert(error instanceof UsageError, String(error));
       assert.match(error.message, what);
       return true;
@@ -51,24 +58,24 @@ describe('npm run check infers the spec', () => {
       [0, 'write', '[7 [nil 3]]', '[7 [1 3]]'],
       [0, 'cas', '[7 [nil [3 4]]]', '[7 [2 [3 4]]]'],
     ];
-    const read = (answer: string): Step => [1, 'read', '[7 [nil nil]]', `[7 ${answer}]`];
-    assert.deepEqual(await judged([read('[0 nil]'), ...written, read('[2 4]')]), [
+    const read = (output: string): Step => [1, 'read', '[7 [nil nil]]', `[7 ${output}]`];
+    assert.deepEqual(await specAndVerdict([read('[0 nil]'), ...written, read('[2 4]')]), [
       'versioned-register',
       true,
     ]);
-    assert.deepEqual(await judged([...written, read('[1 3]')]), ['versioned-register', false]);
-    assert.deepEqual(await judged([...written, read('[1 4]')]), ['versioned-register', false]);
+    assert.deepEqual(await specAndVerdict([...written, read('[1 3]')]), ['versioned-register', false]);
+    assert.deepEqual(await specAndVerdict([...written, read('[1 4]')]), ['versioned-register', false]);
     const unkeyed: readonly Step[] = [
       [0, 'write', '[nil 3]', '[1 3]'],
       [1, 'read', '[nil nil]', '[1 3]'],
     ];
-    assert.deepEqual(await judged(unkeyed), ['versioned-register', true]);
+    assert.deepEqual(await specAndVerdict(unkeyed), ['versioned-register', true]);
     const put: Step = [0, 'write', '"a"', '{:value "a", :version 1}'];
-    assert.deepEqual(await judged([put, [1, 'read', 'nil', '{:value "a", :version 1}']]), [
+    assert.deepEqual(await specAndVerdict([put, [1, 'read', 'nil', '{:value "a", :version 1}']]), [
       'versioned-register',
       true,
     ]);
-    assert.deepEqual(await judged([put, [1, 'read', 'nil', '{:value "b", :version 1}']]), [
+    assert.deepEqual(await specAndVerdict([put, [1, 'read', 'nil', '{:value "b", :version 1}']]), [
       'versioned-register',
       false,
     ]);
@@ -79,14 +86,14 @@ describe('npm run check infers the spec', () => {
       [0, 'add', '0', '{:val 0, :sts 17}'],
       [0, 'add', '1', '{:val 1, :sts 18}'],
     ];
-    const read = (answer: string): Step => [0, 'read', 'nil', answer];
+    const read = (output: string): Step => [0, 'read', 'nil', output];
     const rows = '{:val 0, :sts 17} {:val 1, :sts 18}';
-    assert.deepEqual(await judged([...added, read(`[${rows}]`)]), ['set', true]);
+    assert.deepEqual(await specAndVerdict([...added, read(`[${rows}]`)]), ['set', true]);
     const path = fileIn(folder(), 'b.edn', edn([...added, read(`[${rows}]`)]));
     assert.match((await check(path)).stderr, /rows; only the field that holds the added element was checked/);
-    assert.deepEqual(await judged([...added, read('[{:val 1, :sts 18}]')]), ['set', false]);
-    assert.deepEqual(await judged([...added, read(`[${rows} {:val 5, :sts 20}]`)]), ['set', false]);
-    await asks(
+    assert.deepEqual(await specAndVerdict([...added, read('[{:val 1, :sts 18}]')]), ['set', false]);
+    assert.deepEqual(await specAndVerdict([...added, read(`[${rows} {:val 5, :sts 20}]`)]), ['set', false]);
+    await assertRejected(
       [[0, 'add', '0'], read('[[0 17]]')],
       /read returned \[0,17\], .* shape from 0, the value of add.*--spec/,
     );
@@ -98,10 +105,13 @@ describe('npm run check infers the spec', () => {
       'transfer',
       `{:from ${from}, :to ${to}, :amount 3}`,
     ];
-    const read = (answer: string): Step => [1, 'read', 'nil', answer];
-    assert.deepEqual(await judged([read('[10 10]'), transfer(0, 1), read('[7 13]')]), ['bank', true]);
-    assert.deepEqual(await judged([read('[10 10]'), transfer(0, 1), read('[10 10]')]), ['bank', false]);
-    await asks(
+    const read = (output: string): Step => [1, 'read', 'nil', output];
+    assert.deepEqual(await specAndVerdict([read('[10 10]'), transfer(0, 1), read('[7 13]')]), ['bank', true]);
+    assert.deepEqual(await specAndVerdict([read('[10 10]'), transfer(0, 1), read('[10 10]')]), [
+      'bank',
+      false,
+    ]);
+    await assertRejected(
       [read('[10 10]'), transfer(1, 2)],
       /a\.edn:3: .*account 2 is unknown\. Balances in a list belong to accounts 0 to 1/,
     );
@@ -118,10 +128,10 @@ describe('npm run check infers the spec', () => {
       [...transfers, [0, 'transfer', '{:from 0, :to 1, :amount 9}']],
       /valid for overdraft-bank.*--spec/,
     );
-    assert.deepEqual(await judged(overdrawn, '--spec', 'bank'), ['bank', false]);
-    assert.deepEqual(await judged(overdrawn, '--spec', 'overdraft-bank'), ['overdraft-bank', true]);
+    assert.deepEqual(await specAndVerdict(overdrawn, '--spec', 'bank'), ['bank', false]);
+    assert.deepEqual(await specAndVerdict(overdrawn, '--spec', 'overdraft-bank'), ['overdraft-bank', true]);
     const opened = [[0, 'open', '{0 10, 1 5}'] as const, ...overdrawn];
-    assert.deepEqual(await judged(opened), ['bank', false]);
+    assert.deepEqual(await specAndVerdict(opened), ['bank', false]);
   });
 
   it('for locks that take a fresh id and return their holder', async () => {
@@ -132,19 +142,22 @@ describe('npm run check infers the spec', () => {
       `{:client "${client}", :fence ${fence}, :uid "${id}"}`,
     ];
     const release: Step = [0, 'release', '"u2"', '{:client "a", :fence 0, :uid "u2"}'];
-    assert.deepEqual(await judged([acquire('u1', 'a', 1), release, acquire('u3', 'b', 2)]), [
+    assert.deepEqual(await specAndVerdict([acquire('u1', 'a', 1), release, acquire('u3', 'b', 2)]), [
       'owner-lock',
       true,
     ]);
-    assert.deepEqual(await judged([acquire('u1', 'a', 2), release, acquire('u3', 'b', 1)]), [
+    assert.deepEqual(await specAndVerdict([acquire('u1', 'a', 2), release, acquire('u3', 'b', 1)]), [
       'owner-lock',
       false,
     ]);
     await ambiguous([acquire('u1', 'a', 1), acquire('u2', 'a', 1)], /reentrant-lock/);
-    assert.deepEqual(await judged([acquire('u1', 'a', 1), acquire('u2', 'b', 2)]), ['owner-lock', false]);
+    assert.deepEqual(await specAndVerdict([acquire('u1', 'a', 1), acquire('u2', 'b', 2)]), [
+      'owner-lock',
+      false,
+    ]);
     const both = ['a', 'b'].map((client, at): Step => [at, 'acquire', '"u"', `{:client "${client}"}`]);
     await ambiguous(both, /invalid for a lock but valid for a semaphore.*--spec/);
-    await asks(
+    await assertRejected(
       [
         [0, 'acquire', '"u1"'],
         [0, 'release', '"u2"'],
@@ -164,12 +177,15 @@ describe('npm run check infers the spec', () => {
     const repeated = [...put, ...take('1', '2', '2')];
     await ambiguous(swapped, /but valid for unordered-queue/);
     await ambiguous(repeated, /but valid for at-least-once-queue/, '--guarantee', 'no-lost-writes');
-    assert.deepEqual(await judged(swapped, '--guarantee', 'no-lost-writes'), ['queue', true]);
-    assert.deepEqual(await judged(swapped, '--spec', 'queue'), ['queue', false]);
-    assert.deepEqual(await judged(swapped, '--spec', 'unordered-queue'), ['unordered-queue', true]);
-    assert.deepEqual(await judged(repeated, '--spec', 'unordered-queue'), ['unordered-queue', false]);
-    assert.deepEqual(await judged(repeated, '--spec', 'at-least-once-queue'), ['at-least-once-queue', true]);
-    assert.deepEqual(await judged([...put, ...take('2', 'nil')]), ['queue', false]);
+    assert.deepEqual(await specAndVerdict(swapped, '--guarantee', 'no-lost-writes'), ['queue', true]);
+    assert.deepEqual(await specAndVerdict(swapped, '--spec', 'queue'), ['queue', false]);
+    assert.deepEqual(await specAndVerdict(swapped, '--spec', 'unordered-queue'), ['unordered-queue', true]);
+    assert.deepEqual(await specAndVerdict(repeated, '--spec', 'unordered-queue'), ['unordered-queue', false]);
+    assert.deepEqual(await specAndVerdict(repeated, '--spec', 'at-least-once-queue'), [
+      'at-least-once-queue',
+      true,
+    ]);
+    assert.deepEqual(await specAndVerdict([...put, ...take('2', 'nil')]), ['queue', false]);
   });
 
   it('for locks that return a named token, and checks the tokens', async () => {
@@ -178,8 +194,8 @@ describe('npm run check infers the spec', () => {
       [0, 'release', '"a"'],
       [1, 'acquire', '"b"', `{:token ${token}}`],
     ];
-    assert.deepEqual(await judged(handed(6)), ['lock', true]);
-    assert.deepEqual(await judged(handed(4)), ['lock', false]);
+    assert.deepEqual(await specAndVerdict(handed(6)), ['lock', true]);
+    assert.deepEqual(await specAndVerdict(handed(4)), ['lock', false]);
   });
 
   it('for locks that return a bare number, and asks whether it is a fencing token', async () => {
@@ -188,31 +204,31 @@ describe('npm run check infers the spec', () => {
       [0, 'release', 'nil'],
       [1, 'acquire', 'nil', token],
     ];
-    assert.deepEqual(await judged(handed('6')), ['lock', true]);
-    assert.deepEqual(await judged(handed('5')), ['lock', true]);
+    assert.deepEqual(await specAndVerdict(handed('6')), ['lock', true]);
+    assert.deepEqual(await specAndVerdict(handed('5')), ['lock', true]);
     await ambiguous(handed('4'), /invalid for fenced-lock.*--spec/);
     const kept = (token: string): Step[] => handed(token).filter(([, f]) => f === 'acquire');
     await ambiguous(kept('6'), /invalid for lock but valid for fenced-lock/);
-    assert.deepEqual(await judged(kept('6'), '--spec', 'fenced-lock'), ['fenced-lock', true]);
-    assert.deepEqual(await judged(kept('5')), ['lock', false]);
+    assert.deepEqual(await specAndVerdict(kept('6'), '--spec', 'fenced-lock'), ['fenced-lock', true]);
+    assert.deepEqual(await specAndVerdict(kept('5')), ['lock', false]);
   });
 
   it('unless reads return structured values and nothing was written', async () => {
-    await asks(
+    await assertRejected(
       [[0, 'read', 'nil', '{:accounts {0 10}, :total 10}']],
       /nothing was written.*--initial.*--spec/,
     );
   });
 
   it('unless reads list separate writes, which needs --spec write-order', async () => {
-    const seen = (answer: string): Step[] => [
+    const seen = (output: string): Step[] => [
       [0, 'write', '1'],
       [1, 'write', '2'],
-      [2, 'read', 'nil', answer],
+      [2, 'read', 'nil', output],
     ];
-    await asks(seen('[1 2]'), /reads return lists, but writes store single values.*write-order/);
-    assert.deepEqual(await judged(seen('[1 2]'), '--spec', 'write-order'), ['write-order', true]);
-    assert.deepEqual(await judged(seen('[2]'), '--spec', 'write-order'), ['write-order', false]);
+    await assertRejected(seen('[1 2]'), /reads return lists, but writes store single values.*write-order/);
+    assert.deepEqual(await specAndVerdict(seen('[1 2]'), '--spec', 'write-order'), ['write-order', true]);
+    assert.deepEqual(await specAndVerdict(seen('[2]'), '--spec', 'write-order'), ['write-order', false]);
   });
 
   it('for counters, and leaves convergence unknown for a lagging read without node names', async () => {
@@ -221,37 +237,40 @@ describe('npm run check infers the spec', () => {
       [1, 'read', 'nil', '0'],
       [0, 'read', 'nil', '3'],
     ];
-    assert.deepEqual(await judged(early, '--guarantee', 'convergence'), ['counter', 'unknown']);
-    assert.deepEqual(await judged(early), ['counter', false]);
+    assert.deepEqual(await specAndVerdict(early, '--guarantee', 'convergence'), ['counter', 'unknown']);
+    assert.deepEqual(await specAndVerdict(early), ['counter', false]);
     const invented: readonly Step[] = [...early, [1, 'read', 'nil', '4']];
-    assert.deepEqual(await judged(invented, '--guarantee', 'convergence'), ['counter', false]);
+    assert.deepEqual(await specAndVerdict(invented, '--guarantee', 'convergence'), ['counter', false]);
   });
 
   it('from synonyms of operation names', async () => {
-    const read = (answer: string, f = 'read'): Step => [1, f, 'nil', answer];
+    const read = (output: string, f = 'read'): Step => [1, f, 'nil', output];
     const counted: readonly Step[] = [
       [0, 'inc', 'nil'],
       [0, 'increment', '3'],
       [1, 'decr', 'nil'],
     ];
-    assert.deepEqual(await judged([...counted, read('3')]), ['counter', true]);
-    assert.deepEqual(await judged([...counted, read('4')]), ['counter', false]);
-    assert.deepEqual(await judged([[0, 'add', '3'], [0, 'sub', '2'], read('1')]), ['counter', true]);
+    assert.deepEqual(await specAndVerdict([...counted, read('3')]), ['counter', true]);
+    assert.deepEqual(await specAndVerdict([...counted, read('4')]), ['counter', false]);
+    assert.deepEqual(await specAndVerdict([[0, 'add', '3'], [0, 'sub', '2'], read('1')]), ['counter', true]);
     const locked: readonly Step[] = [
       [0, 'lock', 'nil'],
       [0, 'unlock', 'nil'],
       [1, 'lock', 'nil'],
     ];
-    assert.deepEqual(await judged(locked), ['lock', true]);
-    assert.deepEqual(await judged([...locked, [2, 'lock', 'nil']]), ['lock', false]);
-    assert.deepEqual(await judged([[0, 'SET', '1'], read('1', 'GET')]), ['kv', true]);
+    assert.deepEqual(await specAndVerdict(locked), ['lock', true]);
+    assert.deepEqual(await specAndVerdict([...locked, [2, 'lock', 'nil']]), ['lock', false]);
+    assert.deepEqual(await specAndVerdict([[0, 'SET', '1'], read('1', 'GET')]), ['kv', true]);
     const swapped: Step = [0, 'compare-and-set', '[nil 1]'];
-    assert.deepEqual(await judged([swapped, read('1')]), ['cas-register', true]);
+    assert.deepEqual(await specAndVerdict([swapped, read('1')]), ['cas-register', true]);
     const polled: readonly Step[] = [
       [0, 'offer', '1'],
       [0, 'offer', '2'],
     ];
-    assert.deepEqual(await judged([...polled, read('1', 'poll'), read('2', 'poll')]), ['queue', true]);
+    assert.deepEqual(await specAndVerdict([...polled, read('1', 'poll'), read('2', 'poll')]), [
+      'queue',
+      true,
+    ]);
   });
 
   it('for stacks, and asks whether FIFO pushes and pops are a queue', async () => {
@@ -259,30 +278,33 @@ describe('npm run check infers the spec', () => {
       [0, 'push', '1'],
       [0, 'push', '2'],
     ];
-    const pop = (answer: string): Step => [1, 'pop', 'nil', answer];
-    assert.deepEqual(await judged([...pushed, pop('3')]), ['stack', false]);
+    const pop = (output: string): Step => [1, 'pop', 'nil', output];
+    assert.deepEqual(await specAndVerdict([...pushed, pop('3')]), ['stack', false]);
     const [last, first] = [
       [...pushed, pop('2'), pop('1')],
       [...pushed, pop('1'), pop('2')],
     ];
-    assert.deepEqual(await judged(last), ['stack', true]);
+    assert.deepEqual(await specAndVerdict(last), ['stack', true]);
     await ambiguous(first, /invalid for stack but valid for queue.*--spec/);
-    assert.deepEqual(await judged(last, '--spec', 'stack'), ['stack', true]);
-    assert.deepEqual(await judged(first, '--spec', 'stack'), ['stack', false]);
-    assert.deepEqual(await judged(first, '--spec', 'queue'), ['queue', true]);
+    assert.deepEqual(await specAndVerdict(last, '--spec', 'stack'), ['stack', true]);
+    assert.deepEqual(await specAndVerdict(first, '--spec', 'stack'), ['stack', false]);
+    assert.deepEqual(await specAndVerdict(first, '--spec', 'queue'), ['queue', true]);
   });
 
   it('for increments that return the sum, and asks if they return something else', async () => {
     const answered = (...answers: readonly string[]): Step[] =>
-      answers.map((answer) => [0, 'inc', 'nil', answer]);
-    assert.deepEqual(await judged(answered('1', '2')), ['summing-counter', true]);
+      answers.map((output) => [0, 'inc', 'nil', output]);
+    assert.deepEqual(await specAndVerdict(answered('1', '2')), ['summing-counter', true]);
     await ambiguous(answered('1', '1'), /invalid for summing-counter but valid for counter.*--spec/);
-    assert.deepEqual(await judged(answered('1', '1'), '--spec', 'summing-counter'), [
+    assert.deepEqual(await specAndVerdict(answered('1', '1'), '--spec', 'summing-counter'), [
       'summing-counter',
       false,
     ]);
     const read: Step = [1, 'read', 'nil', '2'];
-    assert.deepEqual(await judged([...answered('0', '1'), read], '--spec', 'counter'), ['counter', true]);
+    assert.deepEqual(await specAndVerdict([...answered('0', '1'), read], '--spec', 'counter'), [
+      'counter',
+      true,
+    ]);
   });
 
   it('unless --spec is given, and then warns about evidence against it', async () => {
@@ -294,7 +316,10 @@ describe('npm run check infers the spec', () => {
     const { exitCode, stderr } = await check(path, '--spec', 'register');
     assert.equal(exitCode, 1);
     assert.match(stderr, /read returned {value: 5, version: 1}, .* shape from 5, the value of write/);
-    assert.deepEqual(await judged(steps, '--spec', 'versioned-register'), ['versioned-register', true]);
+    assert.deepEqual(await specAndVerdict(steps, '--spec', 'versioned-register'), [
+      'versioned-register',
+      true,
+    ]);
   });
 
   it('for registers, and suggests --initial if the first read returns an unwritten value', async () => {
@@ -306,7 +331,7 @@ describe('npm run check infers the spec', () => {
       await check(path, '--initial', '"nil"').then(({ exitCode, stderr }) => [exitCode, stderr]),
       [0, ''],
     );
-    await asks(
+    await assertRejected(
       [
         [0, 'write', '1'],
         [0, 'read', 'nil', ':nil'],

@@ -239,7 +239,7 @@ describe('npm run check on tables', () => {
   });
 
   it('converts time units, and reports staleness in time only if the units are known', async () => {
-    const told = async (names: string, times: string): Promise<string> => {
+    const stalenessOf = async (names: string, times: string): Promise<string> => {
       const [a, b, c, d] = times.split(' ');
       const text = `op,value,${names}\nwrite,1,${a},${b}\nread,,${c},${d}\n`;
       return (
@@ -260,25 +260,25 @@ describe('npm run check on tables', () => {
       ['start_s,latency_us', '0 999 0.0015 9'],
       ['begin (ms),end', '0 0.999 1.5 2'],
     ] as const)
-      assert.equal(await told(names, times), 'at most 1 version and 0.501 ms', times);
-    assert.equal(await told('start,end', '1 2 3 4'), 'at most 1 version');
-    assert.equal(await told('start_ms,latency_us', '0 999 1.5 500'), 'at most 1 version and 0.501 ms');
-    await assert.rejects(told('start,latency', '0 9 15 5'), /a\.csv:2: start and latency need units/);
+      assert.equal(await stalenessOf(names, times), 'at most 1 version and 0.501 ms', times);
+    assert.equal(await stalenessOf('start,end', '1 2 3 4'), 'at most 1 version');
+    assert.equal(await stalenessOf('start_ms,latency_us', '0 999 1.5 500'), 'at most 1 version and 0.501 ms');
+    await assert.rejects(stalenessOf('start,latency', '0 9 15 5'), /a\.csv:2: start and latency need units/);
     // The times may span midnight.
     await assert.rejects(
-      told('start,end', '23:59:58 23:59:59 00:00:01 00:00:02'),
+      stalenessOf('start,end', '23:59:58 23:59:59 00:00:01 00:00:02'),
       /a\.csv:3: expected a time in start, found "00:00:01"\. Use one form/,
     );
     // 2 ms is later than 1500 µs.
-    assert.equal(await told('start_us,end_ms', '0 2 1500 3'), 'linearizable holds');
+    assert.equal(await stalenessOf('start_us,end_ms', '0 2 1500 3'), 'linearizable holds');
     await assert.rejects(
-      told('start,end', '1ms 2ms 3 4'),
+      stalenessOf('start,end', '1ms 2ms 3 4'),
       /a\.csv:3: expected a time in start, found 3\. Use one form/,
     );
   });
 
   it('groups statements into transactions', async () => {
-    const judged = async (...rows: readonly string[]): Promise<unknown> => {
+    const specAndVerdict = async (...rows: readonly string[]): Promise<unknown> => {
       const timed = rows.map((row, at) => `${row},${2 * at},${2 * at + 1}`);
       const path = file('a.csv', ['txn,client,op,key,value,start,end', ...timed].join('\n'));
       const { spec, valid } = await rowOf(path);
@@ -287,16 +287,23 @@ describe('npm run check on tables', () => {
     const written = ['1,a,BEGIN,,', '1,a,UPDATE,x,1', '1,a,update,y,1'];
     // The second read is stale, but consistent within its transaction.
     const repeated = ['2,b,SELECT,x,', ...written, '1,a,COMMIT,,', '2,b,SELECT,x,', '2,b,COMMIT,,'];
-    assert.deepEqual(await judged(...repeated), ['rw-register', true]);
+    assert.deepEqual(await specAndVerdict(...repeated), ['rw-register', true]);
     const fractured = ['2,b,select,x,1', '2,b,select,y,', '2,b,commit,,'];
-    assert.deepEqual(await judged(...written, '1,a,commit,,', ...fractured), ['rw-register', false]);
+    assert.deepEqual(await specAndVerdict(...written, '1,a,commit,,', ...fractured), ['rw-register', false]);
     const seen = ['2,b,select,x,1', '2,b,select,y,1', '2,b,commit,,'];
-    assert.deepEqual(await judged(...written, ...seen), ['rw-register', true], 'its commit is not known');
-    assert.deepEqual(await judged(...written, '1,a,ROLLBACK,,', ...seen), ['rw-register', false]);
+    assert.deepEqual(
+      await specAndVerdict(...written, ...seen),
+      ['rw-register', true],
+      'its commit is not known',
+    );
+    assert.deepEqual(await specAndVerdict(...written, '1,a,ROLLBACK,,', ...seen), ['rw-register', false]);
     // Transactions of one statement each are treated as plain operations.
-    assert.deepEqual(await judged('1,a,write,x,1', '2,a,cas,x,1 2', '3,a,read,x,2'), ['cas-register', true]);
+    assert.deepEqual(await specAndVerdict('1,a,write,x,1', '2,a,cas,x,1 2', '3,a,read,x,2'), [
+      'cas-register',
+      true,
+    ]);
     await assert.rejects(
-      judged(...written, '1,a,vacuum,,'),
+      specAndVerdict(...written, '1,a,vacuum,,'),
       /a\.csv:5: expected a read, write or append .* "vacuum"/,
     );
   });

@@ -8,7 +8,7 @@ type Done = readonly [op: string, key: string, value: number | null];
 describe('npm run check on transactions', () => {
   const folder = temporaryFolder();
 
-  async function judged(text: string, ...flags: readonly string[]): Promise<readonly unknown[]> {
+  async function specAndVerdict(text: string, ...flags: readonly string[]): Promise<readonly unknown[]> {
     const { stdout } = await check(fileIn(folder(), 'a.jsonl', text), '--json', ...flags);
     const [row] = JSON.parse(stdout) as [{ spec: string; valid: unknown }];
     return [row.spec, row.valid];
@@ -38,8 +38,8 @@ describe('npm run check on transactions', () => {
       (transactions) => JSON.stringify({ name: 'x', transactions }),
     ];
     for (const form of forms) {
-      assert.deepEqual(await judged(form(rows(1))), ['rw-register', true]);
-      assert.deepEqual(await judged(form(rows(null))), ['rw-register', false], 'a fractured read');
+      assert.deepEqual(await specAndVerdict(form(rows(1))), ['rw-register', true]);
+      assert.deepEqual(await specAndVerdict(form(rows(null))), ['rw-register', false], 'a fractured read');
     }
   });
 
@@ -51,8 +51,8 @@ describe('npm run check on transactions', () => {
         )
         .map((event) => `${JSON.stringify(event)}\n`)
         .join('');
-    assert.deepEqual(await judged(events(1)), ['rw-register', true]);
-    assert.deepEqual(await judged(events(null)), ['rw-register', false]);
+    assert.deepEqual(await specAndVerdict(events(1)), ['rw-register', true]);
+    assert.deepEqual(await specAndVerdict(events(null)), ['rw-register', false]);
   });
 
   it('gives no verdict if an unwritten value may be the initial one, and accepts --initial', async () => {
@@ -68,11 +68,11 @@ describe('npm run check on transactions', () => {
         )
         .map((event) => `${JSON.stringify(event)}\n`)
         .join('');
-    assert.deepEqual(await judged(read(0)), ['rw-register', 'unknown']);
-    assert.deepEqual(await judged(read(0), '--initial', '0'), ['rw-register', true]);
-    assert.deepEqual(await judged(read(100), '--initial', '100'), ['rw-register', true]);
-    assert.deepEqual(await judged(read(0), '--initial', 'null'), ['rw-register', false]);
-    assert.deepEqual(await judged(read(0, 7), '--initial', '0'), ['rw-register', false]);
+    assert.deepEqual(await specAndVerdict(read(0)), ['rw-register', 'unknown']);
+    assert.deepEqual(await specAndVerdict(read(0), '--initial', '0'), ['rw-register', true]);
+    assert.deepEqual(await specAndVerdict(read(100), '--initial', '100'), ['rw-register', true]);
+    assert.deepEqual(await specAndVerdict(read(0), '--initial', 'null'), ['rw-register', false]);
+    assert.deepEqual(await specAndVerdict(read(0, 7), '--initial', '0'), ['rw-register', false]);
   });
 
   it('recognizes synonyms of statements, and keys in several tables', async () => {
@@ -81,8 +81,8 @@ describe('npm run check on transactions', () => {
       [[done('put', 'a', 1), done('insert', 'b', 2)], [done('SELECT', 'a', seen)]]
         .map((ops, at) => `${JSON.stringify({ session: at, ops, start: 2 * at, end: 2 * at + 1 })}\n`)
         .join('');
-    assert.deepEqual(await judged(rows(1)), ['rw-register', true]);
-    assert.deepEqual(await judged(rows(2)), ['rw-register', false]);
+    assert.deepEqual(await specAndVerdict(rows(1)), ['rw-register', true]);
+    assert.deepEqual(await specAndVerdict(rows(2)), ['rw-register', false]);
   });
 
   it('does not expect the writes of an uncommitted transaction to be visible', async () => {
@@ -97,8 +97,8 @@ describe('npm run check on transactions', () => {
         transaction('write', 1, { [name]: !bad, ...times(1) }) +
         transaction('write', 2, { [name]: ended, ...times(3) }) +
         transaction('read', 1, { [name]: !bad, ...times(5) });
-      assert.deepEqual(await judged(rows(bad)), ['rw-register', true]);
-      assert.deepEqual(await judged(rows(!bad)), ['rw-register', false]);
+      assert.deepEqual(await specAndVerdict(rows(bad)), ['rw-register', true]);
+      assert.deepEqual(await specAndVerdict(rows(!bad)), ['rw-register', false]);
     }
   });
 
@@ -106,16 +106,19 @@ describe('npm run check on transactions', () => {
     const rows = (error: string): string =>
       `txn,client,op,key,value,error,start,end\n1,a,write,x,1,,0,1\n1,a,write,y,1,,2,3\n` +
       `2,b,write,x,2,,4,5\n2,b,write,y,2,${error},6,7\n3,a,read,x,1,,8,9\n3,a,read,y,1,,10,11\n`;
-    assert.deepEqual(await judged(rows('deadlock'), '--format', 'csv'), ['rw-register', true]);
-    assert.deepEqual(await judged(rows(''), '--format', 'csv'), ['rw-register', false]);
+    assert.deepEqual(await specAndVerdict(rows('deadlock'), '--format', 'csv'), ['rw-register', true]);
+    assert.deepEqual(await specAndVerdict(rows(''), '--format', 'csv'), ['rw-register', false]);
   });
 
   it('rejects a table whose transaction ids are all 0', async () => {
     const rows = (txn: number): string =>
       `client,tx,op,key,value,start,end\na,${txn},write,x,1,0,1\na,${txn},write,x,2,2,3\nb,${txn},read,x,2,4,5\n`;
-    await assert.rejects(judged(rows(0), '--format', 'csv'), /transaction ids in tx, found 0 in every row/);
-    assert.deepEqual(await judged(rows(1), '--format', 'csv'), ['rw-register', true]);
+    await assert.rejects(
+      specAndVerdict(rows(0), '--format', 'csv'),
+      /transaction ids in tx, found 0 in every row/,
+    );
+    assert.deepEqual(await specAndVerdict(rows(1), '--format', 'csv'), ['rw-register', true]);
     const short = rows(1).replaceAll('write', 'w').replaceAll('read', 'r');
-    assert.deepEqual(await judged(short, '--format', 'csv'), ['rw-register', true]);
+    assert.deepEqual(await specAndVerdict(short, '--format', 'csv'), ['rw-register', true]);
   });
 });

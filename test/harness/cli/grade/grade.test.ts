@@ -9,7 +9,7 @@ describe('npm run grade', () => {
   const folder = temporaryFolder();
 
   /** The usage error that the command prints for these flags and two valid submissions. */
-  async function refusal(...flags: readonly string[]): Promise<string> {
+  async function usageError(...flags: readonly string[]): Promise<string> {
     const place = folder();
     for (const name of ['ana', 'bo']) {
       mkdirSync(join(place, name), { recursive: true });
@@ -44,9 +44,9 @@ describe('npm run grade', () => {
   });
 
   it('rejects invalid output options before it starts grading', async () => {
-    assert.match(await refusal('--roster', 'nowhere.csv'), /^error: cannot read the roster nowhere\.csv/);
+    assert.match(await usageError('--roster', 'nowhere.csv'), /^error: cannot read the roster nowhere\.csv/);
     assert.match(
-      await refusal('--reporter', 'gradescope=results.json'),
+      await usageError('--reporter', 'gradescope=results.json'),
       /^error: --reporter gradescope needs exactly one/,
     );
   });

@@ -77,7 +77,7 @@ const start: Op = {
   value: { entry: 1, target: 'leader', shape: 'isolate-leader', mode: 'hold', nodes: ['n3'] },
 };
 
-function conducted(stream: FakeStream, work: (live: LiveView) => void): string {
+function outputOf(stream: FakeStream, work: (live: LiveView) => void): string {
   const live = new LiveView(config satisfies RunConfig, stream);
   live.start();
   work(live);
@@ -133,7 +133,7 @@ describe('the live block', () => {
 
 describe('the live view in a terminal', () => {
   it('hides the cursor while it runs and shows it again, once', () => {
-    const text = conducted(new FakeStream(true), (live) => live.onView(viewAt(1_000)));
+    const text = outputOf(new FakeStream(true), (live) => live.onView(viewAt(1_000)));
     assert.ok(text.startsWith('\u001b[?25l'));
     assert.ok(text.endsWith('\u001b[?25h'));
     assert.equal(text.split('\u001b[?25h').length, 2);
@@ -149,21 +149,21 @@ describe('the live view in a terminal', () => {
   });
 
   it('repaints at most ten times a second', () => {
-    const text = conducted(new FakeStream(true), (live) => {
+    const text = outputOf(new FakeStream(true), (live) => {
       for (let at = 0; at < 1_000; at++) live.onView(viewAt(at));
     });
     assert.ok(text.split('raft · register').length - 1 <= 10);
   });
 
   it('writes no colours to a stream that does not support them', () => {
-    const text = conducted(new FakeStream(true), (live) => live.onView(viewAt(1_000)));
+    const text = outputOf(new FakeStream(true), (live) => live.onView(viewAt(1_000)));
     assert.doesNotMatch(text, /\u001b\[[\d;]*m/);
   });
 });
 
 describe('the live view without a terminal', () => {
   it('writes one line for each change of phase, fault and leader', () => {
-    const text = conducted(new FakeStream(false), (live) => {
+    const text = outputOf(new FakeStream(false), (live) => {
       live.onView(viewAt(100, { phase: 'warm-up' }));
       live.onView(viewAt(2_000));
       live.onRecord({ ...start, process: 3, type: 'ok', f: 'read', value: 1 });
@@ -182,7 +182,7 @@ describe('the live view without a terminal', () => {
   });
 
   it('writes a progress line every five seconds, with the rate of the last two', () => {
-    const text = conducted(new FakeStream(false), (live) => {
+    const text = outputOf(new FakeStream(false), (live) => {
       for (let at = 0; at <= 11_000; at += 100) live.onView(viewAt(at));
     });
     assert.deepEqual(text.split('\n').slice(1, -1), [
@@ -192,7 +192,7 @@ describe('the live view without a terminal', () => {
   });
 
   it('writes no control characters, not even those of a node', () => {
-    const text = conducted(new FakeStream(false), (live) => {
+    const text = outputOf(new FakeStream(false), (live) => {
       live.onView(viewAt(1));
       live.onRecord({ ...start, f: 'node-exited', value: { node: 'n2', why: '\u001b[31m\r\n' } });
     });
@@ -206,7 +206,7 @@ describe('the live view on a closed pipe', () => {
     it(`is silent and throws nothing (${isTTY ? 'terminal' : 'pipe'})`, () => {
       const stream = new FakeStream(isTTY);
       const epipe = Object.assign(new Error('write EPIPE'), { code: 'EPIPE' });
-      conducted(stream, (live) => {
+      outputOf(stream, (live) => {
         live.onView(viewAt(0));
         stream.failure = epipe;
         live.onView(viewAt(9_000, { leader: null }));
@@ -219,7 +219,7 @@ describe('the live view on a closed pipe', () => {
       assert.equal(stream.text, '');
 
       const late = new FakeStream(isTTY);
-      conducted(late, (live) => {
+      outputOf(late, (live) => {
         late.break(epipe);
         live.onView(viewAt(0));
       });

@@ -16,25 +16,25 @@ describe('the summary of a campaign', () => {
   };
   const flags = { set: [], seeds: 1, timeLimit: 8 };
 
-  const told = (more: object): string =>
+  const textOf = (more: object): string =>
     stripVTControlCharacters(campaignSummary(simResultOf({ ...summary, ...more }, 29, flags)));
 
   it('starts with the overall verdict, followed by the failures', () => {
     const clean = '✓ no violation found in 1 seed\n  1 seed, 1,331 operations, 29 seeds/min\nhash a1\n';
-    assert.equal(told({}), clean);
+    assert.equal(textOf({}), clean);
     const failure = { seed: 7, profile: 'crash', kind: 'linearizable', explanation: 'a read was stale' };
     assert.match(
-      told({ seeds: 9, failures: [failure] }),
+      textOf({ seeds: 9, failures: [failure] }),
       /^✗ 1 of 9 seeds failed\n {2}seed 7 \(crash\): linearizable\n {4}a read was stale\n {4}npm run sim .* --seed 7 /,
     );
   });
 
   it('counts unknown and vacuous seeds last, and only if there are any', () => {
     assert.match(
-      told({ seeds: 9, unknown: 1, vacuous: 2 }),
+      textOf({ seeds: 9, unknown: 1, vacuous: 2 }),
       /^\? verdict unknown\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,
     );
-    assert.match(told({ seeds: 9, vacuous: 9 }), /^\? verdict unknown\n/);
-    assert.match(told({ seeds: 9, vacuous: 2 }), /^✓ no violation found in 7 seeds\n/);
+    assert.match(textOf({ seeds: 9, vacuous: 9 }), /^\? verdict unknown\n/);
+    assert.match(textOf({ seeds: 9, vacuous: 2 }), /^✓ no violation found in 7 seeds\n/);
   });
 });

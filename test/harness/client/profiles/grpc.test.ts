@@ -3,15 +3,15 @@ import { attemptOutcome, type AttemptOutcome } from '../../../../harness/client/
 import { resultOf, toWire } from '../../../../harness/client/profile.ts';
 import { apiProfileOf, clientProfileOf } from '../../../../harness/client/profiles/index.ts';
 import { fieldsOf, messageOf, type Fields } from '../../../../nodes/host/grpc/messages.ts';
-import { replyOf, requestOf } from '../../../../nodes/host/grpc/spelling.ts';
-import { answerOf } from '../../../../nodes/host/grpc/statuses.ts';
+import { replyOf, requestOf } from '../../../../nodes/host/grpc/httpMapping.ts';
+import { httpResponseOf } from '../../../../nodes/host/grpc/statuses.ts';
 import { loadService } from '../../../../nodes/host/kvProto.ts';
 import { models } from '../../../../nodes/index.ts';
 import { errorKinds } from '../../../../nodes/kernel/errors.ts';
 import type { NodeModel, OptionValues } from '../../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../../../nodes/kernel/options.ts';
 import { rpcPath, rpcs, type Rpc } from '../../../../nodes/kernel/transport.ts';
-import type { Json, WireAnswer } from '../../../../nodes/kernel/wire.ts';
+import type { Json, WireResponse } from '../../../../nodes/kernel/wire.ts';
 import type { Action, ActionKind } from '../../../../harness/contract/action.ts';
 import type { ApiProfile } from '../../../../harness/contract/apiProfile.ts';
 
@@ -37,24 +37,24 @@ const actions: readonly Action[] = [
   { kind: 'stock', key: 'k' },
 ];
 
-interface Spoken {
+interface Subject {
   readonly model: NodeModel;
   readonly options: OptionValues;
   readonly http: ApiProfile;
   readonly grpc: ApiProfile;
 }
 
-const spoken: readonly Spoken[] = models.map((model) => {
+const subjects: readonly Subject[] = models.map((model) => {
   const type = model.name === 'crdt' ? { type: 'lww-register' } : {};
   const options = { ...defaultOptions(model), ...type, transport: 'grpc' };
   return { model, options, http: apiProfileOf(model, options), grpc: clientProfileOf(model, options) };
 });
 
-const knows = (profile: ApiProfile, kind: ActionKind): boolean => profile.operations[kind] !== undefined;
+const supports = (profile: ApiProfile, kind: ActionKind): boolean => profile.operations[kind] !== undefined;
 
 /** The request that reaches the node's API when the client sends an action over gRPC. */
-function arrives(
-  { model, grpc }: Spoken,
+function receivedRequest(
+  { model, grpc }: Subject,
   action: Action,
   contexts: Fields = {},
 ): { method: string; path: string; body: Json } {
@@ -69,18 +69,18 @@ function arrives(
 }
 
 /** A response of the node's API, as the client receives it over gRPC. */
-function returns({ model, grpc }: Spoken, action: Action, answer: WireAnswer): WireAnswer {
+function receivedResponse({ model, grpc }: Subject, action: Action, answer: WireResponse): WireResponse {
   const rpc = rpcAt(toWire(grpc, action).path);
   assert(rpc !== undefined);
   const reply = replyOf(model.api, answer);
-  if ('refusal' in reply) return answerOf(reply.refusal);
+  if ('refusal' in reply) return httpResponseOf(reply.refusal);
   const method = service[rpc];
   const message = method.responseDeserialize(method.responseSerialize(reply.message));
   return { status: 200, body: fieldsOf(message) };
 }
 
 /** The outcome without its error message, which includes the status. */
-function worth(meaning: AttemptOutcome): Json {
+function withoutErrorText(meaning: AttemptOutcome): Json {
   return meaning.kind === 'ok'
     ? { ok: meaning.result }
     : {
@@ -91,21 +91,25 @@ function worth(meaning: AttemptOutcome): Json {
 
 describe('the gRPC service as an API profile', () => {
   it('produces the same request as the HTTP profile for every action', () => {
-    let asked = 0;
-    for (const each of spoken)
-      for (const action of actions.filter(({ kind }) => knows(each.grpc, kind))) {
+    let count = 0;
+    for (const each of subjects)
+      for (const action of actions.filter(({ kind }) => supports(each.grpc, kind))) {
         const { method, path, body = null } = toWire(each.http, action);
-        assert.deepEqual(arrives(each, action), { method, path, body }, `${each.model.name} ${action.kind}`);
-        asked++;
+        assert.deepEqual(
+          receivedRequest(each, action),
+          { method, path, body },
+          `${each.model.name} ${action.kind}`,
+        );
+        count++;
       }
-    assert.ok(asked > 30, `${asked} operations`);
+    assert.ok(count > 30, `${count} operations`);
   });
 
   it('supports every action of a key–value model, and the registers of other models', () => {
-    for (const { model, http, grpc } of spoken) {
-      const missing = (Object.keys(http.operations) as ActionKind[]).filter((kind) => !knows(grpc, kind));
+    for (const { model, http, grpc } of subjects) {
+      const missing = (Object.keys(http.operations) as ActionKind[]).filter((kind) => !supports(grpc, kind));
       if (model.api !== 'crdt') assert.deepEqual(missing, [], model.name);
-      for (const kind of ['read', 'write'] as const) assert.ok(knows(grpc, kind), `${model.name} ${kind}`);
+      for (const kind of ['read', 'write'] as const) assert.ok(supports(grpc, kind), `${model.name} ${kind}`);
     }
     const counter = models.find(({ name }) => name === 'crdt');
     assert(counter !== undefined);
@@ -128,10 +132,10 @@ describe('the gRPC service as an API profile', () => {
       causal: { session: '1:2' },
       crdt: { context: [0, 1] },
     };
-    for (const each of spoken) {
+    for (const each of subjects) {
       const { name } = each.model;
       if (!Object.hasOwn(given, name)) continue;
-      const { body } = arrives(
+      const { body } = receivedRequest(
         each,
         { kind: 'write', key: 'k', value: 1 },
         given[name as keyof typeof given],
@@ -142,37 +146,37 @@ describe('the gRPC service as an API profile', () => {
   });
 
   it('classifies every error as the HTTP profile does, for every action', () => {
-    const answers: WireAnswer[] = [
+    const answers: WireResponse[] = [
       ...errorKinds.map(({ code, status }) => ({ status, body: { error: 'why', code } })),
       { status: 421, body: { error: 'not the leader', code: 11, leader: 'n2' } },
       { status: 503, body: { error: 'no quorum', code: 0 } },
       { status: 404, body: { error: 'no such route', code: 10 } },
       { status: 200, body: { status: 'outdated' } },
     ];
-    for (const each of spoken)
-      for (const action of actions.filter(({ kind }) => knows(each.grpc, kind)))
+    for (const each of subjects)
+      for (const action of actions.filter(({ kind }) => supports(each.grpc, kind)))
         for (const answer of answers) {
           const direct = attemptOutcome(each.http, action, { kind: 'answer', ...answer });
           const called = attemptOutcome(each.grpc, action, {
             kind: 'answer',
-            ...returns(each, action, answer),
+            ...receivedResponse(each, action, answer),
           });
           assert.deepEqual(
-            worth(called),
-            worth(direct),
+            withoutErrorText(called),
+            withoutErrorText(direct),
             `${each.model.name} ${action.kind} ${JSON.stringify(answer)}`,
           );
         }
   });
 
   it('extracts results from response messages', () => {
-    const of = (name: string): Spoken => {
-      const found = spoken.find(({ model }) => model.name === name);
+    const of = (name: string): Subject => {
+      const found = subjects.find(({ model }) => model.name === name);
       assert(found !== undefined);
       return found;
     };
     const result = (name: string, action: Action, body: Json): Json | symbol =>
-      resultOf(of(name).grpc, action, returns(of(name), action, { status: 200, body }).body);
+      resultOf(of(name).grpc, action, receivedResponse(of(name), action, { status: 200, body }).body);
     assert.deepEqual(result('raft', { kind: 'read', key: 'k' }, { key: 'k', value: [1] }), [1]);
     assert.deepEqual(
       result('eventual', { kind: 'read', key: 'k' }, { key: 'k', values: [1, 2], vector_clock: { '1': 1 } }),
@@ -203,7 +207,7 @@ describe('the gRPC service as an API profile', () => {
   });
 
   it('has a leader route unless the model is leaderless', () => {
-    for (const { model, grpc } of spoken) {
+    for (const { model, grpc } of subjects) {
       const expected =
         model.leaderless === true ? undefined : { method: 'POST', path: '/ordeal.KeyValue/Leader' };
       assert.deepEqual(grpc.leader, expected, model.name);

@@ -7,7 +7,7 @@ import { UsageError } from '../../../../harness/contract/exit.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
-import { behaviours, correctHistory, drawFrom, spoiled, type Draw } from '../../checkers/randomHistory.ts';
+import { behaviours, correctHistory, drawFrom, corrupted, type Draw } from '../../checkers/randomHistory.ts';
 import { fileIn, lines } from '../../cli/check/inProcess.ts';
 
 /** Common synonyms for each spec's operations, keys and values. */
@@ -45,29 +45,29 @@ const words: Readonly<Record<string, Readonly<Record<string, readonly string[]>>
   lock: { acquire: ['acquire', 'tryLock'], release: ['release', 'unlock'], key: ['resource', 'lock'] },
 };
 
-const says: ReadonlySet<string> = new Set(['read', 'dequeue', 'contains', 'acquire', 'release']);
+const informative: ReadonlySet<string> = new Set(['read', 'dequeue', 'contains', 'acquire', 'release']);
 
 type Row = Readonly<Record<string, Json>>;
 
 /** One row per operation, with its start and end. */
 function rowsOf(history: readonly Op[], named: (word: string) => string, isWords: boolean): readonly Row[] {
-  return history.flatMap((asked) => {
-    if (asked.type !== 'invoke') return [];
-    const end = history.find((op) => op.index > asked.index && op.process === asked.process);
+  return history.flatMap((invocation) => {
+    if (invocation.type !== 'invoke') return [];
+    const end = history.find((op) => op.index > invocation.index && op.process === invocation.process);
     const isOk = end?.type === 'ok';
-    const truth = (answer: Json): Json =>
-      answer === false ? (isWords ? 'denied' : false) : isWords ? 'OK' : true;
-    const isTruth = ['cas', 'acquire', 'release'].includes(asked.f);
-    const isSilent = ['write', 'append', 'add', 'remove', 'enqueue'].includes(asked.f);
+    const truth = (result: Json): Json =>
+      result === false ? (isWords ? 'denied' : false) : isWords ? 'OK' : true;
+    const returnsBoolean = ['cas', 'acquire', 'release'].includes(invocation.f);
+    const returnsNothing = ['write', 'append', 'add', 'remove', 'enqueue'].includes(invocation.f);
     return [
       {
-        client: `c${asked.process}`,
-        op: named(asked.f),
-        [named('key')]: asked.key ?? null,
-        [named('value')]: asked.value,
-        result: !isOk || isSilent ? null : isTruth ? truth(end.value) : end.value,
+        client: `c${invocation.process}`,
+        op: named(invocation.f),
+        [named('key')]: invocation.key ?? null,
+        [named('value')]: invocation.value,
+        result: !isOk || returnsNothing ? null : returnsBoolean ? truth(end.value) : end.value,
         status: end === undefined ? 'timeout' : end.type,
-        start: asked.index,
+        start: invocation.index,
         end: end?.index ?? null,
       },
     ];
@@ -105,7 +105,7 @@ const table =
       .map((cells) => cells.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(delimiter))
       .join('\n');
 
-const prints: readonly ((rows: readonly Row[]) => string)[] = [
+const printers: readonly ((rows: readonly Row[]) => string)[] = [
   table(','),
   table(';'),
   (rows) => JSON.stringify(rows),
@@ -113,7 +113,7 @@ const prints: readonly ((rows: readonly Row[]) => string)[] = [
   (rows) => rows.map((row) => `10:00:00.125 INFO ${JSON.stringify(row)}`).join('\n'),
 ];
 
-function verdictOn(file: string, spec?: string): unknown {
+function verdictOf(file: string, spec?: string): unknown {
   try {
     const options = { guarantee: 'linearizable', budget: 10, brief: true };
     return checkFile(file, { ...options, ...(spec !== undefined && { spec }) }).row.valid;
@@ -138,23 +138,23 @@ describe('npm run check on one history in many forms', () => {
         assert(behaviour);
         const dialect = draw(6);
         const named = (word: string): string => names[word]?.[dialect % names[word].length] ?? word;
-        const isOfEvents = draw(3) === 0;
-        const print = prints[draw(prints.length)];
+        const isEventTable = draw(3) === 0;
+        const print = printers[draw(printers.length)];
         const isInWords = draw(2) === 0;
         const correct = correctHistory(behaviour, draw, shape);
         // Corrupt only the results that carry information.
-        const history = spoiled(correct, draw, draw(3)).map((op) =>
-          says.has(op.f) ? op : (correct[op.index] ?? op),
+        const history = corrupted(correct, draw, draw(3)).map((op) =>
+          informative.has(op.f) ? op : (correct[op.index] ?? op),
         );
-        const ofOperations = rowsOf(history, named, isInWords);
-        const rows = isOfEvents
+        const operationRows = rowsOf(history, named, isInWords);
+        const rows = isEventTable
           ? eventsOf(history, named)
           : draw(4) === 0
-            ? asCalls(ofOperations, named)
-            : ofOperations;
+            ? asCalls(operationRows, named)
+            : operationRows;
         const text = print?.(rows) ?? '';
-        const plain = verdictOn(fileIn(folder(), 'plain.jsonl', lines(history)), spec);
-        const verdict = verdictOn(fileIn(folder(), 'other.txt', text));
+        const plain = verdictOf(fileIn(folder(), 'plain.jsonl', lines(history)), spec);
+        const verdict = verdictOf(fileIn(folder(), 'other.txt', text));
         if (typeof plain === 'boolean') assert.notEqual(verdict, !plain, text);
       },
       150,

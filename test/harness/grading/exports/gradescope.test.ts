@@ -7,7 +7,7 @@ import { gradescopeResults } from '../../../../harness/grading/exports/gradescop
 import { itemGrade, submissionGrade } from './grades.ts';
 
 /** The fields that Gradescope documents. It rejects results with any others. */
-const members = {
+const fields = {
   all: 'score execution_time output output_format visibility stdout_visibility extra_data tests leaderboard',
   test: 'score max_score status name name_format number output output_format tags visibility extra_data',
 };
@@ -22,9 +22,9 @@ describe('results for Gradescope', () => {
       readonly score: number;
       readonly tests: readonly Readonly<Record<string, unknown>>[];
     };
-    for (const name of Object.keys(results)) assert.ok(members.all.split(' ').includes(name), name);
+    for (const name of Object.keys(results)) assert.ok(fields.all.split(' ').includes(name), name);
     for (const name of results.tests.flatMap(Object.keys))
-      assert.ok(members.test.split(' ').includes(name), name);
+      assert.ok(fields.test.split(' ').includes(name), name);
     assert.equal(results.score, 10);
     assert.deepEqual(
       results.tests.map(({ status, visibility }) => [status, visibility]),

@@ -13,7 +13,7 @@ import { readSubmission } from '../../../../harness/targets/submission/manifest.
 import { models } from '../../../../nodes/index.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { eventually } from '../../../eventually.ts';
-import { lackingProgram, needs } from '../../../programs.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 
 describe('the files of a hand-out', () => {
   it('reveal no hidden item or seed', () => {
@@ -83,7 +83,7 @@ describe('a starter node in Node', () => {
 describe('a starter node in Python', () => {
   for (const file of ['store.py', 'counter.py'])
     it(`starts without looking up its host name, which is slow on macOS: ${file}`, async function () {
-      needs(this, lackingProgram('python3'));
+      needs(this, missingProgram('python3'));
       const port = await freePort();
       const script = `import runpy, socket; socket.getfqdn = None; runpy.run_path('harness/grading/handout/${file}')`;
       const node = spawn('python3', ['-c', script, '--id', '1', '--port', String(port)], { stdio: 'ignore' });

@@ -22,7 +22,7 @@ describe('the grading journal', () => {
     first.close();
     appendFileSync(file, '{"key": "d", "tri');
     const second = new Journal(file);
-    const outcomes = ['a', 'b', 'c', 'd'].map((key) => second.lookUp(key)?.outcome);
+    const outcomes = ['a', 'b', 'c', 'd'].map((key) => second.lookup(key)?.outcome);
     assert.deepEqual(outcomes, ['held', 'violated', undefined, undefined]);
     keep(second, 'd', 'held');
     second.close();
@@ -35,7 +35,7 @@ describe('the grading journal', () => {
     first.close();
     const second = new Journal(file);
     assert.deepEqual(
-      kinds.map((kind) => second.lookUp(kind)?.outcome),
+      kinds.map((kind) => second.lookup(kind)?.outcome),
       [undefined, undefined, 'broken'],
     );
     second.close();
@@ -47,7 +47,7 @@ describe('the grading journal', () => {
     keep(first, 'f', 'violated', { isLate: true });
     first.close();
     const second = new Journal(file, { rerunFailed: true });
-    const outcomes = ['a', 'b', 'e', 'f'].map((key) => second.lookUp(key)?.outcome);
+    const outcomes = ['a', 'b', 'e', 'f'].map((key) => second.lookup(key)?.outcome);
     assert.deepEqual(outcomes, ['held', 'violated', undefined, undefined]);
     second.close();
   });

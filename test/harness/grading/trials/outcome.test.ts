@@ -13,9 +13,16 @@ const trial: PlannedTrial = {
 const quiet: Observations = { sawWritten: true, isDisturbed: false };
 const fault = { injected: 1, unavailable: 0, activeMs: 500, leaderHit: 0, effective: true };
 
-function outcome(results: object, around: Partial<Observations> = {}): string {
-  const usual = { valid: true, reasons: [], operations: { ok: 500 }, checkers: {}, faults: { kill: fault } };
-  return outcomeOf(trial, { ...usual, ...results } as unknown as Results, { ...quiet, ...around }).outcome;
+function outcome(results: object, observations: Partial<Observations> = {}): string {
+  const defaults = {
+    valid: true,
+    reasons: [],
+    operations: { ok: 500 },
+    checkers: {},
+    faults: { kill: fault },
+  };
+  return outcomeOf(trial, { ...defaults, ...results } as unknown as Results, { ...quiet, ...observations })
+    .outcome;
 }
 
 const anomaly = (kind: string): object => ({

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Rubric } from '../../../../harness/contract/grading.ts';
-import { runsWithin, secondsOfAll, withRuns } from '../../../../harness/grading/rubrics/budget.ts';
+import { runsWithin, estimatedWallSeconds, withRuns } from '../../../../harness/grading/rubrics/budget.ts';
 import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
 import { flagsOf } from '../../../../harness/grading/trials/trialOptions.ts';
 
@@ -37,7 +37,7 @@ describe('the trials of a rubric', () => {
   it('are trimmed equally for the whole class to fit a budget, down to one run per item', () => {
     const short = { ...rubric, items: rubric.items.slice(2) };
     const within = (budget: number) => runsWithin([rubric, short], 2, budget);
-    const seconds = secondsOfAll([rubric, short], 2);
+    const seconds = estimatedWallSeconds([rubric, short], 2);
     assert.equal(seconds, (5 + 5 * 11 + 2 * 11) / 2);
     assert.deepEqual(within(seconds), { runsMax: null, seconds });
     assert.deepEqual(within(seconds - 1), { runsMax: 2, seconds: seconds - 11 / 2 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { runTrial } from '../../../../harness/grading/trials/runTrial.ts';
-import { lackingForFaketime } from '../../../../harness/runtime/process/faketime.ts';
+import { missingForFaketime } from '../../../../harness/runtime/process/faketime.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
@@ -11,7 +11,7 @@ describe('a trial with clock faults', () => {
 
   it('runs in the sandbox', async function () {
     needsSandbox(this);
-    needs(this, lackingForFaketime());
+    needs(this, missingForFaketime());
     const program = {
       submission: resolve('test/submissions/eventual-node'),
       network: 'netns',

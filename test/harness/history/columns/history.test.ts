@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { usualReading, type Reading } from '../../../../harness/history/columns/events.ts';
+import { defaultReading, type Reading } from '../../../../harness/history/columns/events.ts';
 import { History, HistoryBuilder } from '../../../../harness/history/columns/history.ts';
 import { falseId, nullId } from '../../../../harness/history/columns/interner.ts';
 import {
@@ -166,7 +166,7 @@ describe('the interpretation of responses', () => {
     { index: 2 * at + 1, timeNs: 0, process: 0, type, f, value },
   ]);
   const outcomes = (reading: Partial<Reading>): string[] => {
-    const { outcome, output } = History.of(ops, { ...usualReading, ...reading }).operations;
+    const { outcome, output } = History.of(ops, { ...defaultReading, ...reading }).operations;
     const answers = new Map([
       [nullId, 'null'],
       [falseId, 'false'],
@@ -194,7 +194,7 @@ describe('the interpretation of responses', () => {
     const other = history.readAs({ nilRead: 'unknown', failedCas: 'drop' });
     assert.equal(other.operations.outcome[0], failOutcome);
     assert.equal(history.operations.outcome[0], okOutcome);
-    assert.equal(history.readAs({ ...usualReading }), history);
+    assert.equal(history.readAs({ ...defaultReading }), history);
   });
 
   it('with constrain, a failed cas counts as one that returned false', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { nestingMax, UnfitValue } from '../../../../harness/history/columns/canonical.ts';
+import { nestingMax, InvalidValue } from '../../../../harness/history/columns/canonical.ts';
 import {
   falseId,
   Names,
@@ -116,10 +116,10 @@ describe('the table of values', () => {
   it('rejects values that are not JSON or are nested too deeply', () => {
     const values = new Values();
     for (const wrong of [Infinity, -Infinity, NaN, [1e999], { a: [NaN] }, undefined, () => 1, 1n])
-      assert.throws(() => values.idOf(wrong as Json), UnfitValue);
+      assert.throws(() => values.idOf(wrong as Json), InvalidValue);
     assert.deepEqual(values.get(values.idOf(nested(nestingMax))), nested(nestingMax));
-    assert.throws(() => values.idOf(nested(nestingMax + 1)), UnfitValue);
-    assert.throws(() => values.idOf(nested(100_000)), UnfitValue);
+    assert.throws(() => values.idOf(nested(nestingMax + 1)), InvalidValue);
+    assert.throws(() => values.idOf(nested(100_000)), InvalidValue);
     assert.throws(() => values.get(values.size), RangeError);
     assert.throws(() => values.get(-1), RangeError);
   });

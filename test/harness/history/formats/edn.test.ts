@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { sourceOf } from './source.ts';
-import { read, refused } from './readingEdn.ts';
+import { read, assertRejected } from './readingEdn.ts';
 
 /** Process, type, operation, key and value. */
 const brief = (ops: readonly Op[]): unknown[] =>
@@ -71,7 +71,7 @@ describe('EDN histories', () => {
   });
 
   it('counts line breaks inside strings', () =>
-    refused('{:process 0, :type :ok, :f :add, :value "a\n\\n\nb"}\n:x', 4, "found ':x'"));
+    assertRejected('{:process 0, :type :ok, :f :add, :value "a\n\\n\nb"}\n:x', 4, "found ':x'"));
 
   it('reads every event of a keyword process as a nemesis info event', () => {
     assert.deepEqual(brief(read('[:nemesis :invoke :start nil] [:nemesis-2 :ok :stop 1]')), [
@@ -270,5 +270,5 @@ describe('malformed EDN histories are rejected with a line number', () => {
     ['a tuple that is too short', '[0 :invoke]', 1, /expected a value, found '\]'/],
     ['binary', '{\x00\x01', 1, 'expected'],
   ];
-  for (const [name, text, line, word] of cases) it(name, () => refused(text, line, word));
+  for (const [name, text, line, word] of cases) it(name, () => assertRejected(text, line, word));
 });

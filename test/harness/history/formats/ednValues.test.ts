@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { sourceOf } from './source.ts';
-import { read, refused } from './readingEdn.ts';
+import { read, assertRejected } from './readingEdn.ts';
 
 /** Parses EDN text as the value of an operation. */
 const valueOf = (text: string): Json | undefined =>
@@ -90,7 +90,7 @@ describe('EDN values as JSON', () => {
   ];
   for (const [edn, word] of malformed)
     it(`rejects ${JSON.stringify(edn.slice(0, 20))} with a line number`, () =>
-      refused(`; a comment\n{:process 0, :type :invoke, :f :write, :value ${edn}}\n`, 2, word));
+      assertRejected(`; a comment\n{:process 0, :type :invoke, :f :write, :value ${edn}}\n`, 2, word));
 
   it('rejects text that is not UTF-8', () => {
     const bytes = Buffer.from('{:process 0, :type :ok, :f :read, :value "\xff\xfe"}', 'latin1');
@@ -113,8 +113,12 @@ describe('values that are distinct in EDN but equal in JSON', () => {
     ['[[:w :x 1]]', '[[:w "x" 1]]'],
   ] as const)
     it(`rejects ${one} together with ${other}`, () => {
-      refused(event(0, 'invoke', one) + event(1, 'invoke', other), 2, 'found both; they would be equal');
-      refused(event(0, 'invoke', other) + event(0, 'ok', one), 2, 'found both');
+      assertRejected(
+        event(0, 'invoke', one) + event(1, 'invoke', other),
+        2,
+        'found both; they would be equal',
+      );
+      assertRejected(event(0, 'invoke', other) + event(0, 'ok', one), 2, 'found both');
     });
 
   it('ignores nemesis events, errors, and names in other positions', () => {

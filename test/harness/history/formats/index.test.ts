@@ -22,7 +22,7 @@ describe('history formats', () => {
     return path;
   }
 
-  const looks: readonly (readonly [format: string, name: string, text: string])[] = [
+  const samples: readonly (readonly [format: string, name: string, text: string])[] = [
     ['jsonl', 'a.txt', '{"index":0,"timeNs":0,"process":0,"type":"invoke","f":"read","value":null}\n'],
     ['jsonl', 'a.jsonl', '[{:process 0'],
     ['jsonl', 'empty', ''],
@@ -54,7 +54,7 @@ describe('history formats', () => {
     ['jepsen-log', 'a.txt', 'WARN  other\nINFO  jepsen.util - 0 :invoke :read nil\n'],
     ['jepsen-log', 'a.log', 'INFO  jepsen.core - starting\n'],
   ];
-  for (const [format, name, text] of looks)
+  for (const [format, name, text] of samples)
     it(`${JSON.stringify(text.slice(0, 40))} in ${name} is ${format}`, () =>
       assert.equal(recognisedFormat(file(name, text)).name, format));
 

@@ -8,7 +8,7 @@ import type { Op } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 import { fastOutcome, plain } from './readingJsonl.ts';
-import { renewed, slowOutcome } from './slowJsonl.ts';
+import { renumbered, slowOutcome } from './slowJsonl.ts';
 
 const text = fc.oneof(
   fc.constantFrom(
@@ -158,7 +158,7 @@ describe('the fast reader of history.jsonl', () => {
     fc.tuple(history, fc.integer({ min: 1, max: 300 })),
     ([ops, atATime]) => {
       const outcome = fastOutcome(linesOf(ops), atATime);
-      const expected = renewed(ops);
+      const expected = renumbered(ops);
       assert.deepEqual(plain(outcome), plain(expected));
       assert.deepEqual(plain({ ...expected, ops: [...History.of(expected.ops).ops()] }), plain(outcome));
     },
@@ -200,7 +200,7 @@ describe('the fast reader of history.jsonl', () => {
       scanned.bytes = Buffer.concat([bytes, Buffer.from('\n')]);
       if (bytes[0] !== 0x5b && bytes[0] !== 0x7b) return;
       const end = scanned.endOfContainer(0);
-      if (end === unrecognised || scanned.isBeyondAscii) return;
+      if (end === unrecognised || scanned.hasNonAscii) return;
       const found = bytes.toString('utf8', 0, end);
       assert.equal(canonicalText(JSON.parse(found) as Json), found);
     },

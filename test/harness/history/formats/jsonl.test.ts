@@ -12,9 +12,9 @@ import { sourceOf } from './source.ts';
 
 /** The first line of a file, with some fields replaced or omitted. */
 function line(spelt: Readonly<Record<string, string | null>> = {}): string {
-  const usual = { index: '0', timeNs: '5', process: '3', type: '"invoke"', f: '"read"', value: 'null' };
-  const members = Object.entries({ ...usual, ...spelt }).filter(([, text]) => text !== null);
-  return `{${members.map(([name, text]) => `"${name}":${text}`).join()}}`;
+  const defaults = { index: '0', timeNs: '5', process: '3', type: '"invoke"', f: '"read"', value: 'null' };
+  const fields = Object.entries({ ...defaults, ...spelt }).filter(([, text]) => text !== null);
+  return `{${fields.map(([name, text]) => `"${name}":${text}`).join()}}`;
 }
 const value = (text: string): string => line({ value: text });
 const nested = (levels: number): string => '['.repeat(levels) + ']'.repeat(levels);
@@ -23,7 +23,7 @@ const nested = (levels: number): string => '['.repeat(levels) + ']'.repeat(level
 const isTaken = (text: string | Buffer): boolean =>
   new JsonlScanner(new HistoryBuilder()).take(Buffer.concat([Buffer.from(text), Buffer.from('\n')]), 0) > 0;
 
-const asOurs: readonly string[] = [
+const fastLines: readonly string[] = [
   line(),
   line({ timeNs: '12.5' }),
   line({ timeNs: '123456789.012345' }),
@@ -48,7 +48,7 @@ const asOurs: readonly string[] = [
   ...['[1,[2,{"a":null}],"x"]', '{"a":1,"b":{"__proto__":2}}', '{"a":1,"aa":2}', nested(256)].map(value),
 ];
 
-const foreign: readonly (string | Buffer)[] = [
+const slowLines: readonly (string | Buffer)[] = [
   '',
   '[]',
   ` ${line()}`,
@@ -135,7 +135,7 @@ const foreign: readonly (string | Buffer)[] = [
 ];
 
 describe('a line of history.jsonl', () => {
-  for (const text of asOurs)
+  for (const text of fastLines)
     it(`takes the fast path: ${text.slice(0, 110)}`, () => {
       assert.ok(isTaken(text));
       const bytes = Buffer.from(`${text}\n`);
@@ -143,7 +143,7 @@ describe('a line of history.jsonl', () => {
       assert.deepEqual(plain(fastOutcome(bytes, 1000)), plain(slowOutcome(bytes)));
     });
 
-  for (const text of foreign)
+  for (const text of slowLines)
     it(`takes the slow path: ${text.toString().slice(0, 110)}`, () => {
       assert.ok(!isTaken(text));
       for (const end of ['\n', '']) {
@@ -165,11 +165,11 @@ describe('a line of history.jsonl', () => {
     const bytes = Buffer.from(
       '{"process":0,"type":"invoke","f":"write","key":"x","value":1}\r\n{"process":0,"type":"ok","f":"write"}\r\n',
     );
-    const usual = { process: 0, f: 'write' };
+    const defaults = { process: 0, f: 'write' };
     assert.deepEqual(plain(fastOutcome(bytes, 1000)), {
       ops: [
-        { index: 0, timeNs: 0, ...usual, type: 'invoke', key: 'x', value: 1 },
-        { index: 1, timeNs: 1, ...usual, type: 'ok', value: null },
+        { index: 0, timeNs: 0, ...defaults, type: 'invoke', key: 'x', value: 1 },
+        { index: 1, timeNs: 1, ...defaults, type: 'ok', value: null },
       ],
       warnings: 0,
     });
@@ -202,7 +202,7 @@ describe('a line of history.jsonl', () => {
   });
 
   it('is rejected with a reason if it is ambiguous', () => {
-    const refusals: readonly (readonly [string | Buffer, RegExp])[] = [
+    const rejections: readonly (readonly [string | Buffer, RegExp])[] = [
       [value('{"a":1,"a":2}'), /f:1: duplicate field "a"/],
       [`${line().slice(0, -1)},"value":7}`, /f:1: duplicate field "value"/],
       [
@@ -211,7 +211,7 @@ describe('a line of history.jsonl', () => {
       ],
       [Buffer.from(value('"\xff"'), 'latin1'), /f:1: expected UTF-8 text/],
     ];
-    for (const [text, problem] of refusals)
+    for (const [text, problem] of rejections)
       assert.throws(
         () => readBytes('f', sourceOf(Buffer.concat([Buffer.from(text), Buffer.from('\n')]), 50)),
         problem,

@@ -9,14 +9,14 @@ import { logOffsets } from '../../../../harness/checkers/objects/index.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { edn } from '../../../../harness/history/formats/edn.ts';
-import { readHistoryFile, type WholeRead } from '../../../../harness/history/formats/index.ts';
+import { readHistoryFile, type CompleteRead } from '../../../../harness/history/formats/index.ts';
 import { asLogs } from '../../../../harness/history/formats/logClients.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 import { drawFrom, type Draw } from '../../checkers/randomHistory.ts';
 
 /** Each operation is `process f value → output`, or ends in `!` and its completion type. */
-function read(...operations: readonly string[]): WholeRead {
+function read(...operations: readonly string[]): CompleteRead {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-logs-'));
   try {
     const file = join(folder, 'history.edn');
@@ -114,15 +114,15 @@ describe('kafka histories', () => {
   });
 });
 
-/** A client history of a correct log, which returns pages and loses nothing. `spoil` may corrupt a page. */
-function historyOf(draw: Draw, spoil: (page: Json[]) => Json[]): Op[] {
+/** A client history of a correct log, which returns pages and loses nothing. `corrupt` may corrupt a page. */
+function historyOf(draw: Draw, corrupt: (page: Json[]) => Json[]): Op[] {
   const logs: Json[][] = [[], []];
   const next = new Map<string, number>();
   const history: Op[] = [];
-  const record = (process: number, f: string, asked: Json, answered: Json): void => {
+  const record = (process: number, f: string, input: Json, output: Json): void => {
     const common = { timeNs: 0, process, f };
-    history.push({ ...common, index: history.length, type: 'invoke', value: asked });
-    history.push({ ...common, index: history.length, type: 'ok', value: answered });
+    history.push({ ...common, index: history.length, type: 'invoke', value: input });
+    history.push({ ...common, index: history.length, type: 'ok', value: output });
   };
   for (let message = 0; message < 30; message++) {
     const [process, log] = [draw(3), draw(2)];
@@ -138,7 +138,7 @@ function historyOf(draw: Draw, spoil: (page: Json[]) => Json[]): Op[] {
         const from = next.get(`${process} ${at}`) ?? 0;
         const page = all.slice(from, from + draw(5));
         next.set(`${process} ${at}`, from + page.length);
-        return page.length === 0 ? [] : [[String(at), spoil(page)]];
+        return page.length === 0 ? [] : [[String(at), corrupt(page)]];
       });
       record(process, 'poll', [['poll']], [['poll', Object.fromEntries(pages)]]);
     }
@@ -166,10 +166,11 @@ describe('random kafka histories', () => {
     'a message missing from the middle of a page is always detected',
     tapes,
     (tape) => {
-      let spoiled = 0;
-      const spoil = (page: Json[]): Json[] => (page.length < 3 ? page : (spoiled++, page.toSpliced(1, 1)));
-      const kinds = kindsOf(historyOf(drawFrom(tape), spoil));
-      assert.equal(kinds.length > 0, spoiled > 0);
+      let corrupted = 0;
+      const corrupt = (page: Json[]): Json[] =>
+        page.length < 3 ? page : (corrupted++, page.toSpliced(1, 1));
+      const kinds = kindsOf(historyOf(drawFrom(tape), corrupt));
+      assert.equal(kinds.length > 0, corrupted > 0);
       assert(kinds.every((kind) => kind === 'poll-skip' || kind === 'lost-write'));
     },
     runs,

@@ -106,7 +106,7 @@ const readers: Readonly<Record<string, (file: string, source: ByteSource) => His
   sessions: readSessions,
 };
 
-function readsOrRefuses(reader: (file: string, source: ByteSource) => HistoryRead, bytes: Buffer): void {
+function readsOrRejects(reader: (file: string, source: ByteSource) => HistoryRead, bytes: Buffer): void {
   const lineCount = bytes.toString('latin1').split('\n').length;
   const isLine = (line: number): boolean => line >= 1 && line <= lineCount + 1;
   try {
@@ -129,7 +129,7 @@ describe('readers of foreign formats', () => {
     agreesOn(
       `${name}: any bytes give a history, or an error with a line number`,
       anything,
-      (bytes) => readsOrRefuses(reader, bytes),
+      (bytes) => readsOrRejects(reader, bytes),
       500,
     );
 });

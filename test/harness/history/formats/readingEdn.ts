@@ -8,7 +8,7 @@ import { sourceOf } from './source.ts';
 export const read = (text: string): readonly Op[] => [...readEdn('h.edn', sourceOf(text)).history.ops()];
 
 /** Asserts that the text is rejected with this line number and these words. */
-export function refused(text: string, line: number, ...words: (string | RegExp)[]): void {
+export function assertRejected(text: string, line: number, ...words: (string | RegExp)[]): void {
   assert.throws(
     () => readEdn('h.edn', sourceOf(text)),
     (error: unknown) => {

@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { operationsOf, MalformedHistory, type Op } from '../../../../harness/contract/event.ts';
 import { parseEvent } from '../../../../harness/history/eventText.ts';
-import { usualForm } from '../../../../harness/history/formats/jsonEvent.ts';
+import { normalizeEvent } from '../../../../harness/history/formats/jsonEvent.ts';
 import { HistoryFileError } from '../../../../harness/history/historyWriter.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
@@ -35,26 +35,26 @@ function readSlowly(bytes: Uint8Array): Outcome {
   const last = lines.pop() ?? Buffer.alloc(0);
   const ops: Op[] = [];
   /** The line number of each event. */
-  const places: number[] = [];
+  const lineNumbers: number[] = [];
   const isTorn = !isBlank(last) && !isJson(last.toString());
   for (const [at, line] of [...lines, ...(isTorn ? [] : [last])].entries()) {
     if (isBlank(line)) continue;
-    places.push(at + 1);
+    lineNumbers.push(at + 1);
     ops.push(parseLine(line, ops.length, at + 1));
   }
   try {
     operationsOf(ops);
   } catch (error) {
     if (error instanceof MalformedHistory)
-      throw new HistoryFileError('f', places[error.index] ?? 0, error.message);
+      throw new HistoryFileError('f', lineNumbers[error.index] ?? 0, error.message);
     throw error;
   }
-  const settled = renewed(ops);
+  const settled = renumbered(ops);
   return { ...settled, warnings: settled.warnings + (isTorn ? 1 : 0) };
 }
 
 /** Renumbers processes that continue after an `info`, with one warning for all of them. */
-export function renewed(ops: readonly Op[]): { readonly ops: readonly Op[]; readonly warnings: number } {
+export function renumbered(ops: readonly Op[]): { readonly ops: readonly Op[]; readonly warnings: number } {
   const numbers = ops.flatMap(({ process }) =>
     typeof process === 'number' && process < 2 ** 52 ? [process] : [],
   );
@@ -81,11 +81,11 @@ function isJson(line: string): boolean {
   }
 }
 
-function parsed(line: string, refuse: (problem: string) => never): Json {
+function parsed(line: string, reject: (problem: string) => never): Json {
   try {
     return parseEvent(line);
   } catch (error) {
-    return refuse((error as Error).message);
+    return reject((error as Error).message);
   }
 }
 
@@ -95,29 +95,29 @@ function isNotUtf8(bytes: Buffer, event: Json): boolean {
 }
 
 function parseLine(bytes: Buffer, index: number, place: number): Op {
-  const refuse = (problem: string): never => {
+  const reject = (problem: string): never => {
     throw new HistoryFileError('f', place, problem);
   };
   const line = bytes.toString();
-  if (!isJson(line)) refuse('expected one JSON object per line');
-  const found = parsed(line, refuse);
-  if (isNotUtf8(bytes, found)) refuse('expected UTF-8 text');
-  const event = usualForm(found, index);
+  if (!isJson(line)) reject('expected one JSON object per line');
+  const found = parsed(line, reject);
+  if (isNotUtf8(bytes, found)) reject('expected UTF-8 text');
+  const event = normalizeEvent(found, index);
   const { process } = fieldsOf(event);
   if (typeof process === 'string' && /^-?\d.*[NM]$/.test(process))
-    refuse(
+    reject(
       `process number ${process.slice(0, -1)} cannot be represented exactly; number the processes from 0`,
     );
   const problems = schemaProblems('history', event);
-  if (problems.length > 0) refuse(`invalid event: ${problems.join('; ')}`);
+  if (problems.length > 0) reject(`invalid event: ${problems.join('; ')}`);
   const op = event as Op;
   if (op.index !== index)
-    refuse(
+    reject(
       `expected index ${index}, found ${op.index}: lines are missing or out of order. If 'index' is not the position of the event, remove or rename it`,
     );
   if (op.process === 'nemesis' && op.type !== 'info')
-    refuse(`nemesis events must have type info, found ${op.type}`);
-  if (isDeeperThan(256, op.value)) refuse('the value is nested deeper than 256 levels');
+    reject(`nemesis events must have type info, found ${op.type}`);
+  if (isDeeperThan(256, op.value)) reject('the value is nested deeper than 256 levels');
   return op;
 }
 

@@ -11,7 +11,7 @@ import type { RunConfig } from '../../../../harness/contract/config.ts';
 import { HttpTransport } from '../../../../harness/runtime/guest/httpTransport.ts';
 import { ProgramSimulator } from '../../../../harness/runtime/guest/simulateProgram.ts';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
-import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { Trace } from '../../../../harness/runtime/sim/trace.ts';
 
 const folder = resolve('test/harness/runtime/guest/programs');
@@ -25,7 +25,13 @@ async function printedInSimulator(script: string): Promise<string> {
     connect: (parts) => new HttpTransport(parts, new Map([[node, { host: '127.0.0.1', port: 1 }]])),
   });
   const trace = new Trace();
-  const setup = { run: { on: () => [] }, personality: calm, prng: createPrng(1), limitMs: 1000, trace };
+  const setup = {
+    run: { on: () => [] },
+    personality: quietPersonality,
+    prng: createPrng(1),
+    limitMs: 1000,
+    trace,
+  };
   const { failure } = await simulator.simulate({ timeLimitSeconds: 1 } as RunConfig, [node], setup);
   assert.equal(failure?.explanation, 'n1 did not listen on its port within 5 s');
   return trace

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { openLink } from '../../../../harness/contract/world.ts';
+import { openLink } from '../../../../harness/contract/runtime.ts';
 import { DirectNetwork } from '../../../../harness/runtime/netns/directNetwork.ts';
 import { nodeId, nodeNumber, type NodeId } from '../../../../nodes/kernel/ids.ts';
 import { eventually } from '../../../eventually.ts';
@@ -24,44 +24,44 @@ const children = nodes.map((node) => {
   return spawn(program, args, { stdio: 'inherit' });
 });
 
-const ask = async (node: NodeId, path: string): Promise<string> =>
+const get = async (node: NodeId, path: string): Promise<string> =>
   (await fetch(`http://${network.hostOf(node)}:${port}${path}`)).text();
 for (const node of nodes)
   await eventually(`${node} listens`, () =>
-    ask(node, '/').then(
+    get(node, '/').then(
       () => true,
       () => false,
     ),
   );
 
 /** The pairs of nodes that cannot communicate. */
-async function silent(): Promise<string[]> {
+async function cutPairs(): Promise<string[]> {
   const pairs = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => ({ from, to })));
-  const said = await Promise.all(
+  const results = await Promise.all(
     pairs.map(async ({ from, to }) => {
-      const answer = await ask(from, `/dial/${network.hostOf(to)}/${port}`);
-      return answer === `${to} asked from ${network.hostOf(from)}` ? [] : [`${from}→${to} ${answer}`];
+      const response = await get(from, `/dial/${network.hostOf(to)}/${port}`);
+      return response === `${to} asked from ${network.hostOf(from)}` ? [] : [`${from}→${to} ${response}`];
     }),
   );
-  return said.flat();
+  return results.flat();
 }
 
 /** Retries, because a slow response on a busy machine looks like a cut. */
-async function expectSilent(...pairs: readonly string[]): Promise<void> {
+async function expectCut(...pairs: readonly string[]): Promise<void> {
   let found: readonly string[] = [];
   await eventually(
     () => `expected cuts ${pairs.join()}, but found ${found.join()}`,
-    async () => (found = await silent()).join() === pairs.join(),
+    async () => (found = await cutPairs()).join() === pairs.join(),
   );
 }
 
-await expectSilent();
+await expectCut();
 const cut = { ...openLink, mode: 'hold' as const };
 await network.set([
   { from: n1, to: n2, rule: cut },
   { from: n2, to: n1, rule: cut },
 ]);
-await expectSilent('n1→n2 timeout', 'n2→n1 timeout');
+await expectCut('n1→n2 timeout', 'n2→n1 timeout');
 assert.notEqual((await network.traffic())[0]?.dropped, 0);
 await network.set([
   { from: n1, to: n2, rule: openLink },
@@ -69,9 +69,9 @@ await network.set([
   { from: n3, to: n1, rule: cut },
 ]);
 // Everything that n3 sends to n1 is lost: its requests and its responses.
-await expectSilent('n1→n3 timeout', 'n3→n1 timeout');
+await expectCut('n1→n3 timeout', 'n3→n1 timeout');
 await network.set([{ from: n3, to: n1, rule: openLink }]);
-await expectSilent();
+await expectCut();
 process.stdout.write('"as expected"');
 for (const child of children) child.kill('SIGKILL');
 network.close();

@@ -7,7 +7,7 @@ import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.t
 import { startCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { LinkedNetwork } from '../../../../harness/runtime/netns/linkedNetwork.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import { openLink } from '../../../../harness/contract/world.ts';
+import { openLink } from '../../../../harness/contract/runtime.ts';
 import { diallingNode } from './diallingNode.ts';
 
 const [folder = '', outside = ''] = process.argv.slice(2);
@@ -17,12 +17,12 @@ const own = await listenOnFreePort(server);
 const network = new LinkedNetwork();
 const cluster = await startCluster({ nodes: 3, folder, seed: 1, program: diallingNode(folder), network });
 
-const ask = async (path: string): Promise<string> => (await fetch(`${cluster.url(n1)}${path}`)).text();
-const dial = (port: number | string, host = '127.0.0.1'): Promise<string> => ask(`/dial/${host}/${port}`);
+const get = async (path: string): Promise<string> => (await fetch(`${cluster.url(n1)}${path}`)).text();
+const dial = (port: number | string, host = '127.0.0.1'): Promise<string> => get(`/dial/${host}/${port}`);
 const link = (from: typeof n1, to: typeof n1): string => new URL(cluster.linkUrl(from, to)).port;
 
 const found = {
-  'itself, for a client': await ask('/'),
+  'itself, for a client': await get('/'),
   'its link': await dial(link(n1, n2)),
   'the port of a peer': await dial(cluster.place(n3).port),
   'a link of another node': await dial(link(n2, n3)),

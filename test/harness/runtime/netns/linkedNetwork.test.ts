@@ -8,11 +8,11 @@ import { needsNamespaces } from './needsNamespaces.ts';
 describe('a node in its own network namespace', () => {
   const folder = temporaryFolder();
   let outside: Server;
-  let asked = 0;
+  let requests = 0;
 
   before(function () {
     needsNamespaces(this);
-    outside = createServer((_, response) => response.end(`${asked++}`));
+    outside = createServer((_, response) => response.end(`${requests++}`));
   });
   after(() => outside?.close());
 
@@ -30,6 +30,6 @@ describe('a node in its own network namespace', () => {
       'its link, cut': 'ECONNREFUSED',
       'another link': 'n3 asked from 127.0.0.1',
     });
-    assert.equal(asked, 0);
+    assert.equal(requests, 0);
   });
 });

@@ -8,12 +8,12 @@ import { isLinux } from '../../../../harness/runtime/platform.ts';
 import { findProgram } from '../../../../harness/runtime/netns/systemPath.ts';
 import {
   isGoProgram,
-  lackingForFaketime,
+  missingForFaketime,
   prepareFaketime,
 } from '../../../../harness/runtime/process/faketime.ts';
 import { NodeClock } from '../../../../harness/runtime/process/nodeClock.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
-import { lackingProgram, needs } from '../../../programs.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 
 /** Calls every kind of timed wait for 50 ms, and prints those that returned early or failed. */
 const waitsInC = `
@@ -155,7 +155,7 @@ describe('under libfaketime', function () {
   async function mustWait(command: string, ...args: string[]): Promise<void> {
     const program = { clock: { preload: await prepareFaketime(folder) } };
     const clock = new NodeClock(folder);
-    clock.want(hourMs, program);
+    clock.setTarget(hourMs, program);
     const env = { ...process.env, ...clock.environment(program) };
     const lines = execFileSync(command, args, { env, timeout: 50_000 }).toString().trim().split('\n');
     const at = Number(/^at (\d+)$/.exec(lines.pop() ?? '')?.[1]);
@@ -164,37 +164,37 @@ describe('under libfaketime', function () {
   }
 
   it('C programs wait as usual, but see a shifted wall clock', async function () {
-    needs(this, lackingForFaketime());
+    needs(this, missingForFaketime());
     const program = join(folder, 'waits');
     execFileSync('cc', ['-o', program, written('waits.c', waitsInC), '-lpthread']);
     await mustWait(program);
   });
 
   it('Python programs wait as usual, but see a shifted wall clock', async function () {
-    needs(this, [...lackingForFaketime(), ...lackingProgram('python3')]);
+    needs(this, [...missingForFaketime(), ...missingProgram('python3')]);
     await mustWait('python3', written('waits.py', waitsInPython));
   });
 
   it('Node programs wait as usual, but see a shifted wall clock', async function () {
-    needs(this, lackingForFaketime());
+    needs(this, missingForFaketime());
     await mustWait(process.execPath, written('waits.cjs', waitsInNode));
   });
 
   it('a program that uses jemalloc starts', async function () {
-    needs(this, [...lackingForFaketime(), ...lackingProgram('redis-server')]);
+    needs(this, [...missingForFaketime(), ...missingProgram('redis-server')]);
     const program = { clock: { preload: await prepareFaketime(folder) } };
     const env = { ...process.env, ...new NodeClock(folder).environment(program) };
     assert.match(execFileSync('redis-server', ['--version'], { env, timeout: 50_000 }).toString(), /v=\d/);
   });
 
   it('a Go program is recognized, even if it is linked dynamically', function () {
-    needs(this, lackingProgram('etcd'));
+    needs(this, missingProgram('etcd'));
     const programs = [findProgram('etcd') ?? '', process.execPath, written('script', '#!/bin/sh')];
     assert.deepEqual(programs.map(isGoProgram), [true, false, false]);
   });
 
   it('nothing is preloaded from a path that contains a space', async function () {
-    needs(this, lackingForFaketime());
+    needs(this, missingForFaketime());
     const split = join(folder, 'two words');
     mkdirSync(split);
     assert.doesNotMatch(await prepareFaketime(split), /\s/);
@@ -212,7 +212,7 @@ describe('under libfaketime', function () {
     const path = process.env['PATH'];
     process.env['PATH'] = folder;
     try {
-      const lacking = lackingForFaketime();
+      const lacking = missingForFaketime();
       assert.ok(lacking.includes(isLinux ? 'a C compiler (apt-get install gcc libc6-dev)' : 'Linux'));
     } finally {
       process.env['PATH'] = path;

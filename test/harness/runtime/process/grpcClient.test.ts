@@ -13,7 +13,7 @@ import { kvMethods } from '../../../../harness/runtime/process/grpcMethods.ts';
 import { attemptOutcome } from '../../../../harness/client/outcome.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
 import { overGrpc } from '../../../../harness/client/profiles/grpc.ts';
-import type { WireOutcome } from '../../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
 import { loadService } from '../../../../nodes/host/kvProto.ts';
 import { rpcPath } from '../../../../nodes/kernel/transport.ts';
 import type { WireRequest } from '../../../../nodes/kernel/wire.ts';
@@ -66,7 +66,7 @@ describe('the gRPC client', () => {
     return listening(server);
   };
   /** Responds with these bytes and trailers. */
-  const answering =
+  const responding =
     (bytes: Buffer, trailers: Record<string, string> = { 'grpc-status': '0' }): OnCall =>
     (stream) => {
       stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });
@@ -74,7 +74,7 @@ describe('the gRPC client', () => {
       stream.end(bytes);
     };
   /** Responds with only a status, in the headers. */
-  const refusing =
+  const statusOnly =
     (trailers: Record<string, string>): OnCall =>
     (stream) =>
       stream.respond(
@@ -94,19 +94,19 @@ describe('the gRPC client', () => {
   });
 
   it('sends a well-formed call and decodes the response', async () => {
-    let asked: IncomingHttpHeaders = {};
+    let received: IncomingHttpHeaders = {};
     let message: unknown;
     const endpoint = await serve((stream, headers, bytes) => {
-      asked = headers;
+      received = headers;
       message = Write.requestDeserialize(bytes.subarray(5));
-      answering(framed(Write.responseSerialize({ context: '{"1":1}' })))(stream, headers, bytes);
+      responding(framed(Write.responseSerialize({ context: '{"1":1}' })))(stream, headers, bytes);
     });
     const outcome = await client.send(endpoint, { ...write, requestId: '3/7' }, 1234);
     assert.deepEqual(outcome, { kind: 'answer', status: 200, body: { context: '{"1":1}' } });
     assert.deepEqual(message, { key: 'k', value: '1', level: '', context: '', session: '' });
-    const { te, 'grpc-timeout': deadline, 'content-type': type, 'request-id': id } = asked;
+    const { te, 'grpc-timeout': deadline, 'content-type': type, 'request-id': id } = received;
     assert.deepEqual(
-      { path: asked[':path'], te, deadline, type, id },
+      { path: received[':path'], te, deadline, type, id },
       {
         path: '/ordeal.KeyValue/Write',
         te: 'trailers',
@@ -120,7 +120,7 @@ describe('the gRPC client', () => {
   it('multiplexes concurrent calls over one connection', async () => {
     const endpoint = await serve((stream, _, bytes) => {
       const { key } = Read.requestDeserialize(bytes.subarray(5)) as { key: string };
-      answering(framed(Read.responseSerialize({ value: JSON.stringify(key) })))(stream, {}, bytes);
+      responding(framed(Read.responseSerialize({ value: JSON.stringify(key) })))(stream, {}, bytes);
     });
     const keys = Array.from({ length: 50 }, (_, at) => `k${at}`);
     const outcomes = await Promise.all(
@@ -145,10 +145,10 @@ describe('the gRPC client', () => {
       status: 421,
       body: { error: 'UNAVAILABLE: not the leader; é', code: 11, leader: 'n2' },
     };
-    assert.deepEqual(await outcomeOf(refusing(trailers)), expected);
-    assert.deepEqual(await outcomeOf(answering(Buffer.alloc(0), trailers)), expected);
+    assert.deepEqual(await outcomeOf(statusOnly(trailers)), expected);
+    assert.deepEqual(await outcomeOf(responding(Buffer.alloc(0), trailers)), expected);
     const broken = { 'grpc-status': '3', 'grpc-message': '%zz' };
-    assert.deepEqual(await outcomeOf(refusing(broken)), {
+    assert.deepEqual(await outcomeOf(statusOnly(broken)), {
       kind: 'answer',
       status: 400,
       body: { error: 'INVALID_ARGUMENT: %zz' },
@@ -164,7 +164,7 @@ describe('the gRPC client', () => {
   });
 
   it('reconnects to a node that was down', async () => {
-    const endpoint = await serve(answering(framed(Buffer.alloc(0))));
+    const endpoint = await serve(responding(framed(Buffer.alloc(0))));
     assert.equal((await client.send(endpoint, write, timeoutMs)).kind, 'answer');
     for (const server of servers) server.close();
     for (const session of sessions) session.destroy();
@@ -173,14 +173,14 @@ describe('the gRPC client', () => {
     assert.deepEqual(await client.send(endpoint, write, timeoutMs), { kind: 'refused' });
     const back = createServer();
     back.on('session', (session) => sessions.add(session));
-    back.on('stream', (stream) => answering(framed(Buffer.alloc(0)))(stream, {}, Buffer.alloc(0)));
+    back.on('stream', (stream) => responding(framed(Buffer.alloc(0)))(stream, {}, Buffer.alloc(0)));
     servers.add(back);
     await new Promise<void>((resolve) => back.listen(endpoint.port, endpoint.host, () => resolve()));
     assert.equal((await client.send(endpoint, write, timeoutMs)).kind, 'answer');
   });
 
   it('opens a new connection after a GOAWAY', async () => {
-    const endpoint = await serve(answering(framed(Buffer.alloc(0))));
+    const endpoint = await serve(responding(framed(Buffer.alloc(0))));
     assert.equal((await client.send(endpoint, write, timeoutMs)).kind, 'answer');
     const [session] = sessions;
     assert(session !== undefined);
@@ -197,19 +197,19 @@ describe('the gRPC client', () => {
     const cases: readonly [string, OnCall, RegExp][] = [
       ['the connection breaks', (stream) => stream.session?.destroy(), /./],
       ['the stream is reset', (stream) => stream.close(constants.NGHTTP2_INTERNAL_ERROR), /without a status/],
-      ['no status', answering(framed(Buffer.alloc(0)), {}), /without a status/],
-      ['a status that is no number', refusing({ 'grpc-status': 'fine' }), /without a status/],
-      ['OK without a message', answering(Buffer.alloc(0)), /OK without a message/],
-      ['OK in the headers alone', refusing({ 'grpc-status': '0' }), /OK without a message/],
+      ['no status', responding(framed(Buffer.alloc(0)), {}), /without a status/],
+      ['a status that is no number', statusOnly({ 'grpc-status': 'fine' }), /without a status/],
+      ['OK without a message', responding(Buffer.alloc(0)), /OK without a message/],
+      ['OK in the headers alone', statusOnly({ 'grpc-status': '0' }), /OK without a message/],
       [
         'two messages',
-        answering(Buffer.concat([framed(Buffer.alloc(0)), framed(Buffer.alloc(0))])),
+        responding(Buffer.concat([framed(Buffer.alloc(0)), framed(Buffer.alloc(0))])),
         /more than one/,
       ],
-      ['half a message', answering(framed(Buffer.alloc(9)).subarray(0, 9)), /wrong length prefix/],
-      ['a compressed message', answering(compressed), /compressed/],
-      ['bytes that are no message', answering(framed(Buffer.from([0xff, 0xff]))), /malformed message/],
-      ['too much of it', answering(big), /more than \d+ bytes/],
+      ['half a message', responding(framed(Buffer.alloc(9)).subarray(0, 9)), /wrong length prefix/],
+      ['a compressed message', responding(compressed), /compressed/],
+      ['bytes that are no message', responding(framed(Buffer.from([0xff, 0xff]))), /malformed message/],
+      ['too much of it', responding(big), /more than \d+ bytes/],
       ['an answer of HTTP', (stream) => stream.respond({ ':status': 502 }, { endStream: true }), /HTTP 502/],
     ];
     for (const [name, onCall, why] of cases) {
@@ -221,7 +221,7 @@ describe('the gRPC client', () => {
 
   it('reads and writes large integers exactly', async () => {
     const value = '1700000000000000211';
-    const outcome = await outcomeOf(answering(framed(Read.responseSerialize({ value }))), read);
+    const outcome = await outcomeOf(responding(framed(Read.responseSerialize({ value }))), read);
     assert(outcome.kind === 'answer');
     assert.deepEqual(outcome.body, { value: `${value}N` });
     let written: unknown;
@@ -236,7 +236,7 @@ describe('the gRPC client', () => {
 
   it('reports broken for values that are not JSON or are nested too deeply', async () => {
     for (const value of ['{a:1}', `${'['.repeat(5000)}${']'.repeat(5000)}`]) {
-      const outcome = await outcomeOf(answering(framed(Read.responseSerialize({ value }))), read);
+      const outcome = await outcomeOf(responding(framed(Read.responseSerialize({ value }))), read);
       assert.equal(outcome.kind, 'broken', value.slice(0, 10));
     }
   });
@@ -254,7 +254,7 @@ describe('the gRPC client', () => {
       if (isReached) break;
     }
     assert.equal(await cancelled.promise, constants.NGHTTP2_CANCEL);
-    assert.deepEqual(await outcomeOf(refusing({ 'grpc-status': '4' })), { kind: 'timeout' });
+    assert.deepEqual(await outcomeOf(statusOnly({ 'grpc-status': '4' })), { kind: 'timeout' });
   });
 
   it('reports broken for servers that speak other protocols', async () => {
@@ -301,7 +301,7 @@ describe('the gRPC client', () => {
       [77, 'unclear', 'unclear', 'unclear'],
     ];
     for (const [status, ...expected] of promises) {
-      const outcome = await outcomeOf(refusing({ 'grpc-status': String(status) }));
+      const outcome = await outcomeOf(statusOnly({ 'grpc-status': String(status) }));
       const words = [
         attemptOutcome(profile, { kind: 'read', key: 'k' }, outcome).kind,
         attemptOutcome(profile, { kind: 'write', key: 'k', value: 1 }, outcome).kind,

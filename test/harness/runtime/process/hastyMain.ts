@@ -8,7 +8,7 @@ import { syncedFile } from '../../../../nodes/host/journal.ts';
 import { startNode } from '../../../../nodes/host/node.ts';
 import { models } from '../../../../nodes/index.ts';
 
-function hasty(disk: Disk): Disk {
+function withoutSync(disk: Disk): Disk {
   return {
     ...disk,
     open(name, fresh) {
@@ -32,7 +32,7 @@ function onlyFirstWrite(file: DiskFile): DiskFile {
 const { folder, ...flags } = parseFlags(process.argv.slice(2), models);
 await startNode({
   ...flags,
-  disk: hasty(folderDisk(folder)),
+  disk: withoutSync(folderDisk(folder)),
   onFatal: (error) => {
     throw error;
   },

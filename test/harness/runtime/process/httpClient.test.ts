@@ -61,12 +61,12 @@ describe('the HTTP client', () => {
     ]);
   });
 
-  const answering = (body: string) => (_: string, socket: Socket) =>
+  const responding = (body: string) => (_: string, socket: Socket) =>
     socket.write(`HTTP/1.1 200 OK\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
 
   it('treats a body that is nested too deeply as invalid JSON', async () => {
     const depth = 100_000;
-    onRequest = answering('['.repeat(depth) + ']'.repeat(depth));
+    onRequest = responding('['.repeat(depth) + ']'.repeat(depth));
     const outcome = await send();
     assert.ok(outcome.kind === 'answer' && outcome.status === 200);
     assert.equal(outcome.body, undefined);
@@ -83,12 +83,12 @@ describe('the HTTP client', () => {
       contexts: { clock: { field: 'clock', scope: 'key' }, at: { field: 'clock.n1', scope: 'session' } },
     };
     const contexts = new Contexts(profile);
-    onRequest = answering(`{"value":1700000000000000210,"clock":${clock}}`);
-    const answer = await send(toWire(profile, { kind: 'read', key: 'k' }));
-    assert(answer.kind === 'answer' && answer.body !== undefined);
-    assert.equal(resultOf(profile, { kind: 'read', key: 'k' }, answer.body), '1700000000000000210N');
+    onRequest = responding(`{"value":1700000000000000210,"clock":${clock}}`);
+    const response = await send(toWire(profile, { kind: 'read', key: 'k' }));
+    assert(response.kind === 'answer' && response.body !== undefined);
+    assert.equal(resultOf(profile, { kind: 'read', key: 'k' }, response.body), '1700000000000000210N');
     contexts.of(0, 'k');
-    contexts.learn('k', answer.body);
+    contexts.learn('k', response.body);
     let seen = '';
     onRequest = (text, socket) => {
       seen = text;

@@ -8,7 +8,7 @@ import { bundleProcesses } from '../../../../harness/build/processBundle.ts';
 import { processProgram } from '../../../../harness/build/processes.ts';
 import { startCluster, type ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { referenceProgram } from '../../../../harness/targets/reference/program.ts';
-import type { ClusterAction } from '../../../../harness/contract/world.ts';
+import type { ClusterAction } from '../../../../harness/contract/runtime.ts';
 import { models } from '../../../../nodes/index.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { defaultOptions } from '../../../../nodes/kernel/options.ts';
@@ -47,7 +47,7 @@ describe('a power loss', () => {
     });
   }
 
-  const ask = (path: string, body?: object): Promise<Response> =>
+  const send = (path: string, body?: object): Promise<Response> =>
     fetch(`${cluster?.url(n1)}${path}`, {
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
       signal: AbortSignal.timeout(60_000),
@@ -55,12 +55,12 @@ describe('a power loss', () => {
 
   /** Writes every key, takes the node down in this way, and returns the keys that are missing after a restart. */
   async function lostBy(down: ClusterAction, value: string): Promise<readonly string[]> {
-    for (const key of keys) assert.equal((await ask('/put', { key, value })).status, 200);
+    for (const key of keys) assert.equal((await send('/put', { key, value })).status, 200);
     assert.deepEqual(await cluster?.perform([down]), []);
     assert.deepEqual(await cluster?.perform([{ kind: 'start', node: n1 }]), []);
     const lost: string[] = [];
     for (const key of keys) {
-      const { value: found } = (await (await ask(`/get/${key}`)).json()) as { value?: string };
+      const { value: found } = (await (await send(`/get/${key}`)).json()) as { value?: string };
       if (found !== value) lost.push(key);
     }
     return lost;

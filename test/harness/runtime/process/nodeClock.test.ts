@@ -8,12 +8,12 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { lackingForFaketime, prepareFaketime } from '../../../../harness/runtime/process/faketime.ts';
+import { missingForFaketime, prepareFaketime } from '../../../../harness/runtime/process/faketime.ts';
 import { NodeClock } from '../../../../harness/runtime/process/nodeClock.ts';
 import { startCluster, type ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import type { NodeProgram } from '../../../../harness/runtime/process/program.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import type { ClusterAction } from '../../../../harness/contract/world.ts';
+import type { ClusterAction } from '../../../../harness/contract/runtime.ts';
 import { needs } from '../../../programs.ts';
 
 const n1 = nodeId(1);
@@ -83,42 +83,42 @@ describe('the clock of a process', () => {
     return (await response.json()) as Clocks;
   }
 
-  async function mustBeWrongBy(offsetMs: number): Promise<void> {
+  async function assertOffset(offsetMs: number): Promise<void> {
     const { wallMs } = await clocks();
     assert(Math.abs(wallMs - Date.now() - offsetMs) < slackMs, `${wallMs - Date.now()} ms, not ${offsetMs}`);
   }
 
   /** Checks the offset across kills, restarts and pauses. */
-  async function mustStayWrong(): Promise<void> {
-    await mustBeWrongBy(0);
+  async function assertOffsetPersists(): Promise<void> {
+    await assertOffset(0);
     const before = await clocks();
     await perform({ kind: 'clock', node: n1, offsetMs: 3_600_000 });
-    await mustBeWrongBy(3_600_000);
+    await assertOffset(3_600_000);
     const { monotonicMs } = await clocks();
     assert(monotonicMs - before.monotonicMs < slackMs, 'monotonic time is unaffected');
     await perform({ kind: 'kill', node: n1 }, { kind: 'start', node: n1 });
-    await mustBeWrongBy(3_600_000);
+    await assertOffset(3_600_000);
     await perform({ kind: 'kill', node: n1 }, { kind: 'clock', node: n1, offsetMs: -3_600_000 });
     await perform({ kind: 'start', node: n1 });
-    await mustBeWrongBy(-3_600_000);
+    await assertOffset(-3_600_000);
     await perform({ kind: 'pause', node: n1 }, { kind: 'clock', node: n1, offsetMs: 7_200_000 });
     await perform({ kind: 'resume', node: n1 });
-    await mustBeWrongBy(7_200_000);
+    await assertOffset(7_200_000);
     await perform({ kind: 'clock', node: n1, offsetMs: 0 });
-    await mustBeWrongBy(0);
+    await assertOffset(0);
   }
 
   it('of a reference node is set, and set again after a restart or a pause', async () => {
     await start('told');
-    await mustStayWrong();
+    await assertOffsetPersists();
   });
 
   it('is set again after a request that took effect but timed out', async () => {
-    const told: number[] = [];
+    const offsets: number[] = [];
     const server = createServer((request, response) => {
       request.on('data', (chunk: Buffer) => {
-        told.push((JSON.parse(chunk.toString()) as { offsetMs: number }).offsetMs);
-        if (told.length === 1) request.socket.destroy();
+        offsets.push((JSON.parse(chunk.toString()) as { offsetMs: number }).offsetMs);
+        if (offsets.length === 1) request.socket.destroy();
         else response.writeHead(200, { 'Content-Length': 2 }).end('{}');
       });
     });
@@ -126,12 +126,12 @@ describe('the clock of a process', () => {
     try {
       const { port } = server.address() as AddressInfo;
       const clock = new NodeClock(folder);
-      clock.want(60_000, { clock: 'told' });
+      clock.setTarget(60_000, { clock: 'told' });
       await assert.rejects(clock.settle({ host: '127.0.0.1', port }), /the node did not change its clock/);
-      clock.want(0, { clock: 'told' });
+      clock.setTarget(0, { clock: 'told' });
       await clock.settle({ host: '127.0.0.1', port });
       await clock.settle({ host: '127.0.0.1', port });
-      assert.deepEqual(told, [60_000, 0]);
+      assert.deepEqual(offsets, [60_000, 0]);
     } finally {
       server.close();
       server.closeAllConnections();
@@ -139,10 +139,10 @@ describe('the clock of a process', () => {
   });
 
   it('of any other program is shifted by libfaketime, which leaves nothing behind', async function () {
-    needs(this, lackingForFaketime());
+    needs(this, missingForFaketime());
     await start({ preload: await prepareFaketime(folder) });
     const first = (await clocks()).processId;
-    await mustStayWrong();
+    await assertOffsetPersists();
     const last = (await clocks()).processId;
     assert.notEqual(last, first);
     await cluster?.close();
@@ -150,11 +150,11 @@ describe('the clock of a process', () => {
   });
 
   it('is not reported as shifted for a program that does not load libfaketime', async function () {
-    needs(this, lackingForFaketime());
+    needs(this, missingForFaketime());
     await start({ preload: await prepareFaketime(folder) }, { LD_PRELOAD: '' });
     const [problem = ''] = (await cluster?.perform([{ kind: 'clock', node: n1, offsetMs: 3_600_000 }])) ?? [];
     assert.match(problem, /^clock: some processes of n1 run without libfaketime/);
-    await mustBeWrongBy(0);
+    await assertOffset(0);
   });
 
   it('reports a problem, without failing the run, if the program has no clock control', async () => {
@@ -162,7 +162,7 @@ describe('the clock of a process', () => {
     const problems = await cluster?.perform([{ kind: 'clock', node: n1, offsetMs: 1000 }]);
     assert.deepEqual(problems, ['clock: this program does not support clock faults']);
     await perform({ kind: 'clock', node: n1, offsetMs: 0 });
-    await mustBeWrongBy(0);
+    await assertOffset(0);
   });
 
   it('leaves the disk unchanged on power loss if the synced data is unknown', async () => {

@@ -18,7 +18,7 @@ import {
   type ProcessCluster,
 } from '../../../../harness/runtime/process/processCluster.ts';
 import { HarnessError } from '../../../../harness/contract/exit.ts';
-import { openLink } from '../../../../harness/contract/world.ts';
+import { openLink } from '../../../../harness/contract/runtime.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { eventually } from '../../../eventually.ts';
 import { isAlive, processesOf, stateOf, toyFolder, type ToyFolder } from './toyNode.ts';
@@ -150,9 +150,9 @@ describe('a cluster of processes', () => {
     assert.deepEqual(await cluster.perform([{ kind: 'pause', node: n2 }]), []);
     assert.equal(stateOf(paused), 'T');
     assert.equal(cluster.state(n2), 'paused');
-    const answer = relay(cluster);
+    const relayed = relay(cluster);
     assert.deepEqual(await cluster.perform([{ kind: 'resume', node: n2 }]), []);
-    assert.equal((await answer).id, '2');
+    assert.equal((await relayed).id, '2');
   });
 
   it('kills a paused node, and starts it unpaused', async () => {
@@ -171,12 +171,12 @@ describe('a cluster of processes', () => {
     assert.equal(isAlive(deaf), false);
     const stopGraceMs = 60_000;
     const polite = await start('', { nodes: 1, folder: join(toy.path, 'polite'), stopGraceMs });
-    const asked = await pid(polite, n1);
+    const politePid = await pid(polite, n1);
     await polite.perform([{ kind: 'pause', node: n1 }]);
     const startedMs = performance.now();
     assert.deepEqual(await polite.perform([{ kind: 'stop', node: n1 }]), []);
     assert.ok(performance.now() - startedMs < stopGraceMs, 'within the grace period');
-    assert.equal(isAlive(asked), false);
+    assert.equal(isAlive(politePid), false);
   });
 
   it('performs the actions of one node in order, and reports those that fail', async () => {

@@ -9,7 +9,7 @@ import {
 } from '../../../../harness/runtime/process/processDriver.ts';
 import { HarnessError } from '../../../../harness/contract/exit.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { Command, Report, Run } from '../../../../harness/contract/world.ts';
+import type { Command, Report, Run } from '../../../../harness/contract/runtime.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 
 const node = nodeId(1);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ownMethods } from '../../../../harness/runtime/process/grpcMethods.ts';
+import { protoMethods } from '../../../../harness/runtime/process/grpcMethods.ts';
 import { ProtoError, readProto } from '../../../../harness/runtime/process/protoFile.ts';
 import { EncodingError } from '../../../../harness/runtime/process/protoMessages.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
@@ -14,7 +14,7 @@ describe('a custom .proto', () => {
   const echoed = (fields: string, body: Json): Json => {
     save(`syntax = "proto3"; package p; service Echo { rpc Say(M) returns (M); }
       enum Color { RED = 0; BLUE = 1; } message Inner { string text = 1; M outer = 2; } message M { ${fields} }`);
-    const method = ownMethods(folder(), 'node.proto').get('/p.Echo/Say');
+    const method = protoMethods(folder(), 'node.proto').get('/p.Echo/Say');
     assert.ok(method);
     return method.answer(method.request(body));
   };

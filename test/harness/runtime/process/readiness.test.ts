@@ -9,7 +9,7 @@ import {
   errorLineIn,
   describeNeverReady,
   isSelfConnected,
-  listensUnprobed,
+  listensPerSocketTable,
   type NeverReady,
 } from '../../../../harness/runtime/process/readiness.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
@@ -30,14 +30,14 @@ describe('whether a port accepts connections', () => {
     const server = createServer();
     const place = { host, port: await listenOnFreePort(server) };
     const accepted = once(server, 'connection');
-    const isListening = await listensUnprobed(place, place);
+    const isListening = await listensPerSocketTable(place, place);
     const client = connect(place).end('first');
     const [socket] = (await accepted) as [Socket];
     const received = await text(socket);
     client.destroy();
     await new Promise((resolve) => server.close(resolve));
     assert.deepEqual([isListening, received], [true, 'first']);
-    assert.equal(await listensUnprobed(place, place), false);
+    assert.equal(await listensPerSocketTable(place, place), false);
   });
 
   it('is not proved by a self-connection', async () => {
@@ -70,14 +70,14 @@ describe('a program that listens on the wrong port', () => {
     program: { command: ['node', 'x.mjs', '8080'] },
     exit: null,
     printed: { text: '', file: 'stderr.log' },
-    portTrouble: 'none',
+    portProblem: 'none',
     listensOn: [8080],
     readyMs: 20_000,
   };
 
   it('gets a hint about {port} if it was never given one', () => {
     assert.match(describeNeverReady(failure), /never given its port: add \{port\} to "run"/);
-    const crashed = { ...failure, listensOn: [], portTrouble: 'another-port' } as const;
+    const crashed = { ...failure, listensOn: [], portProblem: 'another-port' } as const;
     assert.match(describeNeverReady(crashed), /never given its port/);
     for (const program of [
       { command: ['node', 'x.mjs', '--port=5001'] },

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
-  answerBytesMax,
+  responseBytesMax,
   ResponseParser,
   type Parsed,
 } from '../../../../harness/runtime/process/responseParser.ts';
@@ -28,7 +28,7 @@ const chunked = (pieces: readonly string[]): string =>
 describe('parsing a response', () => {
   it('gives the same result however the bytes are split: by length, chunked, after interim responses', () => {
     const text = fc.string({ maxLength: 200, unit: 'grapheme' });
-    const answer = fc.oneof(
+    const response = fc.oneof(
       text.map((body) => ({ body, wire: sized(body) })),
       fc
         .array(
@@ -43,12 +43,17 @@ describe('parsing a response', () => {
       'HTTP/1.1 103 Early Hints\r\nLink: x\r\n\r\n',
     );
     fc.assert(
-      fc.property(answer, interim, fc.array(fc.nat(), { maxLength: 10 }), ({ body, wire }, before, cuts) => {
-        const parser = new ResponseParser();
-        const expected = { status: 200, body, next: 'unsaid' };
-        assert.deepEqual(feed(parser, Buffer.from(before + wire), cuts), expected);
-        assert.deepEqual(feed(parser, Buffer.from(sized('next'))), { ...expected, body: 'next' });
-      }),
+      fc.property(
+        response,
+        interim,
+        fc.array(fc.nat(), { maxLength: 10 }),
+        ({ body, wire }, before, cuts) => {
+          const parser = new ResponseParser();
+          const expected = { status: 200, body, next: 'unsaid' };
+          assert.deepEqual(feed(parser, Buffer.from(before + wire), cuts), expected);
+          assert.deepEqual(feed(parser, Buffer.from(sized('next'))), { ...expected, body: 'next' });
+        },
+      ),
       { seed: 1, numRuns: 500 },
     );
   });
@@ -117,7 +122,7 @@ describe('parsing a response', () => {
     ['a chunk without a size', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nxyz\r\n'],
     ['a chunk longer than its size', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nabcd\r\n'],
     ['an oversized header', `HTTP/1.1 200 OK\r\nX: ${'x'.repeat(70_000)}`],
-    ['a body beyond the limit', `HTTP/1.1 200 OK\r\nContent-Length: ${answerBytesMax + 1}\r\n\r\n`],
+    ['a body beyond the limit', `HTTP/1.1 200 OK\r\nContent-Length: ${responseBytesMax + 1}\r\n\r\n`],
   ] as const) {
     it(`rejects ${name}`, () => {
       const parsed = feed(new ResponseParser(), Buffer.from(wire));

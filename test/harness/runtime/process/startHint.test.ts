@@ -2,19 +2,19 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { isLinux } from '../../../../harness/runtime/platform.ts';
-import { listeningPorts } from '../../../../harness/runtime/process/portTrouble.ts';
-import { startHint, type Unready } from '../../../../harness/runtime/process/startHint.ts';
+import { listeningPorts } from '../../../../harness/runtime/process/portProblem.ts';
+import { startHint, type StartEvidence } from '../../../../harness/runtime/process/startHint.ts';
 import { spawnHint } from '../../../../harness/runtime/process/spawnHint.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { needs } from '../../../programs.ts';
 
 const place = { node: nodeId(1), number: 1, host: '127.0.0.1', port: 5001, dataDirectory: '/', peers: [] };
-const failed = (how: Partial<Unready>): string =>
+const failed = (how: Partial<StartEvidence>): string =>
   startHint({
     place,
     exit: null,
     printed: { text: '', file: '' },
-    portTrouble: 'none',
+    portProblem: 'none',
     listensOn: [],
     ...how,
   });

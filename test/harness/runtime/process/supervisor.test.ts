@@ -46,9 +46,9 @@ describe('the supervisor', () => {
     const args = ['--import', 'tsx', fakeHarness, toy.path, join(toy.path, 'toy.mjs')];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     harness = child;
-    let said = '';
-    child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));
-    await eventually(`the fake harness prints ${word}`, () => said.includes(`${word}\n`));
+    let output = '';
+    child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
+    await eventually(`the fake harness prints ${word}`, () => output.includes(`${word}\n`));
     return child;
   }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Bubblewrap, limitsOfNodes } from '../../../../harness/runtime/sandbox/bubblewrap.ts';
+import { Bubblewrap, nodeLimits } from '../../../../harness/runtime/sandbox/bubblewrap.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needsSandbox } from './needsSandbox.ts';
 
@@ -21,12 +21,12 @@ describe('a program in a sandbox', () => {
   }
 
   /** The output of a sandboxed shell in run/n1/copy, with a fake home folder. */
-  function said(script: string): string {
+  function outputOf(script: string): string {
     const [home, copy, data] = ['home', 'run/n1/copy', 'run/n1/data'].map((name) => join(folder(), name));
     assert.ok(home !== undefined && copy !== undefined && data !== undefined);
     for (const made of [home, copy, data]) mkdirSync(made, { recursive: true });
     const env = { PATH: `${join(home, '.cargo/bin')}:/usr/bin:/bin` };
-    const sandbox = new Bubblewrap(join(folder(), 'run'), { env, home, hidden: [home] }, limitsOfNodes);
+    const sandbox = new Bubblewrap(join(folder(), 'run'), { env, home, hidden: [home] }, nodeLimits);
     const command = ['sh', '-c', script];
     const writable = [copy, data];
     const [program = '', ...args] = [
@@ -39,7 +39,7 @@ describe('a program in a sandbox', () => {
   it('can write its own folders, and only read the exposed ones', () => {
     const log = place('run/n1/stdout.log', 'printed');
     const script = `pwd; cat ${log}; echo kept >../data/kept; (echo more >>${log}) 2>/dev/null || echo ' read-only'`;
-    assert.equal(said(script), `${join(folder(), 'run/n1/copy')}\nprinted read-only\n`);
+    assert.equal(outputOf(script), `${join(folder(), 'run/n1/copy')}\nprinted read-only\n`);
     assert.equal(readFileSync(join(folder(), 'run/n1/data/kept'), 'utf8'), 'kept\n');
     assert.equal(readFileSync(log, 'utf8'), 'printed');
   });
@@ -48,13 +48,13 @@ describe('a program in a sandbox', () => {
     const hidden = ['run/n2/data/journal', 'run/results.json', 'home/notes', 'home/.cargo/credentials.toml'];
     const shown = place('home/.cargo/bin/tool', 'a tool');
     const files = hidden.map((name) => place(name));
-    assert.equal(said(`cat ${[shown, ...files].join(' ')} 2>/dev/null || true`), 'a tool');
+    assert.equal(outputOf(`cat ${[shown, ...files].join(' ')} 2>/dev/null || true`), 'a tool');
   });
 
   it('sees only its own folders of a project under /usr', () => {
     const machine = { env: { PATH: '/usr/bin' }, home: '/root', hidden: ['/usr/src/course', '/usr'] };
     const copy = '/usr/src/course/runs/1/nodes/n1/copy';
-    const words = new Bubblewrap(folder(), machine, limitsOfNodes)
+    const words = new Bubblewrap(folder(), machine, nodeLimits)
       .enter({ command: ['node'], workingDirectory: copy, writable: [copy], readable: [dirname(copy)] })
       .join(' ');
     const order = [
@@ -73,13 +73,13 @@ describe('a program in a sandbox', () => {
   });
 
   it('is the first victim of the OOM killer', () => {
-    assert.equal(said('cat /proc/self/oom_score_adj'), '1000\n');
+    assert.equal(outputOf('cat /proc/self/oom_score_adj'), '1000\n');
   });
 
   it('has its own /tmp and process namespace', () => {
     const name = `ordeal-${process.pid}`;
     const script = `echo text >/tmp/${name}; cat /tmp/${name}; kill -0 ${process.pid} 2>/dev/null || echo nobody; id -un`;
-    assert.equal(said(script), 'text\nnobody\nnode\n');
+    assert.equal(outputOf(script), 'text\nnobody\nnode\n');
     assert.ok(!existsSync(`/tmp/${name}`));
   });
 });

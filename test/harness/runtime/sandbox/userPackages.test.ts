@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { userPackages } from '../../../../harness/runtime/sandbox/userPackages.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { lackingProgram, needs } from '../../../programs.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 
 describe('user-installed packages, for programs with another HOME', () => {
   const home = temporaryFolder();
@@ -27,7 +27,7 @@ describe('user-installed packages, for programs with another HOME', () => {
   });
 
   it('are found by Python', function () {
-    needs(this, lackingProgram('python3'));
+    needs(this, missingProgram('python3'));
     const run = (env: Record<string, string>, code: string): string =>
       execFileSync('python3', ['-c', code], {
         env: { PATH: process.env['PATH'] ?? '', HOME: '/nowhere', ...env },

@@ -1,9 +1,9 @@
 /** Carried messages in the simulator: two directed links, one for the request and one for its response. */
 import assert from 'node:assert/strict';
 import { SimCluster } from '../../../../harness/runtime/sim/cluster.ts';
-import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
-import { openLink, type LinkRule } from '../../../../harness/contract/world.ts';
+import { openLink, type LinkRule } from '../../../../harness/contract/runtime.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
@@ -25,7 +25,7 @@ class Pair {
         options: {},
         bug: null,
         flaw: null,
-        personality: { ...calm, network: { ...calm.network, duplicateRatio } },
+        personality: { ...quietPersonality, network: { ...quietPersonality.network, duplicateRatio } },
         scheduler: this.scheduler,
         prng: createPrng(1),
       },
@@ -64,14 +64,14 @@ class Pair {
   }
 }
 
-const answered = (...values: string[]): string => `200 ${JSON.stringify({ values })}`;
+const okResponse = (...values: string[]): string => `200 ${JSON.stringify({ values })}`;
 
 describe('a carried message in the simulator', () => {
   it('crosses two links', () => {
     const pair = new Pair();
     pair.carry('a');
     pair.pass(100);
-    assert.deepEqual([pair.appended, pair.heard], [['a'], [answered('a')]]);
+    assert.deepEqual([pair.appended, pair.heard], [['a'], [okResponse('a')]]);
   });
 
   it('takes effect even if its response is lost, and the sender times out', () => {
@@ -102,7 +102,7 @@ describe('a carried message in the simulator', () => {
     pair.pass(500);
     pair.rule('n2', {});
     pair.pass(100);
-    assert.deepEqual(pair.heard, [answered('a')]);
+    assert.deepEqual(pair.heard, [okResponse('a')]);
   });
 
   it('is delayed by slow links in both directions', () => {
@@ -113,14 +113,14 @@ describe('a carried message in the simulator', () => {
     pair.pass(350);
     assert.deepEqual([pair.appended, pair.heard], [['a'], []]);
     pair.pass(200);
-    assert.deepEqual(pair.heard, [answered('a')]);
+    assert.deepEqual(pair.heard, [okResponse('a')]);
   });
 
   it('may be delivered twice, but completes once', () => {
     const pair = new Pair(1);
     pair.carry('a');
     pair.pass(2000);
-    assert.deepEqual([pair.appended, pair.heard], [['a', 'a'], [answered('a')]]);
+    assert.deepEqual([pair.appended, pair.heard], [['a', 'a'], [okResponse('a')]]);
   });
 
   it('to a node that is down fails at once, unless the return link is cut', () => {

@@ -4,10 +4,10 @@ import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { type ClusterObserver, SimCluster } from '../../../../harness/runtime/sim/cluster.ts';
 import type { HostFlaw } from '../../../../harness/runtime/sim/flaws.ts';
-import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
-import { openLink } from '../../../../harness/contract/world.ts';
-import type { LawFixture, LawWorld } from '../../../nodes/host/lawLab.ts';
+import { openLink } from '../../../../harness/contract/runtime.ts';
+import type { LawFixture, LawCluster } from '../../../nodes/host/lawLab.ts';
 import type { LawStatus } from '../../../nodes/host/lawModel.ts';
 
 const silent: ClusterObserver = {
@@ -19,13 +19,13 @@ const silent: ClusterObserver = {
   },
 };
 
-const aDayMs = 86_400_000;
+const dayMs = 86_400_000;
 
 export function simulatedLawWorld(flaw: HostFlaw | null): LawFixture {
   return (model, { nodes, seed }) => {
     const scheduler = new Scheduler();
     const ids = Array.from({ length: nodes }, (_, at) => nodeId(at + 1));
-    const personality = { ...calm, crashKeeps: 'nothing' } as const;
+    const personality = { ...quietPersonality, crashKeeps: 'nothing' } as const;
     const cluster = new SimCluster(
       {
         model: model as unknown as NodeModel,
@@ -42,10 +42,10 @@ export function simulatedLawWorld(flaw: HostFlaw | null): LawFixture {
     cluster.startAll();
     scheduler.runUntil(10_000);
     const cuts: (() => void)[] = [];
-    const world: LawWorld = {
+    const world: LawCluster = {
       request: (node, request) =>
         new Promise((resolve) => {
-          cluster.ask(node, request, aDayMs, (outcome) => {
+          cluster.ask(node, request, dayMs, (outcome) => {
             resolve(
               outcome.kind === 'answer' ? { status: outcome.status, body: outcome.body ?? null } : 'broken',
             );

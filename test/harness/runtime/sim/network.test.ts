@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
-import { drawUs, type Latency } from '../../../../harness/runtime/sim/latency.ts';
-import { SimNetwork, type NetworkPersonality } from '../../../../harness/runtime/sim/network.ts';
-import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { sampleUs, type Latency } from '../../../../harness/runtime/sim/latency.ts';
+import { SimNetwork, type NetworkConditions } from '../../../../harness/runtime/sim/network.ts';
+import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
-import { openLink, type LinkRule } from '../../../../harness/contract/world.ts';
+import { openLink, type LinkRule } from '../../../../harness/contract/runtime.ts';
 
 const n1 = nodeId(1);
 const n2 = nodeId(2);
 
 /** A network with these conditions, and a record of the messages that arrive. */
-function lay(character: Partial<NetworkPersonality>): {
+function createNetwork(conditions: Partial<NetworkConditions>): {
   network: SimNetwork;
   scheduler: Scheduler;
   arrived: { message: unknown; atUs: number }[];
 } {
   const scheduler = new Scheduler();
   const arrived: { message: unknown; atUs: number }[] = [];
-  const personality = { ...calm.network, ...character };
+  const personality = { ...quietPersonality.network, ...conditions };
   const network = new SimNetwork(scheduler, personality, createPrng(1), (_from, _to, message) => {
     arrived.push({ message, atUs: scheduler.nowUs });
   });
@@ -28,10 +28,10 @@ function lay(character: Partial<NetworkPersonality>): {
 /** Sends 0 … count−1, and lets them arrive. */
 function carry(
   count: number,
-  character: Partial<NetworkPersonality>,
+  conditions: Partial<NetworkConditions>,
   rule: Partial<LinkRule> = {},
 ): number[] {
-  const { network, scheduler, arrived } = lay(character);
+  const { network, scheduler, arrived } = createNetwork(conditions);
   network.setRule(n1, n2, { ...openLink, ...rule });
   for (let number = 0; number < count; number++) network.send(n1, n2, number);
   while (scheduler.step());
@@ -60,7 +60,7 @@ describe('the simulated network', () => {
 
   it('is reliable after its stabilization time', () => {
     const bad = { lossRatio: 0.5, duplicateRatio: 0.5, latency: { minUs: 1e6, meanUs: 0, tailRatio: 0 } };
-    const { network, scheduler, arrived } = lay({ ...bad, ordered: false, quietFromMs: 1000 });
+    const { network, scheduler, arrived } = createNetwork({ ...bad, ordered: false, quietFromMs: 1000 });
     const send = (): void => all(100).forEach((number) => network.send(n1, n2, number));
     scheduler.at(2e6, send);
     while (scheduler.step());
@@ -74,7 +74,7 @@ describe('the simulated network', () => {
   });
 
   it('delivers all held messages once a link passes again', () => {
-    const { network, scheduler, arrived } = lay({});
+    const { network, scheduler, arrived } = createNetwork({});
     network.setRule(n1, n2, { ...openLink, mode: 'hold' });
     for (const message of [1, 2, 3]) network.send(n1, n2, message);
     scheduler.runUntil(1_000_000);
@@ -91,7 +91,7 @@ describe('the simulated network', () => {
 
   for (const mode of ['drop', 'reset', 'refuse'] as const) {
     it(`loses messages for good in mode ${mode}, including those in flight`, () => {
-      const { network, scheduler, arrived } = lay({});
+      const { network, scheduler, arrived } = createNetwork({});
       network.send(n1, n2, 'under way');
       network.setRule(n1, n2, { ...openLink, mode });
       network.send(n1, n2, 'later');
@@ -103,7 +103,7 @@ describe('the simulated network', () => {
   }
 
   it('cuts only one direction', () => {
-    const { network, scheduler, arrived } = lay({});
+    const { network, scheduler, arrived } = createNetwork({});
     network.setRule(n1, n2, { ...openLink, mode: 'drop' });
     network.send(n2, n1, 'back');
     while (scheduler.step());
@@ -112,7 +112,7 @@ describe('the simulated network', () => {
 
   it('applies delay, jitter and bandwidth limits', () => {
     const arrivalUs = (rule: Partial<LinkRule>): number => {
-      const { network, scheduler, arrived } = lay({});
+      const { network, scheduler, arrived } = createNetwork({});
       network.setRule(n1, n2, { ...openLink, ...rule });
       for (let number = 0; number < 10; number++) network.send(n1, n2, 'a message of thirty characters');
       while (scheduler.step());
@@ -128,7 +128,7 @@ describe('a latency', () => {
   const mean = (latency: Latency): number => {
     const prng = createPrng(3);
     let sum = 0;
-    for (let draw = 0; draw < 20_000; draw++) sum += drawUs(latency, prng);
+    for (let sample = 0; sample < 20_000; sample++) sum += sampleUs(latency, prng);
     return sum / 20_000;
   };
 
@@ -140,8 +140,8 @@ describe('a latency', () => {
 
   it('is a positive whole number of microseconds', () => {
     const prng = createPrng(4);
-    for (let draw = 0; draw < 1000; draw++) {
-      const us = drawUs({ minUs: 0, meanUs: 1, tailRatio: 0.5 }, prng);
+    for (let sample = 0; sample < 1000; sample++) {
+      const us = sampleUs({ minUs: 0, meanUs: 1, tailRatio: 0.5 }, prng);
       assert(Number.isInteger(us) && us >= 1);
     }
   });

@@ -3,10 +3,10 @@ import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import type { HostFlaw } from '../../../../harness/runtime/sim/flaws.ts';
-import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { simulate, StuckRun, type Simulated } from '../../../../harness/runtime/sim/simulation.ts';
 import { operationsOf } from '../../../../harness/contract/event.ts';
-import type { Run } from '../../../../harness/contract/world.ts';
+import type { Run } from '../../../../harness/contract/runtime.ts';
 import { toy, ToyRun } from './toy.ts';
 
 interface Changes {
@@ -51,7 +51,7 @@ function simulateToy(
     bug,
     ...(flaw !== undefined && { flaw }),
     nodes: [1, 2, 3].map(nodeId),
-    personality: calm,
+    personality: quietPersonality,
     run: run(new ToyRun(prng.fork('run'), 500)),
     prng: prng.fork('world'),
     limitMs,

@@ -11,8 +11,8 @@ import type { Effects, NodeEvent, Protocol, ProtocolCore } from '../../../../nod
 import type { Prng } from '../../../../nodes/kernel/prng.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 import type { Op, OpType, Process } from '../../../../harness/contract/event.ts';
-import type { ClusterAction, Command, Report, Run } from '../../../../harness/contract/world.ts';
-import { openLink } from '../../../../harness/contract/world.ts';
+import type { ClusterAction, Command, Report, Run } from '../../../../harness/contract/runtime.ts';
+import { openLink } from '../../../../harness/contract/runtime.ts';
 
 export interface ToyProtocol extends Protocol {
   message: { readonly value: number };
@@ -129,7 +129,7 @@ export class ToyRun implements Run {
   }
 
   on(report: Report, nowNs: number): readonly Command[] {
-    if (report.kind === 'start') return [this.wake(nowNs), ...this.ask(nowNs)];
+    if (report.kind === 'start') return [this.wake(nowNs), ...this.invoke(nowNs)];
     if (report.kind === 'wake') return this.onWake(nowNs);
     if (report.kind !== 'outcome') return [];
     const { outcome } = report;
@@ -138,7 +138,7 @@ export class ToyRun implements Run {
     const done = this.record(nowNs, 0, ok ? 'ok' : 'info', this.isReading ? 'read' : 'write', value);
     this.next++;
     if (this.isReading && ok) return [done, { kind: 'finish' }];
-    return [done, ...this.ask(nowNs)];
+    return [done, ...this.invoke(nowNs)];
   }
 
   private onWake(nowNs: number): readonly Command[] {
@@ -156,7 +156,7 @@ export class ToyRun implements Run {
     ];
   }
 
-  private ask(nowNs: number): readonly Command[] {
+  private invoke(nowNs: number): readonly Command[] {
     this.isReading = nowNs >= this.untilNs;
     const request = this.isReading
       ? ({ method: 'GET', path: '/get/x' } as const)

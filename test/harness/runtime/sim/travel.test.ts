@@ -1,11 +1,11 @@
 /** Message latencies on named networks in the simulator. */
 import assert from 'node:assert/strict';
 import type { Legs, NetworkLatency } from '../../../../harness/contract/latency.ts';
-import { openLink } from '../../../../harness/contract/world.ts';
+import { openLink } from '../../../../harness/contract/runtime.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { SimCluster } from '../../../../harness/runtime/sim/cluster.ts';
 import { SimNetwork } from '../../../../harness/runtime/sim/network.ts';
-import { calm } from '../../../../harness/runtime/sim/personality.ts';
+import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
 import { models } from '../../../../nodes/index.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
@@ -21,9 +21,14 @@ const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
 function travelsOf(travel: NetworkLatency, count: number, isDisturbed = false): readonly [number, number][] {
   const scheduler = new Scheduler();
   const travels: [number, number][] = [];
-  const network = new SimNetwork(scheduler, { ...calm.network, travel }, createPrng(1), (_, to, sentUs) => {
-    if (to === n2) travels.push([sentUs as number, scheduler.nowUs - (sentUs as number)]);
-  });
+  const network = new SimNetwork(
+    scheduler,
+    { ...quietPersonality.network, travel },
+    createPrng(1),
+    (_, to, sentUs) => {
+      if (to === n2) travels.push([sentUs as number, scheduler.nowUs - (sentUs as number)]);
+    },
+  );
   if (isDisturbed) network.setRule(n1, n3, { ...openLink, jitterMs: 10, duplicateRatio: 0.5 });
   for (let at = 0; at < count; at++)
     scheduler.at(at * 1000, () => {
@@ -46,7 +51,7 @@ function writeMs(model: string, path: string): number {
   assert(found);
   const scheduler = new Scheduler();
   const setup = { nodes: [n1, n2, n3], options: defaultOptions(found), bug: null, flaw: null };
-  const personality = { ...calm, network: { ...calm.network, travel: slowWrites } };
+  const personality = { ...quietPersonality, network: { ...quietPersonality.network, travel: slowWrites } };
   const cluster = new SimCluster(
     { ...setup, model: found, personality, scheduler, prng: createPrng(1) },
     {

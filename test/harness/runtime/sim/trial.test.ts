@@ -136,19 +136,19 @@ describe('a plan', () => {
       );
       assert(config.schedule.every(({ fault }) => fault === 'pause'));
     }
-    const drawn = new Set(seeds.map((seed) => planTrial(campaign, seed).config.nodes));
-    assert(drawn.size > 1);
+    const sizes = new Set(seeds.map((seed) => planTrial(campaign, seed).config.nodes));
+    assert(sizes.size > 1);
   });
 
   it('uses the requested network, and is otherwise unchanged', () => {
     const there = campaignOf({ ...flags, latency: 'LAN' });
     for (const seed of seeds) {
       const { config, personality } = planTrial(there, seed);
-      const usual = planTrial(campaign, seed);
+      const baseline = planTrial(campaign, seed);
       const { travel, ...network } = personality.network;
       assert.deepEqual([config.latency, travel], ['lan', networkNamed('lan')]);
-      assert.deepEqual({ ...personality, network }, usual.personality);
-      assert.deepEqual({ ...usual.config, latency: 'lan' }, config);
+      assert.deepEqual({ ...personality, network }, baseline.personality);
+      assert.deepEqual({ ...baseline.config, latency: 'lan' }, config);
     }
   });
 

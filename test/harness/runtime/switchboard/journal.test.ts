@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { CarriedMessage } from '../../../../harness/contract/carriedMessage.ts';
+import type { MessageRecord } from '../../../../harness/contract/messageRecord.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import { openLink } from '../../../../harness/contract/world.ts';
+import { openLink } from '../../../../harness/contract/runtime.ts';
 import { RealTime } from '../../../../harness/runtime/process/links/realTime.ts';
 import { Journal } from '../../../../harness/runtime/switchboard/journal.ts';
 import { Switchboard } from '../../../../harness/runtime/switchboard/switchboard.ts';
@@ -15,11 +15,11 @@ describe('the message journal', () => {
   let folder = '';
   let file = '';
   const letter = { from: 'n1', to: 'n2', sentNs: 5, line: '{"body":{"id":9007199254740993}}' };
-  const written = (): CarriedMessage[] =>
+  const written = (): MessageRecord[] =>
     readFileSync(file, 'utf8')
       .split('\n')
       .filter((line) => line !== '')
-      .map((line) => JSON.parse(line) as CarriedMessage);
+      .map((line) => JSON.parse(line) as MessageRecord);
 
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'ordeal-journal-'));
@@ -71,7 +71,7 @@ describe('the message journal', () => {
     const time = new RealTime(false);
     const board = new Switchboard({ prng: createPrng(1), time, latency: null });
     const journal = new Journal(file, process.hrtime.bigint());
-    for (const node of [n1, n2]) board.seat(node, () => true);
+    for (const node of [n1, n2]) board.attach(node, () => true);
     board.keep(journal);
     const say = (type: string): void => board.hear(n1, `{"src":"n1","dest":"n2","body":{"type":"${type}"}}`);
     board.setRule(n1, n2, { ...openLink, mode: 'hold' });

@@ -17,7 +17,7 @@ const newService = (name: string, seed = 1): Service => {
 };
 
 /** The history of three clients that access a register, one request at a time. */
-function played(name: string, seed: number): readonly Op[] {
+function historyOf(name: string, seed: number): readonly Op[] {
   const service = newService(name, seed);
   const prng = createPrng(seed).fork('clients');
   const ops: Op[] = [];
@@ -29,8 +29,8 @@ function played(name: string, seed: number): readonly Op[] {
     const isWrite = prng.chance(0.4);
     const [f, value] = isWrite ? ['write', number] : ['read', null];
     record('invoke', process, f, value);
-    const answer = service.answer(`n${process}`, { type: f, key: 0, value });
-    record('ok', process, f, isWrite ? value : (answer['value'] ?? null));
+    const response = service.answer(`n${process}`, { type: f, key: 0, value });
+    record('ok', process, f, isWrite ? value : (response['value'] ?? null));
   }
   return ops;
 }
@@ -38,7 +38,7 @@ function played(name: string, seed: number): readonly Op[] {
 function holds(name: string, level: Guarantee): boolean {
   const checker = checkerOf(level, { spec: register });
   return [...Array(40).keys()].every(
-    (seed) => checker?.check(History.of(played(name, seed)), { spend: () => true }).valid === true,
+    (seed) => checker?.check(History.of(historyOf(name, seed)), { spend: () => true }).valid === true,
   );
 }
 

@@ -1,62 +1,64 @@
 import assert from 'node:assert/strict';
-import { openLink } from '../../../../harness/contract/world.ts';
+import { openLink } from '../../../../harness/contract/runtime.ts';
 import { RealTime } from '../../../../harness/runtime/process/links/realTime.ts';
-import type { Answer } from '../../../../harness/runtime/switchboard/message.ts';
+import type { ClientResponse } from '../../../../harness/runtime/switchboard/message.ts';
 import { Switchboard } from '../../../../harness/runtime/switchboard/switchboard.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
 import { createPrng } from '../../../../nodes/kernel/prng.ts';
 import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
 import { eventually } from '../../../eventually.ts';
 
-interface Told {
+interface Received {
   readonly src: string;
   readonly body: JsonObject;
 }
 
 describe('the switchboard', () => {
   const [n1, n2] = [nodeId(1), nodeId(2)];
-  let told: Record<string, string[]> = {};
+  let received: Record<string, string[]> = {};
   let time = new RealTime(false);
   let board = new Switchboard({ prng: createPrng(1), time, latency: null });
-  const seat = (node: typeof n1): void => {
-    told[node] = [];
-    board.seat(node, (line) => (told[node]?.push(line) ?? 0) > 0);
+  const attach = (node: typeof n1): void => {
+    received[node] = [];
+    board.attach(node, (line) => (received[node]?.push(line) ?? 0) > 0);
   };
-  const last = (node: string): Told => JSON.parse(told[node]?.at(-1) ?? '{}') as Told;
+  const last = (node: string): Received => JSON.parse(received[node]?.at(-1) ?? '{}') as Received;
   let lastId = 0;
-  const ask = (dest: typeof n1, body: JsonObject, timeoutMs: number): Promise<Answer> =>
+  const send = (dest: typeof n1, body: JsonObject, timeoutMs: number): Promise<ClientResponse> =>
     board.ask({ src: `c${dest.slice(1)}`, dest, body: { ...body, msg_id: ++lastId } }, timeoutMs);
   /** Responds to `init` as a node does. */
-  const begin = async (node: typeof n1): Promise<void> => {
-    const asked = ask(node, { type: 'init' }, 10_000);
-    const { src, body } = JSON.parse(told[node]?.find((line) => line.includes('"init"')) ?? '{}') as Told;
+  const initialize = async (node: typeof n1): Promise<void> => {
+    const pending = send(node, { type: 'init' }, 10_000);
+    const { src, body } = JSON.parse(
+      received[node]?.find((line) => line.includes('"init"')) ?? '{}',
+    ) as Received;
     board.hear(node, JSON.stringify({ src: node, dest: src, body: { in_reply_to: body['msg_id'] ?? null } }));
-    await asked;
+    await pending;
   };
 
   beforeEach(async () => {
-    told = {};
+    received = {};
     time = new RealTime(false);
     board = new Switchboard({ prng: createPrng(1), time, latency: null });
-    seat(n1);
-    seat(n2);
-    await begin(n1);
+    attach(n1);
+    attach(n2);
+    await initialize(n1);
   });
   afterEach(() => time.stop());
 
   it('delivers init first, then the messages that arrived before it', async () => {
     board.hear(n1, '{"src":"n1","dest":"n2","body":{"type":"hello"}}');
     await new Promise((resolve) => setTimeout(resolve, 5));
-    assert.deepEqual(told[n2], []);
-    await begin(n2);
+    assert.deepEqual(received[n2], []);
+    await initialize(n2);
     await eventually('the greeting', () => last(n2).body['type'] === 'hello');
   });
 
   it('forwards lines unchanged', async () => {
-    await begin(n2);
+    await initialize(n2);
     const line = '{"dest":"n2","src":"c7","id":9,"body":{"id":9007199254740993,"one":1.0}}';
     board.hear(n1, line);
-    await eventually('the line', () => told[n2]?.at(-1) === line);
+    await eventually('the line', () => received[n2]?.at(-1) === line);
   });
 
   it('continues after a bad line, and reports the first of each kind', () => {
@@ -77,41 +79,41 @@ describe('the switchboard', () => {
   it('responds to msg_id 0, but not to messages without an id', () => {
     board.hear(n1, '{"dest":"lin-kv","body":{"type":"write","key":1,"value":12345678901234567890}}');
     board.hear(n1, '{"dest":"lin-kv","body":{"type":"read","key":1,"msg_id":0}}');
-    assert.match(told[n1]?.at(-1) ?? '', /"value":12345678901234567890,"in_reply_to":0/);
-    assert.equal(told[n1]?.length, 2);
+    assert.match(received[n1]?.at(-1) ?? '', /"value":12345678901234567890,"in_reply_to":0/);
+    assert.equal(received[n1]?.length, 2);
   });
 
   it('partitions nodes from each other, but not from services', async () => {
-    await begin(n2);
+    await initialize(n2);
     board.setRule(n1, n2, { ...openLink, mode: 'hold' });
-    const before = told[n2]?.length;
+    const before = received[n2]?.length;
     board.hear(n1, '{"dest":"n2","body":{"type":"late"}}');
     board.hear(n1, '{"dest":"lin-tso","body":{"type":"ts","msg_id":3}}');
     assert.equal(last(n1).body['type'], 'ts_ok');
     await eventually('the cut', () => board.report().traffic[0]?.held === 1);
-    assert.equal(told[n2]?.length, before);
+    assert.equal(received[n2]?.length, before);
     board.setRule(n1, n2, openLink);
     await eventually('the held message', () => last(n2).body['type'] === 'late');
   });
 
   it('times out on missing responses, and fails at once for a node that has exited', async () => {
-    assert.equal(await ask(n1, { type: 'read' }, 5), null);
-    board.seat(n1, () => null);
-    void ask(n1, { type: 'init' }, 5);
-    assert.equal(await ask(n1, { type: 'read' }, 60_000), 'refused');
+    assert.equal(await send(n1, { type: 'read' }, 5), null);
+    board.attach(n1, () => null);
+    void send(n1, { type: 'init' }, 5);
+    assert.equal(await send(n1, { type: 'read' }, 60_000), 'refused');
   });
 
   it('matches a response by in_reply_to, even as a string, and reports one without it', async () => {
-    const asked = ask(n1, { type: 'read' }, 60_000);
+    const pending = send(n1, { type: 'read' }, 60_000);
     const id = JSON.stringify(last(n1).body['msg_id']);
     board.hear(n1, '{"dest":"c1","body":{"type":"read_ok"}}');
     board.hear(n1, `{"dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
-    assert.deepEqual(await asked, { type: 'read_ok', in_reply_to: id });
+    assert.deepEqual(await pending, { type: 'read_ok', in_reply_to: id });
     assert.deepEqual(Object.keys(board.report().problems), ['a response to a client has no "in_reply_to"']);
   });
 
   it('delivers a response only to its addressee, and reports one that no client expects', async () => {
-    const request = (src: string, id: number): Promise<Answer> =>
+    const request = (src: string, id: number): Promise<ClientResponse> =>
       board.ask({ src, dest: n1, body: { type: 'read', msg_id: id } }, 60_000);
     const respond = (dest: string, id: number, value: string): void =>
       board.hear(n1, JSON.stringify({ dest, body: { in_reply_to: id, value } }));
@@ -132,9 +134,9 @@ describe('the switchboard', () => {
   });
 
   it('detects a message storm', async () => {
-    await begin(n2);
+    await initialize(n2);
     const count = 50_000;
-    for (let said = 0; said < count; said++) board.hear(n1, '{"dest":"n2","body":{"type":"again"}}');
+    for (let sent = 0; sent < count; sent++) board.hear(n1, '{"dest":"n2","body":{"type":"again"}}');
     assert.deepEqual(
       Object.entries(board.report().problems).map(([what, problem]) => [/storm/.test(what), problem.count]),
       [[true, count]],
@@ -143,11 +145,11 @@ describe('the switchboard', () => {
 
   it('holds messages for nodes that start later', () => {
     const n3 = nodeId(3);
-    void ask(n2, { type: 'init', node_ids: [n1, n2, n3] }, 5);
+    void send(n2, { type: 'init', node_ids: [n1, n2, n3] }, 5);
     board.hear(n2, '{"dest":"n3","body":{"type":"early"}}');
     const read: string[] = [];
-    board.seat(n3, (line) => read.push(line) > 0);
-    void ask(n3, { type: 'init' }, 5);
+    board.attach(n3, (line) => read.push(line) > 0);
+    void send(n3, { type: 'init' }, 5);
     assert.deepEqual(
       read.map((line) => (JSON.parse(line) as { body: { type: string } }).body.type),
       ['init', 'early'],

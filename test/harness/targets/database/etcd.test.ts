@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:http';
-import type { WireOutcome } from '../../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
 import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
 import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
 import { UserClient } from '../../../../harness/client/userClient.ts';
@@ -27,17 +27,17 @@ describe('the etcd client', () => {
   let nodes: readonly DatabaseNode[];
   let client: UserClient<Connection, DatabaseNode>;
   /** The server's responses, in order. The last one repeats. */
-  let answers: readonly JsonObject[];
-  let asked: { readonly path: string; readonly body: JsonObject }[];
+  let responses: readonly JsonObject[];
+  let requests: { readonly path: string; readonly body: JsonObject }[];
 
   beforeEach(async () => {
     server = createServer((request, response) => {
       let text = '';
       request.on('data', (chunk: Buffer) => (text += chunk.toString()));
       request.on('end', () => {
-        const answer = answers[Math.min(asked.length, answers.length - 1)] ?? {};
-        asked.push({ path: request.url ?? '', body: JSON.parse(text) as JsonObject });
-        response.writeHead('code' in answer ? 503 : 200).end(JSON.stringify(answer));
+        const reply = responses[Math.min(requests.length, responses.length - 1)] ?? {};
+        requests.push({ path: request.url ?? '', body: JSON.parse(text) as JsonObject });
+        response.writeHead('code' in reply ? 503 : 200).end(JSON.stringify(reply));
       });
     });
     const port = await listenOnFreePort(server);
@@ -60,14 +60,14 @@ describe('the etcd client', () => {
     server.closeAllConnections();
   });
 
-  async function ask(kind: string, body: JsonObject, host: string = addresses[0]): Promise<WireOutcome> {
+  async function send(kind: string, body: JsonObject, host: string = addresses[0]): Promise<WireOutcome> {
     const port = nodes[0]?.port ?? 0;
     return client.send({ host, port }, { method: 'POST', path: `/${kind}`, body }, 10_000);
   }
   /** The final status of an operation, or `broken` if its outcome is unknown. */
-  async function endOf(kind: string, body: JsonObject, given: readonly JsonObject[]): Promise<unknown> {
-    [answers, asked] = [given, []];
-    const outcome = await ask(kind, body);
+  async function statusOf(kind: string, body: JsonObject, given: readonly JsonObject[]): Promise<unknown> {
+    [responses, requests] = [given, []];
+    const outcome = await send(kind, body);
     return outcome.kind === 'answer' ? outcome.status : outcome.kind;
   }
 
@@ -78,41 +78,41 @@ describe('the etcd client', () => {
   });
 
   it('updates keys only if they are unchanged since it read them', async () => {
-    assert.equal(await endOf('txn', append, [found([1]), done]), 200);
-    const { compare, success } = asked[1]?.body ?? {};
+    assert.equal(await statusOf('txn', append, [found([1]), done]), 200);
+    const { compare, success } = requests[1]?.body ?? {};
     assert.deepEqual(compare, [{ key: encoded('l'), target: 'MOD', mod_revision: '7' }]);
     const [change] = success as readonly JsonObject[];
     assert.equal(fieldsOf(change?.['request_put'])['value'], encoded('[1,2]'));
-    assert.equal(await endOf('txn', append, [found([1]), {}]), 409);
+    assert.equal(await statusOf('txn', append, [found([1]), {}]), 409);
   });
 
   it('reports a failed read as definite, and a failed commit as unknown', async () => {
-    assert.equal(await endOf('txn', append, [failure]), 503);
-    assert.equal(await endOf('txn', append, [found([1]), failure]), 'broken');
-    assert.equal(await endOf('transfer', { from: 'a', to: 'b', amount: 3 }, [found(2, 9)]), 409);
-    assert.equal(await endOf('cas', { key: 'k', from: 1, to: 2 }, [{}]), 409);
-    const unreached = await ask('write', { key: 'k', value: 1 }, addresses[1]);
+    assert.equal(await statusOf('txn', append, [failure]), 503);
+    assert.equal(await statusOf('txn', append, [found([1]), failure]), 'broken');
+    assert.equal(await statusOf('transfer', { from: 'a', to: 'b', amount: 3 }, [found(2, 9)]), 409);
+    assert.equal(await statusOf('cas', { key: 'k', from: 1, to: 2 }, [{}]), 409);
+    const unreached = await send('write', { key: 'k', value: 1 }, addresses[1]);
     assert.deepEqual(unreached, { kind: 'refused' });
   });
 
   it('renews the lease of a lock until it requests the release', async () => {
     const lock = { key: 'm', owner: 'c1' };
     const granted = { ID: '5', TTL: '3' };
-    assert.equal(await endOf('acquire', lock, [granted, done, { result: granted }]), 200);
-    const renewals = (): number => asked.filter(({ path }) => path === '/v3/lease/keepalive').length;
+    assert.equal(await statusOf('acquire', lock, [granted, done, { result: granted }]), 200);
+    const renewals = (): number => requests.filter(({ path }) => path === '/v3/lease/keepalive').length;
     // This release never reaches a server, so the lock is still held.
-    await ask('release', lock, addresses[1]);
+    await send('release', lock, addresses[1]);
     await eventually('renewals', () => renewals() > 0);
-    assert.equal(await endOf('release', lock, [granted]), 200);
-    assert.deepEqual(asked.at(-1), { path: '/v3/lease/revoke', body: { ID: '5' } });
+    assert.equal(await statusOf('release', lock, [granted]), 200);
+    assert.deepEqual(requests.at(-1), { path: '/v3/lease/revoke', body: { ID: '5' } });
   });
 
   it('treats an expired lease as released, in the error formats of 3.4 and 3.6', async () => {
     const lock = { key: 'm', owner: 'c1' };
     for (const field of ['error', 'message']) {
-      assert.equal(await endOf('acquire', lock, [{ ID: '5', TTL: '300' }, done]), 200);
+      assert.equal(await statusOf('acquire', lock, [{ ID: '5', TTL: '300' }, done]), 200);
       assert.equal(
-        await endOf('release', lock, [{ code: 5, [field]: 'etcdserver: requested lease not found' }]),
+        await statusOf('release', lock, [{ code: 5, [field]: 'etcdserver: requested lease not found' }]),
         200,
       );
     }

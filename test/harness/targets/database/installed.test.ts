@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { installCommand } from '../../../../harness/runtime/platform.ts';
-import { installLine, versionOf, whereIs } from '../../../../harness/targets/database/installed.ts';
+import { installProblem, versionOf, whereIs } from '../../../../harness/targets/database/installed.ts';
 import { mariadb } from '../../../../harness/targets/database/mariadb/index.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -28,14 +28,14 @@ describe('installed servers', () => {
   it('are rejected if they are too old', () => {
     install('toyd', '3.3.25');
     const lineFor = (minVersion: string): string | null =>
-      installLine({ programs: [{ name: 'toyd', folder: folder(), minVersion }] });
+      installProblem({ programs: [{ name: 'toyd', folder: folder(), minVersion }] });
     assert.match(lineFor('3.4') ?? '', /^toyd 3\.3\.25 is too old: put version 3\.4 or newer/);
     assert.equal(lineFor('3.3.9'), null);
   });
 
   it('come with their install command if they are missing', () => {
     assert.equal(
-      installLine({ programs: [{ name: 'toyd', install: 'get toy' }] }),
+      installProblem({ programs: [{ name: 'toyd', install: 'get toy' }] }),
       'toyd cannot be found: get toy',
     );
     assert.equal(installCommand(['redis-server', 'redis-sentinel'], 'brew'), 'brew install redis');

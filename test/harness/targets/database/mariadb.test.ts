@@ -18,8 +18,8 @@ describe('a MariaDB commit', () => {
   });
 
   it('has an unknown outcome if there is no response', async () => {
-    const isOpen = (error: Error): boolean => !('applied' in error);
-    await assert.rejects(connectionTo('PROTOCOL_CONNECTION_LOST').commit(), isOpen);
+    const isIndefinite = (error: Error): boolean => !('applied' in error);
+    await assert.rejects(connectionTo('PROTOCOL_CONNECTION_LOST').commit(), isIndefinite);
   });
 
   it('is never attempted after a failed rollback, which closes the connection', async () => {

@@ -22,7 +22,7 @@ class Server extends EventEmitter {
 describe('a PostgreSQL commit', () => {
   let server = new Server();
   let connection = new Connection(server as unknown as Client);
-  const isOpen = (error: Error): boolean => !('applied' in error);
+  const isIndefinite = (error: Error): boolean => !('applied' in error);
 
   beforeEach(() => {
     server = new Server();
@@ -38,12 +38,12 @@ describe('a PostgreSQL commit', () => {
   });
 
   it('has an unknown outcome after a shutdown or an indefinite error', async () => {
-    for (server.code of ['57P01', '40003', '']) await assert.rejects(connection.commit(), isOpen);
+    for (server.code of ['57P01', '40003', '']) await assert.rejects(connection.commit(), isIndefinite);
   });
 
   it('has an unknown outcome if the wait for the standby was cancelled', async () => {
     server.warning = 'canceling wait for synchronous replication due to user request';
-    await assert.rejects(connection.commit(), isOpen);
+    await assert.rejects(connection.commit(), isIndefinite);
   });
 
   it('is never attempted on a standby, which names the primary', async () => {

@@ -9,10 +9,10 @@ import { Rejected } from '../../../../harness/contract/definiteErrors.ts';
 describe('a Redis write that waits for replicas', () => {
   const node = { options: { wait: 1 } } as unknown as DatabaseNode;
   /** A primary without replicas, on which every script returns this value. */
-  const connectionTo = (answer: number): Connection =>
-    ({ server: { eval: () => Promise.resolve(answer), wait: () => Promise.resolve(0) } }) as never;
-  const cas = (answer: number): Promise<unknown> =>
-    operations.cas?.(connectionTo(answer), { kind: 'cas', key: 'k', from: 1, to: 2 }, node) ??
+  const connectionTo = (reply: number): Connection =>
+    ({ server: { eval: () => Promise.resolve(reply), wait: () => Promise.resolve(0) } }) as never;
+  const cas = (reply: number): Promise<unknown> =>
+    operations.cas?.(connectionTo(reply), { kind: 'cas', key: 'k', from: 1, to: 2 }, node) ??
     Promise.resolve();
 
   it('has an unknown outcome if too few replicas acknowledge it', async () => {

@@ -10,10 +10,10 @@ import { MaelstromNodes } from '../../../../harness/targets/maelstrom/maelstromN
 
 describe('the response of a Maelstrom node', () => {
   /** The outcome that a client derives from this response to this action. */
-  async function outcomeOf(workload: string, action: Action, answer: Json): Promise<AttemptOutcome> {
+  async function outcomeOf(workload: string, action: Action, response: Json): Promise<AttemptOutcome> {
     const dialect = dialects.find(({ name }) => name === workload);
     assert.ok(dialect);
-    const supervisor = { order: () => Promise.resolve(answer) } as unknown as SupervisorClient;
+    const supervisor = { order: () => Promise.resolve(response) } as unknown as SupervisorClient;
     const nodes = new MaelstromNodes(supervisor, dialect, '');
     const profile = profileOf(dialect);
     const outcome = await nodes.send({ host: 'n1', port: 0 }, toWire(profile, action), 1);
@@ -23,11 +23,11 @@ describe('the response of a Maelstrom node', () => {
   const read: Action = { kind: 'elements', key: 'k' };
 
   it('is converted to the result that the workload expects', async () => {
-    const answer = { type: 'read_ok', messages: [2, 1, 2] };
-    assert.deepEqual(await outcomeOf('broadcast', read, answer), { kind: 'ok', result: [2, 1] });
+    const response = { type: 'read_ok', messages: [2, 1, 2] };
+    assert.deepEqual(await outcomeOf('broadcast', read, response), { kind: 'ok', result: [2, 1] });
   });
 
-  for (const [answer, error] of [
+  for (const [response, error] of [
     [{ type: 'ok' }, '500 expected a response of type "read_ok", got "ok"'],
     [{ type: 'read_ok', value: [1] }, '500 read_ok has no "messages" field'],
     [{ type: 'read_ok', messages: 7 }, '500 read_ok has an invalid "messages": 7'],
@@ -35,8 +35,8 @@ describe('the response of a Maelstrom node', () => {
     [{ type: 'error', code: 1001 }, '500 error with code 1001'],
     [null, 'timeout'],
   ] as const)
-    it(`has an unknown outcome: ${JSON.stringify(answer)}`, async () => {
-      assert.deepEqual(await outcomeOf('broadcast', read, answer), { kind: 'unclear', error });
+    it(`has an unknown outcome: ${JSON.stringify(response)}`, async () => {
+      assert.deepEqual(await outcomeOf('broadcast', read, response), { kind: 'unclear', error });
     });
 
   it('has an unknown outcome if the result has the wrong type', async () => {
@@ -60,15 +60,15 @@ describe('the response of a Maelstrom node', () => {
   it('is requested with 0 instead of null as the expected value of a cas', async () => {
     const dialect = dialects.find(({ name }) => name === 'lin-kv');
     assert.ok(dialect);
-    const asked: unknown[] = [];
+    const requests: unknown[] = [];
     const order = ({ request }: { readonly request: { readonly body: Json } }): Promise<null> => {
-      asked.push(request.body);
+      requests.push(request.body);
       return Promise.resolve(null);
     };
     const nodes = new MaelstromNodes({ order } as unknown as SupervisorClient, dialect, '');
     const action = { kind: 'cas', key: 'k3', from: null, to: 1 } as const;
     await nodes.send({ host: 'n0', port: 0 }, toWire(profileOf(dialect), action), 1);
-    assert.deepEqual(asked, [{ type: 'cas', key: 3, from: 0, to: 1, msg_id: 1 }]);
+    assert.deepEqual(requests, [{ type: 'cas', key: 3, from: 0, to: 1, msg_id: 1 }]);
   });
 
   it('with error code 20 is read as a missing key', async () => {

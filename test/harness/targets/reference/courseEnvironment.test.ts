@@ -85,33 +85,37 @@ describe('three nodes started as in the course', () => {
   async function startThree(): Promise<readonly [number, number, number]> {
     const ports = [await freePort(), await freePort(), await freePort()] as const;
     const [leader, ...followers] = ports.map((port) => `http://localhost:${port}`);
-    const ofFollower = { ES_LIDER: '0', SEGUIDORES: '[]', URL_LIDER: leader };
-    const ofLeader = {
+    const followerEnv = { ES_LIDER: '0', SEGUIDORES: '[]', URL_LIDER: leader };
+    const leaderEnv = {
       ES_LIDER: '1',
       SEGUIDORES: JSON.stringify(followers),
       MIN_CONFIRMACIONES_REQUERIDAS: '2',
     };
     running = ports.map((port, at) => {
-      const own = { NODE_ID: `node_${at + 1}`, PUERTO: `${port}`, ...(at === 0 ? ofLeader : ofFollower) };
+      const own = { NODE_ID: `node_${at + 1}`, PUERTO: `${port}`, ...(at === 0 ? leaderEnv : followerEnv) };
       // A node that is killed leaves its data behind.
       return startCommand(['node', '--model', 'leader-follower'], { ...process.env, ...own, TMPDIR: data() });
     });
     const hasEnded = (): boolean => running.some(({ child }) => child.exitCode !== null);
     const isUp = async (): Promise<boolean> => {
-      const index = await ask(ports[0], '/').catch(() => null);
+      const index = await request(ports[0], '/').catch(() => null);
       return JSON.stringify(index?.body)?.includes('"alive":["n1","n2","n3"]') === true;
     };
     await eventually('the leader sees both followers', async () => hasEnded() || (await isUp()));
     if (!hasEnded()) return ports;
-    const said = await Promise.all(
+    const exits = await Promise.all(
       running.filter(({ child }) => child.exitCode !== null).map(({ ended }) => ended),
     );
     await endAll();
-    for (const { stderr } of said) assert.match(stderr, /port \d+ is in use/);
+    for (const { stderr } of exits) assert.match(stderr, /port \d+ is in use/);
     return startThree();
   }
 
-  async function ask(port: number, path: string, body?: unknown): Promise<{ status: number; body: unknown }> {
+  async function request(
+    port: number,
+    path: string,
+    body?: unknown,
+  ): Promise<{ status: number; body: unknown }> {
     const init = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };
     const response = await fetch(`http://127.0.0.1:${port}${path}`, init);
     return { status: response.status, body: await response.json() };
@@ -121,22 +125,22 @@ describe('three nodes started as in the course', () => {
     const [leader, second, third] = await startThree();
     // On a busy machine heartbeats are late, so nodes may briefly count as dead.
     await eventually('both followers confirm a write', async () => {
-      const { status, body } = await ask(leader, '/escribir', { clave: 'valor' });
+      const { status, body } = await request(leader, '/escribir', { clave: 'valor' });
       return status === 200 && Object.keys(body as object).join() === 'success';
     });
-    assert.equal((await ask(second, '/escribir', { clave: 'otro' })).status, 403);
-    assert.equal((await ask(leader, '/replicar', { clave: 'otro' })).status, 403);
-    assert.deepEqual(await ask(leader, '/get/clave'), {
+    assert.equal((await request(second, '/escribir', { clave: 'otro' })).status, 403);
+    assert.equal((await request(leader, '/replicar', { clave: 'otro' })).status, 403);
+    assert.deepEqual(await request(leader, '/get/clave'), {
       status: 200,
       body: { key: 'clave', value: 'valor' },
     });
     await eventually('a follower knows the leader', async () =>
-      isDeepStrictEqual((await ask(third, '/leader')).body, { leader: 'n1', term: 1 }),
+      isDeepStrictEqual((await request(third, '/leader')).body, { leader: 'n1', term: 1 }),
     );
     running[2]?.child.kill('SIGKILL');
     await running[2]?.ended;
     // Two acknowledgements are required, but only one follower is left, so the outcome is unknown.
-    const lacking = await ask(leader, '/escribir', { clave: 'nuevo' });
+    const lacking = await request(leader, '/escribir', { clave: 'nuevo' });
     assert.deepEqual([lacking.status, (lacking.body as { code: number }).code], [500, 0]);
   });
 });

@@ -13,7 +13,7 @@ import { models } from '../../../../nodes/index.ts';
 import type { NodeModel, OptionValues } from '../../../../nodes/kernel/model.ts';
 import { defaultOptions } from '../../../../nodes/kernel/options.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
-import { apiProblems, spokenProfile } from '../../../../harness/targets/submission/api.ts';
+import { apiProblems, effectiveProfile } from '../../../../harness/targets/submission/api.ts';
 import { counter } from '../../../../workloads/counter.ts';
 import { simulateGenerator } from '../../generator/simulate.ts';
 import type { ApiProfile } from '../../../../harness/contract/apiProfile.ts';
@@ -46,13 +46,13 @@ describe('a submission as a model', () => {
   });
 
   it('claims siblings only if writes carry a context', () => {
-    const isHeld = (more: Partial<Manifest>): boolean => {
+    const claimsSiblings = (more: Partial<Manifest>): boolean => {
       const model = submitted('eventual', { options: { resolve: 'siblings' }, ...more });
       return model.claim(optionsOf(model)).siblings === true;
     };
-    assert.equal(isHeld({}), true);
+    assert.equal(claimsSiblings({}), true);
     const write = { body: { key: '{key}', value: '{value}' } };
-    assert.equal(isHeld({ api: { operations: { write } } }), false);
+    assert.equal(claimsSiblings({ api: { operations: { write } } }), false);
   });
 
   it('with quorums claims a regular register if they overlap, more with read repair, and less otherwise', () => {
@@ -96,10 +96,10 @@ describe('a submission as a model', () => {
     assert.ok(survives({ options: { timestamps: 'logical' } }, 'quorum').includes('clock'));
     assert.ok(!survives({ options: { timestamps: 'wall' } }, 'quorum').includes('clock'));
     for (const model of ['eventual', 'crdt', 'quorum']) {
-      const undying = survives({ durable: false }, model);
-      assert.ok(undying.includes('partition'));
+      const nonDurable = survives({ durable: false }, model);
+      assert.ok(nonDurable.includes('partition'));
       assert.deepEqual(
-        undying.filter((fault) => ['kill', 'stop', 'restart-all'].includes(fault)),
+        nonDurable.filter((fault) => ['kill', 'stop', 'restart-all'].includes(fault)),
         [],
       );
     }
@@ -205,16 +205,16 @@ describe('the API of a submission', () => {
   it('drops the operations that share a route with a removed operation', () => {
     const acquire = { method: 'POST', path: '/lock', body: { lock: '{key}', by: '{owner}' } } as const;
     const operations = { read: null, write: null, cas: null, delete: null, txn: null, acquire };
-    const spoken = spokenProfile({ api: { operations } }, keyValueProfile);
-    assert.deepEqual(Object.keys(spoken.operations), ['acquire', 'leader']);
-    assert.equal(spoken.operations.acquire?.path, '/lock');
+    const effective = effectiveProfile({ api: { operations } }, keyValueProfile);
+    assert.deepEqual(Object.keys(effective.operations), ['acquire', 'leader']);
+    assert.equal(effective.operations.acquire?.path, '/lock');
   });
 
   it('does not inherit a result path inside a transaction for another route', () => {
     const acquire = { path: '/lock', body: { lock: '{key}', by: '{owner}' } };
     const dequeue = { path: '/pop/{key}' };
     const operationsOf = (operations: NonNullable<ApiOverrides['operations']>): ApiProfile['operations'] =>
-      spokenProfile({ api: { operations } }, keyValueProfile).operations;
+      effectiveProfile({ api: { operations } }, keyValueProfile).operations;
     assert.equal(operationsOf({ acquire }).acquire?.result, undefined);
     assert.equal(operationsOf({ acquire: { ...acquire, result: 'token' } }).acquire?.result, 'token');
     assert.equal(operationsOf({ acquire: {} }).acquire?.result, 'txn.2.2');
@@ -225,16 +225,16 @@ describe('the API of a submission', () => {
   });
 
   it('gets the operations of its model, whichever profile it names', () => {
-    const spoken = (model: string, given: Partial<Manifest>): ApiProfile =>
+    const effective = (model: string, given: Partial<Manifest>): ApiProfile =>
       profileOf(manifestOf(model, given), named(model), optionsOf(named(model)));
-    const quorum = spoken('quorum', { api: 'key-value' });
+    const quorum = effective('quorum', { api: 'key-value' });
     assert.equal(quorum.operations.write?.path, '/put');
     assert.equal(quorum.operations.cas, undefined);
     assert.equal(quorum.leader, undefined);
-    const raft = spoken('raft', { api: 'key-value' });
+    const raft = effective('raft', { api: 'key-value' });
     assert.equal(raft.operations.cas?.path, '/cas');
     assert.equal(raft.leader?.path, '/leader');
-    const more = spoken('quorum', { api: { profile: 'key-value', operations: { cas: {} } } });
+    const more = effective('quorum', { api: { profile: 'key-value', operations: { cas: {} } } });
     assert.equal(more.operations.cas?.path, '/cas');
   });
 

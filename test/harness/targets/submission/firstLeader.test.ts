@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
-import type { WireOutcome } from '../../../../harness/contract/world.ts';
+import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
 import { awaitFirstLeader } from '../../../../harness/targets/submission/firstLeader.ts';
 import type { Json } from '../../../../nodes/kernel/wire.ts';
 

@@ -11,12 +11,12 @@ describe('submission.json', () => {
   const folder = temporaryFolder();
   const needed = { name: 'team-7', model: 'eventual', run: ['./node', '{port}'] };
 
-  const refusalOf = (manifest: unknown): string => {
+  const rejectionOf = (manifest: unknown): string => {
     const text = typeof manifest === 'string' ? manifest : JSON.stringify(manifest);
     writeFileSync(join(folder(), 'submission.json'), text);
-    return refusal(folder());
+    return rejectionAt(folder());
   };
-  const refusal = (path: string): string => {
+  const rejectionAt = (path: string): string => {
     try {
       readSubmission(path, models);
     } catch (error) {
@@ -33,26 +33,29 @@ describe('submission.json', () => {
     assert.equal(where, folder());
     for (const name of ['name', 'model', 'run']) {
       assert.match(
-        refusalOf({ ...needed, [name]: undefined }),
+        rejectionOf({ ...needed, [name]: undefined }),
         new RegExp(`the object is missing '${name}'`),
       );
     }
   });
 
   it('for a Maelstrom program cannot be graded, and the error suggests jepsen', () => {
-    assert.match(refusalOf({ name: 'gossip', transport: 'Maelstrom' }), /npm run jepsen -- --submission \//);
+    assert.match(
+      rejectionOf({ name: 'gossip', transport: 'Maelstrom' }),
+      /npm run jepsen -- --submission \//,
+    );
   });
 
   it('that is missing is reported with an example and the files found', () => {
     mkdirSync(join(folder(), 'src'));
     writeFileSync(join(folder(), 'main.py'), '');
-    assert.match(refusal(folder()), /has no submission\.json; found: main\.py, src\n.*\n.*"team-7"/);
-    assert.match(refusal(join(folder(), 'nowhere')), /nowhere is not a folder/);
-    assert.match(refusal(join(folder(), 'main.py')), /main\.py is not a folder/);
+    assert.match(rejectionAt(folder()), /has no submission\.json; found: main\.py, src\n.*\n.*"team-7"/);
+    assert.match(rejectionAt(join(folder(), 'nowhere')), /nowhere is not a folder/);
+    assert.match(rejectionAt(join(folder(), 'main.py')), /main\.py is not a folder/);
   });
 
   it('shows an example, and every problem at once', () => {
-    const message = refusalOf({
+    const message = rejectionOf({
       ...needed,
       run: ['./node', '{prt}'],
       env: { PEERS: '{peerPort}', ORDEAL_CLUSTER: 'mine', ORDEAL_NODE: 'n9' },
@@ -81,8 +84,8 @@ describe('submission.json', () => {
 
   it('rejects operations without their placeholders or result', () => {
     const problemsOf = (model: string, operations: object): string =>
-      refusalOf({ ...needed, model, api: { operations } });
-    const unsaid = problemsOf('eventual', {
+      rejectionOf({ ...needed, model, api: { operations } });
+    const incomplete = problemsOf('eventual', {
       raed: { path: '/r/{key}' },
       read: { path: '/value', result: null },
       write: { path: '/put/{key}', body: { value: 1 } },
@@ -96,8 +99,8 @@ describe('submission.json', () => {
       'api.operations.enqueue must use {key}',
       'api.operations.enqueue must use {value}',
     ])
-      assert.ok(unsaid.includes(part), `${part} in\n${unsaid}`);
-    assert.doesNotMatch(unsaid, /write must use \{key\}/);
+      assert.ok(incomplete.includes(part), `${part} in\n${incomplete}`);
+    assert.doesNotMatch(incomplete, /write must use \{key\}/);
     const good = [
       { model: 'eventual', operations: { write: { body: { '{key}': '{value}' } } } },
       { model: 'raft', operations: { transfer: { body: { txn: ['{from}', '{to}', '{-amount}'] } } } },
@@ -116,19 +119,19 @@ describe('submission.json', () => {
   });
 
   it('suggests the closest model, and validates the rest against it', () => {
-    const message = refusalOf({ ...needed, model: 'quorums', options: { s: 1 }, run: ['x', '{option.q}'] });
+    const message = rejectionOf({ ...needed, model: 'quorums', options: { s: 1 }, run: ['x', '{option.q}'] });
     assert.match(
       message,
       /did you mean "quorum"\?[^]*quorum has no option "s"[^]*unknown placeholder \{option\.q\}/,
     );
-    const strange = refusalOf({ ...needed, model: 'my own', run: ['{option.r}', '{prt}'] });
+    const strange = rejectionOf({ ...needed, model: 'my own', run: ['{option.r}', '{prt}'] });
     assert.match(strange, /available models: raft, /);
     assert.match(strange, /\{prt\}/);
     assert.doesNotMatch(strange, /option\.r/);
   });
 
   it('reports content problems even if other fields violate the schema', () => {
-    const message = refusalOf({
+    const message = rejectionOf({
       ...needed,
       durabel: false,
       nodes: '3',
@@ -149,7 +152,7 @@ describe('submission.json', () => {
   });
 
   it('locates JSON syntax errors, and continues', () => {
-    const message = refusalOf(`{
+    const message = rejectionOf(`{
   // our team
   "name": "team # 7, // it is",
   "model": "eventaul", # python
@@ -178,7 +181,7 @@ describe('submission.json', () => {
       ['['.repeat(50_000), 'nested too deeply'],
       ['{ "env": { "A": "b" ] }', 'column 21: missing } before this position'],
     ] as const)
-      assert.ok(refusalOf(text).includes(what), `${what} in\n${refusalOf(text)}`);
+      assert.ok(rejectionOf(text).includes(what), `${what} in\n${rejectionOf(text)}`);
   });
 
   it('is found with other capitalization, in the only subfolder, or by its path', () => {
@@ -190,12 +193,12 @@ describe('submission.json', () => {
       assert.deepEqual(readSubmission(path, models), { folder: inner, manifest: needed });
     mkdirSync(join(folder(), 'team-8'));
     writeFileSync(join(folder(), 'team-8', 'submission.json'), text);
-    assert.match(refusal(folder()), /several of its subfolders do\. .* --submission \S+team-7/);
+    assert.match(rejectionAt(folder()), /several of its subfolders do\. .* --submission \S+team-7/);
     writeFileSync(join(folder(), 'submission.jsn'), text);
     const other = join(folder(), 'other');
     mkdirSync(other);
     writeFileSync(join(other, 'submision.json'), text);
-    assert.match(refusal(other), /if you meant submision\.json, rename it to submission\.json/);
+    assert.match(rejectionAt(other), /if you meant submision\.json, rename it to submission\.json/);
   });
 
   describe('with a custom .proto', () => {
@@ -206,14 +209,14 @@ describe('submission.json', () => {
       message Respuesta { bool ok = 1; string valor = 2; }`;
     const read = { path: '/node.Proxy/Leer', body: { clave: '{key}' }, result: 'valor' };
     const write = { path: '/node.Proxy/Escribir', body: { clave: '{key}', valor: '{value}' } };
-    const spoken = { ...needed, proto: 'node.proto', api: { operations: { read, write } } };
+    const withProto = { ...needed, proto: 'node.proto', api: { operations: { read, write } } };
     beforeEach(() => writeFileSync(join(folder(), 'node.proto'), proto));
 
     it('maps operations to its methods', () => {
       const answers = { nothing: { ok: false } };
       for (const right of [
-        spoken,
-        { ...spoken, api: { operations: { read: { ...read, answers }, write } } },
+        withProto,
+        { ...withProto, api: { operations: { read: { ...read, answers }, write } } },
       ]) {
         writeFileSync(join(folder(), 'submission.json'), JSON.stringify(right));
         assert.deepEqual(readSubmission(folder(), models).manifest, right);
@@ -221,8 +224,8 @@ describe('submission.json', () => {
     });
 
     it('reports every missing method and field, and every unsuitable type', () => {
-      const message = refusalOf({
-        ...spoken,
+      const message = rejectionOf({
+        ...withProto,
         options: { x: 1 },
         api: {
           operations: {
@@ -250,20 +253,20 @@ describe('submission.json', () => {
 
     it('needs the file, gRPC, and at least one operation', () => {
       for (const [wrong, word] of [
-        [{ ...spoken, proto: 'nodo.proto' }, 'proto: there is no file nodo.proto'],
-        [{ ...spoken, proto: 'node.txt' }, 'proto must match'],
-        [{ ...spoken, transport: 'http' }, 'remove "transport": "http"'],
+        [{ ...withProto, proto: 'nodo.proto' }, 'proto: there is no file nodo.proto'],
+        [{ ...withProto, proto: 'node.txt' }, 'proto must match'],
+        [{ ...withProto, transport: 'http' }, 'remove "transport": "http"'],
         [
-          { ...spoken, api: undefined },
+          { ...withProto, api: undefined },
           'api must map operations to the methods of node.proto (/node.Proxy/Leer',
         ],
-        [{ ...spoken, api: 'escribir' }, 'when proto is set; map operations to methods'],
+        [{ ...withProto, api: 'escribir' }, 'when proto is set; map operations to methods'],
         [
           { ...needed, transport: 'grpc', api: { operations: { read } } },
           'set "proto" to use your own service',
         ],
       ] as const)
-        assert.ok(refusalOf(wrong).includes(word), `${word} in ${refusalOf(wrong)}`);
+        assert.ok(rejectionOf(wrong).includes(word), `${word} in ${rejectionOf(wrong)}`);
     });
   });
 
@@ -273,7 +276,7 @@ describe('submission.json', () => {
     for (const api of ['escribir', 'quorum', nearly] as const)
       assert.deepEqual(manifestProblems({ ...storage, api }, models), []);
     assert.match(
-      refusalOf({ ...storage, api: 'escriber' }),
+      rejectionOf({ ...storage, api: 'escriber' }),
       /api escriber is unknown; did you mean escribir\?/,
     );
   });
@@ -299,7 +302,7 @@ describe('submission.json', () => {
       [{ ...needed, api: { operations: { read: { path: 'no slash' } } } }, 'path must match'],
       [{ ...needed, leader: {} }, "leader is missing 'run'"],
     ] as const)
-      assert.ok(refusalOf(wrong).includes(word), `${word} in ${refusalOf(wrong)}`);
-    assert.match(refusalOf('x'.repeat(2 ** 20 + 1)), /1048577 bytes/);
+      assert.ok(rejectionOf(wrong).includes(word), `${word} in ${rejectionOf(wrong)}`);
+    assert.match(rejectionOf('x'.repeat(2 ** 20 + 1)), /1048577 bytes/);
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import {
-  filled,
-  namesPeers,
+  fillPlaceholders,
+  hasPeerPlaceholder,
   type ClusterPlace,
 } from '../../../../harness/targets/submission/placeholders.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
@@ -20,7 +20,7 @@ const placeOf = (number: number): ClusterPlace => ({
 });
 
 describe('placeholders of submissions', () => {
-  const second = (text: string): string => filled(text, placeOf(2), { r: 2, level: 'ONE' });
+  const second = (text: string): string => fillPlaceholders(text, placeOf(2), { r: 2, level: 'ONE' });
 
   it('give a node its own address, and its peers through its links', () => {
     for (const [text, expected] of [
@@ -43,16 +43,16 @@ describe('placeholders of submissions', () => {
   });
 
   it('give the first node its own address as the leader URL', () => {
-    assert.equal(filled('{leaderUrl} {isLeader}', placeOf(1), {}), 'http://127.0.0.1:5001 1');
+    assert.equal(fillPlaceholders('{leaderUrl} {isLeader}', placeOf(1), {}), 'http://127.0.0.1:5001 1');
   });
 
   it('are not expanded in substituted text', () => {
-    assert.equal(filled('{dataDir}', { ...placeOf(1), dataDirectory: '{port}' }, {}), '{port}');
+    assert.equal(fillPlaceholders('{dataDir}', { ...placeOf(1), dataDirectory: '{port}' }, {}), '{port}');
   });
 
   it('reveal whether a node is given its peers', () => {
-    assert.equal(namesPeers(['--port', '{port}', '{nodes}']), false);
+    assert.equal(hasPeerPlaceholder(['--port', '{port}', '{nodes}']), false);
     for (const name of ['peerPorts', 'peerUrls', 'peers', 'leaderUrl', 'peerAddresses', 'allUrlList'])
-      assert.equal(namesPeers(['x', `--p={${name}}`]), true, name);
+      assert.equal(hasPeerPlaceholder(['x', `--p={${name}}`]), true, name);
   });
 });

@@ -7,14 +7,14 @@ import type { RunConfig } from '../../../../harness/contract/config.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Results } from '../../../../harness/contract/results.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import { lackingForFaketime } from '../../../../harness/runtime/process/faketime.ts';
+import { missingForFaketime } from '../../../../harness/runtime/process/faketime.ts';
 import { runCommand, startCommand } from '../../../command.ts';
-import { lackingProgram, needs } from '../../../programs.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
 
 type Printed = Results & { readonly folder: string };
-interface Ran {
+interface RunOutput {
   readonly code: number | null;
   readonly results: Printed;
 }
@@ -22,7 +22,7 @@ interface Ran {
 const examples = 'test/submissions';
 
 /** Tests that search several seeds for a bug run only with the long tests. */
-const atLength = (title: string, test: Mocha.AsyncFunc): void => {
+const longTest = (title: string, test: Mocha.AsyncFunc): void => {
   if (process.env['ORDEAL_LONG'] === 'yes') it(title, test);
 };
 
@@ -30,13 +30,13 @@ describe('a run of a submission', () => {
   const folder = temporaryFolder();
   const out = (): string => join(folder(), 'runs');
 
-  async function jepsen(submission: string, ...args: string[]): Promise<Ran> {
+  async function jepsen(submission: string, ...args: string[]): Promise<RunOutput> {
     const all = ['jepsen', '--submission', submission, ...args, '--out', out(), '--json'];
     const { code, stdout, stderr } = await runCommand(all);
     assert.notEqual(stdout, '', `exit ${code}: ${stderr}`);
     return { code, results: JSON.parse(stdout) as Printed };
   }
-  const refused = async (
+  const runManifest = async (
     manifest: object,
     ...args: string[]
   ): Promise<{ code: number | null; stderr: string }> => {
@@ -48,14 +48,14 @@ describe('a run of a submission', () => {
   };
 
   /** Asserts that a correct program is valid under partitions, kills and pauses. */
-  async function holds(example: string, ...args: string[]): Promise<Printed> {
+  async function assertValid(example: string, ...args: string[]): Promise<Printed> {
     const { code, results } = await jepsen(resolve(examples, example), ...args);
     assert.equal(code, 0, JSON.stringify([results.reasons, results.warnings]));
     assert.ok(results.operations.ok > 30, `only ${results.operations.ok} acknowledged operations`);
     return results;
   }
   /** Asserts that a buggy program is caught within a few seeds. */
-  async function isFound(example: string, kinds: readonly string[], ...args: string[]): Promise<void> {
+  async function assertCaught(example: string, kinds: readonly string[], ...args: string[]): Promise<void> {
     for (const seed of ['1', '2', '3', '4']) {
       const { code, results } = await jepsen(resolve(examples, example), ...args, '--seed', seed);
       if (code !== 1) continue;
@@ -70,7 +70,7 @@ describe('a run of a submission', () => {
   }
 
   it('in plain Node is valid, and its folder records what was run', async () => {
-    const results = await holds('eventual-node', '--time-limit', '3', '--seed', '1');
+    const results = await assertValid('eventual-node', '--time-limit', '3', '--seed', '1');
     assert.equal(results.submission, 'eventual-node');
     assert.match(results.repro, /--submission \S+\/test\/submissions\/eventual-node /);
     const config = JSON.parse(readFileSync(join(results.folder, 'config.json'), 'utf8')) as RunConfig;
@@ -85,36 +85,36 @@ describe('a run of a submission', () => {
   });
 
   it('that accepts every incoming update is caught losing writes', () =>
-    isFound('eventual-node-wrong', ['lost-write', 'diverged'], '--faults', 'none', '--time-limit', '2'));
+    assertCaught('eventual-node-wrong', ['lost-write', 'diverged'], '--faults', 'none', '--time-limit', '2'));
 
   it('in plain Python is valid, and is caught when one node counts as a quorum', async function () {
-    needs(this, lackingProgram('python3'));
-    await holds('quorum-python', '--time-limit', '3', '--seed', '1');
-    await isFound('quorum-python-wrong', ['non-linearizable'], '--faults', 'none', '--time-limit', '2');
+    needs(this, missingProgram('python3'));
+    await assertValid('quorum-python', '--time-limit', '3', '--seed', '1');
+    await assertCaught('quorum-python-wrong', ['non-linearizable'], '--faults', 'none', '--time-limit', '2');
   });
 
-  atLength(
+  longTest(
     'is valid under clock skew, and is caught if it orders writes by wall-clock time',
     async function () {
-      needs(this, [...lackingForFaketime(), ...lackingProgram('python3')]);
+      needs(this, [...missingForFaketime(), ...missingProgram('python3')]);
       const clocks = ['--faults', 'clock', '--fault-interval', '1', '--time-limit', '4'];
-      const results = await holds('quorum-python', ...clocks, '--seed', '1');
+      const results = await assertValid('quorum-python', ...clocks, '--seed', '1');
       assert.deepEqual([results.faults['clock']?.effective, results.warnings], [true, []]);
       const source = join(examples, 'quorum-python');
       const manifest = JSON.parse(readFileSync(join(source, 'submission.json'), 'utf8')) as Manifest;
       const mistaken = { ...manifest, run: [...manifest.run, '--mistake', 'clock'] };
       copyFileSync(join(source, 'register.py'), join(folder(), 'register.py'));
       writeFileSync(join(folder(), 'submission.json'), JSON.stringify(mistaken));
-      await isFound(folder(), ['non-linearizable'], ...clocks);
+      await assertCaught(folder(), ['non-linearizable'], ...clocks);
     },
   );
 
-  atLength('in C is built and is valid, and is caught if it persists nothing', async function () {
-    needs(this, lackingProgram('cc'));
-    const results = await holds('counter-c', '--time-limit', '3', '--seed', '1');
+  longTest('in C is built and is valid, and is caught if it persists nothing', async function () {
+    needs(this, missingProgram('cc'));
+    const results = await assertValid('counter-c', '--time-limit', '3', '--seed', '1');
     assert.ok(existsSync(join(results.folder, 'nodes', 'n2', 'copy', 'counter')));
     assert.ok(!existsSync(join(examples, 'counter-c', 'counter')), 'a build leaves the submission unchanged');
-    await isFound(
+    await assertCaught(
       'counter-c-wrong',
       ['lost-write', 'out-of-bounds'],
       '--faults',
@@ -124,14 +124,14 @@ describe('a run of a submission', () => {
     );
   });
 
-  atLength(
+  longTest(
     'over gRPC is valid, and is caught losing writes if it accepts every incoming update',
     async () => {
-      const results = await holds('eventual-grpc', '--time-limit', '4', '--seed', '1');
+      const results = await assertValid('eventual-grpc', '--time-limit', '4', '--seed', '1');
       assert.ok(results.faults['kill'] !== undefined && results.faults['partition'] !== undefined);
       assert.ok((results.probes['messages-passed'] ?? 0) > 0, 'peers reach each other via the links');
       const calm = ['--faults', 'none', '--time-limit', '2'];
-      await isFound('eventual-grpc-wrong', ['lost-write', 'diverged'], ...calm);
+      await assertCaught('eventual-grpc-wrong', ['lost-write', 'diverged'], ...calm);
     },
   );
 
@@ -201,7 +201,7 @@ describe('a run of a submission', () => {
   });
 
   it('builds the program in a copy, and explains a failed build', async () => {
-    const built = await refused({
+    const built = await runManifest({
       build: ['sh', '-c', 'printf "the compiler \\033[2Jis not amused" >&2; touch made; exit 4'],
       run: ['./made'],
     });
@@ -209,12 +209,12 @@ describe('a run of a submission', () => {
     assert.match(built.stderr, /the build of x exited with code 4\n {2}command: sh -c/);
     assert.match(built.stderr, /the compiler \\u\{1b\}\[2Jis not amused/);
     assert.ok(!existsSync(join(folder(), 'made')));
-    const absent = await refused({ build: ['no-such-compiler'], run: ['./made'] });
+    const absent = await runManifest({ build: ['no-such-compiler'], run: ['./made'] });
     assert.match(absent.stderr, /no-such-compiler could not be started/);
   });
 
   it('reports a failed start or wrong routes as a structured problem', async () => {
-    const tried = async (program: string): Promise<Ran> => {
+    const tried = async (program: string): Promise<RunOutput> => {
       writeFileSync(join(folder(), 'node.mjs'), program);
       const manifest = { name: 'x', model: 'eventual', run: ['node', 'node.mjs', '{port}'] };
       writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
@@ -290,7 +290,7 @@ describe('a run of a submission', () => {
     const script = '#!/bin/sh\nread line\necho "$0 $1 $line $WHO $HOME $(pwd)" >&2\nexit 3\n';
     writeFileSync(join(folder(), 'script'), script);
     chmodSync(join(folder(), 'script'), 0o755);
-    const { code, stderr } = await refused({
+    const { code, stderr } = await runManifest({
       nodes: 1,
       build: ['cp', 'script', 'program'],
       run: ['./program', '{id}'],
@@ -327,7 +327,7 @@ describe('a run of a submission', () => {
       [{ run: ['x'], api: { operations: { write: null } } }, [], /needs read and write/],
     ];
     for (const [manifest, args, message] of cases) {
-      const { code, stderr } = await refused(manifest, ...args);
+      const { code, stderr } = await runManifest(manifest, ...args);
       assert.equal(code, 254, stderr);
       assert.match(stderr, message);
     }

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import type { RunResult, RunTestOptions } from '../../../../harness/contract/runOptions.ts';
 import { runTest } from '../../../../harness/engine/runTest.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { lackingProgram, needs } from '../../../programs.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 import { needsNamespaces } from '../../runtime/netns/needsNamespaces.ts';
 
 describe('a submission with a non-standard layout or API', () => {
   const folder = temporaryFolder();
   beforeEach(function () {
-    needs(this, lackingProgram('python3'));
+    needs(this, missingProgram('python3'));
   });
 
   const run = (shape: string, options: RunTestOptions = {}): Promise<RunResult> =>

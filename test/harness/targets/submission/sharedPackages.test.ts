@@ -35,8 +35,8 @@ describe('packages in working copies', () => {
   const runs = (): string => at('runs');
 
   /** Creates working copies for two nodes of a run. The flag is true if the files come from a build. */
-  function copies(run: string, isOurs = false): readonly [string, string] {
-    const packages = new SharedPackages(runs(), isOurs);
+  function copies(run: string, isInRunFolder = false): readonly [string, string] {
+    const packages = new SharedPackages(runs(), isInRunFolder);
     const nodes = [at('runs', run, 'n1'), at('runs', run, 'n2')] as const;
     for (const node of nodes) copyFolder(at('program'), node, [runs()], packages);
     return nodes;
@@ -48,7 +48,7 @@ describe('packages in working copies', () => {
   }
   const text = (copy: string, name: string): string => readFileSync(join(copy, name), 'utf8');
   /** Whether two files share storage. Assumed on file systems that clone, where sharing is not visible. */
-  const isOne = (a: string, b: string): boolean => statSync(a).ino === statSync(b).ino || clones(a);
+  const sharesStorage = (a: string, b: string): boolean => statSync(a).ino === statSync(b).ino || clones(a);
 
   beforeEach(() => {
     mkdirSync(at('program', 'node_modules', 'library'), { recursive: true });
@@ -61,14 +61,14 @@ describe('packages in working copies', () => {
     const [first, second] = copies('a');
     const [later] = copies('b');
     assert.equal(text(first, library), large);
-    assert.ok(isOne(join(first, library), join(second, library)));
-    assert.ok(isOne(join(first, library), join(later, library)));
+    assert.ok(sharesStorage(join(first, library), join(second, library)));
+    assert.ok(sharesStorage(join(first, library), join(later, library)));
   });
 
   it('link to the output of a build, and take no space after the run', () => {
     const [first, second] = copies('a', true);
-    assert.ok(isOne(join(first, library), join(second, library)));
-    assert.ok(isOne(join(first, library), at('program', library)));
+    assert.ok(sharesStorage(join(first, library), join(second, library)));
+    assert.ok(sharesStorage(join(first, library), at('program', library)));
     assert.ok(!existsSync(at('runs', '.packages')));
   });
 

@@ -1,7 +1,7 @@
 /** Checks the function lists against SQLite, so that an upgrade cannot add a function unnoticed. */
 import assert from 'node:assert/strict';
 import { DatabaseFile, loadSqlite } from '../../../../nodes/machines/sql/databases.ts';
-import { allowedFunctions, refusedFunctions } from '../../../../nodes/machines/sql/functions.ts';
+import { allowedFunctions, forbiddenFunctions } from '../../../../nodes/machines/sql/functions.ts';
 
 describe('SQL functions', () => {
   before(loadSqlite);
@@ -13,7 +13,7 @@ describe('SQL functions', () => {
     statement.free();
     assert(names.length > 100);
     assert.deepEqual(
-      names.filter((name) => allowedFunctions.has(name) === refusedFunctions.has(name)),
+      names.filter((name) => allowedFunctions.has(name) === forbiddenFunctions.has(name)),
       [],
     );
   });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { MachineResult } from '../../../../nodes/machines/machine.ts';
 import { loadSqlite } from '../../../../nodes/machines/sql/databases.ts';
 import {
-  answerLengthMax,
+  responseLengthMax,
   rowsMax,
   SqlMachine,
   type SqlParams,
@@ -21,7 +21,7 @@ function outcome(result: MachineResult): Json {
   return result.results.at(-1)?.rows ?? [];
 }
 
-const told = (rows: Json): string => (typeof rows === 'string' ? rows : JSON.stringify(rows));
+const textOf = (rows: Json): string => (typeof rows === 'string' ? rows : JSON.stringify(rows));
 
 class Subject {
   readonly machine: SqlMachine;
@@ -70,7 +70,7 @@ describe('the SQL machine', () => {
       [['DROP TABLE t', statement('VALUES (?)', [1, 2])], /out of range/],
       [['INSERT OR ROLLBACK INTO t VALUES (-1)'], /CHECK/],
     ] as const) {
-      assert.match(told(subject.do(...statements)), error);
+      assert.match(textOf(subject.do(...statements)), error);
       assert.deepEqual(subject.read('SELECT a FROM t'), [[3]]);
       assert.deepEqual(subject.read("SELECT name FROM sqlite_schema WHERE name = 'u'"), []);
     }
@@ -80,7 +80,7 @@ describe('the SQL machine', () => {
     const split = new Subject(new SqlMachine(null, { isAtomic: false }));
     split.do('CREATE TABLE t (a)', 'INSERT INTO t VALUES (1)');
     assert.match(
-      told(split.do('INSERT INTO t VALUES (2)', 'INSERT INTO missing VALUES (1)')),
+      textOf(split.do('INSERT INTO t VALUES (2)', 'INSERT INTO missing VALUES (1)')),
       /no such table/,
     );
     assert.deepEqual(split.read('SELECT count(*) FROM t'), [[2]]);
@@ -91,7 +91,7 @@ describe('the SQL machine', () => {
     const before = subject.machine.snapshot();
     const made = request('CREATE TABLE t (a)', 'INSERT INTO t VALUES (1)', 'SELECT a FROM t');
     assert.deepEqual(outcome(subject.machine.preview(made)), [[1]]);
-    assert.match(told(subject.read('SELECT a FROM t')), /no such table/);
+    assert.match(textOf(subject.read('SELECT a FROM t')), /no such table/);
     assert.equal(subject.machine.snapshot().database.length, before.database.length);
     assert.deepEqual(outcome(subject.machine.apply(made)), [[1]]);
   });
@@ -145,14 +145,17 @@ describe('the SQL machine', () => {
     subject.do('CREATE TABLE t (a)', `INSERT INTO t VALUES ${many(rowsMax)}`);
     assert.equal((subject.read('SELECT a FROM t') as Json[]).length, rowsMax);
     subject.do(`INSERT INTO t VALUES ${many(800)}`);
-    assert.match(told(subject.read('SELECT a FROM t')), /more than 1000 rows/);
-    assert.match(told(subject.read('SELECT count(*) FROM t AS x, t AS y WHERE x.a < y.a')), /too much work/);
+    assert.match(textOf(subject.read('SELECT a FROM t')), /more than 1000 rows/);
+    assert.match(
+      textOf(subject.read('SELECT count(*) FROM t AS x, t AS y WHERE x.a < y.a')),
+      /too much work/,
+    );
     assert.deepEqual(subject.read('SELECT count(*), max(a) FROM t WHERE a < 900'), [[1700, 899]]);
-    const long = 'x'.repeat(answerLengthMax);
-    assert.match(told(subject.read('SELECT ?', [long])), /longer than/);
+    const long = 'x'.repeat(responseLengthMax);
+    assert.match(textOf(subject.read('SELECT ?', [long])), /longer than/);
     subject.do('CREATE TABLE big (a)', statement('INSERT INTO big VALUES (?)', [long]));
     let full: Json = null;
-    for (let round = 0; round < 10 && !told(full).includes('full'); round++)
+    for (let round = 0; round < 10 && !textOf(full).includes('full'); round++)
       full = subject.do('INSERT INTO big SELECT a FROM big');
     assert.equal(full, 'txn-conflict: database or disk is full');
     assert.deepEqual(subject.do('DELETE FROM big', 'SELECT count(*) FROM big'), [[0]], 'it recovers');
@@ -169,14 +172,14 @@ describe('the SQL machine', () => {
     subject.do(`INSERT INTO t VALUES ${list}`, `INSERT INTO u VALUES ${list}`);
     assert.deepEqual(subject.read(sql), [[810_000]]);
     subject.do(`INSERT INTO t VALUES ${list}`, `INSERT INTO u VALUES ${list}`);
-    assert.match(told(subject.read(sql)), /too much work/);
+    assert.match(textOf(subject.read(sql)), /too much work/);
   });
 
   it('rejects temporary tables, however their name is quoted', () => {
     for (const name of ["'temp'.x", "'TEMP' . x", '"temp".x', "'temp'/**/.x"]) {
       const subject = new Subject();
-      assert.match(told(subject.do(`CREATE TABLE ${name} (a)`)), /connection of one node/, name);
-      assert.match(told(subject.do(`CREATE VIEW ${name} AS SELECT 1`)), /connection of one node/, name);
+      assert.match(textOf(subject.do(`CREATE TABLE ${name} (a)`)), /connection of one node/, name);
+      assert.match(textOf(subject.do(`CREATE VIEW ${name} AS SELECT 1`)), /connection of one node/, name);
     }
     const refusal = new SqlMachine().refusal(request("CREATE TABLE 'temp'.x (a)"));
     assert.equal(refusal?.type, 'refused', 'before anything starts');
@@ -206,7 +209,7 @@ describe('the SQL machine', () => {
     ] as const) {
       const subject = new Subject();
       subject.do(...tables);
-      assert.match(told(subject.do(...statements)), why, statements.join('; '));
+      assert.match(textOf(subject.do(...statements)), why, statements.join('; '));
     }
     const subject = new Subject();
     subject.do(...tables);
@@ -222,17 +225,17 @@ describe('the SQL machine', () => {
     for (const order of [levels, levels.toReversed()]) {
       const subject = new Subject();
       subject.do('CREATE TABLE v0 (a)', 'INSERT INTO v0 VALUES (1)');
-      const answers = order.map((at) => told(subject.do(view(at))));
+      const answers = order.map((at) => textOf(subject.do(view(at))));
       assert(answers.some((answer) => /views expanded/.test(answer)));
       assert(answers.filter((answer) => answer === '[]').length > 8, 'a few levels are allowed');
-      const renamed = told(subject.do('ALTER TABLE v0 RENAME TO w0'));
+      const renamed = textOf(subject.do('ALTER TABLE v0 RENAME TO w0'));
       assert.match(renamed, /^\[\]$|no such table/, 'it visits every view, and terminates');
     }
     const subject = new Subject();
     subject.do('CREATE TABLE v0 (a)', 'INSERT INTO v0 VALUES (1)', view(1), view(2), view(3));
     assert.deepEqual(subject.read('SELECT count(*) FROM v3'), [[8]]);
     const many = Array.from({ length: 400 }, () => '(SELECT max(a) FROM v3)').join(' + ');
-    assert.match(told(subject.read(`SELECT ${many}`)), /views expanded/);
+    assert.match(textOf(subject.read(`SELECT ${many}`)), /views expanded/);
     // A view with the same name as its own column, and as columns elsewhere.
     subject.do('CREATE VIEW a AS SELECT a FROM v0');
     assert.deepEqual(subject.read('SELECT a FROM a'), [[1]]);

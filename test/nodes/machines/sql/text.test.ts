@@ -1,6 +1,6 @@
 /** Which statements are rejected based on their text alone. */
 import assert from 'node:assert/strict';
-import { effectOf, refusalOfText, sqlLengthMax } from '../../../../nodes/machines/sql/text.ts';
+import { effectOf, textProblem, sqlLengthMax } from '../../../../nodes/machines/sql/text.ts';
 
 describe('the text of a statement', () => {
   for (const [sql, why] of [
@@ -52,7 +52,7 @@ describe('the text of a statement', () => {
     [`SELECT ${'1'.repeat(sqlLengthMax)}`, /at most/],
   ] as const) {
     it(`is rejected: ${sql.slice(0, 60)}`, () => {
-      const refusal = refusalOfText(sql);
+      const refusal = textProblem(sql);
       assert(refusal !== null);
       assert.match(refusal, why);
     });
@@ -75,7 +75,7 @@ describe('the text of a statement', () => {
     ['ALTER TABLE t ADD COLUMN c', 'defines'],
   ] as const) {
     it(`${effect}: ${sql}`, () => {
-      assert.equal(refusalOfText(sql), null);
+      assert.equal(textProblem(sql), null);
       assert.equal(effectOf(sql), effect);
     });
   }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { DatabaseFile, loadSqlite, type Connection } from '../../../../nodes/machines/sql/databases.ts';
-import { programOf, rowsPassedMax, valueBytesMax, workOf } from '../../../../nodes/machines/sql/work.ts';
+import { programOf, rowsVisitedMax, valueBytesMax, workOf } from '../../../../nodes/machines/sql/work.ts';
 
 const sizes = { a: 7, b: 5, c: 3, d: 0 } as const;
 
@@ -119,7 +119,7 @@ describe('the work of a statement', () => {
 
   it('includes literal rows', () => {
     const list = `(VALUES ${Array.from({ length: 200 }, () => '(1)').join(', ')})`;
-    assert(bound(connect(), `SELECT count(*) FROM ${list}, ${list}, ${list}`) > rowsPassedMax);
+    assert(bound(connect(), `SELECT count(*) FROM ${list}, ${list}, ${list}`) > rowsVisitedMax);
   });
 
   it('includes both scans of a view that is used twice', () => {
@@ -133,12 +133,12 @@ describe('the work of a statement', () => {
     fc.assert(
       fc.property(expression, expression, fc.constantFrom('max', 'group_concat'), (inner, outer, gather) => {
         const sql = `SELECT ${gather}(${outer}) FROM (SELECT DISTINCT ${inner} AS x, y FROM a)`;
-        const { valueBytes, gatheredBytes } = workOf(connection, programOf(connection, sql), sql.length);
+        const { valueBytes, bufferedBytes } = workOf(connection, programOf(connection, sql), sql.length);
         const statement = connection.prepare(sql);
         statement.step();
         const length = String(statement.get()[0]).length;
         statement.free();
-        assert(length <= (gather === 'max' ? valueBytes : gatheredBytes), `${sql}: ${length}`);
+        assert(length <= (gather === 'max' ? valueBytes : bufferedBytes), `${sql}: ${length}`);
       }),
       { seed: 3, numRuns: Number(process.env['ORDEAL_FUZZ_RUNS'] ?? 100) },
     );

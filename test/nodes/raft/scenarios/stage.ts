@@ -13,7 +13,7 @@ import { SimHost } from '../../../../harness/runtime/sim/host.ts';
 import { watchInvariants } from '../../../../harness/runtime/sim/invariants.ts';
 import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
 
-interface Parcel {
+interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
@@ -37,7 +37,7 @@ export class Stage {
   private lines: string[] = [];
   private readonly scheduler = new Scheduler();
   private readonly hosts = new Map<NodeId, SimHost>();
-  private readonly waiting: Parcel[] = [];
+  private readonly waiting: Envelope[] = [];
   private readonly cuts = new Set<string>();
   private readonly watch = watchInvariants(raft as unknown as NodeModel);
   /** The last reported role of each node, to detect changes. */
@@ -103,9 +103,9 @@ export class Stage {
   /** Delivers the pending messages on this link or on all, in order. Messages that they cause stay pending. */
   deliver(from?: string, to?: string): number {
     const now = this.takeWaiting(from, to);
-    for (const parcel of now) {
-      this.say(`${parcel.from}→${parcel.to} ${describeMessage(parcel.message)}`);
-      this.host(parcel.to).message(parcel.from, parcel.message);
+    for (const envelope of now) {
+      this.say(`${envelope.from}→${envelope.to} ${describeMessage(envelope.message)}`);
+      this.host(envelope.to).message(envelope.from, envelope.message);
       this.settle();
     }
     return now.length;
@@ -126,7 +126,7 @@ export class Stage {
   /** Advances time. Timers fire, and messages are delivered automatically. */
   run(ms: number): void {
     this.isRunning = true;
-    for (const parcel of this.waiting.splice(0)) this.carry(parcel);
+    for (const envelope of this.waiting.splice(0)) this.carry(envelope);
     this.scheduler.runUntil(this.scheduler.nowUs + ms * 1000);
     this.isRunning = false;
   }
@@ -164,10 +164,10 @@ export class Stage {
   private ports(): ConstructorParameters<typeof SimHost>[1] {
     return {
       send: ({ id: from }, to, message) => {
-        const parcel = { from, to, message: message as Message };
+        const envelope = { from, to, message: message as Message };
         if (this.cuts.has(`${from}→${to}`) || !this.hosts.has(to)) return;
-        if (this.isRunning) this.carry(parcel);
-        else this.waiting.push(parcel);
+        if (this.isRunning) this.carry(envelope);
+        else this.waiting.push(envelope);
       },
       stepping: () => undefined,
       released: (node, incarnation, status) => {
@@ -180,11 +180,11 @@ export class Stage {
     };
   }
 
-  private carry(parcel: Parcel): void {
+  private carry(envelope: Envelope): void {
     this.scheduler.after(hopUs, () => {
-      if (this.cuts.has(`${parcel.from}→${parcel.to}`)) return;
-      if (this.isRunning) this.host(parcel.to).message(parcel.from, parcel.message);
-      else this.waiting.push(parcel);
+      if (this.cuts.has(`${envelope.from}→${envelope.to}`)) return;
+      if (this.isRunning) this.host(envelope.to).message(envelope.from, envelope.message);
+      else this.waiting.push(envelope);
     });
   }
 
@@ -200,12 +200,12 @@ export class Stage {
     this.say(`INVARIANT ${broken.name}: ${broken.explanation}`);
   }
 
-  private takeWaiting(from?: string, to?: string): readonly Parcel[] {
-    const isMeant = (parcel: Parcel): boolean =>
-      (from === undefined || from === '*' || parcel.from === from) &&
-      (to === undefined || to === '*' || parcel.to === to);
+  private takeWaiting(from?: string, to?: string): readonly Envelope[] {
+    const isMeant = (envelope: Envelope): boolean =>
+      (from === undefined || from === '*' || envelope.from === from) &&
+      (to === undefined || to === '*' || envelope.to === to);
     const all = this.waiting.splice(0);
-    this.waiting.push(...all.filter((parcel) => !isMeant(parcel)));
+    this.waiting.push(...all.filter((envelope) => !isMeant(envelope)));
     return all.filter(isMeant);
   }
 

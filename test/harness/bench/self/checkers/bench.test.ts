@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { growths, benchCases } from '../../../../../harness/bench/self/checkers/cases.ts';
+import { growthPairs, benchCases } from '../../../../../harness/bench/self/checkers/cases.ts';
 import type { BenchCase, Measured } from '../../../../../harness/bench/self/checkers/benchCase.ts';
 import { summaryOf } from '../../../../../harness/bench/self/checkers/rounds.ts';
 import { describeGrowth, growthOf, tableOf } from '../../../../../harness/bench/self/checkers/table.ts';
@@ -62,7 +62,7 @@ describe('bench:checkers', () => {
   it('has unique case names, and growth pairs that refer to them', () => {
     const names = benchCases.map(({ name }) => name);
     assert.equal(new Set(names).size, names.length);
-    for (const { small, large } of growths) assert.ok(names.includes(small) && names.includes(large));
+    for (const { small, large } of growthPairs) assert.ok(names.includes(small) && names.includes(large));
   });
 
   it('measures a case in its own process, and prints JSON that matches its schema', async () => {

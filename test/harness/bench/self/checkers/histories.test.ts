@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { causalHistory } from '../../../../../harness/bench/self/checkers/causalHistory.ts';
 import { withCorruptedRead } from '../../../../../harness/bench/self/checkers/corruptRead.ts';
-import { judge } from '../../../../../harness/bench/self/checkers/judging.ts';
+import { checkLevel } from '../../../../../harness/bench/self/checkers/checking.ts';
 import { listAppendHistory } from '../../../../../harness/bench/self/checkers/listAppendHistory.ts';
 import { plantedCycles } from '../../../../../harness/bench/self/checkers/plantedCycles.ts';
 import { registerHistory } from '../../../../../harness/bench/self/checkers/registerHistory.ts';
@@ -27,7 +27,7 @@ describe('generated benchmark histories', () => {
 
   it('are linearizable and concurrent for CAS registers, with both matching and failing CAS', () => {
     for (const seed of seeds)
-      assert.equal(judge('linearizable', 'cas-register', casRegister(seed)).valid, true);
+      assert.equal(checkLevel('linearizable', 'cas-register', casRegister(seed)).valid, true);
     const { start, end, length } = casRegister(1).operations;
     let concurrent = 0;
     for (let row = 1; row < length; row++) if ((start[row] ?? 0) < (end[row - 1] ?? 0)) concurrent++;
@@ -41,7 +41,7 @@ describe('generated benchmark histories', () => {
   it('are linearizable for registers with unique writes, and write no value twice', () => {
     for (const seed of seeds) {
       const history = registerHistory({ operations: 400, clients: 10, keys: 5, seed });
-      assert.equal(judge('linearizable', 'register', history).valid, true);
+      assert.equal(checkLevel('linearizable', 'register', history).valid, true);
       const written = [...history.pairs()].filter(({ invocation }) => invocation.f === 'write');
       assert.equal(new Set(written.map(({ invocation }) => invocation.value)).size, written.length);
     }
@@ -51,7 +51,7 @@ describe('generated benchmark histories', () => {
     for (const seed of seeds) {
       const correct = [...casRegister(seed).ops()];
       const corrupt = withCorruptedRead(casRegister(seed));
-      assert.equal(judge('linearizable', 'cas-register', corrupt).valid, false);
+      assert.equal(checkLevel('linearizable', 'cas-register', corrupt).valid, false);
       const changed = [...corrupt.ops()].filter(
         (op, at) => op.value !== correct[at]?.value && op.f === 'read',
       );
@@ -65,15 +65,15 @@ describe('generated benchmark histories', () => {
     for (const seed of seeds) {
       const history = causalHistory({ operations: 400, sessions: 4, keys: 4, seed });
       for (const level of ['cc', 'ccv', 'monotonic-reads', 'read-your-writes'] as const)
-        assert.equal(judge(level, 'register', history).valid, true, level);
-      assert.equal(judge('linearizable', 'register', history).valid, false);
+        assert.equal(checkLevel(level, 'register', history).valid, true, level);
+      assert.equal(checkLevel('linearizable', 'register', history).valid, false);
     }
   });
 
   it('are strict serializable for list-append', () => {
     for (const seed of seeds) {
       const history = listAppendHistory({ transactions: 300, clients: 10, seed });
-      assert.equal(judge('strict-serializable', 'list-append', history).valid, true);
+      assert.equal(checkLevel('strict-serializable', 'list-append', history).valid, true);
     }
   });
 
@@ -90,7 +90,7 @@ describe('generated benchmark histories', () => {
     it(`contain a planted ${planted.kind} cycle`, () => {
       for (const seed of seeds) {
         const history = listAppendHistory({ transactions: 300, clients: 10, seed, planted });
-        const { valid, anomalies } = judge('strict-serializable', 'list-append', history);
+        const { valid, anomalies } = checkLevel('strict-serializable', 'list-append', history);
         assert.equal(valid, false);
         assert.ok(anomalies.map(({ kind }) => kind).includes(planted.kind), JSON.stringify(anomalies));
       }

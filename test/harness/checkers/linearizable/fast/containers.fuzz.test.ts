@@ -11,8 +11,8 @@ import type { Cell } from '../../../../../harness/specs/register.ts';
 import { set } from '../../../../../harness/specs/set.ts';
 import type { Json } from '../../../../../nodes/kernel/wire.ts';
 import { agreesOn } from '../../fuzz.ts';
-import { spoiled, type Draw } from '../../randomHistory.ts';
-import { historiesOf, holdsToTwin, type Behaviour } from './histories.ts';
+import { corrupted, type Draw } from '../../randomHistory.ts';
+import { historiesOf, matchesReference, type Behaviour } from './histories.ts';
 
 const queued: Behaviour = {
   spec: queue,
@@ -44,7 +44,7 @@ const counted: Behaviour = {
 
 /** Corrupts read results by removing, inserting or reordering elements. */
 function scrambled(history: readonly Op[], draw: Draw): Op[] {
-  const wrong = spoiled(history, draw, draw(2));
+  const wrong = corrupted(history, draw, draw(2));
   const added = history.flatMap(({ f, type, value }) => (f !== 'read' && type === 'invoke' ? [value] : []));
   const reads = wrong.filter(({ f, type }) => f === 'read' && type === 'ok');
   for (let times = 0; times < 1 + draw(2); times++) {
@@ -63,7 +63,7 @@ function scrambled(history: readonly Op[], draw: Draw): Op[] {
 
 /** Makes one read off by one. */
 function miscounted(history: readonly Op[], draw: Draw): Op[] {
-  const wrong = spoiled(history, draw, draw(2));
+  const wrong = corrupted(history, draw, draw(2));
   const reads = wrong.filter(({ f, type }) => f === 'read' && type === 'ok');
   const read = reads[draw(Math.max(1, reads.length))];
   if (read) wrong[read.index] = { ...read, value: Number(read.value) + (draw(2) === 0 ? 1 : -1) };
@@ -79,31 +79,31 @@ describe('special cases for containers agree with brute force', () => {
   agreesOn(
     'FIFO queues',
     historiesOf({ behaviour: queued, operations: 12 }),
-    holdsToTwin({ ...alike, specialCase: fifoQueue, spec: queue, isWitnessAlone: true }),
+    matchesReference({ ...alike, specialCase: fifoQueue, spec: queue, isWitnessAlone: true }),
     runs,
   );
   agreesOn(
     'FIFO queues without open dequeues',
     historiesOf({ behaviour: queued, operations: 12 }).map(withoutOpenDequeues),
-    holdsToTwin({ ...alike, specialCase: fifoQueue, spec: queue, isWitnessAlone: true }),
+    matchesReference({ ...alike, specialCase: fifoQueue, spec: queue, isWitnessAlone: true }),
     runs,
   );
   agreesOn(
     'grow-only sets',
     historiesOf({ behaviour: gathered, operations: 12, spoil: scrambled }),
-    holdsToTwin({ ...alike, specialCase: growOnlySet, spec: set }),
+    matchesReference({ ...alike, specialCase: growOnlySet, spec: set }),
     runs,
   );
   agreesOn(
     'append-only lists',
     historiesOf({ behaviour: listed, operations: 9, spoil: scrambled }),
-    holdsToTwin({ ...alike, specialCase: listAppend, spec: append }),
+    matchesReference({ ...alike, specialCase: listAppend, spec: append }),
     runs,
   );
   agreesOn(
     'counters',
     historiesOf({ behaviour: counted, operations: 12, spoil: miscounted }),
-    holdsToTwin({ ...alike, specialCase: unitCounter, spec: counter }),
+    matchesReference({ ...alike, specialCase: unitCounter, spec: counter }),
     runs,
   );
   it('most of the generated histories are decided', () => {
@@ -115,13 +115,13 @@ describe('special cases for containers agree with brute force', () => {
 });
 
 function withoutOpenDequeues(history: readonly Op[]): Op[] {
-  const answered = new Set<number>();
+  const completed = new Set<number>();
   const open = new Map<Op['process'], number>();
   for (const op of history) {
     if (op.type === 'invoke') open.set(op.process, op.index);
-    else if (op.type !== 'info') answered.add(open.get(op.process) ?? -1).add(op.index);
+    else if (op.type !== 'info') completed.add(open.get(op.process) ?? -1).add(op.index);
   }
   return history
-    .filter(({ f, index }) => f !== 'dequeue' || answered.has(index))
+    .filter(({ f, index }) => f !== 'dequeue' || completed.has(index))
     .map((op, index) => ({ ...op, index }));
 }

@@ -12,7 +12,7 @@ import type {
 } from '../../../../../harness/checkers/linearizable/fast/specialCase.ts';
 import type { Op } from '../../../../../harness/contract/event.ts';
 import type { SequentialSpec } from '../../../../../harness/specs/spec.ts';
-import { correctHistory, drawFrom, spoiled, type Draw } from '../../randomHistory.ts';
+import { correctHistory, drawFrom, corrupted, type Draw } from '../../randomHistory.ts';
 import { isAllowed, wholeOf } from './orders.ts';
 
 export type Behaviour = Parameters<typeof correctHistory>[0];
@@ -31,17 +31,17 @@ export function historiesOf({ behaviour, operations, spoil = exchange }: Recipe)
     processes: fc.integer({ min: 2, max: 5 }),
     crashOneIn: fc.constantFrom(0, 3, 6),
     failOneIn: fc.constantFrom(0, 8),
-    isSpoiled: fc.boolean(),
+    isCorrupted: fc.boolean(),
     tape: fc.array(fc.nat(), { minLength: 40, maxLength: 160, size: 'max' }),
   });
-  return shape.map(({ tape, isSpoiled, ...rest }) => {
+  return shape.map(({ tape, isCorrupted, ...rest }) => {
     const draw = drawFrom(tape);
     const history = correctHistory(behaviour, draw, { ...rest, keys: 1 });
-    return isSpoiled ? spoil(history, draw) : history;
+    return isCorrupted ? spoil(history, draw) : history;
   });
 }
 
-const exchange = (history: readonly Op[], draw: Draw): Op[] => spoiled(history, draw, 1 + draw(2));
+const exchange = (history: readonly Op[], draw: Draw): Op[] => corrupted(history, draw, 1 + draw(2));
 
 /** How a special case is compared with the brute-force reference. */
 export interface Comparison {
@@ -56,7 +56,7 @@ export interface Comparison {
 }
 
 /** Asserts that the special case agrees with brute force, and that its proofs hold. */
-export function holdsToTwin({
+export function matchesReference({
   specialCase,
   spec,
   seen,
@@ -69,7 +69,7 @@ export function holdsToTwin({
     seen.set(name, (seen.get(name) ?? 0) + 1);
     if (!decision) return;
     assert.equal(decision.valid, isAllowed(part), JSON.stringify(ops));
-    if (!decision.valid) proves(part, decision, isWitnessAlone);
+    if (!decision.valid) assertProof(part, decision, isWitnessAlone);
   };
 }
 
@@ -77,7 +77,7 @@ export function holdsToTwin({
  * Asserts that the witness is non-linearizable, both alone and with the other operations relaxed, and that it
  * includes every operation that the message mentions.
  */
-function proves(
+function assertProof(
   part: Part,
   { rows, sentence }: Extract<Decision, { readonly valid: false }>,
   isWitnessAlone: boolean,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { registers } from '../../../../../harness/checkers/linearizable/fast/registers.ts';
 import { casRegister, register, type Cell } from '../../../../../harness/specs/register.ts';
 import { agreesOn } from '../../fuzz.ts';
-import { historiesOf, holdsToTwin, type Behaviour } from './histories.ts';
+import { historiesOf, matchesReference, type Behaviour } from './histories.ts';
 
 const written: Behaviour = {
   spec: register,
@@ -40,7 +40,7 @@ describe('the special case for registers with unique writes agrees with brute fo
   agreesOn(
     'reads and writes',
     historiesOf({ behaviour: written, operations: 14 }),
-    holdsToTwin({ specialCase: registers, spec: register, seen }),
+    matchesReference({ specialCase: registers, spec: register, seen }),
     runs,
   );
   agreesOn(
@@ -48,13 +48,13 @@ describe('the special case for registers with unique writes agrees with brute fo
     historiesOf({ behaviour: compared, operations: 12 }).map((ops) =>
       ops.map((op) => (op.type === 'ok' && op.value === false ? { ...op, type: 'fail' as const } : op)),
     ),
-    holdsToTwin({ specialCase: registers, spec: casRegister, seen }),
+    matchesReference({ specialCase: registers, spec: casRegister, seen }),
     runs,
   );
   agreesOn(
     'cas, with mismatches recorded as observations',
     historiesOf({ behaviour: compared, operations: 12 }),
-    holdsToTwin({ specialCase: registers, spec: casRegister, seen }),
+    matchesReference({ specialCase: registers, spec: casRegister, seen }),
     runs,
   );
   it('most of the generated histories are decided', () => {

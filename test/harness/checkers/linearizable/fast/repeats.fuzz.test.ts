@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { cellsOf } from '../../../../../harness/checkers/linearizable/fast/cells.ts';
-import { ambiguous, clustersOf, forget } from '../../../../../harness/checkers/linearizable/fast/clusters.ts';
+import {
+  ambiguous,
+  clustersOf,
+  clearNotes,
+} from '../../../../../harness/checkers/linearizable/fast/clusters.ts';
 import { repeatsEarly } from '../../../../../harness/checkers/linearizable/fast/repeats.ts';
 import type { Part } from '../../../../../harness/checkers/linearizable/fast/specialCase.ts';
 import { History } from '../../../../../harness/history/columns/history.ts';
@@ -19,7 +23,7 @@ function isAmbiguous(part: Part): boolean {
   try {
     return clustersOf(cells) === ambiguous;
   } finally {
-    forget(cells);
+    clearNotes(cells);
   }
 }
 

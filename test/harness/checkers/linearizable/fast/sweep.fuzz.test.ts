@@ -11,7 +11,7 @@ import { kv } from '../../../../../harness/specs/kv.ts';
 import { casRegister, register, type Cell } from '../../../../../harness/specs/register.ts';
 import type { Json } from '../../../../../nodes/kernel/wire.ts';
 import { agreesOn } from '../../fuzz.ts';
-import { correctHistory, drawFrom, spoiled, type Draw } from '../../randomHistory.ts';
+import { correctHistory, drawFrom, corrupted, type Draw } from '../../randomHistory.ts';
 import type { Behaviour } from './histories.ts';
 import { isAllowed } from './orders.ts';
 
@@ -52,7 +52,7 @@ const compared: Behaviour = {
 
 interface Swept {
   readonly ops: readonly Op[];
-  readonly isSpoiled: boolean;
+  readonly isCorrupted: boolean;
   readonly initial: Json | undefined;
 }
 
@@ -64,21 +64,21 @@ const histories = (behaviour: Behaviour, initials: readonly (Json | undefined)[]
       keys: fc.integer({ min: 1, max: 3 }),
       crashOneIn: fc.constantFrom(0, 3, 6),
       failOneIn: fc.constantFrom(0, 8),
-      isSpoiled: fc.boolean(),
+      isCorrupted: fc.boolean(),
       initial: fc.constantFrom(...initials),
       tape: fc.array(fc.nat(), { minLength: 40, maxLength: 160, size: 'max' }),
     })
-    .map(({ tape, isSpoiled, initial, ...shape }) => {
+    .map(({ tape, isCorrupted, initial, ...shape }) => {
       const draw = drawFrom(tape);
       const ops = correctHistory(behaviour, draw, shape);
-      return { ops: isSpoiled ? spoiled(ops, draw, 1 + draw(2)) : ops, isSpoiled, initial };
+      return { ops: isCorrupted ? corrupted(ops, draw, 1 + draw(2)) : ops, isCorrupted, initial };
     });
 
 describe('the register sweep accepts only linearizable keys', () => {
   const seen = { swept: 0, givenUp: 0 };
   const agrees =
     ({ spec }: Behaviour, isExact: boolean) =>
-    ({ ops, isSpoiled, initial }: Swept): void => {
+    ({ ops, isCorrupted, initial }: Swept): void => {
       const history = History.of(ops);
       const parts = partsOf(history, spec);
       const isSwept = sweptKeys(history, spec, parts, initial);
@@ -88,7 +88,7 @@ describe('the register sweep accepts only linearizable keys', () => {
         if (isSwept[part] === 1) {
           assert(isAllowed(data), `key ${part}: ${JSON.stringify(ops)}`);
           assert.notEqual(registers.decide(data)?.valid, false);
-        } else assert(!isExact || isSpoiled, `the sweep gave up on key ${part}: ${JSON.stringify(ops)}`);
+        } else assert(!isExact || isCorrupted, `the sweep gave up on key ${part}: ${JSON.stringify(ops)}`);
       }
     };
   agreesOn('with unique values', histories(unique, [undefined, null]), agrees(unique, true), 600);

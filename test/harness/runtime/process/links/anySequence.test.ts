@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { openLink, type LinkRule } from '../../../../../harness/contract/world.ts';
+import { openLink, type LinkRule } from '../../../../../harness/contract/runtime.ts';
 import { eventually } from '../../../../eventually.ts';
-import { a, b, httpAnswer, LinkBench, RecordingServer, quietly } from './linkBench.ts';
+import { a, b, httpResponse, LinkBench, RecordingServer, pause } from './linkBench.ts';
 
 describe('links under any sequence of pass, hold and delay', () => {
   it('never lose, reorder or invent a byte', async () => {
@@ -27,7 +27,7 @@ describe('links under any sequence of pass, hold and delay', () => {
           const client = bench.client();
           const sent: string[] = [];
           for (const [index, step] of steps.entries()) {
-            if (step.kind === 'wait') await quietly(2);
+            if (step.kind === 'wait') await pause(2);
             else if (step.kind === 'rule') await bench.rule(step.from, step.rule);
             else client.post(sent[sent.push(`${index}:${'y'.repeat(step.size)}`) - 1] ?? '');
           }
@@ -35,10 +35,10 @@ describe('links under any sequence of pass, hold and delay', () => {
           await bench.rule(b, openLink);
           await eventually(
             'every response',
-            () => client.received.length === sent.map(httpAnswer).join('').length,
+            () => client.received.length === sent.map(httpResponse).join('').length,
           );
           assert.deepEqual(bench.server.requests, sent);
-          assert.equal(client.received, sent.map(httpAnswer).join(''));
+          assert.equal(client.received, sent.map(httpResponse).join(''));
         } finally {
           bench.close();
         }
@@ -49,7 +49,7 @@ describe('links under any sequence of pass, hold and delay', () => {
 
   it('carry a response that arrives in many pieces', async () => {
     const server = new RecordingServer((body, socket) => {
-      for (const byte of Buffer.from(httpAnswer(body))) socket.write(Buffer.of(byte));
+      for (const byte of Buffer.from(httpResponse(body))) socket.write(Buffer.of(byte));
       return null;
     });
     const bench = await new LinkBench(server).open();

@@ -7,7 +7,7 @@ import { DirectedLink } from '../../../../../harness/runtime/process/links/link.
 import { MessageStream } from '../../../../../harness/runtime/process/links/messageStream.ts';
 import { RealTime } from '../../../../../harness/runtime/process/links/realTime.ts';
 import { eventually } from '../../../../eventually.ts';
-import { a, b, LinkBench, quietly } from './linkBench.ts';
+import { a, b, LinkBench, pause } from './linkBench.ts';
 
 describe('a breakpoint on the links', () => {
   let bench: LinkBench;
@@ -40,7 +40,7 @@ describe('a breakpoint on the links', () => {
     client.post('one');
     client.post('two');
     await eventually('the first request', () => bench.server.requests.length > 0);
-    await quietly();
+    await pause();
     assert.deepEqual([bench.server.requests, client.answers()], [['one'], []]);
     bench.mesh.setGate(null);
     await eventually('both responses', () => client.answers().length === 2);
@@ -70,7 +70,7 @@ describe('a breakpoint on the links', () => {
       await eventually('the echo', () => client.received.endsWith(text));
     }
     client.socket.write('\0third');
-    await quietly();
+    await pause();
     assert.equal(client.received, '\0first\0second');
     assert.deepEqual(
       seen.map(({ direction, name }) => `${direction} ${name}`),

@@ -1,11 +1,11 @@
 /** Links on a network with latencies. */
 import assert from 'node:assert/strict';
 import type { NetworkLatency } from '../../../../../harness/contract/latency.ts';
-import { openLink } from '../../../../../harness/contract/world.ts';
+import { openLink } from '../../../../../harness/contract/runtime.ts';
 import { listenOnFreePort } from '../../../../../harness/runtime/process/freePort.ts';
 import { RealTime } from '../../../../../harness/runtime/process/links/realTime.ts';
 import { eventually } from '../../../../eventually.ts';
-import { a, b, httpAnswer, LinkBench, RecordingServer } from './linkBench.ts';
+import { a, b, httpResponse, LinkBench, RecordingServer } from './linkBench.ts';
 
 /** Longer than a link waits for a client's first byte. */
 const writeMs = 350;
@@ -26,8 +26,8 @@ const read = { type: 'read' };
 
 /** A server that responds to each batch with fixed messages, and records the messages that it receives in order. */
 class NodeServer extends RecordingServer {
-  constructor(said: readonly unknown[] = []) {
-    super(() => httpAnswer(JSON.stringify({ messages: said })));
+  constructor(replies: readonly unknown[] = []) {
+    super(() => httpResponse(JSON.stringify({ messages: replies })));
   }
 
   get messages(): readonly unknown[] {
@@ -45,7 +45,7 @@ describe('links on a network with latencies', () => {
     server = new NodeServer();
     bench = await new LinkBench(server, latency).open();
     for (const node of [a, b])
-      bench.mesh.introduce(node, (message) => (message as typeof write).type === 'write');
+      bench.mesh.registerNode(node, (message) => (message as typeof write).type === 'write');
   });
   afterEach(() => bench.close());
 
@@ -60,20 +60,20 @@ describe('links on a network with latencies', () => {
   });
 
   it('carry back the messages in a response', async () => {
-    const asking = new NodeServer();
-    const answering = new NodeServer([{ type: 'version' }]);
-    const port = await listenOnFreePort(asking.server);
-    const other = await new LinkBench(answering, latency).open();
+    const sender = new NodeServer();
+    const receiver = new NodeServer([{ type: 'version' }]);
+    const port = await listenOnFreePort(sender.server);
+    const other = await new LinkBench(receiver, latency).open();
     other.mesh.setPort(a, port);
-    for (const node of [a, b]) other.mesh.introduce(node, () => false);
+    for (const node of [a, b]) other.mesh.registerNode(node, () => false);
     try {
       other.client().post(batch(read), '/peer');
-      await eventually('the response', () => asking.messages.length === 1);
-      assert.deepEqual(asking.messages, [{ type: 'version' }]);
-      assert.match(asking.requests[0] ?? '', /^\{"from":"n2",/);
+      await eventually('the response', () => sender.messages.length === 1);
+      assert.deepEqual(sender.messages, [{ type: 'version' }]);
+      assert.match(sender.requests[0] ?? '', /^\{"from":"n2",/);
     } finally {
       other.close();
-      asking.close();
+      sender.close();
     }
   });
 

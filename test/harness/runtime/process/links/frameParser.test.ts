@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
-  answerParser,
+  responseParser,
   frameBytesMax,
   requestParser,
   type Frame,
@@ -60,7 +60,7 @@ describe('the frame parser', () => {
         fc.array(fc.nat(), { maxLength: 12 }),
         fc.boolean(),
         (pieces, cuts, isRequest) => {
-          const parser = isRequest ? requestParser() : answerParser(() => 'GET');
+          const parser = isRequest ? requestParser() : responseParser(() => 'GET');
           const bytes = Buffer.from(pieces.join(''));
           const frames = [...feed(parser, bytes, cuts), ...parser.becomeOpaque()];
           assert.equal(Buffer.concat(frames.map((frame) => frame.bytes)).compare(bytes), 0);
@@ -110,7 +110,7 @@ describe('the frame parser', () => {
       'HTTP/1.1 100 Continue\r\n\r\n',
       'HTTP/1.1 201 Created\r\nContent-Length: 2\r\n\r\n{}',
     ];
-    const parser = answerParser(() => methods.shift());
+    const parser = responseParser(() => methods.shift());
     assert.deepEqual(texts(parser.push(Buffer.from(messages.join('')))), messages);
     assert.equal(parser.opaque, false);
   });
@@ -120,14 +120,14 @@ describe('the frame parser', () => {
       'HTTP/1.1 101 Switching Protocols\r\nUpgrade: x\r\n\r\n',
       'HTTP/1.0 200 OK\r\n\r\n',
     ]) {
-      const parser = answerParser(() => 'GET');
+      const parser = responseParser(() => 'GET');
       parser.push(Buffer.from(head));
       assert.equal(parser.opaque, true);
     }
   });
 
   it('passes on responses with non-HTTP line endings', () => {
-    const parser = answerParser(() => 'GET');
+    const parser = responseParser(() => 'GET');
     assert.deepEqual(texts(parser.push(Buffer.from('HTTP/1.1 200 OK\n'))), ['HTTP/1.1 200 OK\n']);
   });
 

@@ -6,7 +6,7 @@ import type { LinkTraffic } from '../../../../../harness/runtime/process/links/l
 import { requestParser } from '../../../../../harness/runtime/process/links/frameParser.ts';
 import { Mesh } from '../../../../../harness/runtime/process/links/mesh.ts';
 import type { NetworkLatency } from '../../../../../harness/contract/latency.ts';
-import { openLink, type LinkRule } from '../../../../../harness/contract/world.ts';
+import { openLink, type LinkRule } from '../../../../../harness/contract/runtime.ts';
 
 export const a = nodeId(1);
 export const b = nodeId(2);
@@ -18,7 +18,7 @@ export class RecordingServer {
   readonly server: Server;
   connections = 0;
 
-  constructor(answer: (body: string, socket: Socket) => string | null = (body) => httpAnswer(body)) {
+  constructor(respond: (body: string, socket: Socket) => string | null = (body) => httpResponse(body)) {
     this.server = createServer({ allowHalfOpen: true }, (socket) => {
       this.connections += 1;
       this.sockets.add(socket);
@@ -31,8 +31,8 @@ export class RecordingServer {
           const text = bytes.toString();
           const body = text.slice(text.indexOf('\r\n\r\n') + 4);
           this.requests.push(body);
-          const said = answer(body, socket);
-          if (said !== null) socket.write(said);
+          const response = respond(body, socket);
+          if (response !== null) socket.write(response);
         }
       });
     });
@@ -72,7 +72,7 @@ export function httpRequest(body: string, path = '/p'): string {
   return `POST ${path} HTTP/1.1\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
 }
 
-export function httpAnswer(body: string): string {
+export function httpResponse(body: string): string {
   return `HTTP/1.1 200 OK\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
 }
 
@@ -121,4 +121,4 @@ export class LinkBench {
 }
 
 /** Long enough to show that something does not happen; nothing depends on it being exact. */
-export const quietly = (ms = 40): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+export const pause = (ms = 40): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { createServer as createHttpServer } from 'node:http';
 import { createServer } from 'node:net';
 import { listenOnFreePort } from '../../../../../harness/runtime/process/freePort.ts';
-import { openLink, type LinkRule } from '../../../../../harness/contract/world.ts';
+import { openLink, type LinkRule } from '../../../../../harness/contract/runtime.ts';
 import { eventually } from '../../../../eventually.ts';
-import { a, b, httpRequest, LinkBench, quietly } from './linkBench.ts';
+import { a, b, httpRequest, LinkBench, pause } from './linkBench.ts';
 
 describe('links', () => {
   let bench: LinkBench;
@@ -32,7 +32,7 @@ describe('links', () => {
     await bench.rule(a, { mode: 'hold' });
     for (const body of ['1', '2', '3']) client.post(body);
     await eventually('three held', () => bench.traffic(a).held === 3);
-    await quietly();
+    await pause();
     assert.deepEqual(bench.server.requests, ['before']);
     assert.equal(client.state, 'open');
     await bench.rule(a, openLink);
@@ -46,7 +46,7 @@ describe('links', () => {
     client.post('stale');
     await eventually('held', () => bench.traffic(a).held === 1);
     client.socket.destroy();
-    await quietly();
+    await pause();
     await bench.rule(a, openLink);
     await eventually('the late request', () => bench.server.requests.includes('stale'));
   });
@@ -70,7 +70,7 @@ describe('links', () => {
     const client = bench.client();
     client.post('anyone?');
     await eventually('held', () => bench.traffic(a).held === 1);
-    await quietly();
+    await pause();
     assert.equal(client.state, 'open');
     await bench.rule(a, openLink);
     await eventually('the reset', () => client.state === 'ECONNRESET');
@@ -82,7 +82,7 @@ describe('links', () => {
     client.post('heard');
     await eventually('the request', () => bench.server.requests.length === 1);
     await eventually('the response is held', () => bench.traffic(b).held === 1);
-    await quietly();
+    await pause();
     assert.equal(client.received, '');
     await bench.rule(b, openLink);
     await eventually('the response', () => client.answers().length === 1);
@@ -105,14 +105,14 @@ describe('links', () => {
     client.post('before');
     await eventually('the first response', () => client.answers().length === 1);
     await bench.rule(a, { mode: 'drop' });
-    await quietly();
+    await pause();
     assert.equal(client.state, 'open');
     client.socket.write(httpRequest('swallowed').slice(0, 20));
-    await quietly(10);
+    await pause(10);
     client.socket.write(httpRequest('swallowed').slice(20) + httpRequest('behind it'));
     await eventually('the reset', () => client.state === 'ECONNRESET');
     await bench.rule(a, openLink);
-    await quietly();
+    await pause();
     assert.deepEqual(bench.server.requests, ['before']);
     assert.ok(bench.traffic(a).dropped >= 1);
   });
@@ -157,7 +157,7 @@ describe('links', () => {
       await bench.rule(a, { mode });
       await bench.rule(b, { mode });
       bench.client().post(mode);
-      await quietly(10);
+      await pause(10);
       await bench.rule(a, openLink);
       await bench.rule(b, openLink);
       const client = bench.client();
@@ -181,7 +181,7 @@ describe('links', () => {
     const startedMs = performance.now();
     for (const body of sent) {
       client.post(body);
-      await quietly(1);
+      await pause(1);
     }
     await eventually('all responses', () => client.answers().length === sent.length);
     assert.ok(performance.now() - startedMs >= 20);
@@ -194,7 +194,7 @@ describe('links', () => {
     await bench.rule(a, { delayMs: 600_000 });
     const client = bench.client();
     client.post('slow');
-    await quietly();
+    await pause();
     assert.deepEqual(bench.server.requests, []);
     await bench.rule(a, openLink);
     await eventually('the request', () => bench.server.requests.length === 1);
@@ -228,7 +228,7 @@ describe('links', () => {
     client.post('again');
     await eventually('twice', () => bench.server.requests.length === 2);
     await eventually('the response', () => client.answers().length === 1);
-    await quietly();
+    await pause();
     assert.deepEqual(client.answers(), ['again']);
     assert.equal(bench.traffic(a).duplicated, 1);
     assert.equal(bench.server.connections, 2);
@@ -244,7 +244,7 @@ describe('links', () => {
     client.socket.write('3\r\ndef\r\n');
     await eventually('the reset', () => client.state === 'ECONNRESET');
     await bench.rule(a, openLink);
-    await quietly();
+    await pause();
     assert.equal(bench.traffic(a).dropped, 1);
   });
 
@@ -282,7 +282,7 @@ describe('links', () => {
     server.close();
   });
 
-  for (const said of [
+  for (const payload of [
     'VOTE 3 1\n',
     'vote 3 1\n',
     'PUT k1 5\n',
@@ -291,12 +291,12 @@ describe('links', () => {
     'GET /k1\r\n',
     '\u0000\u0001',
   ])
-    it(`pass on ${JSON.stringify(said)}, which is not HTTP`, async () => {
+    it(`pass on ${JSON.stringify(payload)}, which is not HTTP`, async () => {
       const echo = createServer((socket) => socket.pipe(socket));
       bench.mesh.setPort(b, await listenOnFreePort(echo));
       const client = bench.client();
-      client.socket.write(said);
-      await eventually('the echo', () => client.received === said);
+      client.socket.write(payload);
+      await eventually('the echo', () => client.received === payload);
       echo.close();
     });
 
@@ -325,7 +325,7 @@ describe('links', () => {
     let sent = 0;
     for (; sent < 1_000 && !isFull; sent++) {
       isFull = !client.socket.write(big) && client.socket.writableLength > 4 * 1024 * 1024;
-      if (sent % 10 === 0) await quietly(1);
+      if (sent % 10 === 0) await pause(1);
     }
     assert.ok(isFull, 'the sender was never slowed down');
     await bench.rule(a, openLink);

@@ -1,0 +1,158 @@
+/**
+ * A cache of build outputs, invalidated when any source changes. Plain JavaScript, because it runs before any
+ * TypeScript loader is available.
+ */
+import {
+  accessSync,
+  chmodSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { crc32 } from 'node:zlib';
+
+/** The root of this repository. */
+export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
+
+/** Entries unused for this long are evicted on the next build. No run lasts that long. */
+const retentionMs = 24 * 3600 * 1000;
+
+/**
+ * @typedef {object} Made
+ * @property {readonly string[]} what distinguishes this output from others built from the same sources
+ * @property {readonly string[]} folders the source folders
+ * @property {string} [root] defaults to this repository
+ */
+
+/**
+ * Returns the folder that `make` has filled, now or earlier. Safe to call from concurrent processes: unfinished
+ * output is never visible. If the cache is unusable, because node_modules is read-only or owned by another user, the
+ * folder is temporary and is removed when this process exits.
+ * @param {Made} made
+ * @param {(folder: string) => Promise<void>} make
+ * @returns {Promise<string>}
+ */
+export async function cached({ what, folders, root = projectRoot }, make) {
+  // Inside node_modules, so that package imports resolve from there.
+  const cache = join(root, 'node_modules', '.cache', 'ordeal', 'compiled');
+  const folder = join(cache, fingerprint(what, folders, root));
+  if (existsSync(folder)) return isReadable(folder) ? markUsed(folder) : makeTemporary(root, make);
+  let staging;
+  try {
+    mkdirSync(cache, { recursive: true });
+    removeOld(cache);
+    staging = mkdtempSync(join(cache, 'making-'));
+    // mkdtemp creates a private folder, but any user who can read the checkout must be able to run it.
+    chmodSync(staging, statSync(cache).mode);
+  } catch (error) {
+    const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
+    // Node reports ENOENT when it cannot create folders inside a read-only one.
+    if (!['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'ENOENT'].includes(code)) throw error;
+    return makeTemporary(root, make);
+  }
+  try {
+    await make(staging);
+    renameSync(staging, folder);
+  } catch (error) {
+    // Another process finished first, with identical output.
+    if (!existsSync(folder)) throw error;
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+  }
+  return folder;
+}
+
+/**
+ * @param {string} root
+ * @param {(folder: string) => Promise<void>} make
+ */
+async function makeTemporary(root, make) {
+  const parent = mkdtempSync(join(tmpdir(), 'ordeal-compiled-'));
+  process.once('exit', () => rmSync(parent, { recursive: true, force: true }));
+  // Beside the output, not in it: a recursive listing of the output would follow the link.
+  symlinkSync(join(root, 'node_modules'), join(parent, 'node_modules'), 'junction');
+  const folder = join(parent, 'compiled');
+  mkdirSync(folder);
+  await make(folder);
+  return folder;
+}
+
+/** @param {string} folder */
+function isReadable(folder) {
+  try {
+    accessSync(folder, constants.R_OK | constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Protects the folder from eviction: nodes are restarted from it throughout a run.
+ * @param {string} folder
+ */
+function markUsed(folder) {
+  try {
+    utimesSync(folder, new Date(), new Date());
+  } catch {
+    // The folder is owned by another user. It is still usable.
+  }
+  return folder;
+}
+
+/**
+ * A fingerprint of the sources, based on file sizes and modification times, as in make. It includes the newest time
+ * and the total size, since the checksum alone could collide. Every command waits for it, so it avoids `node:crypto`
+ * and needless path manipulation: a few ms for 600 files.
+ * @param {readonly string[]} what
+ * @param {readonly string[]} folders
+ * @param {string} root
+ */
+function fingerprint(what, folders, root) {
+  const lines = [JSON.stringify([process.version, root, what])];
+  let bytes = 0;
+  let newestMs = 0;
+  /** @param {string} file */
+  const add = (file) => {
+    const found = statSync(file, { throwIfNoEntry: false });
+    lines.push(`${file} ${found?.size} ${found?.mtimeMs}`);
+    bytes += found?.size ?? 0;
+    newestMs = Math.max(newestMs, found?.mtimeMs ?? 0);
+  };
+  for (const folder of folders) for (const file of sourcesIn(join(root, folder))) add(file);
+  for (const file of ['package.json', 'package-lock.json', 'tsconfig.json']) add(join(root, file));
+  for (const script of ['cache.js', 'compiled.js']) add(fileURLToPath(new URL(script, import.meta.url)));
+  const sum = crc32(lines.sort().join('\n')).toString(16).padStart(8, '0');
+  return `${Math.round(newestMs)}-${bytes}-${sum}`;
+}
+
+/**
+ * @param {string} folder
+ * @returns {string[]}
+ */
+function sourcesIn(folder) {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    if (entry.isDirectory()) return sourcesIn(path);
+    return /\.(tsx?|js|json|proto)$/.test(entry.name) ? [path] : [];
+  });
+}
+
+/** @param {string} cache */
+function removeOld(cache) {
+  for (const name of readdirSync(cache)) {
+    const folder = join(cache, name);
+    const usedMs = statSync(folder, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+    if (Date.now() - usedMs > retentionMs) rmSync(folder, { recursive: true, force: true });
+  }
+}

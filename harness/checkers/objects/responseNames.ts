@@ -1,0 +1,82 @@
+/**
+ * Compares the responses of replicas. Sets and siblings are unordered, and all spellings of an absent value are
+ * equal.
+ */
+import type { History } from '../../history/columns/history.ts';
+import type { Json } from '../../../nodes/kernel/wire.ts';
+import { nameOfValue } from '../../specs/describe.ts';
+import type { SequentialSpec } from '../../specs/spec.ts';
+import { asList } from './responses.ts';
+
+/** Canonical names for responses: equivalent responses have the same name. */
+export class ResponseNames {
+  private readonly history: History;
+  private readonly spec: SequentialSpec;
+  private readonly names = new Map<number, string>();
+
+  constructor(history: History, spec: SequentialSpec) {
+    this.history = history;
+    this.spec = spec;
+  }
+
+  /** The response of a row of `history.operations`. */
+  answer(row: number): Json {
+    return this.history.events.values.get(this.history.operations.output[row] ?? 0);
+  }
+
+  /** The canonical name of a row's response. */
+  of(row: number): string {
+    const id = this.history.operations.output[row] ?? 0;
+    const known = this.names.get(id);
+    if (known !== undefined) return known;
+    const name = this.nameOf(this.history.events.values.get(id));
+    this.names.set(id, name);
+    return name;
+  }
+
+  /** The canonical name of a response. */
+  nameOf(response: Json): string {
+    const siblings = siblingsIn(response);
+    if (siblings) return `siblings ${siblings.map(nameOfValue).sort().join()}`;
+    const elements =
+      this.spec.name === 'set' || this.spec.name === 'write-order' ? asList(response) : undefined;
+    if (elements) return [...new Set(elements.map(nameOfValue))].sort().join();
+    return this.nameByState(response) ?? nameOfValue(response);
+  }
+
+  /** If a read returns the whole state, the name of that state. This equates null with 0, or with the empty list. */
+  private nameByState(response: Json): string | undefined {
+    if (!wholeStateSpecs.includes(this.spec.name)) return undefined;
+    try {
+      return `state ${this.spec.nameOf(this.spec.init(response))}`;
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+/** The specs whose `init` accepts the result of a read. */
+const wholeStateSpecs = [
+  'register',
+  'cas-register',
+  'kv',
+  'append',
+  'counter',
+  'bounded-counter',
+  'summing-counter',
+  'bank',
+  'overdraft-bank',
+  'inventory',
+];
+
+/** The ids of the siblings in a value, or its own id if it has none. */
+export function siblingIds({ events: { values } }: History, value: number): readonly number[] {
+  return siblingsIn(values.get(value))?.map((sibling) => values.idOf(sibling)) ?? [value];
+}
+
+/** The siblings in a response of the form `{values: […]}`: concurrent values that the replica did not resolve. */
+export function siblingsIn(response: Json): readonly Json[] | undefined {
+  if (typeof response !== 'object' || response === null || Array.isArray(response)) return undefined;
+  const { values } = response as Readonly<Record<string, Json>>;
+  return Array.isArray(values) ? (values as readonly Json[]) : undefined;
+}

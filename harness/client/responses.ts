@@ -1,0 +1,71 @@
+/** Interprets the body of a successful response: by the API profile's rules, or else by common naming conventions. */
+import type { Json } from '../../nodes/kernel/wire.ts';
+import type { ActionKind } from '../contract/action.ts';
+import type { ResponseMeaning, ApiProfile } from '../contract/apiProfile.ts';
+import {
+  defersToLeader,
+  flagsFailure,
+  isFailureFlag,
+  meaningOfUpdate,
+  meaningOfLookup,
+  noValueText,
+} from './foreignResponses.ts';
+import { at } from './profile.ts';
+
+/** Actions that look up or take a value. For these, a missing key is a valid result. */
+export const lookupKinds: ReadonlySet<ActionKind> = new Set([
+  'read',
+  'elements',
+  'count',
+  'dequeue',
+  'balances',
+  'stock',
+  'poll',
+  'committed',
+]);
+
+/** Null if the fields have no special meaning. `mismatch`: the operation was executed and its precondition failed. */
+export function meaningOf(
+  { operations, isOwnProto = false, isForeign = false }: ApiProfile,
+  kind: ActionKind,
+  body: Json,
+): ResponseMeaning | 'mismatch' | null {
+  const { answers, result } = operations[kind] ?? {};
+  if (answers === undefined && isOwnProto) return meaningOfMessage(kind, body, result);
+  // Rules for failures do not cover missing keys, so an empty result still means that the key is missing.
+  const isMissing = isOwnProto && answers?.nothing === undefined && isEmptyResult(kind, body, result);
+  const matched = (['nothing', 'fail', 'info', 'ok'] as const).find((meaning) =>
+    matches(body, answers?.[meaning]),
+  );
+  if (matched !== undefined) return matched === 'ok' && isMissing ? 'nothing' : matched;
+  if (answers?.ok !== undefined) return 'info';
+  if (isMissing) return flagsFailure(body) || defersToLeader(body) ? 'info' : 'nothing';
+  if (!isForeign || isOwnProto) return null;
+  return lookupKinds.has(kind)
+    ? meaningOfLookup(kind, body, (result === undefined ? null : at(body, result)) ?? null)
+    : meaningOfUpdate(body);
+}
+
+function matches(body: Json, fields: Readonly<Record<string, Json>> | undefined): boolean {
+  if (fields === undefined) return false;
+  return Object.entries(fields).every(([path, value]) => at(body, path) === value);
+}
+
+/**
+ * The first bool of a response usually indicates success, unless its name implies the opposite, as in `wrongLeader`.
+ * After a failure the outcome is unknown: a deposed leader may have replicated the write.
+ */
+function meaningOfMessage(kind: ActionKind, body: Json, result: string | undefined): ResponseMeaning | null {
+  if (flagsFailure(body) || defersToLeader(body)) return 'info';
+  if (lookupKinds.has(kind)) return isEmptyResult(kind, body, result) ? 'nothing' : null;
+  const [, first] =
+    Object.entries(body ?? {}).find(([name, value]) => typeof value === 'boolean' && !isFailureFlag(name)) ??
+    [];
+  return first === false ? 'info' : null;
+}
+
+/** Protobuf fields are never absent, so a missing key appears as an empty value. Clients write neither "" nor 0. */
+function isEmptyResult(kind: ActionKind, body: Json, result: string | undefined): boolean {
+  const found = result === undefined || !lookupKinds.has(kind) ? null : at(body, result);
+  return found === 0 || (typeof found === 'string' && noValueText.test(found));
+}

@@ -1,0 +1,153 @@
+/**
+ * The interface between a run and its runtime. A run (harness/run/runner.ts) is a state machine without I/O, like a
+ * protocol core: it consumes reports from the runtime and emits commands. Real processes (harness/runtime/process)
+ * and the simulator (harness/runtime/sim) execute the same commands.
+ */
+import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { WireResponse, WireRequest } from '../../nodes/kernel/wire.ts';
+import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
+import type { Op } from './event.ts';
+
+/** How a link treats messages from one node to another. The default delivers everything immediately. */
+export interface LinkRule {
+  /**
+   * - `pass`: deliver after the delay;
+   * - `hold`: buffer messages, and deliver them when the link passes again;
+   * - `drop`: discard whole messages, and reset the connection that carried them;
+   * - `reset`: reset existing connections immediately, and every new one;
+   * - `refuse`: refuse new connections and reset existing ones.
+   */
+  readonly mode: 'pass' | 'hold' | 'drop' | 'reset' | 'refuse';
+  /** Added to every message. Order is preserved. */
+  readonly delayMs: number;
+  /** A uniform extra delay in [0, jitterMs). */
+  readonly jitterMs: number;
+  /** Probability that a message resets its connection instead of passing. */
+  readonly resetRatio: number;
+  /** Probability that a request is delivered twice. */
+  readonly duplicateRatio: number;
+  /** Bandwidth limit, or null for none. */
+  readonly bytesPerSecond: number | null;
+}
+
+export const openLink: LinkRule = {
+  mode: 'pass',
+  delayMs: 0,
+  jitterMs: 0,
+  resetRatio: 0,
+  duplicateRatio: 0,
+  bytesPerSecond: null,
+};
+
+/**
+ * Damage to unsynced bytes. `cut` truncates them, `tear` loses some but keeps later ones, and `flip` corrupts some.
+ */
+export type Damage = 'cut' | 'tear' | 'flip';
+
+/** A primitive action on a cluster. Faults are translated into these; to add a primitive, add a variant. */
+export type ClusterAction =
+  /** Sends SIGKILL to the whole process group. `damage` simulates power loss by damaging unsynced data. */
+  | { readonly kind: 'kill'; readonly node: NodeId; readonly damage?: Damage }
+  /** Sends SIGTERM, then SIGKILL to any remaining processes. */
+  | { readonly kind: 'stop'; readonly node: NodeId }
+  /** Restarts a node on its existing data, and completes when it is ready. Does nothing if the node is up. */
+  | { readonly kind: 'start'; readonly node: NodeId }
+  /** Starts a new node with an empty disk and links to and from all others. It is not yet a cluster member. */
+  | { readonly kind: 'create'; readonly node: NodeId }
+  /** Permanently removes the node and its disk. */
+  | { readonly kind: 'discard'; readonly node: NodeId }
+  | { readonly kind: 'pause'; readonly node: NodeId }
+  | { readonly kind: 'resume'; readonly node: NodeId }
+  /** Offsets the node's wall clock. Also works while the node is down or paused, and persists across restarts. */
+  | { readonly kind: 'clock'; readonly node: NodeId; readonly offsetMs: number }
+  /** Starts or stops a fault of a user's test. Its target performs this, not the runtime. */
+  | {
+      readonly kind: 'custom';
+      readonly fault: string;
+      readonly node: NodeId;
+      readonly step: 'start' | 'stop';
+    }
+  /** Sets the rule for the directed link `from` → `to`, which carries both requests and responses. */
+  | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId; readonly rule: LinkRule };
+
+/** Details of a response other than its status. */
+export interface RawResponse {
+  /** The start of the body. */
+  readonly text: string;
+  /** The methods that the route allows. */
+  readonly allow?: string;
+  /** The redirect target. */
+  readonly location?: string;
+}
+
+/** The outcome of one attempt to send a request to a node. */
+export type WireOutcome =
+  /**
+   * A complete response. `body` is undefined if it was not JSON, and `isEmpty` is set if there was no body at all.
+   */
+  | {
+      readonly kind: 'answer';
+      readonly status: number;
+      readonly body: WireResponse['body'] | undefined;
+      readonly isEmpty?: true;
+      /** Diagnostic details, for any HTTP response other than a 200 with JSON. */
+      readonly raw?: RawResponse;
+    }
+  /** A new connection was refused, so the request was never sent. */
+  | { readonly kind: 'refused'; readonly why?: string }
+  /** The connection broke, or the response was truncated or malformed. The request may have been delivered. */
+  | { readonly kind: 'broken'; readonly why: string }
+  /** No response arrived in time. */
+  | { readonly kind: 'timeout' };
+
+/** A command from a run to its runtime. An operation's `record` precedes its `send`. */
+export type Command =
+  | { readonly kind: 'record'; readonly op: Op }
+  | {
+      readonly kind: 'send';
+      readonly id: number;
+      readonly node: NodeId;
+      readonly request: WireRequest;
+      readonly timeoutMs: number;
+    }
+  /** Performs the actions. A `performed` report with this id follows once they have taken effect. */
+  | { readonly kind: 'perform'; readonly id: number; readonly actions: readonly ClusterAction[] }
+  /**
+   * Replaces the breakpoint and releases the messages that it held; null just clears it. A new breakpoint is
+   * confirmed by `breakpoint-set`.
+   */
+  | { readonly kind: 'breakpoint'; readonly breakpoint: Breakpoint | null }
+  /** Schedules a `wake` report, replacing any earlier one. */
+  | { readonly kind: 'wake'; readonly atNs: number }
+  /** The run is over: all events are recorded and all faults are healed. */
+  | { readonly kind: 'finish' };
+
+/** A network that cannot observe messages confirms a breakpoint and reports none. */
+export type BreakpointReport =
+  | { readonly kind: 'breakpoint-set' }
+  | { readonly kind: 'message'; readonly message: ObservedMessage };
+
+/** A report from the runtime to a run. Each is timestamped when the run receives it. */
+export type Report =
+  | { readonly kind: 'start' }
+  | { readonly kind: 'wake' }
+  | { readonly kind: 'outcome'; readonly id: number; readonly outcome: WireOutcome }
+  | {
+      readonly kind: 'performed';
+      readonly id: number;
+      readonly problems: readonly string[];
+      /** Nodes that should have started but are down. */
+      readonly down?: readonly NodeId[];
+    }
+  /** A kill damaged unsynced data, as `what` describes. Precedes the `performed` report of its batch. */
+  | { readonly kind: 'damaged'; readonly node: NodeId; readonly what: string }
+  /** A node exited without being killed or stopped. */
+  | { readonly kind: 'exited'; readonly node: NodeId; readonly why: string }
+  | BreakpointReport
+  /** Stop early: heal all faults and skip the rest of the schedule. */
+  | { readonly kind: 'interrupt' };
+
+/** The interface that a runtime drives. */
+export interface Run {
+  on(report: Report, nowNs: number): readonly Command[];
+}

@@ -1,0 +1,51 @@
+/**
+ * Post-processes the events of a file: pairs them into operations, and renumbers processes that continue after an
+ * `info`.
+ */
+import { MalformedHistory } from '../../contract/event.ts';
+import { History } from '../columns/history.ts';
+import { HistoryFileError } from '../historyWriter.ts';
+import { withInvocations } from './completionsOnly.ts';
+import type { HistoryRead } from './format.ts';
+import { reversedIfDescending } from './timeOrder.ts';
+import { actsAfterInfo, retireProcesses } from './retiredProcesses.ts';
+
+/** Throws HistoryFileError for a completion without an invocation, which no checker could interpret. O(events). */
+export function pairedEvents(
+  file: string,
+  recorded: History,
+  lineOf: (index: number) => number,
+  warnings: readonly string[],
+): HistoryRead {
+  const invoked = withInvocations(recorded.events);
+  const history = invoked === undefined ? recorded : new History(invoked.events);
+  const lineOfEvent = (index: number): number => lineOf(invoked?.origin[index] ?? index);
+  try {
+    void history.operations;
+  } catch (error) {
+    if (error instanceof MalformedHistory)
+      throw new HistoryFileError(file, lineOfEvent(error.index), error.message);
+    throw error;
+  }
+  const read = { isTimeless: invoked !== undefined, repeatsArguments: true, lineOf: lineOfEvent };
+  if (!actsAfterInfo(history.events)) return { ...read, history, warnings };
+  const renumbered = retireProcesses(history.events);
+  return {
+    ...read,
+    history: new History(renumbered.events),
+    warnings: [...warnings, ...renumbered.warnings.map((warning) => `${file}: ${warning}`)],
+  };
+}
+
+/** Like `pairedEvents`, but also accepts events listed newest first, as log databases export them. */
+export function pairedInEitherOrder(
+  file: string,
+  recorded: History,
+  lineOf: (index: number) => number,
+  warnings: readonly string[],
+): HistoryRead {
+  const reversed = reversedIfDescending(recorded.events);
+  if (reversed === undefined) return pairedEvents(file, recorded, lineOf, warnings);
+  const last = recorded.length - 1;
+  return pairedEvents(file, new History(reversed), (index) => lineOf(last - index), warnings);
+}

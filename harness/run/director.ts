@@ -1,0 +1,53 @@
+/** The interface for driving a run from its start until healing, in place of a generator and a fault schedule. */
+import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { ConvergenceTiming } from '../../nodes/kernel/model.ts';
+import type { ClientPool } from '../client/clientPool.ts';
+import type { Op } from '../contract/event.ts';
+import type { ScheduleEntry } from '../contract/schedule.ts';
+import type { BreakpointReport } from '../contract/runtime.ts';
+import type { BackgroundRequests } from './backgroundRequests.ts';
+import type { RuntimePort } from './runtimePort.ts';
+
+/** When to dispatch again if nothing happens earlier, or `done` if there is no more work. */
+export type Next = { readonly untilNs: number | null } | 'done';
+
+export interface Director {
+  /** Performs all work that is currently possible. */
+  dispatch(nowNs: number): Next;
+  /** Receives each history event as it is recorded. */
+  hear(op: Op): void;
+  onBreakpoint(report: BreakpointReport): void;
+  /** Describes what it could not cover. */
+  readonly warnings: readonly string[];
+  /** Whether it performs all necessary reads itself. If so, final reads are skipped unless convergence is checked. */
+  readonly readsAll?: boolean | undefined;
+}
+
+/** The parts of a run that a `Director` controls. */
+export interface DirectedRun {
+  readonly port: RuntimePort;
+  readonly clients: ClientPool;
+  readonly faults: DirectedFaults;
+  /** Requests outside the history. */
+  readonly requests: BackgroundRequests;
+  /** The nodes, without the proxies in front of them. */
+  readonly members: readonly NodeId[];
+  /** The nodes that clients connect to. */
+  readonly entrances: readonly NodeId[];
+  /** The replicas' synchronization timing, if convergence is checked. */
+  readonly settling: ConvergenceTiming | undefined;
+}
+
+/** Injects faults on demand, outside any schedule. */
+export interface DirectedFaults {
+  /** Whether a cluster action is still in progress. No other may start until it completes. */
+  readonly isBusy: boolean;
+  /** The last known leader. */
+  readonly leader: NodeId | null;
+  /** Whether nodes respond but do not report a leader. */
+  readonly isLeaderUnreported: boolean;
+  /** Starts a fault now. It lasts until `stop`. */
+  begin(fault: string, params: ScheduleEntry['params']): void;
+  /** Stops all active instances of a fault, or only the oldest. */
+  stop(fault: string, isFirst?: boolean): void;
+}

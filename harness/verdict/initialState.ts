@@ -1,0 +1,50 @@
+/** Adapts checkers to histories whose initial state differs from the one that they assume. */
+import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Checker } from '../checkers/checker.ts';
+import { unknownVerdict } from '../contract/verdict.ts';
+import type { History } from '../history/columns/history.ts';
+import { preexistingBankOf } from '../specs/index.ts';
+import type { SequentialSpec } from '../specs/spec.ts';
+
+/** The object that the operations of a history act on. */
+export interface Subject {
+  readonly spec: SequentialSpec;
+  /** The initial state of every key, in the form that the spec's `init` accepts. */
+  readonly initial?: Json;
+}
+
+/** If a bank history opens no accounts and no initial state is given, its initial balances are treated as unknown. */
+export function withInitialState(
+  make: (spec: SequentialSpec) => Checker,
+  { spec, initial }: Subject,
+): Checker {
+  const checker = make(spec);
+  const olderBank = initial === undefined ? preexistingBankOf(spec) : undefined;
+  if (!olderBank) return checker;
+  const older = make(olderBank);
+  const checkerFor = (history: History): Checker => (opensAccounts(history) ? checker : older);
+  return {
+    ...checker,
+    check: (history, budget) => checkerFor(history).check(history, budget),
+    linearize: (history, budget) => checkerFor(history).linearize?.(history, budget) ?? [],
+  };
+}
+
+/**
+ * Failed attempts count too. They show that the bank started empty, so any money that is read must have come from
+ * them.
+ */
+function opensAccounts({ operations, events }: History): boolean {
+  return operations.f.includes(events.fNames.find('open'));
+}
+
+/**
+ * The transaction and list checkers match reads to writes, and initial contents have no writer. So the result is
+ * unknown unless the history starts empty.
+ */
+export function requiringEmptyStart(checker: Checker, initial: Json = null): Checker {
+  const isEmpty = initial === null || (typeof initial === 'object' && Object.keys(initial).length === 0);
+  if (isEmpty) return checker;
+  const reason = 'this guarantee can only be checked for histories that start empty';
+  return { ...checker, check: () => unknownVerdict(reason) };
+}

@@ -1,0 +1,185 @@
+/**
+ * Runs a check plan on a history: the requested levels, and the checks that always apply. Optionally finds the
+ * strongest levels that hold, and minimises counterexamples.
+ */
+import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
+import type { History } from '../history/columns/history.ts';
+import { atMost, shareOf } from '../checkers/budget.ts';
+import type { Budget, Checker } from '../checkers/checker.ts';
+import { withMinimal, type MinimalOptions } from './minimal.ts';
+import { runOnce } from './run.ts';
+import type { CheckPlan } from './checkPlan.ts';
+import { findStrongest, levelsIn, type LevelsFound } from './strongest.ts';
+import { unknownVerdict, type Validity, type Verdict, worst } from '../contract/verdict.ts';
+
+/** Controls how much work goes into the result. */
+export interface Effort {
+  /** Shared by all checkers. */
+  readonly budget: Budget;
+  /**
+   * When to find the strongest levels that hold. `requested`: the user requested it, so it gets a large share of the
+   * budget. `extra`: always, on a small budget. `when-open`: on a small budget, if a requested level is violated or
+   * unknown.
+   */
+  readonly strongest: 'asked' | 'extra' | 'when-open' | 'never';
+  /** When to run the measurements. Default: when a requested level is violated. */
+  readonly measured?: 'always' | 'when-violated' | 'never';
+  /** Number of counterexamples to minimise per verdict. Default: as many as are shown. 0 turns minimisation off. */
+  readonly minimisedMax?: number;
+  /** Whether to skip minimisation for levels that were not requested. */
+  readonly minimisesRequestedOnly?: boolean;
+}
+
+export interface CheckOutcome {
+  /** What was checked, and how. A report needs both. */
+  readonly history: History;
+  readonly plan: CheckPlan;
+  /** The worst result among the deciding checkers. */
+  readonly valid: Validity;
+  readonly levels: LevelsFound;
+  /**
+   * The verdicts by checker name: requested levels, checks that always apply, additional levels, and measurements.
+   */
+  readonly checkers: ReadonlyMap<string, Verdict>;
+  /** The names of the checkers that determine `valid`. */
+  readonly deciding: readonly string[];
+}
+
+/**
+ * The share of the budget for the requested levels if the strongest is requested too, so that they cannot starve it.
+ */
+const requestedShare = 0.5;
+
+/** The share of the remaining budget for finding the strongest levels, if that was requested. */
+const strongestShare = 0.5;
+
+/**
+ * Otherwise it gets a small budget in search nodes, so that only cheap results are reported, and they are the same on
+ * every machine. Linear-time checkers need a few nodes per operation.
+ */
+const extraShare = 0.05;
+const extraNodes = 300_000;
+const extraNodesPerOperation = 100;
+
+/** The share of the remaining budget for minimising the counterexamples of levels that were not requested. */
+const otherLevelsShare = 0.02;
+
+/** The share of the remaining budget for each measurement. */
+const measureShare = 0.02;
+
+/** Checks a history according to a plan. Explanations cost time only if there is a violation. */
+export function runChecks(history: History, plan: CheckPlan, effort: Effort): CheckOutcome {
+  const { checkerOf } = plan;
+  const { budget } = effort;
+  const run = runOnce(history, plan.holdsIfAllFailed);
+  // Run the cheap checkers first, so that a search that exhausts the budget cannot hide their findings.
+  const always = plan.always.map((checker) => ({
+    name: checker.name,
+    checker,
+    verdict: run(checker, budget),
+  }));
+  const requestedBudget = effort.strongest === 'asked' ? shareOf(budget, requestedShare) : budget;
+  const first = plan.levels.map((level, at) => {
+    const checker = checkerOf(level);
+    const share = shareOf(requestedBudget, 1 / (plan.levels.length - at));
+    const verdict = checker ? run(checker, share) : unknownVerdict(plan.whyNot(level));
+    return { name: level, checker, verdict };
+  });
+  // Some of the checks that always apply are also levels.
+  const alwaysLevels = always.flatMap(({ name, verdict }) =>
+    isLevel(name) ? [[name, verdict] as const] : [],
+  );
+  const known = new Map([...alwaysLevels, ...first.map(({ name, verdict }) => [name, verdict] as const)]);
+  const isViolated = first.some(({ verdict }) => verdict.valid === false);
+  const isOpen = first.some(({ verdict }) => verdict.valid !== true);
+  const wantsStrongest = effort.strongest === 'when-open' ? isOpen : effort.strongest !== 'never';
+  const levels = wantsStrongest
+    ? findStrongest({ history, checkerOf, budget: strongestBudget(history, effort), known })
+    : levelsIn(known);
+  const others = [...levels.verdicts].flatMap(([name, verdict]) =>
+    known.has(name) ? [] : [{ name, checker: checkerOf(name), verdict }],
+  );
+  const requested = first.map((one) => {
+    const by = one.verdict.valid === 'unknown' ? decidedBy(one.name, known, levels) : undefined;
+    return by === undefined ? one : { name: one.name, checker: checkerOf(by.level), verdict: by.verdict };
+  });
+  const isMeasured = effort.measured === 'always' || (effort.measured !== 'never' && isViolated);
+  const measured = (isMeasured ? plan.measures : []).map((checker) => ({
+    name: checker.name,
+    checker,
+    verdict: run(checker, shareOf(budget, measureShare)),
+  }));
+  const deciding = [...requested, ...always];
+  const isSettled =
+    plan.isSettledByLevels === true && requested.every(({ verdict }) => verdict.valid === true);
+  const explained = explainer(history, {
+    observers: plan.observers,
+    ...(effort.minimisedMax !== undefined && { minimisedMax: effort.minimisedMax }),
+  });
+  const spare = shareOf(budget, otherLevelsShare);
+  return {
+    history,
+    plan,
+    valid: worst([
+      ...deciding.map(({ verdict }) => (isSettled && verdict.valid === 'unknown' ? true : verdict.valid)),
+      ...(plan.nothing === undefined ? [] : (['unknown'] as const)),
+    ]),
+    levels,
+    checkers: new Map([
+      ...deciding.map(({ name, checker, verdict }) => [name, explained(checker, verdict, budget)] as const),
+      ...others.map(
+        ({ name, checker, verdict }) =>
+          [
+            name,
+            effort.minimisesRequestedOnly === true ? verdict : explained(checker, verdict, spare),
+          ] as const,
+      ),
+      ...measured.map(({ name, verdict }) => [name, verdict] as const),
+    ]),
+    // A requested level may also be among the checks that always apply.
+    deciding: [...new Set(deciding.map(({ name }) => name))],
+  };
+}
+
+function strongestBudget({ operations }: History, { budget, strongest }: Effort): Budget {
+  if (strongest === 'asked') return shareOf(budget, strongestShare);
+  return atMost(extraNodes + extraNodesPerOperation * operations.length, shareOf(budget, extraShare));
+}
+
+/**
+ * Resolves an unknown level from the search for the strongest levels, which may have retried it or refuted a weaker
+ * level that was not requested. A level that is merely implied by a stronger one stays unknown, because its own
+ * checker found no evidence for it.
+ */
+function decidedBy(
+  name: Guarantee,
+  known: ReadonlyMap<Guarantee, Verdict>,
+  { impliedBy, verdicts }: LevelsFound,
+): { readonly level: Guarantee; readonly verdict: Verdict } | undefined {
+  const level = impliedBy.get(name) ?? name;
+  const verdict = verdicts.get(level);
+  const isProof = level === name || (verdict?.valid === false && !known.has(level));
+  return verdict && isProof ? { level, verdict } : undefined;
+}
+
+function isLevel(name: string): name is Guarantee {
+  return (guarantees as readonly string[]).includes(name);
+}
+
+/**
+ * Returns a function that minimises counterexamples once per verdict. Levels that share a search share the result.
+ */
+function explainer(
+  history: History,
+  minimal: MinimalOptions,
+): (checker: Checker | null, verdict: Verdict, budget: Budget) => Verdict {
+  const explained = new Map<Verdict, Verdict>();
+  return (checker, verdict, budget) => {
+    if (checker === null || verdict.valid !== false || minimal.minimisedMax === 0) return verdict;
+    const known = explained.get(verdict);
+    if (known) return known;
+    const minimised = withMinimal(history, checker, verdict, budget, minimal);
+    explained.set(verdict, minimised);
+    return minimised;
+  };
+}

@@ -1,0 +1,103 @@
+/** The summary metrics of a subject: how each is computed and formatted, and which direction is better. */
+import type { Times } from '../../harness/contract/bench.ts';
+import { stoppedBy, wasLinearizable, worstNodeDown } from '../../harness/contract/benchFindings.ts';
+import { count, share, milliseconds } from '../data/format.ts';
+import type { SubjectView } from './view.ts';
+
+export interface Metric {
+  readonly id: string;
+  readonly name: string;
+  readonly better: 'less' | 'more';
+  /** Null if not measured, or if there are too few samples. */
+  of(subject: SubjectView): number | null;
+  text(value: number): string;
+}
+
+function latency(
+  id: string,
+  name: string,
+  of: (times: Times) => number | null,
+  kind: 'all' | 'read' | 'write' = 'all',
+): Metric {
+  return {
+    id,
+    name,
+    better: 'less',
+    of: ({ load }) => (load ? of(load[kind]) : null),
+    text: milliseconds,
+  };
+}
+
+function fresh(afterMs: number): Metric {
+  return {
+    id: `fresh-${afterMs}`,
+    name: afterMs === 0 ? 'fresh after 0 ms' : `fresh after ${afterMs} ms`,
+    better: 'more',
+    of: ({ measured }) =>
+      measured?.staleness?.fresh.find((point) => point.afterMs === afterMs)?.fresh ?? null,
+    text: share,
+  };
+}
+
+export const metrics: readonly Metric[] = [
+  latency('read', 'read median', ({ response }) => response.at.p50, 'read'),
+  latency('write', 'write median', ({ response }) => response.at.p50, 'write'),
+  latency('mean', 'mean latency', ({ response }) => response.meanMs),
+  latency('p99', 'p99', ({ response }) => response.at.p99),
+  {
+    id: 'throughput',
+    name: 'throughput',
+    better: 'more',
+    of: ({ measured }) => measured?.capacity?.perSecond ?? null,
+    text: (value) => `${count(value)}/s`,
+  },
+  ...[0, 1, 10, 100].map(fresh),
+  {
+    id: 'available',
+    name: 'one node down',
+    better: 'more',
+    of: ({ measured }) => (measured && worstNodeDown(measured)?.available.all) ?? null,
+    text: share,
+  },
+];
+
+/** The metrics that at least one subject has. */
+export function measuredMetrics(subjects: readonly SubjectView[]): readonly Metric[] {
+  return metrics.filter((metric) => subjects.some((subject) => metric.of(subject) !== null));
+}
+
+export const shades = 5;
+
+/**
+ * From 0 for the worst subject to `shades` for the best. Times and rates use a logarithmic scale, shares a linear
+ * one.
+ */
+export function shadeOf(metric: Metric, value: number, subjects: readonly SubjectView[]): number {
+  const scale =
+    metric.text === share
+      ? (one: number): number => one
+      : (one: number): number => Math.log(Math.max(one, 1e-6));
+  const values = subjects.flatMap((subject) => metric.of(subject) ?? []).map(scale);
+  const [least, most] = [Math.min(...values), Math.max(...values)];
+  if (most - least < 1e-9) return shades;
+  const position = (scale(value) - least) / (most - least);
+  return Math.round(shades * (metric.better === 'more' ? position : 1 - position));
+}
+
+/** Runs without a violation prove nothing unless the system claims the level. */
+export function describeLinearizability({ results, measured }: SubjectView): string {
+  if (!measured) return '– not measured';
+  const linearizable = wasLinearizable(results);
+  if (linearizable === false) return '✗ not linearizable';
+  const claims = results.claim.guarantees;
+  if (!claims.includes('linearizable') && !claims.includes('strict-serializable'))
+    return '– not claimed to be linearizable';
+  return linearizable === true ? '✓ linearizable' : '? linearizability unknown';
+}
+
+export function describeNodeDown({ measured }: SubjectView): string {
+  const down = measured && worstNodeDown(measured);
+  if (!down) return '– one node down: not measured';
+  const stopped = stoppedBy(down);
+  return stopped.length === 0 ? '✓ survives one node down' : `✗ one node down: ${stopped.join(' and ')} fail`;
+}

@@ -1,0 +1,63 @@
+/** A table with one row per subject and one column per metric. Each cell has a number and a proportional bar. */
+import type { JSX } from 'preact';
+import { describeLinearizability, measuredMetrics, shadeOf, shades, type Metric } from './metrics.ts';
+import { SubjectName } from './subjectName.tsx';
+import { rowsMax } from './table.tsx';
+import type { BenchView, SubjectView } from './view.ts';
+
+export function MetricsTable({ view }: { readonly view: BenchView }): JSX.Element {
+  const shown = measuredMetrics(view.subjects);
+  return (
+    <div class={view.subjects.length > rowsMax ? 'scroll rows' : 'scroll'} tabindex={0}>
+      <table class="figures bars-table">
+        <thead>
+          <tr>
+            <td />
+            {shown.map(({ id, name }) => (
+              <th key={id} scope="col">
+                {name}
+              </th>
+            ))}
+            <th scope="col">Verdict</th>
+          </tr>
+        </thead>
+        <tbody>
+          {view.subjects.map((subject) => (
+            <tr key={subject.name}>
+              <th scope="row">
+                <SubjectName subject={subject} />
+              </th>
+              {shown.map((figure) => (
+                <BarCell key={figure.id} figure={figure} subject={subject} view={view} />
+              ))}
+              <td>{describeLinearizability(subject)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function BarCell({
+  figure,
+  subject,
+  view,
+}: {
+  readonly figure: Metric;
+  readonly subject: SubjectView;
+  readonly view: BenchView;
+}): JSX.Element {
+  const value = figure.of(subject);
+  if (value === null) return <td class="missing">– not measured</td>;
+  const most = Math.max(...view.subjects.map((other) => figure.of(other) ?? 0));
+  const isBest = shadeOf(figure, value, view.subjects) === shades;
+  return (
+    <td class={isBest ? 'best' : undefined}>
+      {figure.text(value)}
+      <svg class="bar-line" viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
+        <rect width={most === 0 ? 0 : Math.round((1000 * value) / most) / 10} height="6" />
+      </svg>
+    </td>
+  );
+}

@@ -1,0 +1,61 @@
+/** Spanish for the operations, times and faults that label diagrams. */
+import type { Catalog } from './catalog.ts';
+
+export const diagramsEs: Catalog = [
+  ['✗ <a>', '✗ <a>'],
+  ['write {a}', 'escribe {a}'],
+  ['read → {a}', 'lee → {a}'],
+  ['read ?', 'lee ?'],
+  ['read ✕', 'lee ✕'],
+  ['add {a}', 'suma {a}'],
+  ['{1}.{2} s', '{1},{2} s'],
+  ['{1}.{2} ms', '{1},{2} ms'],
+  ['from {1}.{2} s', 'desde {1},{2} s'],
+  ['{1}.{2} s to {3}.{4} s', 'de {1},{2} s a {3},{4} s'],
+  ['{1}.{2} s to {3}.{4} s (<a>)', 'de {1},{2} s a {3},{4} s (<a>)'],
+  ['took effect', 'tuvo efecto'],
+  ['did not take effect', 'no tuvo efecto'],
+  [
+    'outcome unknown: may take effect later, or never',
+    'resultado desconocido: puede tener efecto más tarde, o nunca',
+  ],
+  ['still pending at the end of the history', 'sigue pendiente al final de la prueba'],
+  ['process {1}', 'cliente {1}'],
+  ['event {1}: <a> by process {2}, <b>; <c>', 'evento {1}: <a>, del cliente {2}, <b>; <c>'],
+  ['Timeline of the minimal counterexample', 'Línea de tiempo del contraejemplo mínimo'],
+  [
+    'Timeline of the operations around the violation',
+    'Línea de tiempo de las operaciones cercanas a la violación',
+  ],
+  ['Minimal counterexample for <a>', 'Contraejemplo mínimo de <a>'],
+  ['Operations around <a>', 'Operaciones alrededor de <a>'],
+  ['violation {1}', 'la violación {1}'],
+  [
+    '{1} of {2} operations, one lane per process; they fail the check without the rest of the history.',
+    '{1} de {2} operaciones, una fila por cliente. Bastan para demostrar la violación.',
+  ],
+  [
+    '{1} operations, one lane per process; the {2} outlined ones prove the violation. The incorrect one is <a>.',
+    '{1} operaciones, una fila por cliente; las {2} con borde demuestran la violación. La operación incorrecta es <a>.',
+  ],
+  [
+    '{1} operations, one lane per process; the {2} outlined ones prove the violation.',
+    '{1} operaciones, una fila por cliente; las {2} con borde demuestran la violación.',
+  ],
+  [
+    'step {1} of the longest valid order; the state is then {a}',
+    'paso {1} del orden válido más largo; el estado queda en {a}',
+  ],
+  ['partition', 'partición'],
+  ['kill', 'caída'],
+  ['restart-all', 'caída de todos'],
+  ['pause', 'pausa'],
+  ['stop', 'parada'],
+  ['clock', 'reloj'],
+  ['disk', 'disco'],
+  ['slow', 'red lenta'],
+  ['flaky', 'red inestable'],
+  ['membership', 'cambio de miembros'],
+  ['rejoin-empty', 'reinicio sin datos'],
+  ['exited', 'salida inesperada'],
+];

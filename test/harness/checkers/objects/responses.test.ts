@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { describeDifference } from '../../../../harness/checkers/objects/responses.ts';
+
+describe('two values that disagree', () => {
+  const many = Array.from({ length: 100 }, (_, at) => at);
+
+  it('are shown whole if they are short', () => {
+    assert.deepEqual(describeDifference([1, 2], [1]), ['[1,2]', '[1]']);
+  });
+
+  it('are described by a missing element if they are long lists', () => {
+    const fewer = many.filter((element) => element !== 90);
+    assert.deepEqual(describeDifference(many, fewer), [
+      '100 elements including 90',
+      '99 elements without 90',
+    ]);
+    assert.deepEqual(describeDifference(fewer, many), [
+      '99 elements without 90',
+      '100 elements including 90',
+    ]);
+  });
+
+  it('are truncated if they differ only in order', () => {
+    assert.match(describeDifference(many, many.toReversed()).join(' '), /^\[0,1,.*… \[99,98,.*…$/);
+  });
+});

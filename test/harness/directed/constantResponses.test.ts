@@ -1,0 +1,39 @@
+/** A program that returns the same value for every read passes no directed test, whatever the value. */
+import assert from 'node:assert/strict';
+import { models } from '../../../nodes/index.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { Json } from '../../../nodes/kernel/wire.ts';
+import { stepsIn } from '../../../harness/directed/directedTest.ts';
+import { directedTests, type DirectedTest } from '../../../harness/directed/index.ts';
+import { sawWritten } from '../../../harness/grading/trials/outcome.ts';
+import { History } from '../../../harness/history/columns/history.ts';
+import { play } from './simulated.ts';
+
+/** Every operation succeeds, and every read returns `value`. */
+const alwaysReturning = (model: NodeModel, value: Json): NodeModel => ({
+  ...model,
+  toAnswer: () => ({ status: 200, body: { status: 'success', value } }),
+});
+
+/** The values that the test writes or waits for, which are the constants most likely to pass. */
+function constantsFor({ steps }: DirectedTest): readonly Json[] {
+  const named = stepsIn({ steps }).flatMap((step) =>
+    'ask' in step ? [step.value ?? null, step.until ?? null] : [],
+  );
+  return [...new Map(named.map((value) => [JSON.stringify(value), value])).values()];
+}
+
+describe('a program that always returns the same value', () => {
+  // Skip the leader workload: if no node reports a leader, no term has two.
+  for (const test of directedTests.filter(({ workload }) => workload !== 'leader'))
+    it(`does not pass ${test.name}`, () => {
+      // Only the model's routes matter, since its responses are replaced.
+      const model = models.find(({ name }) => name === test.models[0]);
+      assert(model !== undefined);
+      const passing = constantsFor(test).filter((value) => {
+        const { results, history } = play(test, alwaysReturning(model, value));
+        return results.valid === true && sawWritten(History.of(history)) !== false;
+      });
+      assert.deepEqual(passing, []);
+    });
+});
