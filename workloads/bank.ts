@@ -42,7 +42,7 @@ export const bank: Workload = {
   action: ({ f, value }, service) => {
     switch (f) {
       case 'open':
-        if (service?.knows('open')) return { kind: 'open', accounts, balance: initialBalance };
+        if (service?.supports('open')) return { kind: 'open', accounts, balance: initialBalance };
         return { kind: 'txn', txn: accounts.map((account) => ['w', account, initialBalance]) };
       case 'read':
         return { kind: 'balances', accounts };

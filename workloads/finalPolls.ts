@@ -27,7 +27,7 @@ interface State {
   /** The readers that still have to poll in this round. */
   readonly due: readonly Reader[];
   /** Per thread: the reader whose poll is in flight. */
-  readonly asked: ReadonlyMap<number, Reader>;
+  readonly inFlight: ReadonlyMap<number, Reader>;
   /** The readers that have finished this round. */
   readonly done: readonly Reader[];
   readonly quietRounds: number;
@@ -44,7 +44,7 @@ export function finalPolls(options: WorkloadOptions, keys: readonly UsedKey[]): 
   const start: Generator = {
     next: (context) => {
       const deadlineNs = context.timeNs + settling.deadlineMs * 1e6;
-      const state = { due, asked: new Map(), done: [], quietRounds: 0, startNs: 0, deadlineNs };
+      const state = { due, inFlight: new Map(), done: [], quietRounds: 0, startNs: 0, deadlineNs };
       return polling(settling, state).next(context);
     },
     update: () => start,
@@ -58,17 +58,17 @@ function polling(settling: ConvergenceTiming, state: State): Generator {
     update(context, event) {
       const after = afterEvent(state, event, context);
       if (after === state) return this;
-      const isOver = after.due.length === 0 && after.asked.size === 0;
+      const isOver = after.due.length === 0 && after.inFlight.size === 0;
       return polling(settling, isOver ? nextRound(settling, after, context.timeNs) : after);
     },
   };
 }
 
 function nextStep(settling: ConvergenceTiming, state: State, { timeNs, free }: GeneratorContext): Step {
-  const { due, asked, startNs, deadlineNs } = state;
+  const { due, inFlight, startNs, deadlineNs } = state;
   const [reader, ...others] = due;
   const [thread] = free;
-  if (reader === undefined && asked.size === 0) return { kind: 'exhausted' };
+  if (reader === undefined && inFlight.size === 0) return { kind: 'exhausted' };
   if (startNs > deadlineNs) return { kind: 'exhausted' };
   if (timeNs < startNs) return { kind: 'pending', rest: polling(settling, state), untilNs: startNs };
   if (reader === undefined || thread === undefined)
@@ -77,7 +77,7 @@ function nextStep(settling: ConvergenceTiming, state: State, { timeNs, free }: G
   return {
     kind: 'op',
     op: { f: 'poll', key, value: jsonOf(next), node, thread },
-    rest: polling(settling, { ...state, due: others, asked: new Map(asked).set(thread, reader) }),
+    rest: polling(settling, { ...state, due: others, inFlight: new Map(inFlight).set(thread, reader) }),
   };
 }
 
@@ -85,15 +85,15 @@ function nextStep(settling: ConvergenceTiming, state: State, { timeNs, free }: G
 function afterEvent(state: State, { type, process, value }: Op, context: GeneratorContext): State {
   if (type === 'invoke' || process === 'nemesis') return state;
   const thread = context.threadOf(process);
-  const reader = state.asked.get(thread);
+  const reader = state.inFlight.get(thread);
   if (reader === undefined) return state;
-  const asked = new Map(state.asked);
-  asked.delete(thread);
+  const inFlight = new Map(state.inFlight);
+  inFlight.delete(thread);
   const last = type === 'ok' ? pageOf(value)?.at(-1)?.[0] : undefined;
   if (last !== undefined && last >= reader.next)
-    return { ...state, asked, due: [{ ...reader, next: moved(last, 1), found: 'news' }, ...state.due] };
+    return { ...state, inFlight, due: [{ ...reader, next: moved(last, 1), found: 'news' }, ...state.due] };
   const done: Reader = type === 'ok' ? reader : { ...reader, found: 'no-answer' };
-  return { ...state, asked, done: [...state.done, done] };
+  return { ...state, inFlight, done: [...state.done, done] };
 }
 
 /** A log is done once all nodes are at the same offset and returned nothing new. The others are polled again. */

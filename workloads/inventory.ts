@@ -71,7 +71,7 @@ interface Lot {
 }
 const lotIn = (value: Json): Lot => value as unknown as Lot;
 
-const isAtomic = (service?: Service): boolean => service?.knows('sell') ?? true;
+const isAtomic = (service?: Service): boolean => service?.supports('sell') ?? true;
 
 function firstAction({ f, key, value }: { f: string; key?: string; value: Json }, service?: Service): Action {
   assert(key !== undefined, 'an operation of this workload has a key');

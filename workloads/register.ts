@@ -125,7 +125,7 @@ type KindPicker = (context: GeneratorContext) => Kind;
  * for reads.
  */
 function kindsFor({ sessions, service }: WorkloadOptions): KindPicker {
-  const hasCas = service?.knows('cas') ?? true;
+  const hasCas = service?.supports('cas') ?? true;
   if (sessions === 'reads-at-one-node' || !hasCas) return ({ prng }) => (prng.chance(0.5) ? 'read' : 'write');
   return ({ prng }) => {
     const fraction = prng.next();

@@ -53,7 +53,7 @@ interface SetState {
 }
 
 function oneSet(onlyReads: OnlyReads, service?: Service): Generator {
-  const removes = service?.knows('remove') ?? true;
+  const removes = service?.supports('remove') ?? true;
   return fromState<SetState>(
     { added: 0, present: [] },
     {

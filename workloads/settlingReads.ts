@@ -53,7 +53,7 @@ interface State {
   /** How many reads are in flight. */
   readonly open: number;
   /** The canonical names of this round's responses, by key and node. */
-  readonly answers: ReadonlyMap<string, ReadonlyMap<NodeId, string>>;
+  readonly responses: ReadonlyMap<string, ReadonlyMap<NodeId, string>>;
   /** The earliest start of the next round. */
   readonly nextNs: number;
 }
@@ -94,7 +94,7 @@ export function settlingReads(
     watched,
     targets: [],
     open: 0,
-    answers: new Map(),
+    responses: new Map(),
     nextNs: 0,
   });
 }
@@ -127,7 +127,7 @@ function settlingIn(plan: Plan, state: State): Generator {
 /** Starts a new round. */
 function startRound({ nodes }: Plan, state: State): State {
   const targets = state.watched.flatMap(({ key }) => nodes.map((node) => ({ key, node })));
-  return { ...state, targets, answers: new Map() };
+  return { ...state, targets, responses: new Map() };
 }
 
 /** A read that a free thread can perform, or null. */
@@ -151,7 +151,7 @@ function nextTarget(
 
 function afterEvent(plan: Plan, state: State, event: Op): State {
   const { key = '', node, type, value } = event;
-  const answers = new Map(state.answers);
+  const answers = new Map(state.responses);
   if (type === 'ok' && node !== undefined)
     answers.set(
       key,
@@ -165,7 +165,7 @@ function afterEvent(plan: Plan, state: State, event: Op): State {
 function finishRound(plan: Plan, state: State, nowNs: number): State {
   const intervalNs = plan.settling.intervalMs * 1e6;
   const watched = state.watched
-    .map((key) => afterRound(key, state.answers.get(key.key) ?? new Map(), plan.nodes.length, nowNs))
+    .map((key) => afterRound(key, state.responses.get(key.key) ?? new Map(), plan.nodes.length, nowNs))
     .filter((key) => {
       const isQuiet = nowNs - key.quietSinceNs >= quietIntervals * intervalNs;
       return key.agreed < agreeingRounds && !(key.quietRounds >= key.quietRoundsMin && isQuiet);

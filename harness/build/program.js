@@ -38,7 +38,7 @@ export function runProgram(file, use) {
   const text = readFileSync(file);
   const sourceChecksum = crc32(text);
   const cached = codeIn(contentOf(codeFile), sourceChecksum);
-  // The source is pure ASCII (see escapeIn in compiled.js), and Latin-1 is the fastest to decode.
+  // The source is pure ASCII (see escapeNonAscii in compiled.js), and Latin-1 is the fastest to decode.
   const script = new Script(Module.wrap(text.toString('latin1')), {
     filename: file,
     ...(cached === undefined ? {} : { cachedData: cached }),

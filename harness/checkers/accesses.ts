@@ -64,7 +64,7 @@ export function accessesOf(history: History, spec: SequentialSpec): Accesses | u
   const sessions = new Numbering(2 * length);
   let at = 0;
   for (let row = 0; row < length; row++) {
-    if (!reader.knows(f[row] ?? 0)) return undefined;
+    if (!reader.supports(f[row] ?? 0)) return undefined;
     if (outcome[row] === failOutcome) continue;
     const isOk = outcome[row] === okOutcome;
     if (!reader.read(row, isOk)) return undefined;
@@ -126,7 +126,7 @@ export class AccessReader {
     this.aliases = absentIds(history, spec);
   }
 
-  knows(f: number): boolean {
+  supports(f: number): boolean {
     return this.kinds[f] !== undefined;
   }
 

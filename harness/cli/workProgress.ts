@@ -20,7 +20,7 @@ export class WorkProgress {
   }
 
   /** Starts a step with this label. */
-  begin(label: string): void {
+  start(label: string): void {
     this.label = label;
     if (this.isTerminal) this.paint();
     else process.stderr.write(`${this.line()}\n`);

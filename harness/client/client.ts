@@ -281,7 +281,7 @@ export class Client {
 
   private onResponse({ isObserver, isPinned = false }: ClientOperation, node: NodeId): void {
     if (isPinned) this.choice.resetBackoff();
-    else this.choice.answered(isObserver, node);
+    else this.choice.onResponse(isObserver, node);
   }
 
   private end(result: ClientResult): ClientResult {

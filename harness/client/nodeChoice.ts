@@ -83,7 +83,7 @@ export class NodeChoice {
     return Math.min(pauseMaxMs, pauseMinMs * 2 ** Math.max(0, this.failures - 1));
   }
 
-  answered(isObserver: boolean, node: NodeId): void {
+  onResponse(isObserver: boolean, node: NodeId): void {
     this.failures = 0;
     if (this.sessions === 'one-node') this.boundNode ??= node;
     this.remember(isObserver, node);

@@ -16,7 +16,7 @@ export const malformed = Symbol('malformed');
 /** The capabilities that a profile offers to workloads: which actions it supports, and which of them take a key. */
 export function serviceOf({ operations, onlyGrows = false }: ApiProfile): Service {
   return {
-    knows: (kind) => operations[kind] !== undefined,
+    supports: (kind) => operations[kind] !== undefined,
     hasKeys: (kind) => JSON.stringify(operations[kind] ?? null).includes('{key}'),
     onlyGrows,
   };

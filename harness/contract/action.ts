@@ -4,7 +4,7 @@ import type { Json } from '../../nodes/kernel/wire.ts';
 /** The capabilities of a service, as a workload queries them. */
 export interface Service {
   /** Whether it supports actions of this kind. */
-  knows(kind: ActionKind): boolean;
+  supports(kind: ActionKind): boolean;
   /**
    * Whether actions of this kind address objects by key. Otherwise there is a single object, and the key is ignored.
    */

@@ -51,7 +51,7 @@ export function mismatches(
       ? (workloadNamed(model.workloads[0] ?? '')?.needs.flat() ?? [])
       : (Object.keys(profile.operations) as ActionKind[]);
   const service = serviceOf(profile);
-  const known = new Set([...standard, ...offered].filter((kind) => service.knows(kind)));
+  const known = new Set([...standard, ...offered].filter((kind) => service.supports(kind)));
   const survived = survivedBy(model, options);
   const { deduplicates } = model;
   const isRepeatable = typeof deduplicates === 'function' ? deduplicates(options) : deduplicates;

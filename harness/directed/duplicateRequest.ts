@@ -37,10 +37,10 @@ export class DuplicateRequest {
     const node = nodes[this.attempts++ % nodes.length];
     if (node === undefined) throw new RangeError('a retry needs at least one target node');
     this.nextNs = nowNs + pauseNs;
-    const onOutcome: Parameters<BackgroundRequests['ask']>[0]['onOutcome'] = (outcome) => {
+    const onOutcome: Parameters<BackgroundRequests['request']>[0]['onOutcome'] = (outcome) => {
       this.isAcknowledged = outcome.kind === 'answer' && outcome.status < 300;
     };
-    requests.ask({ purpose, node, request, timeoutMs, onOutcome }, nowNs);
+    requests.request({ purpose, node, request, timeoutMs, onOutcome }, nowNs);
     return { untilNs: deadlineNs };
   }
 }

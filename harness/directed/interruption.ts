@@ -37,14 +37,14 @@ type Waits = Generator<Exclude<Next, 'done'>, void>;
 export class Interruption {
   /** The messages that were delivered between the invocation and the faults. */
   readonly messages: ObservedMessage[] = [];
-  readonly asking: RetryingOperation;
+  readonly operation: RetryingOperation;
   private readonly options: InterruptionOptions;
   private readonly waits: Waits = this.steps();
   private isBreakpointSet = false;
 
   constructor(options: InterruptionOptions) {
     this.options = options;
-    this.asking = options.asking;
+    this.operation = options.asking;
   }
 
   get isRecording(): boolean {

@@ -18,7 +18,7 @@ export interface RetryingOperationOptions {
   /** The result to wait for, or undefined if any result will do. */
   readonly until: Json | undefined;
   readonly deadlineNs: number;
-  /** Invokes an operation immediately. Its events are passed to `hear` as they are recorded. */
+  /** Invokes an operation immediately. Its events are passed to `handle` as they are recorded. */
   readonly invoke: (attempt: { readonly node: NodeId; readonly value: Json }) => void;
   readonly expected: (expected: Expected) => void;
 }
@@ -68,7 +68,7 @@ export class RetryingOperation {
   }
 
   /** Receives an event of the history. */
-  hear(op: Op): void {
+  handle(op: Op): void {
     const { invocation } = this;
     if (invocation === undefined && op.type === 'invoke') this.invocation = op;
     else if (invocation?.process === op.process && this.completion === undefined) {

@@ -85,8 +85,8 @@ export class Script implements Director {
     }
   }
 
-  hear(op: Op): void {
-    if (op.process !== 'nemesis') (this.interruption?.asking ?? this.retrying)?.hear(op);
+  handle(op: Op): void {
+    if (op.process !== 'nemesis') (this.interruption?.operation ?? this.retrying)?.handle(op);
   }
 
   onBreakpoint(report: BreakpointReport): void {
@@ -137,7 +137,7 @@ export class Script implements Director {
   private start(step: Start): void {
     const params = this.paramsOf(step);
     if (Object.values(params).some((value) => Array.isArray(value) && value.length === 0)) return;
-    this.run.faults.begin(step.start, params);
+    this.run.faults.inject(step.start, params);
   }
 
   private get exchangeMs(): number {

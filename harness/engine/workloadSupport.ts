@@ -54,7 +54,7 @@ export function whyUnsupported(
 /** Whether this profile supports the actions that the workload needs. */
 export function isSupportedBy({ needs }: Workload, profile: ApiProfile): boolean {
   const service = serviceOf(profile);
-  return needs.some((kinds) => kinds.every((kind) => service.knows(kind)));
+  return needs.some((kinds) => kinds.every((kind) => service.supports(kind)));
 }
 
 /** The required actions as text: `read and write and delete`, `transfer and balances, or txn`. */

@@ -39,7 +39,7 @@ export const clock: Fault = {
   simulated: 'seldom',
   plot: { color: '#00798c', label: 'clock' },
   lasts: { min: 0.4, max: 1 },
-  draw: (prng, { aim, exchangeMs = 0 }) => {
+  generate: (prng, { aim, exchangeMs = 0 }) => {
     const target = pickWeighted(prng, weights);
     const sign = prng.chance(0.5) ? 1 : -1;
     const scale = Math.max(1, exchangeMs / exchangeBaselineMs);

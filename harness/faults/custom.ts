@@ -15,7 +15,7 @@ export function customFault(name: string): Fault {
     plot: { color: 'gray', label: name },
     // Shorter than the gap between entries, because an entry that overlaps another on the same node does nothing.
     lasts: { min: 0.08, max: 0.35 },
-    draw: () => ({}),
+    generate: () => ({}),
     effect: (params, view, prng) => {
       const candidates = namedNodes({ nodes: params['among'] ?? view.nodes }, view) ?? [];
       const named = namedNodes(params, view);

@@ -102,7 +102,7 @@ export interface Fault {
   readonly plot: { readonly color: string; readonly label: string };
   /** The range of an entry's duration, as fractions of the mean interval between faults. */
   readonly lasts: { readonly min: number; readonly max: number };
-  draw(prng: Prng, options: GenerateOptions): ScheduleEntry['params'];
+  generate(prng: Prng, options: GenerateOptions): ScheduleEntry['params'];
   /** The effect of an entry, resolved when it starts. Validates `params`, which may come from an edited schedule. */
   effect(params: ScheduleEntry['params'], view: ClusterView, prng: Prng): FaultEffect | Unavailable;
 }

@@ -12,7 +12,7 @@ export const flaky: Fault = {
   simulated: 'often',
   plot: { color: '#7a5c99', label: 'flaky' },
   lasts: { min: 0.4, max: 0.9 },
-  draw: (prng, { aim, duplicates }) => {
+  generate: (prng, { aim, duplicates }) => {
     const target = randomTarget(prng, aim);
     const resetRatio = prng.int(1, 20) / 100;
     const duplicateRatio = prng.int(1, 20) / 100;

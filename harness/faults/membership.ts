@@ -22,7 +22,7 @@ export const membership: Fault = {
   simulated: 'never',
   plot: { color: '#2a9d8f', label: 'membership' },
   lasts: { min: 0.4, max: 0.9 },
-  draw: (prng, { aim }) => {
+  generate: (prng, { aim }) => {
     // Adding a node cannot hit the leader, so an entry aimed at the leader removes or replaces it.
     const mode = pickWeighted(prng, { add: aim === undefined ? 2 : 0, remove: 3, replace: 2 });
     return { mode, target: mode === 'add' ? 'new' : randomMemberTarget(prng, aim) };

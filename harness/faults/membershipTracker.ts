@@ -96,7 +96,7 @@ export class MembershipTracker {
   }
 
   /** Starts an entry. Changes apply immediately, except that a lost node is replaced when its entry ends. */
-  begin(entry: number, effect: MemberEffect): void {
+  start(entry: number, effect: MemberEffect): void {
     this.running = null;
     this.effects.set(entry, effect);
     const { leaves, joins, isLost } = effect;
@@ -128,7 +128,7 @@ export class MembershipTracker {
   }
 
   /** Records that a change for this node was requested. Its status is unknown until the cluster responds. */
-  asked(node: NodeId): void {
+  requested(node: NodeId): void {
     this.before.set(node, this.lastKnown(node));
     this.setStatus(node, 'unclear');
   }
@@ -136,7 +136,7 @@ export class MembershipTracker {
   /**
    * Records the outcome of a change: confirmed, indeterminate, or rejected (null). Returns the entry that caused it.
    */
-  heard(node: NodeId, status: MemberStatus | null): number | undefined {
+  recordOutcome(node: NodeId, status: MemberStatus | null): number | undefined {
     this.setStatus(node, status ?? this.lastKnown(node));
     this.before.delete(node);
     return this.causes.get(node);

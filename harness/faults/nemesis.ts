@@ -157,7 +157,7 @@ export class Nemesis {
   }
 
   /** Starts an unscheduled entry, which lasts until `stop`. No batch may be in flight. */
-  begin(fault: string, params: ScheduleEntry['params'], nowMs: number, leader: NodeId | null): NemesisStep {
+  start(fault: string, params: ScheduleEntry['params'], nowMs: number, leader: NodeId | null): NemesisStep {
     assert(!this.performing, 'faults must start in order');
     const id = this.unscheduledCount++;
     this.waiting.push({ id, fault, params, atMs: nowMs, durationMs: Infinity, seed: `${id}` });
@@ -182,13 +182,13 @@ export class Nemesis {
   }
 
   /** Reports that a membership change for this node has been requested. */
-  asked(node: NodeId): void {
-    this.tracker.asked(node);
+  requested(node: NodeId): void {
+    this.tracker.requested(node);
   }
 
   /** Reports the outcome of a membership change: confirmed, indeterminate, or rejected (null). */
   changed(node: NodeId, status: MemberStatus | null): NemesisStep {
-    const entry = this.tracker.heard(node, status);
+    const entry = this.tracker.recordOutcome(node, status);
     if (status === 'member' || status === 'outside') {
       const fault = this.actives.find((active) => active.entry.id === entry)?.entry.fault ?? null;
       const members = this.tracker.confirmed;
@@ -277,7 +277,7 @@ export class Nemesis {
     this.actives.push({ entry, effect, startMs: Math.floor(nowMs), endMs });
     const leaderHit = hitsLeader(effect, nodes, leader);
     const { members } = effect;
-    if (members !== undefined) this.tracker.begin(entry.id, members);
+    if (members !== undefined) this.tracker.start(entry.id, members);
     this.pending.push({
       f: `start-${entry.fault}`,
       value: { entry: entry.id, ...effect.resolved, leader, leaderHit },

@@ -13,7 +13,7 @@ export function nodeFault(
   const { weights, take, ...fault } = description;
   return {
     ...fault,
-    draw: (prng, { aim }) => ({ target: aim ?? pickWeighted(prng, weights) }),
+    generate: (prng, { aim }) => ({ target: aim ?? pickWeighted(prng, weights) }),
     effect: (params, view, prng) => {
       const named = namedNodes(params, view);
       if (named !== null) return { resolved: { target: 'named', nodes: named }, ...take(named) };

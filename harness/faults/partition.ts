@@ -28,7 +28,7 @@ export const partition: Fault = {
   simulated: 'often',
   plot: { color: '#30638e', label: 'partition' },
   lasts: { min: 0.5, max: 0.85 },
-  draw: (prng, { nodes, aim }) => {
+  generate: (prng, { nodes, aim }) => {
     const possible = shapesFor(nodes.length);
     const picked = pickWeighted(prng, weights);
     const mode = prng.pick(modes);

@@ -12,7 +12,7 @@ export const rejoinEmpty: Fault = {
   simulated: 'never',
   plot: { color: '#6a4c93', label: 'rejoin-empty' },
   lasts: { min: 0.1, max: 0.6 },
-  draw: (prng, { aim }) => ({ target: randomMemberTarget(prng, aim) }),
+  generate: (prng, { aim }) => ({ target: randomMemberTarget(prng, aim) }),
   effect: (params, view, prng) => {
     const found = resolveMember(params, view, prng);
     if ('unavailable' in found) return found;

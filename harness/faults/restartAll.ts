@@ -15,7 +15,7 @@ export const restartAll: Fault = {
   plot: { color: '#8f2d56', label: 'restart-all' },
   lasts: { min: 0.05, max: 0.25 },
   // Ignores `aim`: the leader is always hit.
-  draw: (prng) => ({ target: 'all', by: pickWeighted(prng, { kill: 2, stop: 1 }) }),
+  generate: (prng) => ({ target: 'all', by: pickWeighted(prng, { kill: 2, stop: 1 }) }),
   effect: (params, { nodes }) => {
     const target = choiceOf(params, 'target', ['all']);
     const by = choiceOf(params, 'by', downModes);

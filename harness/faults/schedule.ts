@@ -64,7 +64,7 @@ export function generateSchedule(prng: Prng, options: ScheduleOptions): Schedule
     const entryPrng = prng.fork(`entry-${entries.length}`);
     const aim = aimed[entries.length];
     const fault = aim ?? entryPrng.pick(mix);
-    const params = fault.draw(entryPrng, {
+    const params = fault.generate(entryPrng, {
       nodes: options.nodes,
       duplicates: options.duplicates ?? false,
       exchangeMs: options.exchangeMs,

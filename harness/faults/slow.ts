@@ -10,7 +10,7 @@ export const slow: Fault = {
   simulated: 'often',
   plot: { color: '#8d96a3', label: 'slow' },
   lasts: { min: 0.4, max: 0.9 },
-  draw: (prng, { aim }) => ({
+  generate: (prng, { aim }) => ({
     target: randomTarget(prng, aim),
     // A round trip over slow links usually stays below an election timeout.
     delayMs: prng.int(5, 80),

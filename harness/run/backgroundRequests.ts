@@ -38,7 +38,7 @@ export class BackgroundRequests {
   }
 
   /** Sends the request, unless one with the same purpose is in flight. */
-  ask(pending: BackgroundRequest, nowNs: number): void {
+  request(pending: BackgroundRequest, nowNs: number): void {
     if (this.isOpen(pending.purpose, nowNs)) return;
     const id = this.send(pending.node, pending.request, pending.timeoutMs);
     this.inFlight.set(id, pending);

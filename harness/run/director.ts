@@ -15,7 +15,7 @@ export interface Director {
   /** Performs all work that is currently possible. */
   dispatch(nowNs: number): Next;
   /** Receives each history event as it is recorded. */
-  hear(op: Op): void;
+  handle(op: Op): void;
   onBreakpoint(report: BreakpointReport): void;
   /** Describes what it could not cover. */
   readonly warnings: readonly string[];
@@ -47,7 +47,7 @@ export interface DirectedFaults {
   /** Whether nodes respond but do not report a leader. */
   readonly isLeaderUnreported: boolean;
   /** Starts a fault now. It lasts until `stop`. */
-  begin(fault: string, params: ScheduleEntry['params']): void;
+  inject(fault: string, params: ScheduleEntry['params']): void;
   /** Stops all active instances of a fault, or only the oldest. */
   stop(fault: string, isFirst?: boolean): void;
 }

@@ -135,9 +135,9 @@ export class FaultInjection implements DirectedFaults {
     return this.performId !== null;
   }
 
-  begin(fault: string, params: ScheduleEntry['params']): void {
+  inject(fault: string, params: ScheduleEntry['params']): void {
     const { port } = this.options;
-    this.follow(this.nemesis.begin(fault, params, port.elapsedMs(), this.leaderTarget));
+    this.follow(this.nemesis.start(fault, params, port.elapsedMs(), this.leaderTarget));
   }
 
   stop(fault: string, isFirst?: boolean): void {
@@ -173,7 +173,7 @@ export class FaultInjection implements DirectedFaults {
     }
     this.updateClientNodes();
     this.planNemesis();
-    this.members?.look(port.nowNs);
+    this.members?.schedulePoll(port.nowNs);
     port.timers.set('members', this.members?.nextNs ?? null);
     if (this.nemesis.healed) onHealed();
   }

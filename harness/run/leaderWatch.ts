@@ -62,7 +62,10 @@ export class LeaderWatch {
     this.polledNs = nowNs;
     const onOutcome = this.onPollOutcome.bind(this);
     for (const node of nodes())
-      requests.ask({ purpose: `leader ${node}`, node, request, timeoutMs: pollTimeoutMs, onOutcome }, nowNs);
+      requests.request(
+        { purpose: `leader ${node}`, node, request, timeoutMs: pollTimeoutMs, onOutcome },
+        nowNs,
+      );
     return this.nextNs;
   }
 

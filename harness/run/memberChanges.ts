@@ -14,7 +14,7 @@ import type { BackgroundRequests } from './backgroundRequests.ts';
 export interface MemberChangesOptions {
   /** Builds the request for each kind of change. */
   readonly membership: MembershipRequests;
-  readonly nemesis: Pick<Nemesis, 'dueChanges' | 'asked' | 'changed' | 'giveUp'>;
+  readonly nemesis: Pick<Nemesis, 'dueChanges' | 'requested' | 'changed' | 'giveUp'>;
   readonly requests: BackgroundRequests;
   /** Executes the nemesis step that results from a response or from giving up. */
   readonly follow: (step: NemesisStep) => void;
@@ -43,7 +43,7 @@ export class MemberChanges {
   }
 
   /** Schedules a poll if a change has become due. */
-  look(nowNs: number): void {
+  schedulePoll(nowNs: number): void {
     if (this.nextNs === null && this.options.nemesis.dueChanges.length > 0) this.nextNs = nowNs;
   }
 
@@ -62,8 +62,8 @@ export class MemberChanges {
       if (node === undefined) break;
       const request = membership[change.kind](change.node);
       const onOutcome = (outcome: WireOutcome): void => this.onOutcome(change, node, outcome);
-      requests.ask({ purpose, node, request, timeoutMs: attemptTimeoutMs, onOutcome }, nowNs);
-      nemesis.asked(change.node);
+      requests.request({ purpose, node, request, timeoutMs: attemptTimeoutMs, onOutcome }, nowNs);
+      nemesis.requested(change.node);
     }
   }
 

@@ -40,11 +40,11 @@ const errorGraceMs = 3_000;
 
 /** Picks a read-only probe. Prefers a kind that the workload uses, because the service may reject others. */
 export function probeOf({ needs }: Pick<Workload, 'needs'>, service: Service): Action | null {
-  const needed = needs.find((kinds) => kinds.every((kind) => service.knows(kind))) ?? [];
+  const needed = needs.find((kinds) => kinds.every((kind) => service.supports(kind))) ?? [];
   const kinds = ['read', 'count', 'stock', 'elements'] as const;
   const kind =
-    kinds.find((kind) => needed.includes(kind) && service.knows(kind)) ??
-    kinds.find((kind) => service.knows(kind));
+    kinds.find((kind) => needed.includes(kind) && service.supports(kind)) ??
+    kinds.find((kind) => service.supports(kind));
   return kind === undefined ? null : { kind, key: probeKey };
 }
 
@@ -100,7 +100,7 @@ export class Recovery {
     for (const node of this.awaited) {
       const onOutcome = (outcome: WireOutcome): void =>
         this.onProbeOutcome(node, attemptOutcome(profile, probe, outcome), outcome, nowNs);
-      requests.ask({ purpose: `probe ${node}`, node, request, timeoutMs, onOutcome }, nowNs);
+      requests.request({ purpose: `probe ${node}`, node, request, timeoutMs, onOutcome }, nowNs);
     }
     return nextNs;
   }
@@ -110,7 +110,7 @@ export class Recovery {
       if (outcome.kind === 'answer' && outcome.status === 200) this.ready.add(node);
     };
     const purpose = `ready ${node}`;
-    this.options.requests.ask({ purpose, node, request, timeoutMs: probeTimeoutMs, onOutcome }, nowNs);
+    this.options.requests.request({ purpose, node, request, timeoutMs: probeTimeoutMs, onOutcome }, nowNs);
   }
 
   private onProbeOutcome(node: NodeId, attempt: AttemptOutcome, outcome: WireOutcome, sentNs: number): void {

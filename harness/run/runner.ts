@@ -83,7 +83,7 @@ export class Runner implements Run {
         port.record(op);
         // A directed test picks the node for each request, so its acknowledgements do not reveal the leader.
         if (this.director === undefined) this.faults.leaderWatch.observe(op);
-        else this.director.hear(op);
+        else this.director.handle(op);
       },
       send,
       setTimer: (thread, atNs) => timers.set(thread, atNs),

@@ -22,7 +22,7 @@ export function trafficOf({ valid, probes, operations, checkers }: Results): Tra
 interface Metric {
   readonly meaning: string;
   readonly of: (traffic: Traffic) => number | null;
-  readonly told: (value: number) => string;
+  readonly format: (value: number) => string;
 }
 
 const milliseconds = (value: number): string => `${Math.round(value)} ms`;
@@ -31,22 +31,22 @@ const metrics: Readonly<Record<string, Metric>> = {
   'msgs-per-op': {
     meaning: 'messages per operation',
     of: ({ messagesPerOperation }) => messagesPerOperation,
-    told: (value) => value.toFixed(1),
+    format: (value) => value.toFixed(1),
   },
   'median-latency': {
     meaning: 'median time until every node has a value',
     of: ({ spreadMs }) => spreadMs?.median ?? null,
-    told: milliseconds,
+    format: milliseconds,
   },
   'max-latency': {
     meaning: 'longest time until every node has a value',
     of: ({ spreadMs }) => spreadMs?.max ?? null,
-    told: milliseconds,
+    format: milliseconds,
   },
   availability: {
     meaning: 'operations that succeeded',
     of: ({ availability }) => availability,
-    told: (value) => `${(100 * value).toFixed(2)} %`,
+    format: (value) => `${(100 * value).toFixed(2)} %`,
   },
 };
 
@@ -89,9 +89,9 @@ export function parseThreshold(text: string): Threshold {
 /** Describes each missed threshold. A threshold on a metric that was not measured counts as missed. */
 export function missedThresholds(traffic: Traffic, thresholds: readonly Threshold[]): readonly string[] {
   return thresholds.flatMap(({ name, wanted, isMissed }) => {
-    const { of, told } = metrics[name] as Metric;
+    const { of, format } = metrics[name] as Metric;
     const value = of(traffic);
     if (value === null) return [`${name} was not measured; required: ${wanted}`];
-    return isMissed(value) ? [`${name} is ${told(value)}; required: ${wanted}`] : [];
+    return isMissed(value) ? [`${name} is ${format(value)}; required: ${wanted}`] : [];
   });
 }

@@ -13,7 +13,7 @@ export type InventoryState = ReadonlyMap<string, number>;
 /** A quantity of one product. */
 export interface Lot {
   /** The product's name, or an empty string if the key identifies the product. */
-  readonly shelf: string;
+  readonly product: string;
   readonly units: number;
 }
 
@@ -22,12 +22,12 @@ export interface Lot {
  * optional, and the default is one unit of the product that the key identifies. Returns undefined for anything else.
  */
 export function lotOf(value: Json): Lot | undefined {
-  if (value === null) return { shelf: '', units: 1 };
-  if (typeof value === 'number') return { shelf: '', units: value };
+  if (value === null) return { product: '', units: 1 };
+  if (typeof value === 'number') return { product: '', units: value };
   if (typeof value !== 'object' || Array.isArray(value)) return undefined;
   const { producto_id = null, cantidad = 1 } = value as Readonly<Record<string, Json>>;
   if (typeof cantidad !== 'number') return undefined;
-  return { shelf: producto_id === null ? '' : nameOfValue(producto_id), units: cantidad };
+  return { product: producto_id === null ? '' : nameOfValue(producto_id), units: cantidad };
 }
 
 /** The units that a read returned, as a number or in the field `cantidad`. Undefined for anything else. */
@@ -44,18 +44,18 @@ function required<T>(found: T | undefined, value: Json): T {
   return found;
 }
 
-const withUnits = (state: InventoryState, shelf: string, units: number): InventoryState =>
-  new Map(state).set(shelf, units);
+const withUnits = (state: InventoryState, product: string, units: number): InventoryState =>
+  new Map(state).set(product, units);
 
 function step(state: InventoryState, { f, value }: Input, output: Output): InventoryState | 'inconsistent' {
-  const { shelf, units } = required(lotOf(value), value);
-  const left = state.get(shelf) ?? 0;
+  const { product, units } = required(lotOf(value), value);
+  const left = state.get(product) ?? 0;
   switch (f) {
     case 'restock':
-      return withUnits(state, shelf, plus(left, units));
+      return withUnits(state, product, plus(left, units));
     case 'sell':
       if (isRejection(output)) return mayBeLess(left, units) ? state : 'inconsistent';
-      return left < units ? 'inconsistent' : withUnits(state, shelf, plus(left, -units));
+      return left < units ? 'inconsistent' : withUnits(state, product, plus(left, -units));
     case 'read':
       return output === 'unknown' || sameAmount(required(unitsRead(output.value), output.value), left)
         ? state
@@ -72,7 +72,7 @@ function init(initial: Json = null): InventoryState {
     required(lotOf(value), value),
   );
   return lots.reduce<InventoryState>(
-    (state, { shelf, units }) => withUnits(state, shelf, plus(state.get(shelf) ?? 0, units)),
+    (state, { product, units }) => withUnits(state, product, plus(state.get(product) ?? 0, units)),
     new Map(),
   );
 }
@@ -96,7 +96,7 @@ export const inventory: SequentialSpec<InventoryState> = {
   nameOf: (state) =>
     [...state]
       .filter(([, units]) => units !== 0)
-      .map(([shelf, units]) => (shelf === '' ? `${units} in stock` : `${units} of ${shelf}`))
+      .map(([product, units]) => (product === '' ? `${units} in stock` : `${units} of ${product}`))
       .sort()
       .join(', ') || 'nothing in stock',
   byKey: true,

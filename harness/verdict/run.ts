@@ -36,14 +36,14 @@ export function runOnce(history: History, holdsIfAllFailed = false): RunChecker 
   const isEmpty = holdsIfAllFailed && history.operations.outcome.every((outcome) => outcome === failOutcome);
   const hasEvidence =
     (isEmpty && history.operations.length > 0) || history.operations.outcome.includes(okOutcome);
-  const knowsSessions = history.events.processes.areKnown;
+  const hasSessions = history.events.processes.areKnown;
   const verdicts = new Map<string, Verdict>();
   return (checker, budget) => {
     const name = checker.sameAs ?? checker.name;
     const verdict =
       verdicts.get(name) ?? unlessVacuous(hasEvidence, history, runSafely(checker, history, budget));
     verdicts.set(name, verdict);
-    return knowsSessions || !sessionLevels.has(checker.name) || verdict.valid !== true
+    return hasSessions || !sessionLevels.has(checker.name) || verdict.valid !== true
       ? verdict
       : { ...verdict, valid: 'unknown', reason: noSessions };
   };

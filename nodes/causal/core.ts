@@ -94,7 +94,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
     }
   }
 
-  protected beginStep(): void {
+  protected startStep(): void {
     this.writes = [];
     this.changed = new Set();
     this.appliedBefore = this.replica.applied;
@@ -110,7 +110,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
     else super.onTimeout(timer);
   }
 
-  protected beginSync(): void {
+  protected startSync(): void {
     const { applied } = this.replica;
     for (const peer of this.peers) this.out.send(peer, { type: 'have', applied });
   }

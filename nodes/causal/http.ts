@@ -52,7 +52,7 @@ export const routes: readonly Route<CausalProtocol>[] = [
   },
 ];
 
-export function toAnswer(response: Response): WireResponse {
+export function toWireResponse(response: Response): WireResponse {
   switch (response.type) {
     case 'read': {
       const { key, value } = response;

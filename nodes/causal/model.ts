@@ -4,7 +4,7 @@ import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { CausalCore } from './core.ts';
-import { routes, toAnswer } from './http.ts';
+import { routes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { CausalProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
@@ -44,7 +44,7 @@ export const causal: NodeModel<CausalProtocol> = {
   messageSchemas,
   claim,
   stores: ({ type }) => type === 'writes' || type === 'state',
-  toAnswer,
+  toWireResponse,
   leaderless: true,
   leader: () => null,
   create: (init) => new CausalCore(init),

@@ -64,8 +64,8 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
     };
   }
 
-  protected beginStep(): void {
-    this.objects.begin();
+  protected startStep(): void {
+    this.objects.startStep();
     this.isOwn = false;
   }
 
@@ -79,8 +79,8 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
     else super.onTimeout(timer);
   }
 
-  protected beginSync(): void {
-    this.sync.begin();
+  protected startSync(): void {
+    this.sync.start();
   }
 
   protected onMessage(from: NodeId, message: Message): void {

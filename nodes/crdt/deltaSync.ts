@@ -66,7 +66,7 @@ export class DeltaSync {
   }
 
   /** Starts a sync round. */
-  begin(): void {
+  start(): void {
     const { objects, out, dataType, size } = this.parts;
     if (objects.size === 0) return;
     const through = this.changes;

@@ -96,7 +96,7 @@ function syncBody({ dataType, entries, size }: Extract<Message, { type: 'sync' }
 }
 
 /** A sync without an explicit acknowledgement may or may not have arrived, and will be sent again. */
-export function answered(message: Message, response: WireResponse | null): Message | null {
+export function onResponse(message: Message, response: WireResponse | null): Message | null {
   if (message.type !== 'sync') return null;
   const body =
     response?.status === 200
@@ -198,7 +198,7 @@ const pathsByFamily: Readonly<Record<Family, RegExp>> = {
   register: /^\/(register\/|sync$)/,
 };
 
-export function toAnswer(response: Response): WireResponse {
+export function toWireResponse(response: Response): WireResponse {
   switch (response.type) {
     case 'view':
       return { status: 200, body: response.body };

@@ -4,7 +4,7 @@ import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { CrdtCore } from './core.ts';
-import { answered, carried, routes, routesOf, toAnswer } from './http.ts';
+import { onResponse, carried, routes, routesOf, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { CrdtProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
@@ -64,9 +64,9 @@ export const crdt: NodeModel<CrdtProtocol> = {
   },
   claim,
   carried,
-  answered,
+  onResponse,
   stores: ({ type }) => type === 'sync' || type === 'rights',
-  toAnswer,
+  toWireResponse,
   leaderless: true,
   leader: () => null,
   create: (init) => new CrdtCore(init),

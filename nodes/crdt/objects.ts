@@ -60,7 +60,7 @@ export class Objects {
     return [...joined];
   }
 
-  begin(): void {
+  startStep(): void {
     if (this.changed.size === 0) return;
     this.changed = new Map();
     this.added = [];

@@ -31,7 +31,7 @@ export class StateSync {
   }
 
   /** Starts a sync round. */
-  begin(): void {
+  start(): void {
     const { objects, dataType, size, out } = this.parts;
     if (objects.size === 0) return;
     const entries = objects.entries();

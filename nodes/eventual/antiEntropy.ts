@@ -56,7 +56,7 @@ export class AntiEntropy {
   }
 
   /** Starts an anti-entropy round. */
-  begin(): void {
+  start(): void {
     const { store, options, rules } = this.parts;
     if (store.size === 0) return;
     const allEntries = options.sync === 'full' ? store.entries() : [];

@@ -50,13 +50,13 @@ export class EventualCore extends GossipCore<EventualProtocol> {
     return { keys, deleted, conflicts, isFirst: this.isFirst, changed, write: this.write };
   }
 
-  protected beginStep(): void {
+  protected startStep(): void {
     this.changed = new Map();
     this.write = null;
   }
 
-  protected beginSync(): void {
-    this.antiEntropy.begin();
+  protected startSync(): void {
+    this.antiEntropy.start();
   }
 
   protected onMessage(from: NodeId, message: Message): void {

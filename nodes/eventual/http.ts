@@ -98,7 +98,7 @@ export function syncBody(entries: Entries): Json {
 }
 
 /** A sync without an explicit acknowledgement may or may not have arrived, and will be sent again. */
-export function answered(message: Message, response: WireResponse | null): Message | null {
+export function onResponse(message: Message, response: WireResponse | null): Message | null {
   if (message.type !== 'sync') return null;
   const body = response?.status === 200 ? (response.body as { readonly status?: Json } | null) : null;
   return { type: 'synced', taken: body?.status === 'sync_received' };
@@ -139,7 +139,7 @@ export const routes: readonly Route<EventualProtocol>[] = [
   },
 ];
 
-export function toAnswer(response: Response): WireResponse {
+export function toWireResponse(response: Response): WireResponse {
   switch (response.type) {
     case 'read':
       return readResponse(response);

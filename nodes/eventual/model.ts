@@ -9,7 +9,7 @@ import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { EventualCore } from './core.ts';
-import { answered, carried, routes, toAnswer } from './http.ts';
+import { onResponse, carried, routes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { EventualProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
@@ -42,9 +42,9 @@ export const eventual: NodeModel<EventualProtocol> = {
   messageSchemas,
   claim,
   carried,
-  answered,
+  onResponse,
   stores: ({ type }) => type === 'sync',
-  toAnswer,
+  toWireResponse,
   leaderless: true,
   leader: () => null,
   create: (init) => new EventualCore(init),

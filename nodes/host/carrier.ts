@@ -46,7 +46,7 @@ export class Carrier {
   private isStopped = false;
 
   /** Calls `onResponse` exactly once, asynchronously, unless the carrier is stopped first. */
-  ask(origin: string | undefined, request: WireRequest, onResponse: OnResponse): void {
+  request(origin: string | undefined, request: WireRequest, onResponse: OnResponse): void {
     if (this.isStopped) return;
     const inFlightCount = origin === undefined ? 0 : (this.inFlightCounts.get(origin) ?? 0);
     if (origin === undefined || inFlightCount >= limits.openMax) {

@@ -19,7 +19,7 @@ export interface Incoming {
 }
 
 export interface HttpReply {
-  readonly answer: WireResponse;
+  readonly response: WireResponse;
   /** The methods that this path accepts, for the `Allow` header of a 405. */
   readonly allow?: readonly string[];
 }
@@ -74,12 +74,12 @@ export class ClientApi<P extends Protocol> {
 /** The rejection of a malformed request. */
 export function malformed(problems: readonly string[], status = 400): HttpReply {
   const { body } = errorResponse('malformed-request', problems.join('; '), { problems });
-  return { answer: { status, body } };
+  return { response: { status, body } };
 }
 
 export function wrongMethod(method: string, path: string, allow: readonly string[]): HttpReply {
   return {
-    answer: errorResponse('not-supported', `${path} takes ${allow.join(', ')}, not ${method}`),
+    response: errorResponse('not-supported', `${path} takes ${allow.join(', ')}, not ${method}`),
     allow,
   };
 }

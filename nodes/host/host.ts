@@ -180,7 +180,7 @@ export class Host<P extends Protocol> {
 
   private async sync(): Promise<void> {
     if (this.isDropped) return;
-    this.commit.beginSync();
+    this.commit.startSync();
     try {
       await this.parts.journal.sync();
       if (this.isDropped) return;

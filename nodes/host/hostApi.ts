@@ -43,21 +43,21 @@ type HostResult = HttpReply | { readonly batch: PeerBatch };
 
 type RouteHandler<P extends Protocol> = (view: HostView<P>, incoming: Incoming) => HostResult;
 
-const routes: Readonly<Record<string, { method: string; answer: RouteHandler<Protocol> }>> = {
-  '/peer': { method: 'POST', answer: onPeer },
-  '/status': { method: 'GET', answer: onStatus },
-  '/leader': { method: 'GET', answer: onLeader },
-  '/host/peers': { method: 'POST', answer: onPeers },
-  '/host/clock': { method: 'POST', answer: onClock },
-  '/': { method: 'GET', answer: onAbout },
+const routes: Readonly<Record<string, { method: string; handle: RouteHandler<Protocol> }>> = {
+  '/peer': { method: 'POST', handle: onPeer },
+  '/status': { method: 'GET', handle: onStatus },
+  '/leader': { method: 'GET', handle: onLeader },
+  '/host/peers': { method: 'POST', handle: onPeers },
+  '/host/clock': { method: 'POST', handle: onClock },
+  '/': { method: 'GET', handle: onAbout },
 };
 
 export function handleHostRoute<P extends Protocol>(view: HostView<P>, incoming: Incoming): HostResult {
   const path = incoming.path.split('?', 1)[0] ?? '';
   const route = Object.hasOwn(routes, path) ? routes[path] : undefined;
-  if (route === undefined) return { answer: unknownPath(path, view.model.routes) };
+  if (route === undefined) return { response: unknownPath(path, view.model.routes) };
   if (route.method !== incoming.method) return wrongMethod(incoming.method, path, [route.method]);
-  return route.answer(view as unknown as HostView<Protocol>, incoming);
+  return route.handle(view as unknown as HostView<Protocol>, incoming);
 }
 
 /** `{from, messages}`: the batch is accepted or rejected as a whole. */
@@ -85,20 +85,21 @@ function onStatus(view: HostView<Protocol>): HttpReply {
     status: (view.released() ?? null) as Json,
     host: view.counters(),
   };
-  return { answer: { status: 200, body } };
+  return { response: { status: 200, body } };
 }
 
 function onLeader(view: HostView<Protocol>): HttpReply {
   const released = view.released();
   if (released === undefined) {
     return {
-      answer: errorResponse('temporarily-unavailable', 'this node has no durable state to report yet'),
+      response: errorResponse('temporarily-unavailable', 'this node has no durable state to report yet'),
     };
   }
   const leader = view.model.leader(released);
-  if (leader !== null) return { answer: { status: 200, body: { leader: leader.leader, term: leader.term } } };
+  if (leader !== null)
+    return { response: { status: 200, body: { leader: leader.leader, term: leader.term } } };
   const { body } = errorResponse('not-supported', `model ${view.model.name} has no leader`);
-  return { answer: { status: 404, body } };
+  return { response: { status: 404, body } };
 }
 
 /** `{"4": "http://…"}`: adds peers or updates their addresses, for membership changes. */
@@ -114,7 +115,7 @@ function onPeers(view: HostView<Protocol>, { body }: Incoming): HttpReply {
     problems.push('the body must have the form {"4": "http://host:port", …}');
   if (problems.length > 0) return malformed(problems);
   for (const [number, url] of entries) view.setAddress(nodeId(Number(number)), String(url));
-  return { answer: { status: 200, body: { peers: view.addresses() } } };
+  return { response: { status: 200, body: { peers: view.addresses() } } };
 }
 
 /** `{"offsetMs": 2500}`: skews the wall clock; 0 resets it. Monotonic time is not affected. */
@@ -127,7 +128,7 @@ function onClock(view: HostView<Protocol>, { body }: Incoming): HttpReply {
       'the body must have the form {"offsetMs": 2500}, where offsetMs is a whole number of milliseconds within ±30 years',
     ]);
   view.setClock(offsetMs);
-  return { answer: { status: 200, body: { offsetMs } } };
+  return { response: { status: 200, body: { offsetMs } } };
 }
 
 const clockOffsetMsMax = 1e12;
@@ -151,7 +152,7 @@ function onAbout(view: HostView<Protocol>): HttpReply {
       'GET /leader: the leader known to this node',
     ],
   };
-  return { answer: { status: 200, body } };
+  return { response: { status: 200, body } };
 }
 
 /** Whether this is a valid peer address. */

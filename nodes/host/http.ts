@@ -84,10 +84,10 @@ function readBody(
 function respond(response: ServerResponse, outgoing: Outgoing): void {
   if (response.destroyed) return;
   const isText = typeof outgoing === 'string';
-  const text = isText ? outgoing : JSON.stringify(outgoing.answer.body);
+  const text = isText ? outgoing : JSON.stringify(outgoing.response.body);
   const headers = ['Content-Type', 'application/json', 'Content-Length', String(Buffer.byteLength(text))];
   if (!isText && outgoing.allow !== undefined) headers.push('Allow', outgoing.allow.join(', '));
   response.sendDate = false;
-  response.writeHead(isText ? 200 : outgoing.answer.status, headers);
+  response.writeHead(isText ? 200 : outgoing.response.status, headers);
   response.end(text);
 }

@@ -225,8 +225,8 @@ function senderOf<P extends Protocol>(
       peers.send(to, message);
       return;
     }
-    carrier.ask(peers.originOf(to), request, (response) => {
-      const reply = model.answered?.(message, response) ?? null;
+    carrier.request(peers.originOf(to), request, (response) => {
+      const reply = model.onResponse?.(message, response) ?? null;
       if (reply !== null) deliver(to, reply);
     });
   };
@@ -241,7 +241,7 @@ function handlerOf<P extends Protocol>(
   const api = new ClientApi(model);
   return (incoming: Incoming, respond, onGone) => {
     const parsed = api.parseRequest(incoming) ?? handleHostRoute(view, incoming);
-    if ('answer' in parsed) {
+    if ('response' in parsed) {
       respond(parsed);
       return;
     }
@@ -249,7 +249,9 @@ function handlerOf<P extends Protocol>(
       exchange.take(parsed.batch, respond, onGone);
       return;
     }
-    const id = host.request(parsed.request, (response) => respond({ answer: model.toAnswer(response) }));
+    const id = host.request(parsed.request, (response) =>
+      respond({ response: model.toWireResponse(response) }),
+    );
     onGone(() => host.abandon(id));
   };
 }

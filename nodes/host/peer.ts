@@ -165,7 +165,7 @@ export class Peer {
       );
       this.schedule();
     }, limits.stallMs);
-    connection.ask('/peer', body, (response) => {
+    connection.request('/peer', body, (response) => {
       clearTimeout(timer);
       this.inFlight -= 1;
       stopPacing();

@@ -27,7 +27,7 @@ export class PeerConnection {
   }
 
   /** Sends a request; none may be in flight. Calls `onResponse` once, with the body of a 200 or null on failure. */
-  ask(path: string, body: string, onResponse: (body: string | null) => void): void {
+  request(path: string, body: string, onResponse: (body: string | null) => void): void {
     this.onResponse = onResponse;
     this.socket.write(
       `POST ${path} HTTP/1.1\r\nHost: ${this.url.host}\r\nContent-Type: application/json\r\n` +

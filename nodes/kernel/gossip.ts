@@ -53,7 +53,7 @@ export abstract class GossipCore<P extends Protocol> extends Core<P, { now: Now;
 
   override step(event: NodeEvent<P>, now: Now): Effects<P> {
     this.isFirst = event.kind === 'start';
-    this.beginStep();
+    this.startStep();
     return super.step(event, now);
   }
 
@@ -64,11 +64,11 @@ export abstract class GossipCore<P extends Protocol> extends Core<P, { now: Now;
 
   /** A core with other timers overrides this and delegates `sync` to it. */
   protected onTimeout(_timer: P['timer']): void {
-    this.beginSync();
+    this.startSync();
     this.out.setTimer('sync', this.options.syncInterval);
   }
 
   /** Clears the per-step fields of `status`. */
-  protected abstract beginStep(): void;
-  protected abstract beginSync(): void;
+  protected abstract startStep(): void;
+  protected abstract startSync(): void;
 }

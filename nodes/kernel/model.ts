@@ -256,13 +256,13 @@ export interface NodeModel<P extends Protocol = Protocol> extends System {
    * Maps the response to a carried message to a message from the receiver, or to null to ignore it. `response` is null
    * after a timeout, in which case the request may or may not have been delivered (host law 4).
    */
-  answered?(message: P['message'], response: WireResponse | null): P['message'] | null;
+  onResponse?(message: P['message'], response: WireResponse | null): P['message'] | null;
   /**
    * Whether the receiver of a message must store data. Some network profiles delay such messages more
    * (harness/contract/latency.ts).
    */
   stores?(message: P['message']): boolean;
-  toAnswer(response: P['response']): WireResponse;
+  toWireResponse(response: P['response']): WireResponse;
   /** The leader according to this status, or null for leaderless models. Served as `GET /leader`. */
   leader(status: P['status']): { readonly leader: NodeId | null; readonly term: number } | null;
   /** Loads the dependencies that these options need. Completes before the process creates its first core. */

@@ -37,7 +37,7 @@ export class OutputCommit<Batch> {
   }
 
   /** Call when the host starts to sync everything appended so far. */
-  beginSync(): void {
+  startSync(): void {
     assert(this.covered === null, 'only one sync may run at a time');
     this.covered = this.waiting;
     this.waiting = [];

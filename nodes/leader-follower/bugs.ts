@@ -31,7 +31,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'the leader acknowledges a write as soon as it has appended it, ignoring the ack option',
     revealedBy: 'the linearizable check fails when a leader is partitioned or killed (failover=highest-log)',
     options: { failover: 'highest-log' },
-    rules: { copies: (copies) => ({ ...copies, toAnswer: 1, toBeVisible: 1 }) },
+    rules: { copies: (copies) => ({ ...copies, toAck: 1, toBeVisible: 1 }) },
   },
   {
     name: 'counts-same-follower-twice',

@@ -8,7 +8,7 @@ import type { LeaderFollowerOptions } from './options.ts';
 /** Replication thresholds, as numbers of copies. */
 export interface Copies {
   /** Required to acknowledge the write. */
-  readonly toAnswer: number;
+  readonly toAck: number;
   /** Required to make the entry visible to reads. */
   readonly toBeVisible: number;
   /** Required for the entry to survive any change of leader. */
@@ -22,9 +22,9 @@ export interface Copies {
  * miss its own acknowledged write.
  */
 export function copiesOf({ ack, failover }: LeaderFollowerOptions, nodes: number): Copies {
-  const toAnswer = copiesToAck(ack, nodes);
-  if (failover === 'none') return { toAnswer, toBeVisible: 1, toBeSafe: 1 };
-  return { toAnswer, toBeVisible: Math.min(toAnswer, majority(nodes)), toBeSafe: majority(nodes) };
+  const toAck = copiesToAck(ack, nodes);
+  if (failover === 'none') return { toAck, toBeVisible: 1, toBeSafe: 1 };
+  return { toAck, toBeVisible: Math.min(toAck, majority(nodes)), toBeSafe: majority(nodes) };
 }
 
 function copiesToAck(ack: LeaderFollowerOptions['ack'], nodes: number): number {

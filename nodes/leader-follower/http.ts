@@ -71,7 +71,7 @@ export function servedRoutes(machine: MachineName): readonly Route<LeaderFollowe
 }
 
 /** 200 with the result, or the status of the error. */
-export function toAnswer(response: Response): WireResponse {
+export function toWireResponse(response: Response): WireResponse {
   switch (response.type) {
     case 'course':
       return courseResponse(response.outcome);

@@ -94,7 +94,7 @@ export function advanceIndexes(replica: Replica, leadership: Leadership): void {
 /** Acknowledges the writes that have enough copies. */
 export function acknowledgeWrites(replica: Replica, leadership: Leadership): void {
   if (leadership.writes.size === 0) return;
-  const last = replicatedIndex(replica, leadership, replica.copies.toAnswer);
+  const last = replicatedIndex(replica, leadership, replica.copies.toAck);
   for (const [index, { id, form, result }] of leadership.writes) {
     if (index > last || result === null) return;
     leadership.writes.delete(index);

@@ -4,7 +4,7 @@ import { transportOption } from '../kernel/transport.ts';
 import { localReadsClaim, logModel, logConvergence } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { LeaderFollowerCore } from './core.ts';
-import { routes, servedRoutes, toAnswer } from './http.ts';
+import { routes, servedRoutes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { LeaderFollowerProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
@@ -68,7 +68,7 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   claim,
   stores: (message) =>
     message.type === 'install' || (message.type === 'append' && message.entries.length > 0),
-  toAnswer,
+  toWireResponse,
   firstLeads: true,
   leader: ({ leader, epoch }) => ({ leader, term: epoch }),
   create: (init) => new LeaderFollowerCore(init),

@@ -63,12 +63,12 @@ export function onRequest(replica: Replica, id: RequestId, request: Request): vo
 function rejectionOf({ machine }: Replica, request: Request): MachineResult | null {
   switch (request.type) {
     case 'query':
-      return machine.refusal(request.query);
+      return machine.rejection(request.query);
     case 'operation':
     case 'write-all':
-      return machine.refusal(request.operation);
+      return machine.rejection(request.operation);
     case 'replicate':
-      return machine.refusal({ type: 'txn', txn: [] });
+      return machine.rejection({ type: 'txn', txn: [] });
     default:
       return null;
   }

@@ -118,7 +118,7 @@ export class KeyValueMachine implements StateMachine<Operation, Query, KeyValues
     return this.values.get(key) ?? null;
   }
 
-  refusal({ type }: Operation | Query): MachineResult | null {
+  rejection({ type }: Operation | Query): MachineResult | null {
     if (knownTypes.has(type)) return null;
     return {
       type: 'refused',

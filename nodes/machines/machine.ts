@@ -7,7 +7,7 @@ import type { Json } from '../kernel/wire.ts';
 
 export interface StateMachine<Operation, Query, State> {
   /** The error for a request that is invalid in any state, or null. Called before the request is started. */
-  refusal(request: Operation | Query): MachineResult | null;
+  rejection(request: Operation | Query): MachineResult | null;
   /** Evaluates a read-only request. */
   query(query: Query): MachineResult;
   /** Returns the result that the operation would have, without applying it. */

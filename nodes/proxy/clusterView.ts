@@ -27,7 +27,7 @@ export class ClusterView {
     this.rules = rules;
   }
 
-  heard(reported: LeaderInfo): void {
+  onLeaderInfo(reported: LeaderInfo): void {
     this.latestTerm = Math.max(this.latestTerm, reported.term);
     if (this.rules.supersedes(reported, this.leading)) this.leading = reported;
   }
@@ -36,7 +36,7 @@ export class ClusterView {
     this.failedAtMs.set(node, nowMs);
   }
 
-  answered(node: NodeId): void {
+  onResponse(node: NodeId): void {
     this.failedAtMs.delete(node);
   }
 

@@ -117,7 +117,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
         return;
       case 'leads':
         this.polled.delete(from);
-        if (message.said !== null) this.known.heard(message.said);
+        if (message.said !== null) this.known.onLeaderInfo(message.said);
         return;
       // These are sent to nodes as client requests, so a proxy never receives them as messages.
       case 'pass-on':
@@ -197,7 +197,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     const { node, id } = attempt;
     this.known.sent(node, -1);
     if (response === null) this.known.failed(node, this.nowMs);
-    else this.known.answered(node);
+    else this.known.onResponse(node);
     const open = this.open.get(id);
     if (open === undefined) return;
     const outcome = classifyResponse(response);

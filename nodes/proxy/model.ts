@@ -27,12 +27,12 @@ export const proxy: NodeModel<ProxyProtocol> = {
     if (message.type === 'pass-on') return message.request;
     return message.type === 'who-leads' ? { method: 'GET', path: '/leader' } : null;
   },
-  answered: (message, answer) => {
+  onResponse: (message, answer) => {
     if (message.type === 'pass-on') return { type: 'answered', attempt: message.attempt, answer };
     return message.type === 'who-leads' ? { type: 'leads', said: leaderInfoOf(answer) } : null;
   },
   stores: (message) => message.type === 'pass-on' && message.request.method !== 'GET',
-  toAnswer: (answer) => answer,
+  toWireResponse: (answer) => answer,
   leader: ({ leader, term }) => ({ leader, term }),
   create: (init) => new ProxyCore(init),
 };

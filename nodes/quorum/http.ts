@@ -96,7 +96,7 @@ const replicaRoutes: readonly Route<QuorumProtocol>[] = [
 export const routes: readonly Route<QuorumProtocol>[] = [...quorumRoutes, ...replicaRoutes];
 
 /** 200 with the result, 404 for a missing key, or 503 without a quorum. */
-export function toAnswer(response: Response): WireResponse {
+export function toWireResponse(response: Response): WireResponse {
   switch (response.type) {
     case 'value': {
       const { key, version } = response;

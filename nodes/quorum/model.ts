@@ -3,7 +3,7 @@ import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.
 import { transportOption } from '../kernel/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { QuorumCore } from './core.ts';
-import { routes, toAnswer } from './http.ts';
+import { routes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { QuorumProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
@@ -89,7 +89,7 @@ export const quorum: NodeModel<QuorumProtocol> = {
   claim,
   sized: sizedOptions,
   stores: ({ type }) => type === 'write' || type === 'versions',
-  toAnswer,
+  toWireResponse,
   leaderless: true,
   leader: () => null,
   create: (init) => new QuorumCore(init),

@@ -53,7 +53,7 @@ export function servedRoutes(machine: MachineName): readonly Route<RaftProtocol>
 }
 
 /** 200 with the result, or the status of the error. */
-export function toAnswer(response: Response): WireResponse {
+export function toWireResponse(response: Response): WireResponse {
   switch (response.type) {
     case 'members':
       return { status: 200, body: { status: 'success', members: response.members } };

@@ -5,7 +5,7 @@ import { logGuarantees, localReadsClaim, logModel, logConvergence } from '../log
 import { bugSpecs } from './bugs.ts';
 import { RaftCore } from './core.ts';
 import { describe } from './describe.ts';
-import { membership, routes, servedRoutes, toAnswer } from './http.ts';
+import { membership, routes, servedRoutes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { RaftProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
@@ -85,7 +85,7 @@ export const raft: NodeModel<RaftProtocol> = {
   claim,
   stores: (message) =>
     message.type === 'install-snapshot' || (message.type === 'append-entries' && message.entries.length > 0),
-  toAnswer,
+  toWireResponse,
   leader: ({ leader, term }) => ({ leader, term }),
   create: (init) => new RaftCore(init),
 };

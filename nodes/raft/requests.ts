@@ -38,7 +38,7 @@ export function onRequest(raft: Raft, id: RequestId, request: Request): void {
 
 /** Rejects a request that the state machine does not accept. Returns true if it did so. */
 function rejectIfInvalid(raft: Raft, id: RequestId, request: Operation | Query): boolean {
-  const rejection = raft.machine.refusal(request);
+  const rejection = raft.machine.rejection(request);
   if (rejection !== null) raft.out.reply(id, rejection);
   return rejection !== null;
 }

@@ -46,7 +46,7 @@ export function Recommendations({
         {answers
           .filter((answer) => answer !== repeated)
           .map((answer) => (
-            <RecommendationCard key={answer.question} answer={answer} view={view} />
+            <RecommendationCard key={answer.question} recommendation={answer} view={view} />
           ))}
       </div>
       {repeated && <p>{alsoFresh}</p>}
@@ -55,13 +55,13 @@ export function Recommendations({
 }
 
 function RecommendationCard({
-  answer,
+  recommendation,
   view,
 }: {
-  readonly answer: Recommendation;
+  readonly recommendation: Recommendation;
   readonly view: BenchView;
 }): JSX.Element {
-  const { question, subject, sentence, details } = answer;
+  const { question, subject, sentence, details } = recommendation;
   const isNamed = subject !== null && sentence.startsWith(subject);
   const sizes = describeQuorums(view.subjects.find(({ results }) => results.subject.name === subject));
   return (

@@ -130,7 +130,7 @@ function ManualReview({ submissions, words, language }: Part): JSX.Element {
             <li key={`${grade.name} ${item.id}`}>
               <a href={`${pageOf(grade)}#${item.id}`}>{visible(grade.student ?? grade.name, 80)}</a>,{' '}
               {visible(textIn(item.title, language))}:{' '}
-              {visible(words.said(textIn(item.why ?? '', language)), 300)}
+              {visible(words.translate(textIn(item.why ?? '', language)), 300)}
             </li>
           ))}
         </ul>
@@ -143,7 +143,7 @@ function ManualReview({ submissions, words, language }: Part): JSX.Element {
 function NotRunning({ submissions, words }: Part): JSX.Element | null {
   const broken = submissions.flatMap((grade) => {
     const why = grade.problem?.explanation ?? fatalProblem(grade);
-    return why === undefined ? [] : [{ grade, why: words.said(why) }];
+    return why === undefined ? [] : [{ grade, why: words.translate(why) }];
   });
   if (broken.length === 0) return null;
   return (
@@ -261,7 +261,7 @@ function Points({
   const share = max === 0 ? 1 : points / max;
   const className = status === 'withheld' ? 'open' : share === 1 ? 'full' : share === 0 ? 'lost' : 'part';
   const symbol = { open: '?', full: '✓', lost: '✗', part: '~' }[className];
-  const reason = why === undefined ? words.statuses[status] : words.said(textIn(why, language));
+  const reason = why === undefined ? words.statuses[status] : words.translate(textIn(why, language));
   return (
     <td class={className} data-value={points} title={visible(reason, 300)}>
       {symbol} {status !== 'withheld' && points}

@@ -47,7 +47,14 @@ export function Picture({
   const of = minimal === undefined ? 'surroundings' : 'minimal';
   return (
     <figure>
-      <SwimLanes view={view} found={found} window={window} faults={faults} of={of} said={words.said} />
+      <SwimLanes
+        view={view}
+        found={found}
+        window={window}
+        faults={faults}
+        of={of}
+        translate={words.translate}
+      />
       {minimal && <figcaption class="note">{words.proof}</figcaption>}
     </figure>
   );

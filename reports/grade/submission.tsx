@@ -64,7 +64,7 @@ export function renderSubmission({ grade, book, language, evidence }: Submission
         {grade.problem !== undefined && (
           <section>
             <h2>{words.notTested}</h2>
-            <pre>{visibleLines(words.said(grade.problem.explanation))}</pre>
+            <pre>{visibleLines(words.translate(grade.problem.explanation))}</pre>
           </section>
         )}
         {grade.problem === undefined && (
@@ -200,7 +200,7 @@ function LostItem({
   readonly like: ItemGrade | undefined;
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
-  const why = item.why === undefined ? '' : words.said(textIn(item.why, language));
+  const why = item.why === undefined ? '' : words.translate(textIn(item.why, language));
   const expected = proof && expectedValue(proof.found.diagnosis.witness);
   const printed = proof && printedError(proof);
   const advice = trial?.advice?.[language] ?? trial?.advice?.['en'] ?? [];
@@ -264,7 +264,7 @@ function Method({
   const rows = [
     [facts.rubric, textIn(rubric.title, language)],
     [facts.seeds, rubric.seeds.join(', ')],
-    [facts.sandbox, words.said(book.sandbox)],
+    [facts.sandbox, words.translate(book.sandbox)],
     [facts.release, book.release],
     [facts.files, hash],
   ] as const;

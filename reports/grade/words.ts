@@ -23,7 +23,7 @@ export interface GradeWords {
   /** For an item with the same likely cause as an earlier one. */
   readonly sameCause: (title: string) => string;
   /** Translates a message that the harness stored in English. */
-  readonly said: (english: string) => string;
+  readonly translate: (english: string) => string;
   readonly lost: string;
   readonly earned: string;
   readonly notTested: string;
@@ -76,7 +76,7 @@ const english: GradeWords = {
   proof:
     'These operations are enough to show the violation. Overlapping bars ran concurrently; ✗ marks the incorrect response.',
   sameCause: (title) => `This probably has the same cause as “${title}”. Fix that first, then test again.`,
-  said: translator([['process {1}', 'client {1}']]),
+  translate: translator([['process {1}', 'client {1}']]),
   lost: 'What to fix',
   earned: 'Points earned',
   notTested: 'The submission could not be tested',
@@ -136,7 +136,7 @@ const spanish: GradeWords = {
     'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
   sameCause: (title) =>
     `Probablemente tiene la misma causa que «${title}». Corrige eso primero y vuelve a probar.`,
-  said: es.said,
+  translate: es.translate,
   lost: 'Qué corregir',
   earned: 'Puntos obtenidos',
   notTested: 'No se pudo probar la entrega',

@@ -38,7 +38,7 @@ export function MessageDiagram({ picture, faults, title }: DiagramProps): JSX.El
         {lanes.map(({ lane, x }) => (
           <g key={lane.id} class={`participant ${lane.kind}`}>
             <path class="life" d={`M${round(x)} ${top}V${round(height)}`} />
-            {picture.told
+            {picture.possessions
               .filter(({ node }) => node === lane.id)
               .map(({ fromNs, toNs }) => (
                 <path

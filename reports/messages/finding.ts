@@ -19,7 +19,7 @@ import {
 const laggingServices: readonly string[] = ['seq-kv', 'lww-kv'];
 
 export function findingOf(trace: Trace, find: FindMessages): string | undefined {
-  const { subject, blamed, told, lost, operations, lostUpdate, transits } = trace;
+  const { subject, blamed, possessions, lost, operations, lostUpdate, transits } = trace;
   if (lostUpdate !== undefined) return describeLostUpdate(lostUpdate);
   const [writer] = operations;
   if (subject === undefined || blamed === undefined || writer === undefined || blamed === writer)
@@ -28,7 +28,7 @@ export function findingOf(trace: Trace, find: FindMessages): string | undefined 
   if (node === undefined) return undefined;
   const what = describeSubject(subject);
   const name = visible(node, 30);
-  const known = told.findLast((one) => one.node === node);
+  const known = possessions.findLast((one) => one.node === node);
   if (known !== undefined && known.fromNs < blamed.startNs) {
     const received = `${name} ${node === observationOf(writer).node ? 'accepted' : 'received'} ${what} at ${atSeconds(known.fromNs)}`;
     return known.toNs < blamed.endNs
@@ -38,14 +38,14 @@ export function findingOf(trace: Trace, find: FindMessages): string | undefined 
   if (known !== undefined)
     return `${name} did not receive ${what} until ${atSeconds(known.fromNs)}, during the read.`;
   if (!isComplete(subject, writer.startNs, blamed, find)) return undefined;
-  const service = told.find((one) => laggingServices.includes(one.node))?.node;
+  const service = possessions.find((one) => laggingServices.includes(one.node))?.node;
   const hasQueried = transits.some(
     ({ from, to, sentNs }) => from === node && to === service && sentNs > writer.endNs,
   );
   if (service !== undefined && hasQueried)
     return `${name} read from ${service}, which had stored ${what} but returned an earlier state. This is allowed, because ${service} is not linearizable.`;
   const lostThere = lost.filter(({ to }) => to === node);
-  const others = [...new Set(told.slice(1).map((one) => visible(one.node, 30)))];
+  const others = [...new Set(possessions.slice(1).map((one) => visible(one.node, 30)))];
   if (others.length === 0)
     return lost.length === 0
       ? `${visible(observationOf(writer).node ?? '', 30)} did not send ${what} to any node before the read.`

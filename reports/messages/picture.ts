@@ -42,7 +42,7 @@ export interface Picture {
   /** From left to right. */
   readonly lanes: readonly Lane[];
   readonly arrows: readonly Arrow[];
-  readonly told: readonly Possession[];
+  readonly possessions: readonly Possession[];
   readonly bands: readonly Band[];
   /** If present, the lanes are spread across the page to make room for the notes. */
   readonly notes?: readonly Note[];
@@ -59,9 +59,9 @@ export function pictureOf(trace: Trace, allBands: readonly Band[]): Picture {
   const isRelevant = ({ fromNs, toNs, nodes }: Band): boolean =>
     lanes.some(({ id }) => nodes.includes(id)) &&
     (arrows.some(({ startNs, endNs }) => startNs <= toNs && endNs >= fromNs) ||
-      trace.told.some((told) => told.toNs === fromNs));
+      trace.possessions.some(({ toNs }) => toNs === fromNs));
   const bands = allBands.filter(isRelevant);
-  return { lanes, arrows, told: trace.told, bands };
+  return { lanes, arrows, possessions: trace.possessions, bands };
 }
 
 function clientOf({ operation }: TimedOperation): string {

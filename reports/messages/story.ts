@@ -70,7 +70,7 @@ export function storyOf(view: HistoryView, trace: SimTrace, found: FoundAnomaly 
   const picture: Picture = {
     lanes,
     arrows,
-    told: [],
+    possessions: [],
     bands: bands.filter(({ fromNs, toNs }) => fromNs <= endNs && toNs >= firstNs),
     notes: [...notesOf(trace.states, firstNs, endNs), ...failureNotes(view)],
   };

@@ -31,7 +31,7 @@ export interface Trace {
   readonly transits: readonly Transit[];
   /** All messages that carried the value but never reached a node that lacked it. */
   readonly lost: readonly Transit[];
-  readonly told: readonly Possession[];
+  readonly possessions: readonly Possession[];
   readonly lostUpdate?: LostUpdate;
 }
 
@@ -69,7 +69,7 @@ export function traceOf(
   if (lostUpdate !== undefined && blamed !== undefined) {
     const transits = lostUpdateMessages(lostUpdate, blamed, sources.find);
     const shown = inOrder([lostUpdate.lost, lostUpdate.by, blamed]);
-    const none = { subject: undefined, lost: [], told: [] };
+    const none = { subject: undefined, lost: [], possessions: [] };
     return { ...none, operations: shown, blamed, transits, lostUpdate, isViolation: true };
   }
   const shown = lost === undefined ? proof.slice(0, proofOperationsMax) : [lost.writer, lost.reader];
@@ -180,7 +180,7 @@ function buildTrace(
     subject: subject && { value: subject.value, key: subject.key },
     transits: [...transits.values()].sort((a, b) => a.sentNs - b.sentNs),
     lost: spread?.lost ?? [],
-    told: spread?.told ?? [],
+    possessions: spread?.possessions ?? [],
   };
 }
 
@@ -190,15 +190,15 @@ function spreadOf(
   blamed: TimedOperation | undefined,
   { find, bands }: Sources,
   toNs: number,
-): Pick<Trace, 'transits' | 'told' | 'lost'> {
+): Pick<Trace, 'transits' | 'possessions' | 'lost'> {
   const { writer } = subject;
   const carrying = transitsOf(find(writer.startNs, toNs, mayCarry(subject))).filter(
     (transit) => !isClient(transit.from) && !isClient(transit.to) && carries(transit, subject),
   );
-  const told: Possession[] = [];
+  const possessions: Possession[] = [];
   const recordArrival = (node: string, fromNs: number): void => {
     const end = bands.find((band) => band.fromNs > fromNs && isCrash(band) && hits(band, node));
-    told.push({ node, fromNs, toNs: end?.fromNs ?? Infinity });
+    possessions.push({ node, fromNs, toNs: end?.fromNs ?? Infinity });
   };
   recordArrival(observationOf(writer).node ?? '', writer.startNs);
   const endOf = ({ arrivalsNs: [atNs], stoppedNs, sentNs }: Transit): number => atNs ?? stoppedNs ?? sentNs;
@@ -206,14 +206,16 @@ function spreadOf(
     .toSorted((a, b) => endOf(a) - endOf(b))
     .filter((transit) => {
       const atNs = endOf(transit);
-      const isFirstDelivery = !told.some(({ node, toNs: untilNs }) => node === transit.to && atNs < untilNs);
+      const isFirstDelivery = !possessions.some(
+        ({ node, toNs: untilNs }) => node === transit.to && atNs < untilNs,
+      );
       if (isFirstDelivery && transit.arrivalsNs.length > 0) recordArrival(transit.to, atNs);
       return isFirstDelivery;
     });
   const reader = blamed === undefined || blamed === writer ? undefined : observationOf(blamed).node;
   return {
     transits: firstDeliveries.length <= deliveriesMax ? firstDeliveries : leadingTo(reader, firstDeliveries),
-    told,
+    possessions,
     lost: firstDeliveries.filter(({ arrivalsNs }) => arrivalsNs.length === 0),
   };
 }

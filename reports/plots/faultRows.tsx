@@ -31,10 +31,10 @@ export function FaultRows({
   layout,
   bands,
   faults,
-  said,
+  translate,
   isTimed,
 }: {
-  readonly said: (english: string) => string;
+  readonly translate: (english: string) => string;
   readonly isTimed: boolean;
   readonly layout: LaneLayout;
   readonly bands: Bands;
@@ -45,8 +45,8 @@ export function FaultRows({
       {bands.map((band, at) => {
         const [from, to] = [Math.max(0, layout.xOf(band.fromNs)), layout.xOf(band.toNs)];
         const plot = faults.get(band.fault);
-        const label = said(plot?.label ?? band.fault);
-        const times = said(`${atSeconds(band.fromNs)} to ${atSeconds(band.toNs)}`);
+        const label = translate(plot?.label ?? band.fault);
+        const times = translate(`${atSeconds(band.fromNs)} to ${atSeconds(band.toNs)}`);
         const text = `${[label, band.shortLabel].join(' ').trim()}${isTimed ? ` (${times})` : ''}`;
         const fits = from + 8 + text.length * characterWidth < layout.width;
         const y = head + at * bandHeight;

@@ -14,11 +14,11 @@ const stateLengthMax = 14;
 export function LegalOrder({
   layout,
   found,
-  said,
+  translate,
 }: {
   readonly layout: LaneLayout;
   readonly found: FoundAnomaly;
-  readonly said: (english: string) => string;
+  readonly translate: (english: string) => string;
 }): JSX.Element | null {
   const bars = new Map(layout.bars.map((bar) => [bar.operation.index, bar]));
   const points: { x: number; y: number; step: number; state: string }[] = [];
@@ -43,7 +43,7 @@ export function LegalOrder({
             <tspan class="step-number">{step}:</tspan> {truncated(state, stateLengthMax)}
           </text>
           <title>
-            {said(`step ${step} of the longest valid order; the state is then ${visible(state, 200)}`)}
+            {translate(`step ${step} of the longest valid order; the state is then ${visible(state, 200)}`)}
           </title>
         </g>
       ))}

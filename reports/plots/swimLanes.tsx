@@ -32,10 +32,10 @@ export interface SwimLanesProps {
   /** Whether to draw the violation's surroundings with the legal order, or only the minimal sub-history. */
   readonly of?: 'surroundings' | 'minimal';
   /** Translates labels into the language of the page. */
-  readonly said?: (english: string) => string;
+  readonly translate?: (english: string) => string;
 }
 
-type Translating = Required<Pick<SwimLanesProps, 'said'>>;
+type Translating = Required<Pick<SwimLanesProps, 'translate'>>;
 
 const untranslated = (english: string): string => english;
 
@@ -68,7 +68,16 @@ interface DrawingProps extends SwimLanesProps {
 }
 
 function Drawing(props: DrawingProps): JSX.Element {
-  const { view, found, window, faults, layout, screen, of = 'surroundings', said = untranslated } = props;
+  const {
+    view,
+    found,
+    window,
+    faults,
+    layout,
+    screen,
+    of = 'surroundings',
+    translate = untranslated,
+  } = props;
   const isMinimal = of === 'minimal';
   const id = `${isMinimal ? 'minimal' : 'lanes'}${screen === 'narrow' ? '-narrow' : ''}-${found.number}`;
   const relevant = found.diagnosis.fault?.band;
@@ -80,7 +89,7 @@ function Drawing(props: DrawingProps): JSX.Element {
       class={screen === undefined ? 'scroll' : `scroll ${screen}`}
       tabindex={0}
       role="group"
-      aria-label={said(
+      aria-label={translate(
         isMinimal
           ? 'Timeline of the minimal counterexample'
           : 'Timeline of the operations around the violation',
@@ -94,20 +103,34 @@ function Drawing(props: DrawingProps): JSX.Element {
         aria-labelledby={`${id}-t ${id}-d`}
       >
         <title id={`${id}-t`}>
-          {said(
+          {translate(
             `${isMinimal ? 'Minimal counterexample for' : 'Operations around'} violation ${found.number}`,
           )}
         </title>
-        <desc id={`${id}-d`}>{said(isMinimal ? minimalDescriptionOf(window) : descriptionOf(window))}</desc>
+        <desc id={`${id}-d`}>
+          {translate(isMinimal ? minimalDescriptionOf(window) : descriptionOf(window))}
+        </desc>
         <g transform={`translate(${leftMargin} 0)`}>
-          {view.isTimed && <Times layout={layout} window={window} height={height} said={said} />}
-          <FaultRows isTimed={view.isTimed} layout={layout} bands={bands} faults={faults} said={said} />
+          {view.isTimed && <Times layout={layout} window={window} height={height} translate={translate} />}
+          <FaultRows
+            isTimed={view.isTimed}
+            layout={layout}
+            bands={bands}
+            faults={faults}
+            translate={translate}
+          />
           <g transform={`translate(0 ${top})`}>
             <Lanes layout={layout} />
             {layout.bars.map((bar) => (
-              <Bar key={bar.operation.index} bar={bar} window={window} said={said} isTimed={view.isTimed} />
+              <Bar
+                key={bar.operation.index}
+                bar={bar}
+                window={window}
+                translate={translate}
+                isTimed={view.isTimed}
+              />
             ))}
-            {!isMinimal && <LegalOrder layout={layout} found={found} said={said} />}
+            {!isMinimal && <LegalOrder layout={layout} found={found} translate={translate} />}
           </g>
         </g>
         <Names
@@ -122,7 +145,7 @@ function Drawing(props: DrawingProps): JSX.Element {
             })),
           ]}
           height={height}
-          said={said}
+          translate={translate}
         />
       </svg>
     </div>
@@ -159,7 +182,7 @@ function minimalDescriptionOf({ shown, ofKey }: ViolationWindow): string {
 function Names({
   names,
   height,
-  said,
+  translate,
 }: Translating & {
   readonly names: readonly { readonly name: string; readonly y: number }[];
   readonly height: number;
@@ -169,7 +192,7 @@ function Names({
       <rect width={leftMargin - 4} height={height} />
       {names.map(({ name, y }) => (
         <text key={y} class="tick" x={leftMargin - 10} y={y} text-anchor="end">
-          {said(name)}
+          {translate(name)}
         </text>
       ))}
     </g>
@@ -183,7 +206,7 @@ function Times({
   layout,
   window,
   height,
-  said,
+  translate,
 }: Translating & {
   readonly layout: LaneLayout;
   readonly window: ViolationWindow;
@@ -219,7 +242,7 @@ function Times({
                   y={13}
                   text-anchor={x > layout.width - 40 ? 'end' : x < 40 ? 'start' : 'middle'}
                 >
-                  {said(atSeconds(timeNs))}
+                  {translate(atSeconds(timeNs))}
                 </text>
               )}
             </g>
@@ -244,7 +267,7 @@ function Lanes({ layout }: { readonly layout: LaneLayout }): JSX.Element {
 function Bar({
   bar,
   window,
-  said,
+  translate,
   isTimed,
 }: Translating & {
   readonly isTimed: boolean;
@@ -256,7 +279,7 @@ function Bar({
   const { invocation } = operation.operation;
   const offending = window.offending.has(operation);
   const culprit = operation === window.culprit;
-  const label = said(labelOf(operation.operation, labelLengthMax));
+  const label = translate(labelOf(operation.operation, labelLengthMax));
   const solidTo = isOpenEnded ? Math.min(to, from + labelWidth(operation)) : to;
   const times = isOpenEnded
     ? `from ${atSeconds(startNs)}`
@@ -277,7 +300,7 @@ function Bar({
         </tspan>
       </text>
       <title>
-        {said(
+        {translate(
           `event ${index}: ${describeOperation(operation.operation, 300)} by process ${invocation.process}${isTimed ? `, ${times}` : ''}; ${outcomeMeaning[outcome]}`,
         )}
       </title>

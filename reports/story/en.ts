@@ -87,7 +87,7 @@ function fault({
 const killed = ['was down', 'was killed', 'was killed and restarted'] as const;
 
 export const en: Sentences = {
-  said: (english) => english,
+  translate: (english) => english,
   other: (_, explanation) => explanation,
   headline: {
     clean: (operations) => `no violation found in ${plural(operations, 'operation')}`,

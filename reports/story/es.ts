@@ -18,7 +18,7 @@ const anomalyNames = new Map([
   ['request not rejected', 'solicitud no rechazada'],
 ]);
 
-const said = translator(catalogEs);
+const translate = translator(catalogEs);
 const nodeOf = ({ node }: Observation): string => node ?? 'un nodo';
 const returned = (read: Observation): string => `${nodeOf(read)} devolvió ${valueInWords(read.value)}`;
 
@@ -89,7 +89,7 @@ function witness(described: Described): string {
 function otherAnomaly({ observations }: OtherWitness, explanation: string): string {
   const [wrong, ...rest] = observations
     .slice(0, 4)
-    .map((each) => `«${said(labelOf(each.operation.operation, 60))}» en ${nodeOf(each)}`);
+    .map((each) => `«${translate(labelOf(each.operation.operation, 60))}» en ${nodeOf(each)}`);
   const proof = `Detalle de la comprobación (en inglés): ${explanation}`;
   if (wrong === undefined) return proof;
   const others = `${rest.join(', ')}${observations.length > 4 ? ' y otras operaciones' : ''}`;
@@ -118,7 +118,7 @@ function fault({
 const killed = ['estaba caído', 'cayó', 'cayó y se reinició'] as const;
 
 export const es: Sentences = {
-  said,
+  translate,
   other: otherAnomaly,
   headline: {
     clean: (operations) => `ninguna violación en ${operations} operaciones`,

@@ -51,7 +51,7 @@ export type Described = Exclude<Witness, { kind: 'other' }>;
 
 export interface Sentences {
   /** Translates messages that the rest of the harness writes in English, line by line. Unknown lines are kept. */
-  readonly said: (english: string) => string;
+  readonly translate: (english: string) => string;
   readonly headline: {
     readonly clean: (operations: number) => string;
     readonly unknown: () => string;

@@ -120,29 +120,29 @@ describe('the translation of harness messages', () => {
   for (const [what, message] of Object.entries(messages))
     it(`leaves no English in: ${what}`, () => {
       assert.notEqual(message, '');
-      assert.doesNotMatch(es.said(message), english);
+      assert.doesNotMatch(es.translate(message), english);
     });
 
   it('translates messages that are composed of several phrases', () => {
     assert.equal(
-      es.said('x started, but exited when it received a request (n1 exited with code 1: Error: boom)'),
+      es.translate('x started, but exited when it received a request (n1 exited with code 1: Error: boom)'),
       'x arrancó, pero terminó al recibir una solicitud (n1 terminó con el código 1: Error: boom)',
     );
     assert.equal(
-      es.said('x does not handle write and read as submission.json describes'),
+      es.translate('x does not handle write and read as submission.json describes'),
       'x no atiende escrituras ni lecturas como indica submission.json',
     );
   });
 
   it('keeps text that matches no template', () => {
     const printed = "    Error: Cannot find module 'x'\n\n  x";
-    assert.equal(es.said(printed), printed);
+    assert.equal(es.translate(printed), printed);
   });
 
   it("leaves a program's output unchanged, even if it resembles a template", () => {
     const output = '    No such file or directory\n    TypeError: key must be a string';
     assert.equal(
-      es.said(`  last lines that n1 printed:\n${output}\n  hint: timeout`),
+      es.translate(`  last lines that n1 printed:\n${output}\n  hint: timeout`),
       `  últimas líneas que escribió n1:\n${output}\n  pista: tiempo de espera agotado`,
     );
   });
@@ -189,7 +189,7 @@ describe('the Spanish catalog', () => {
   it('has no template that an earlier, more general one hides', () => {
     const hidden = catalogEs.filter((entry) => {
       const sample = entry[0].replace(placeholder, (name) => (/\d/.test(name) ? '7' : 'X'));
-      return es.said(sample) !== translator([entry])(sample);
+      return es.translate(sample) !== translator([entry])(sample);
     });
     assert.deepEqual(hidden, []);
   });

@@ -51,6 +51,6 @@ export function detectedBy(
 
 /** A service that supports only these kinds of action. */
 export const only = (...kinds: readonly string[]): Service => ({
-  knows: (kind) => kinds.includes(kind),
+  supports: (kind) => kinds.includes(kind),
   hasKeys: () => true,
 });

@@ -20,7 +20,7 @@ for (const workload of workloads)
       assert(workload.needs.length > 0);
       const services = [serviceOf(profiles['key-value']), serviceOf(profiles.operations)];
       const isServed = services.some((service) =>
-        workload.needs.some((kinds) => kinds.every((kind) => service.knows(kind))),
+        workload.needs.some((kinds) => kinds.every((kind) => service.supports(kind))),
       );
       assert(isServed);
     });
@@ -98,7 +98,7 @@ describe('workload counter', () => {
 
   it('uses a single counter if the service has no keys', () => {
     const { history } = runWorkload(counter, {
-      service: { knows: () => true, hasKeys: () => false },
+      service: { supports: () => true, hasKeys: () => false },
       durationMs: 300,
     });
     assert.deepEqual([...new Set(history.map(({ key }) => key))], ['counter']);

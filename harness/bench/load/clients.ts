@@ -70,7 +70,7 @@ export class Clients {
   }
 
   /** Invokes an operation. With `isOneShot`, a new client without session state performs it. */
-  begin({ action, isRead }: LoadOperation, nowNs: number, onEnd: OnComplete, isOneShot = false): void {
+  invoke({ action, isRead }: LoadOperation, nowNs: number, onEnd: OnComplete, isOneShot = false): void {
     const { routes, timers } = this.options;
     const session = (isOneShot ? undefined : this.takeIdle()) ?? this.newSession(isRead, nowNs, isOneShot);
     const { client, process } = session;
@@ -88,7 +88,7 @@ export class Clients {
     const sender = this.senders.get(id);
     if (sender === undefined) return;
     this.senders.delete(id);
-    this.options.routes.heard(sender.node, outcome, nowNs);
+    this.options.routes.onOutcome(sender.node, outcome, nowNs);
     this.complete(sender.session, sender.session.client.onOutcome(id, outcome, nowNs), nowNs);
   }
 
@@ -108,7 +108,7 @@ export class Clients {
     const value = action.kind === 'write' ? action.value : isOk ? result.result : null;
     const error = isOk ? {} : { error: result.error };
     this.record({ process, type, f: kind, key, value, ...error, node }, nowNs);
-    if (isOk) routes.answered(isRead, asked, node);
+    if (isOk) routes.onSuccess(isRead, asked, node);
     session.current = null;
     this.open--;
     const isReusable = isOk || (type === 'fail' && sessions === 'roaming');

@@ -25,7 +25,7 @@ export class Keys {
   }
 
   /** O(log keys). */
-  draw(): string {
+  sample(): string {
     const { prng, names, sums } = this;
     if (this.choice === 'uniform') return prng.pick(names);
     const sample = prng.next() * (sums.at(-1) ?? 0);

@@ -161,7 +161,7 @@ export class LoadRun implements Run {
       if (this.clients.open === 0) this.warmUp();
       return;
     }
-    this.clients.begin(writeOf(key, ++this.lastValue), this.port.nowNs, ({ type }) => {
+    this.clients.invoke(writeOf(key, ++this.lastValue), this.port.nowNs, ({ type }) => {
       if (type !== 'ok') this.unwritten.push(key);
       if (this.phase === 'preload') this.preloadNext();
     });

@@ -64,7 +64,7 @@ export class OfferedLoad {
 
   private invoke(intendedNs: number, nowNs: number, onComplete?: (nowNs: number) => void): void {
     const { plan, keys, clients, nextValue, onOperation, custom } = this.options;
-    const key = keys.draw();
+    const key = keys.sample();
     const operation =
       custom?.(key, this.mix) ?? (this.mix.chance(plan.readShare) ? readOf(key) : writeOf(key, nextValue()));
     const kind = operation.isRead ? 'read' : 'write';
@@ -72,7 +72,7 @@ export class OfferedLoad {
       onOperation({ kind, intendedNs, startNs: nowNs, endNs: nowNs, outcome: 'dropped' });
       return;
     }
-    clients.begin(operation, nowNs, ({ type }, endNs) => {
+    clients.invoke(operation, nowNs, ({ type }, endNs) => {
       onOperation({ kind, intendedNs, startNs: nowNs, endNs, outcome: type });
       onComplete?.(endNs);
     });

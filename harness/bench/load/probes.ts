@@ -56,7 +56,7 @@ export class Probes {
     const afterMs = plan.afterMs[this.count % plan.afterMs.length] ?? 0;
     const key = `${keyPrefix}probe${this.count++}`;
     const value = nextValue();
-    clients.begin(writeOf(key, value), nowNs, ({ type }, ackNs) => {
+    clients.invoke(writeOf(key, value), nowNs, ({ type }, ackNs) => {
       if (type === 'ok') this.readLater(key, value, afterMs, ackNs);
     });
   }
@@ -66,7 +66,7 @@ export class Probes {
     const read: TimerCallback = (nowNs) => {
       this.waiting--;
       const lateMs = (nowNs - ackNs) / 1e6 - afterMs;
-      clients.begin(
+      clients.invoke(
         readOf(key),
         nowNs,
         (result) => {

@@ -56,7 +56,7 @@ export class Routes {
   }
 
   /** Records the outcome of an attempt at a node. */
-  heard(node: NodeId, outcome: WireOutcome, nowNs: number): void {
+  onOutcome(node: NodeId, outcome: WireOutcome, nowNs: number): void {
     if (outcome.kind === 'answer') {
       this.backoffUntilNs.delete(node);
       return;
@@ -66,7 +66,7 @@ export class Routes {
   }
 
   /** Records that an operation first sent to `firstNode` succeeded at `servedBy`. */
-  answered(isRead: boolean, firstNode: NodeId, servedBy: NodeId): void {
+  onSuccess(isRead: boolean, firstNode: NodeId, servedBy: NodeId): void {
     if (!this.hasLeader) return;
     if (!isRead) this.leader = servedBy;
     else if (firstNode !== servedBy) this.readsNeedLeader = true;

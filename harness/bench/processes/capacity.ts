@@ -66,12 +66,12 @@ async function withAutocannon(
   const prng = createPrng(seed).fork('capacity');
   const urls = entrances.map((node) => running.cluster.url(node));
   let written = 0;
-  const draw = (): Action => {
+  const sample = (): Action => {
     const key = prng.pick(keys);
     return prng.chance(readShare) ? { kind: 'read', key } : { kind: 'write', key, value: ++written };
   };
   return (clients, unmeasuredMs) =>
-    runClosedLoop({ urls, profile, clients, draw, signal, warmUpMs: unmeasuredMs, measuredMs: stepMs });
+    runClosedLoop({ urls, profile, clients, sample, signal, warmUpMs: unmeasuredMs, measuredMs: stepMs });
 }
 
 /** For other protocols: autocannon supports only HTTP/1.1. */

@@ -23,7 +23,7 @@ export interface ClosedLoop {
   readonly warmUpMs: number;
   readonly measuredMs: number;
   /** Generates the next request. */
-  readonly draw: () => Action;
+  readonly sample: () => Action;
   readonly signal: AbortSignal;
 }
 
@@ -88,13 +88,13 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
  * concurrent values would accumulate siblings.
  */
 function requestsOf(
-  { profile, draw }: Pick<ClosedLoop, 'profile' | 'draw'>,
+  { profile, sample }: Pick<ClosedLoop, 'profile' | 'sample'>,
   onResult: (isOk: boolean) => void,
 ): autocannon.Request {
   const contexts = new Contexts(profile);
   return {
     setupRequest: (request, context) => {
-      const action = draw();
+      const action = sample();
       const key = 'key' in action ? action.key : '';
       Object.assign(context, { key, action });
       const { method, path, body } = toWire(profile, action, undefined, contexts.of(0, key));

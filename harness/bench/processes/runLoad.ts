@@ -72,7 +72,7 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
       },
       onFailure: (what, nowNs) => observer?.onFailure?.(what, nowNs),
       onMeasured: (what) => {
-        if (what === 'begin') watch.begin();
+        if (what === 'begin') watch.start();
         else machine = watch.end();
       },
     },

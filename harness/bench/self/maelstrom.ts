@@ -65,7 +65,7 @@ export async function benchMaelstrom(
 /** Every node echoes requests as fast as they arrive. */
 async function measureThroughput(settings: MaelstromBenchSettings): Promise<Throughput> {
   return withNodes('echo', settings, undefined, async ({ cluster, client }) => {
-    client.begin(process.hrtime.bigint());
+    client.start(process.hrtime.bigint());
     let answered = 0;
     let isDone = false;
     const echoLoop = async (host: string): Promise<void> => {
@@ -96,7 +96,7 @@ async function measureThroughput(settings: MaelstromBenchSettings): Promise<Thro
 async function measureDelayAccuracy(settings: MaelstromBenchSettings): Promise<DelayAccuracy> {
   const { latencyMs, rate, seconds, folder } = settings;
   await withNodes('broadcast', settings, `${latencyMs}ms`, async ({ cluster, client }) => {
-    client.begin(process.hrtime.bigint());
+    client.start(process.hrtime.bigint());
     const { nodes } = cluster;
     const startMs = performance.now();
     for (let count = 0; count < rate * seconds; count++) {

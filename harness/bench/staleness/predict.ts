@@ -31,9 +31,9 @@ export function predict(system: QuorumSystem, trials: number, prng: Prng): Predi
   return new Prediction(trials, () => {
     replicas.change();
     const [writer, reader] = [replicas.coordinator(), replicas.coordinator()];
-    replicas.ask(query, writer, 'other');
-    replicas.ask(write, writer, 'write');
-    replicas.ask(read, reader, 'other');
+    replicas.send(query, writer, 'other');
+    replicas.send(write, writer, 'write');
+    replicas.send(read, reader, 'other');
     for (const exchange of [query, write, read]) exchange.arrange();
 
     const [fromWriter, toReader] = [clientUs(), clientUs()];

@@ -46,7 +46,7 @@ export class Replicas {
   }
 
   /** Sends a message to all replicas. The coordinator's message to itself takes no time. */
-  ask({ requestUs, responseUs }: Exchange, coordinator: number, leg: Leg): void {
+  send({ requestUs, responseUs }: Exchange, coordinator: number, leg: Leg): void {
     const { legs, nodes, prng } = this;
     for (let replica = 0; replica < requestUs.length; replica++) {
       const node = nodes[replica] ?? 0;

@@ -68,7 +68,7 @@ export class Implications {
   }
 
   /** Declares that the next row to close is `closed`, an already closed row, with some bounds raised. */
-  begin(closed: Int32Array): void {
+  start(closed: Int32Array): void {
     this.closedUpTo.set(closed);
   }
 

@@ -127,7 +127,7 @@ class Saturation {
     if (at === 0) row.fill(0);
     else row.set(this.seen.subarray((at - 1) * width, at * width));
     const source = this.input.readsFrom.from[id] ?? none;
-    this.implications.begin(row);
+    this.implications.start(row);
     if (source >= id && this.input.readsFrom.session[source] === this.session)
       this.contradiction = { kind: 'future', write: source, read: id };
     if (source >= 0) this.input.dependencies.raise(row, this.input.columnOf, source);

@@ -105,7 +105,7 @@ class Check {
       if (!decision.valid) this.violations.addDecided(this.keyOf(part), special, data, decision);
       return;
     }
-    this.tasks.add({ part, begin: (allowance) => searchOf(history, rows, spec, initial, allowance) });
+    this.tasks.add({ part, start: (allowance) => searchOf(history, rows, spec, initial, allowance) });
   }
 
   private countDecided({ name }: SpecialCase): void {

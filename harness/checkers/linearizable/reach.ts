@@ -61,11 +61,11 @@ export class Reach {
         needing++;
         distinct += 1 - (isNeeded[needed] as number);
         isNeeded[needed] = 1;
-        targets.ask(needed, number);
+        targets.addDependent(needed, number);
       }
       if (avoided !== none) {
         hasAvoiding = true;
-        targets.ask(avoided, number);
+        targets.addDependent(avoided, number);
       }
     }
     this.nextNeeding = nextNeeding;
@@ -112,7 +112,7 @@ export class Reach {
         isUseful[opCode] = 1;
         useful++;
         const needed = automaton.needs[opCode] as number;
-        if (needed !== none) this.targets.ask(needed, window.count);
+        if (needed !== none) this.targets.addDependent(needed, window.count);
       }
     }
     return isUseful;
@@ -151,6 +151,6 @@ function addOpenTargets(
 ): void {
   for (let group = 0; group < count; group++) {
     const needed = needs[code[group] as number] as number;
-    if (needed !== none) targets.ask(needed, number);
+    if (needed !== none) targets.addDependent(needed, number);
   }
 }

@@ -43,7 +43,7 @@ export class StallDetector {
   }
 
   /** Refutes the search if it is permanently stuck. Returns the number of nodes spent on the attempt. */
-  look(): number {
+  poll(): number {
     const { search } = this;
     if (search.farthest > this.farthest) {
       this.farthest = search.farthest;

@@ -50,7 +50,7 @@ export class Targets {
   }
 
   /** Records that operation `number` depends on the state. */
-  ask(state: number, number: number): void {
+  addDependent(state: number, number: number): void {
     if (!this.grows) {
       if ((this.maxima[state] as number) < number) this.maxima[state] = number;
       return;

@@ -23,7 +23,7 @@ const largeSearchDivisor = 8;
 export interface Task {
   readonly part: number;
   /** Sets up the search. May throw SpecError. */
-  readonly begin: (allowance: MemoryAllowance) => Search;
+  readonly start: (allowance: MemoryAllowance) => Search;
 }
 
 interface Running extends Task {
@@ -60,8 +60,8 @@ export class Tasks {
 
   /** Gives a task its first slice. */
   add(task: Task): void {
-    const { part, begin } = task;
-    this.advance({ part, begin, allowance: { wordsLeft: 0 }, taken: 0 }, firstSliceNodes);
+    const { part, start } = task;
+    this.advance({ part, start, allowance: { wordsLeft: 0 }, taken: 0 }, firstSliceNodes);
   }
 
   /** Runs the tasks round-robin until all are decided or the budget is exhausted. */
@@ -88,11 +88,11 @@ export class Tasks {
   /** Runs until the slice, the search or the budget ends. Returns the error message if the spec throws. */
   private runSlice(task: Running, slice: number): string | undefined {
     try {
-      const search = (task.search ??= task.begin(task.allowance));
+      const search = (task.search ??= task.start(task.allowance));
       const stallDetector = (task.stallDetector ??= new StallDetector(search));
       for (let done = 0; done < slice && !this.isOver && search.status === 'searching';) {
         let nodes = search.run(Math.min(nodesPerSpend, slice - done));
-        if (search.status === 'searching') nodes += stallDetector.look();
+        if (search.status === 'searching') nodes += stallDetector.poll();
         done += nodes;
         this.nodes += nodes;
         this.isOver = !this.budget.spend(nodes);

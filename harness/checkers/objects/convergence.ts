@@ -175,7 +175,7 @@ function unknownReason(
   rounds: number,
   { openUpdates }: Thresholds,
 ): string {
-  const [one, other] = describeDifference(names.answer(reads[0]), names.answer(reads[1]));
+  const [one, other] = describeDifference(names.response(reads[0]), names.response(reads[1]));
   const what = `${describeLocation(history, reads)}: the final reads returned ${one} and ${other}`;
   if (rounds >= roundsDefault && rounds <= openUpdates)
     return `${what}, but ${openUpdates} updates with unknown outcomes could explain the difference`;

@@ -61,7 +61,7 @@ export function findLostValues(
   const byKey = groupBy(accesses.key, accesses.keyCount);
   let checked = 0;
   for (let key = 0; key < accesses.keyCount; key++)
-    if (finder.judge([...membersOfGroup(byKey, key)])) checked++;
+    if (finder.check([...membersOfGroup(byKey, key)])) checked++;
   Object.assign(caveats, finder.caveats);
   return finder.ranOut ? budgetUsedUp : checked;
 }
@@ -104,7 +104,7 @@ class LostWriteFinder {
   /**
    * Returns whether the key had a final read. Skips the check after `lostMax` losses, since each may need a search.
    */
-  judge(keyAccesses: readonly number[]): boolean {
+  check(keyAccesses: readonly number[]): boolean {
     const { kind, end } = this.accesses;
     const updates = keyAccesses.filter((at) => kind[at] === writeAccess || kind[at] === updateAccess);
     const last = this.lastReads(keyAccesses, updates);

@@ -75,6 +75,6 @@ function checkStock(history: History, stock: Stock, findings: Findings): number 
 }
 
 /** ` of product 7`, or empty if the key identifies the product. */
-function productSuffix({ shelf }: Stock): string {
-  return shelf === '' ? '' : ` of product ${describeBriefly(JSON.parse(shelf) as Json)}`;
+function productSuffix({ product }: Stock): string {
+  return product === '' ? '' : ` of product ${describeBriefly(JSON.parse(product) as Json)}`;
 }

@@ -55,14 +55,14 @@ function check(accesses: Accesses | undefined, findings: Findings, budget: Budge
         `${reader} returned both ${shown} and the value of ${writer}. That write should have replaced ${shown}, because its process had already ${learned} ${shown} at the same node (${where})`,
     );
   };
-  let answersWithSiblings = 0;
+  let readsWithSiblings = 0;
   for (let read = 0; read < length; read++) {
     const result = (seen[read] ?? 0) * keyCount + (key[read] ?? 0);
     if (kind[read] !== readAccess || checked.has(result)) continue;
     checked.add(result);
     const values = valuesOf(accesses, read);
     if (values.length < 2) continue;
-    answersWithSiblings++;
+    readsWithSiblings++;
     const siblings = new Set(values);
     for (const value of values) {
       const write = writers.onlyOf(key[read] ?? 0, value);
@@ -74,7 +74,7 @@ function check(accesses: Accesses | undefined, findings: Findings, budget: Budge
         if (older !== value && siblings.has(older)) report(read, write, source, older);
     }
   }
-  return { answersWithSiblings, replaced: findings.count('replaced-sibling') };
+  return { answersWithSiblings: readsWithSiblings, replaced: findings.count('replaced-sibling') };
 }
 
 /** By write: its process's last completed access to the key, if the same node served both; else `none`. */

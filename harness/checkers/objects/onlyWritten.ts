@@ -94,8 +94,8 @@ function checkList(
   }
 
   const reported = new Set<number>();
-  for (const { id: answer, firstRow } of readGroupsOf(history, rows, false).reverse()) {
-    const list = elementsRead(events.values.get(answer));
+  for (const { id: output, firstRow } of readGroupsOf(history, rows, false).reverse()) {
+    const list = elementsRead(events.values.get(output));
     if (!budget.spend(list.length + 1)) return false;
     for (const element of list) {
       const id = elements.idOf(element);

@@ -20,7 +20,7 @@ export class ResponseNames {
   }
 
   /** The response of a row of `history.operations`. */
-  answer(row: number): Json {
+  response(row: number): Json {
     return this.history.events.values.get(this.history.operations.output[row] ?? 0);
   }
 

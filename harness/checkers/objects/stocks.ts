@@ -17,7 +17,7 @@ import { rowsByKey, unsupportedOperation } from './rows.ts';
 /** A stock and its operations. Rows refer to `history.operations` and are in invocation order. */
 export interface Stock {
   /** For an inventory: the product. */
-  readonly shelf: string;
+  readonly product: string;
   readonly initial: number;
   /** The updates that may have taken effect: those that neither failed nor were rejected. */
   readonly moves: readonly number[];
@@ -34,7 +34,7 @@ type Mutable<T> = { -readonly [name in keyof T]: T[name] extends readonly (infer
 
 /** The stock that one operation accesses, and its effect. The amount of a read is 0. */
 interface StockAccess {
-  readonly shelf: string;
+  readonly product: string;
   readonly amount: number;
   readonly isRead: boolean;
 }
@@ -52,15 +52,15 @@ export function stocksOf(history: History, spec: SequentialSpec, initial?: Json)
   const stocks: Mutable<Stock>[] = [];
   let moved = 0;
   for (const rows of rowsByKey(history, spec)) {
-    const ofShelf = new Map<string, Mutable<Stock>>();
+    const ofProduct = new Map<string, Mutable<Stock>>();
     for (const row of rows) {
       if (operations.outcome[row] === failOutcome) continue;
       const f = events.fNames.get(operations.f[row] ?? 0);
       const access = accessOf(spec, f, events.values.get(operations.input[row] ?? 0));
       if (!access) return `the amount of ${describeOperation(history.operation(row))} is not an integer`;
-      const stock = ofShelf.get(access.shelf) ?? emptyStock(spec, access.shelf, initial);
+      const stock = ofProduct.get(access.product) ?? emptyStock(spec, access.product, initial);
       if (typeof stock === 'string') return stock;
-      ofShelf.set(access.shelf, stock);
+      ofProduct.set(access.product, stock);
       if (!access.isRead) {
         if (isRejected(spec, history, row)) continue;
         moved += Math.abs(access.amount);
@@ -75,7 +75,7 @@ export function stocksOf(history: History, spec: SequentialSpec, initial?: Json)
         stock.seen.push(seen);
       }
     }
-    stocks.push(...ofShelf.values());
+    stocks.push(...ofProduct.values());
   }
   return Number.isSafeInteger(moved) ? stocks : 'the amounts are too large to sum exactly';
 }
@@ -84,12 +84,12 @@ function accessOf({ name }: SequentialSpec, f: string, value: Json): StockAccess
   if (name === 'inventory') {
     const lot = lotOf(value);
     if (!lot) return undefined;
-    if (f === 'read') return { shelf: lot.shelf, amount: 0, isRead: true };
+    if (f === 'read') return { product: lot.product, amount: 0, isRead: true };
     if (!Number.isSafeInteger(lot.units) || lot.units < 0) return undefined;
-    return { shelf: lot.shelf, amount: f === 'sell' ? -lot.units : lot.units, isRead: false };
+    return { product: lot.product, amount: f === 'sell' ? -lot.units : lot.units, isRead: false };
   }
-  if (f === 'read') return { shelf: '', amount: 0, isRead: true };
-  return Number.isSafeInteger(value) ? { shelf: '', amount: value as number, isRead: false } : undefined;
+  if (f === 'read') return { product: '', amount: 0, isRead: true };
+  return Number.isSafeInteger(value) ? { product: '', amount: value as number, isRead: false } : undefined;
 }
 
 function seenBy({ name }: SequentialSpec, response: Json): number | undefined {
@@ -104,10 +104,10 @@ function isRejected({ name }: SequentialSpec, { operations, events }: History, r
   return name === 'bounded-counter' || operations.f[row] === events.fNames.find('sell');
 }
 
-function emptyStock(spec: SequentialSpec, shelf: string, initial?: Json): Mutable<Stock> | string {
+function emptyStock(spec: SequentialSpec, product: string, initial?: Json): Mutable<Stock> | string {
   const state = spec.init(initial);
-  const units = state instanceof Map ? ((state as ReadonlyMap<string, number>).get(shelf) ?? 0) : state;
+  const units = state instanceof Map ? ((state as ReadonlyMap<string, number>).get(product) ?? 0) : state;
   return Number.isSafeInteger(units)
-    ? { shelf, initial: units as number, moves: [], amounts: [], reads: [], seen: [] }
+    ? { product, initial: units as number, moves: [], amounts: [], reads: [], seen: [] }
     : 'the initial amount is not an integer';
 }

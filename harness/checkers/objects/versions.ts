@@ -36,7 +36,7 @@ interface Versions {
   /** The versions that writes received. */
   readonly given: ReadonlySet<number>;
   /** The number of possible writes whose version is unknown. */
-  readonly untold: number;
+  readonly unversioned: number;
   /** The highest version observed. */
   readonly last: number;
 }
@@ -46,7 +46,7 @@ function versionsOf(history: History, rows: Int32Array, findings: Findings): Ver
   const { f, outcome, output, key } = operations;
   const read = events.fNames.find('read');
   const writeWith = new Map<number, number>();
-  let untold = 0;
+  let unversioned = 0;
   let last = 0;
   for (const row of rows) {
     const isOk = outcome[row] === okOutcome;
@@ -55,7 +55,7 @@ function versionsOf(history: History, rows: Int32Array, findings: Findings): Ver
     if (version !== null) last = Math.max(last, version);
     if (f[row] === read) continue;
     const other = version === null ? undefined : writeWith.get(version);
-    if (version === null) untold++;
+    if (version === null) unversioned++;
     else if (other === undefined) writeWith.set(version, row);
     else
       findings.add(
@@ -64,13 +64,13 @@ function versionsOf(history: History, rows: Int32Array, findings: Findings): Ver
         (one, again) => `${one} and ${again} both got version ${version}`,
       );
   }
-  return { key: key[rows[0] ?? 0] ?? noName, given: new Set(writeWith.keys()), untold, last };
+  return { key: key[rows[0] ?? 0] ?? noName, given: new Set(writeWith.keys()), unversioned, last };
 }
 
 /** The number of versions that no write can account for, if the key's first version is 0 or 1. */
-function skippedOf({ given, untold, last }: Versions): number {
+function skippedOf({ given, unversioned, last }: Versions): number {
   const first = given.has(0) ? 0 : 1;
-  return given.has(first) ? last - first + 1 - given.size - untold : 0;
+  return given.has(first) ? last - first + 1 - given.size - unversioned : 0;
 }
 
 function reasonOf({ events }: History, versions: Versions): string {

@@ -23,7 +23,7 @@ export function writeOrder(spec: SequentialSpec): Checker {
       requires: spec,
     },
     (history, findings, budget) => {
-      let answers = 0;
+      let results = 0;
       for (const rows of rowsByKey(history, spec)) {
         const writes = writesOf(history, rows);
         for (const { id, firstRow } of readGroupsOf(history, rows, false)) {
@@ -31,14 +31,14 @@ export function writeOrder(spec: SequentialSpec): Checker {
           if (!list) findings.markUnknown(notAList(history, firstRow));
           else if (!budget.spend(list.length + writes.acknowledged.length)) return budgetUsedUp;
           else {
-            answers++;
+            results++;
             const shown = new Set(list.map((value) => writes.values.idOf(value)));
             reportMissing(history, findings, writes, shown, firstRow);
           }
         }
       }
-      if (answers === 0) findings.markUnknown('nothing to check: nothing was read');
-      return { answers, missing: findings.count('missing-write') };
+      if (results === 0) findings.markUnknown('nothing to check: nothing was read');
+      return { answers: results, missing: findings.count('missing-write') };
     },
   );
 }

@@ -11,7 +11,7 @@ export function monotonicReads(readsFrom: ReadsFrom): SessionViolation[] {
   const violations: SessionViolation[] = [];
   const scanner = new ReadScanner(readsFrom);
   for (let session = 0; session < sessionCount; session++) {
-    scanner.begin();
+    scanner.start();
     const end = sessionStart[session + 1] ?? 0;
     for (let id = sessionStart[session] ?? 0; id < end && violations.length < violationsMax; id++) {
       const violation = scanner.next(id);
@@ -37,7 +37,7 @@ class ReadScanner {
     this.replacedAt = new Int32Array(readsFrom.length).fill(none);
   }
 
-  begin(): void {
+  start(): void {
     this.latestOf.clear();
   }
 

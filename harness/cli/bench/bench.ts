@@ -92,7 +92,7 @@ async function bench({
   );
   let progress: WorkProgress | undefined;
   const onProgress = (event: BenchProgress): void => {
-    if (event.type === 'step-started') return progress?.begin(event.description);
+    if (event.type === 'step-started') return progress?.start(event.description);
     if (event.type === 'step-finished') return progress?.end(event.estimatedSeconds);
     if (event.type === 'simulated')
       return progress?.note(

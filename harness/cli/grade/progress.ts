@@ -14,7 +14,7 @@ export async function withProgress<Result>(
   const onProgress = (event: GradingProgress): void => {
     printNotice(event);
     if (event.kind === 'grading' || event.kind === 'calibrating') bar = new WorkProgress(event.seconds);
-    if (event.kind === 'step') bar?.begin(event.label);
+    if (event.kind === 'step') bar?.start(event.label);
     if (event.kind === 'advance') bar?.end(event.seconds);
   };
   const stop = stopOnSignals(() =>

@@ -55,7 +55,7 @@ function gradeTable(submissions: readonly SubmissionGrade[], language: string): 
   const words = gradeWords(language);
   const width = Math.max(0, ...submissions.map(({ name }) => name.length));
   const lossLine = ({ id, status, points, max, why }: ItemGrade): string => {
-    const reason = why === undefined ? '' : `: ${headline(words.said(textIn(why, language)))}`;
+    const reason = why === undefined ? '' : `: ${headline(words.translate(textIn(why, language)))}`;
     const result =
       status === 'withheld' ? words.withheld(max) : `${words.of(points, max)}, ${words.statuses[status]}`;
     return `${id}: ${result}${reason}`;
@@ -65,7 +65,7 @@ function gradeTable(submissions: readonly SubmissionGrade[], language: string): 
       `${name.padEnd(width)}  ${words.of(score, max)}`,
       ...(problem === undefined
         ? items.filter((item) => item.points < item.max).map((item) => `  ${lossLine(item)}`)
-        : [`  ${headline(words.said(problem.explanation))}`]),
+        : [`  ${headline(words.translate(problem.explanation))}`]),
       ...omitted.flatMap(({ id, points, tests: [first] }) =>
         points === undefined || first === undefined
           ? []

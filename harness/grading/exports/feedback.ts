@@ -17,7 +17,7 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
     .filter(({ points, max }) => points < max)
     .map((item) => `${textIn(item.title, language)}: ${itemFeedback(item, language)}`);
   return [
-    ...(problem === undefined ? [] : [words.said(problem.explanation)]),
+    ...(problem === undefined ? [] : [words.translate(problem.explanation)]),
     ...(problem === undefined ? lines : []),
     ...(hidden.length === 0
       ? []
@@ -28,7 +28,8 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
 /** The points, the reason and the suggested fix. */
 export function itemFeedback(item: ItemGrade, language: string): string {
   const words = gradeWords(language);
-  const why = item.why === undefined ? words.statuses[item.status] : words.said(textIn(item.why, language));
+  const why =
+    item.why === undefined ? words.statuses[item.status] : words.translate(textIn(item.why, language));
   const trial = decidingTrial(item.trials, item.status === 'withheld');
   const advice = (trial?.advice?.[language] ?? trial?.advice?.['en'])?.at(-1);
   return [

@@ -51,7 +51,7 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
   const options = combineOptions(context.program, trial.options);
   const watch = new MachineWatch();
   const startedMs = performance.now();
-  watch.begin();
+  watch.start();
   const result = await execute(options, context);
   const machine = watch.end();
   if (result === undefined || context.signal?.aborted === true) return undefined;

@@ -100,7 +100,7 @@ function readAll(reader: EdnReader, readOperation: () => void): void {
     const next = reader.cursor.attempt(nextByte);
     if (next === ended) {
       if (typeof close === 'string')
-        reader.cursor.refuse(
+        reader.cursor.reject(
           `expected '${close}' to close the history, found the end of the file`,
           startLine,
         );
@@ -108,11 +108,11 @@ function readAll(reader: EdnReader, readOperation: () => void): void {
     }
     if (typeof close === 'string' && next === close.charCodeAt(0)) break;
     if (reader.cursor.attempt(readOperation) === ended)
-      reader.cursor.refuse('expected the rest of the operation, found the end of the file');
+      reader.cursor.reject('expected the rest of the operation, found the end of the file');
   }
   reader.take();
   if (reader.cursor.attempt(nextByte) !== ended)
-    reader.cursor.refuse(`expected nothing after the end of the history, found ${reader.cursor.excerpt()}`);
+    reader.cursor.reject(`expected nothing after the end of the history, found ${reader.cursor.excerpt()}`);
 }
 
 /** Enters the vector or list that encloses all operations, if there is one, and returns its closing delimiter. */

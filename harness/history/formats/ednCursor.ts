@@ -53,14 +53,14 @@ export class EdnCursor {
         this.at = at;
         this.depth = depth;
         if (this.window.end - at > formBytesMax)
-          this.refuse(`expected an EDN form of at most ${formBytesMax / 1024 / 1024} MB`);
+          this.reject(`expected an EDN form of at most ${formBytesMax / 1024 / 1024} MB`);
         if (!this.window.advance(at)) return ended;
         this.at = 0;
       }
     }
   }
 
-  refuse(problem: string, line = this.line): never {
+  reject(problem: string, line = this.line): never {
     throw new HistoryFileError(this.file, line, problem);
   }
 
@@ -75,7 +75,7 @@ export class EdnCursor {
 
   /** Enters a nested form. */
   enter(): void {
-    if (++this.depth > depthMax) this.refuse(`expected at most ${depthMax} levels of nesting`);
+    if (++this.depth > depthMax) this.reject(`expected at most ${depthMax} levels of nesting`);
   }
 
   leave(): void {
@@ -98,7 +98,7 @@ export class EdnCursor {
     let all = 0;
     for (; to < end && kinds[bytes[to] ?? 0] === 0; to++) all |= bytes[to] ?? 0;
     if (to === end) throw needsMore;
-    if (all >= 0x80 && !isUtf8(bytes.subarray(from, to))) this.refuse('expected UTF-8 text');
+    if (all >= 0x80 && !isUtf8(bytes.subarray(from, to))) this.reject('expected UTF-8 text');
     return to;
   }
 

@@ -96,7 +96,7 @@ export class EdnEvents {
     if (first === openBrace) this.readMap();
     else if (first === openBracket) this.readTuple(closeBracket);
     else if (first === openParenthesis) this.readTuple(closeParenthesis);
-    else reader.cursor.refuse(`expected an operation, ${example}, found ${reader.cursor.excerpt()}`);
+    else reader.cursor.reject(`expected an operation, ${example}, found ${reader.cursor.excerpt()}`);
     this.append(line);
   }
 
@@ -186,7 +186,7 @@ export class EdnEvents {
 
   private expectValue(): void {
     if (this.reader.peek() === closeBrace)
-      this.reader.cursor.refuse('expected a value for the last key of this operation');
+      this.reader.cursor.reject('expected a value for the last key of this operation');
   }
 
   /** Reads `[process type f value]`, where the value is optional. */
@@ -198,7 +198,7 @@ export class EdnEvents {
     this.readF();
     if (reader.peek() !== close) this.readValue();
     if (reader.peek() !== close)
-      reader.cursor.refuse(
+      reader.cursor.reject(
         `expected [process type f value], found an extra element: ${reader.cursor.excerpt()}`,
       );
     reader.take();
@@ -215,7 +215,7 @@ export class EdnEvents {
     const process = reader.form();
     if (process === null) return;
     if (typeof process !== 'number' || process < 0 || !Number.isSafeInteger(process))
-      return reader.cursor.refuse(
+      return reader.cursor.reject(
         `expected a process (a non-negative integer or a keyword), found ${reader.cursor.excerpt(place)}`,
       );
     this.process = this.builder.processes.codeOf(process);
@@ -234,7 +234,7 @@ export class EdnEvents {
     // Slow path for rare spellings such as `:OK` and "ok".
     const named = typeOf(isKeyword ? reader.tokens.get(token) : reader.form());
     if (named === undefined)
-      return reader.cursor.refuse(
+      return reader.cursor.reject(
         `expected a type (:invoke, :ok, :fail or :info), found ${reader.cursor.excerpt(place)}`,
       );
     this.type = opTypes.indexOf(named);
@@ -247,7 +247,7 @@ export class EdnEvents {
     const f = reader.form();
     if (f === null) return;
     if (typeof f !== 'string' || f === '')
-      return reader.cursor.refuse(`expected an operation name in :f, found ${reader.cursor.excerpt(place)}`);
+      return reader.cursor.reject(`expected an operation name in :f, found ${reader.cursor.excerpt(place)}`);
     this.f = f;
   }
 
@@ -281,17 +281,17 @@ export class EdnEvents {
     const key = this.key === undefined ? undefined : keyText(this.key);
     if (key !== undefined && typeof this.key !== 'string') builder.countNonStringKey(key);
     if (this.type === noType)
-      this.reader.cursor.refuse(`expected an operation with a :type, ${example}`, line);
+      this.reader.cursor.reject(`expected an operation with a :type, ${example}`, line);
     const isNilRead = this.type === okType && this.value === nullId && isObserver(this.f ?? '');
     if (isNilRead && this.output !== null && !isOutcome(this.output))
-      this.reader.cursor.refuse(
+      this.reader.cursor.reject(
         'the result of a read belongs in :value, but :value is nil and there is ' +
           `${JSON.stringify(this.output)} in another field`,
         line,
       );
     const isChecked = process !== nemesisProcess && (this.type === invokeType || this.type === okType);
     const conflict = isChecked ? this.reader.kinds.keep() : undefined;
-    if (conflict !== undefined) this.reader.cursor.refuse(conflict, line);
+    if (conflict !== undefined) this.reader.cursor.reject(conflict, line);
     if (error !== undefined) builder.errors.add(builder.length, builder.errors.texts.idOf(error));
     builder.appendIds(
       process === nemesisProcess ? infoType : this.type,
@@ -308,7 +308,7 @@ export class EdnEvents {
   private requireF(line: number): string {
     if (this.process === nemesisProcess) return this.f ?? 'nemesis';
     if (this.isTransaction) return transactionF;
-    return this.f ?? this.reader.cursor.refuse(`expected an operation with an :f, ${example}`, line);
+    return this.f ?? this.reader.cursor.reject(`expected an operation with an :f, ${example}`, line);
   }
 }
 

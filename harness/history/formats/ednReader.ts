@@ -102,7 +102,7 @@ export class EdnReader {
   keyword(): number {
     const from = this.cursor.at + 1;
     const to = this.cursor.tokenEnd(from);
-    if (to === from) this.cursor.refuse(`expected a keyword, found ${this.cursor.excerpt()}`);
+    if (to === from) this.cursor.reject(`expected a keyword, found ${this.cursor.excerpt()}`);
     this.cursor.at = to;
     return this.tokens.idOfCanonical(this.cursor.bytes, from, to);
   }
@@ -126,7 +126,7 @@ export class EdnReader {
   tag(): string {
     const from = this.cursor.at + 1;
     const to = this.cursor.tokenEnd(from);
-    if (to === from) this.cursor.refuse(`expected a tag, found ${this.cursor.excerpt()}`);
+    if (to === from) this.cursor.reject(`expected a tag, found ${this.cursor.excerpt()}`);
     const tag = this.cursor.text(from, to);
     if (/independent|MapEntry/.test(tag)) this.sawTupleTag = true;
     this.cursor.at = to;
@@ -184,9 +184,9 @@ export class EdnReader {
       const own = typeof key === 'string' ? key : nameOfValue(key);
       const name = namespace !== undefined && isName && own === key ? qualified(own, namespace) : own;
       if (Object.hasOwn(object, name))
-        this.cursor.refuse(`expected unique keys in a map, found '${name}' twice`);
+        this.cursor.reject(`expected unique keys in a map, found '${name}' twice`);
       if (wasInValue) this.kinds.key(name, isName ? 'a name' : first === quote ? aString : 'another value');
-      if (this.peek() === closeBrace) this.cursor.refuse(`expected a value after the key '${name}'`);
+      if (this.peek() === closeBrace) this.cursor.reject(`expected a value after the key '${name}'`);
       put(object, name, this.form());
     }
     this.cursor.at++;
@@ -198,7 +198,7 @@ export class EdnReader {
     const named = this.list(closeBrace).map((value) => ({ name: nameOfValue(value), value }));
     named.sort((a, b) => (a.name < b.name ? -1 : 1));
     const duplicate = named.find(({ name }, at) => name === named[at + 1]?.name);
-    if (duplicate) this.cursor.refuse(`expected unique elements in a set, found ${duplicate.name} twice`);
+    if (duplicate) this.cursor.reject(`expected unique elements in a set, found ${duplicate.name} twice`);
     return named.map(({ value }) => value);
   }
 
@@ -216,7 +216,7 @@ export class EdnReader {
     // ##Inf, ##-Inf and ##NaN have no JSON equivalent.
     if (tag.startsWith('#')) return `#${tag}`;
     if (tag.startsWith(':')) {
-      if (this.peek() !== openBrace) this.cursor.refuse(`expected a map after #${tag}`);
+      if (this.peek() !== openBrace) this.cursor.reject(`expected a map after #${tag}`);
       return this.map(tag.slice(1));
     }
     this.cursor.enter();
@@ -245,11 +245,11 @@ export class EdnReader {
   /** Decodes a string that contains escapes, control characters or non-ASCII bytes. */
   private unescaped(from: number, to: number): string {
     const { cursor } = this;
-    if (!isUtf8(cursor.bytes.subarray(from, to))) cursor.refuse('expected UTF-8 text in a string');
+    if (!isUtf8(cursor.bytes.subarray(from, to))) cursor.reject('expected UTF-8 text in a string');
     const text = cursor.text(from, to);
     return (
       unescaped(text) ??
-      cursor.refuse(`expected valid escape sequences in a string, found "${text.slice(0, 60)}"`)
+      cursor.reject(`expected valid escape sequences in a string, found "${text.slice(0, 60)}"`)
     );
   }
 
@@ -260,7 +260,7 @@ export class EdnReader {
     const to = this.cursor.tokenEnd(from + 1);
     const token = this.cursor.text(from, to);
     const character = characterOf(token);
-    if (character === undefined) this.cursor.refuse(`expected a character, found '\\${token}'`);
+    if (character === undefined) this.cursor.reject(`expected a character, found '\\${token}'`);
     this.cursor.at = to;
     return this.recordKind(character, 'a character');
   }
@@ -294,17 +294,17 @@ export class EdnReader {
     const to = this.cursor.tokenEnd(this.cursor.at);
     const token = this.cursor.text(this.cursor.at, to);
     const value = numberOf(token);
-    if (value === undefined) this.cursor.refuse(`expected a number, found '${token.slice(0, 60)}'`);
+    if (value === undefined) this.cursor.reject(`expected a number, found '${token.slice(0, 60)}'`);
     this.cursor.at = to;
     return typeof value === 'string' ? this.recordKind(value, 'a number') : value;
   }
 
   private symbol(): Json {
     const to = this.cursor.tokenEnd(this.cursor.at);
-    if (to === this.cursor.at) this.cursor.refuse(`expected a value, found ${this.cursor.excerpt()}`);
+    if (to === this.cursor.at) this.cursor.reject(`expected a value, found ${this.cursor.excerpt()}`);
     const symbol = this.tokens.get(this.tokens.idOfCanonical(this.cursor.bytes, this.cursor.at, to));
     if (!/^[\p{L}_*+!?<>=$%&|./'-]/u.test(symbol))
-      this.cursor.refuse(`expected a value, found ${this.cursor.excerpt()}`);
+      this.cursor.reject(`expected a value, found ${this.cursor.excerpt()}`);
     this.cursor.at = to;
     if (symbol === 'nil') return null;
     return symbol === 'true' ? true : symbol === 'false' ? false : this.recordKind(symbol, 'a symbol');

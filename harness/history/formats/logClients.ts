@@ -34,9 +34,9 @@ export interface SingleLogs {
 interface Part {
   readonly f: 'send' | 'poll';
   readonly key: string;
-  readonly asked: Json;
+  readonly input: Json;
   /** Null if there was no response. */
-  readonly answered: Json;
+  readonly output: Json;
   readonly process: number;
 }
 
@@ -101,13 +101,13 @@ export function asLogs(given: History, rewinds?: ReadonlySet<number>): SingleLog
         process: at === 0 ? process : free++,
       }));
       inFlight.set(process, parts);
-      for (const { f, key, asked, process: own } of parts)
-        append({ ...op, f, key, value: asked, process: own });
+      for (const { f, key, input, process: own } of parts)
+        append({ ...op, f, key, value: input, process: own });
       continue;
     }
-    for (const { f, key, asked, answered, process: own } of inFlight.get(process) ?? []) {
+    for (const { f, key, input, output, process: own } of inFlight.get(process) ?? []) {
       if (f === 'poll' && consumer.hasRewound) finalReads.add(builder.length);
-      append({ ...op, f, key, value: type === 'ok' ? answered : asked, process: own });
+      append({ ...op, f, key, value: type === 'ok' ? output : input, process: own });
     }
     inFlight.delete(process);
     // A poll that did not succeed may still have advanced the position.
@@ -155,7 +155,7 @@ class Consumer {
         second.length === 2 &&
         sameValue((second as readonly Json[])[1] ?? null, message);
       const offset = hasOffset ? ((second as readonly Json[])[0] ?? null) : null;
-      return [{ f: 'send', key: keyText(key), asked: message, answered: offset }];
+      return [{ f: 'send', key: keyText(key), input: message, output: offset }];
     });
   }
 
@@ -166,9 +166,9 @@ class Consumer {
   private polled(pages: Readonly<Record<string, Json>>): Omit<Part, 'process'>[] {
     const nonEmpty = Object.entries(pages).filter(([, page]) => Array.isArray(page) && page.length > 0);
     if (nonEmpty.length === 0)
-      return [...this.next].map(([key, from]) => ({ f: 'poll', key, asked: from, answered: [] }));
+      return [...this.next].map(([key, from]) => ({ f: 'poll', key, input: from, output: [] }));
     return nonEmpty.map(([key, page]) => {
-      const part = { f: 'poll', key, asked: this.next.get(key) ?? null, answered: page } as const;
+      const part = { f: 'poll', key, input: this.next.get(key) ?? null, output: page } as const;
       const last = pageOf(page)?.at(-1)?.[0];
       if (last !== undefined && !this.isSubscribed) this.next.set(key, jsonOf(moved(last, 1)));
       return part;

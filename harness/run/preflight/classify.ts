@@ -81,7 +81,7 @@ export function classify(
     return classifySuccess(sent, body);
   if (operation?.statuses?.fail?.includes(status) === true) return nothing;
   if (status < 300)
-    return misfit(`${status} does not count as success unless submission.json lists it`, {
+    return mismatch(`${status} does not count as success unless submission.json lists it`, {
       statuses: { ok: [status] },
     });
   if (status < 400) return classifyRedirect(request, operation?.path ?? '', raw?.location);
@@ -114,7 +114,7 @@ const parseError = /\bpars|unmarshal|decod|deserial|\bjson\b|\bstring\b/i;
 const failureWord =
   /err|fail|fall|pend|reject|rechaz|out|\bno|abort|cancel|conflict|busy|queue|retry|deni|refus|unavail|invalid|partial|locked/i;
 
-function misfit(why: string, fix?: OperationOverride): Rejection {
+function mismatch(why: string, fix?: OperationOverride): Rejection {
   return { kind: 'misfit', why, ...(fix && { fix }) };
 }
 
@@ -127,9 +127,9 @@ function classifyBodyRejection(
   const template = profile.operations[action.kind]?.body ?? null;
   const sendsNumber = valueFields.some((name) => JSON.stringify(template).includes(`"{${name}}"`));
   if (missing.length > 0 || !sendsNumber || profile.hasStringValues === true)
-    return misfit('the program rejected the request body', { body: bodyWithFields(template, missing) });
+    return mismatch('the program rejected the request body', { body: bodyWithFields(template, missing) });
   return {
-    ...misfit('the program rejected the request body; it may expect the value as a string'),
+    ...mismatch('the program rejected the request body; it may expect the value as a string'),
     mayWantStrings: true,
   };
 }
@@ -140,13 +140,13 @@ function classifyMethodRejection(
   isOwnProto = false,
 ): Rejection {
   if (raw === undefined)
-    return misfit(
+    return mismatch(
       isOwnProto
         ? 'the .proto file declares this method, but the process that clients connect to does not implement it'
         : 'the service has no such method; if the program has its own .proto file, set "proto" in submission.json',
     );
   const other = /\b(GET|POST|PUT|PATCH|DELETE)\b/.exec(raw.allow ?? '')?.[1] as WireMethod | undefined;
-  return misfit(`this route does not accept ${method}`, other && { method: other });
+  return mismatch(`this route does not accept ${method}`, other && { method: other });
 }
 
 function classifyBrokenConnection(why: string): Rejection | null {
@@ -170,7 +170,7 @@ function classifyFailure({ body }: WireRequest, bodyTemplate: Json, text: string
   );
   if (missing.length === 0 || body === undefined) return nothing;
   const names = missing.map((name) => `'${name}'`).join(' and ');
-  return misfit(`the handler failed because the request body is missing ${names}`, {
+  return mismatch(`the handler failed because the request body is missing ${names}`, {
     body: bodyWithFields(bodyTemplate, missing),
   });
 }
@@ -180,19 +180,19 @@ function classifySuccess({ request, written }: SentRequest, body: Json | undefin
   if (isError(error)) return nothing;
   if (!isObject(body)) {
     const example = request.method === 'GET' ? '{"value": 1}' : '{}';
-    return misfit(`the response must be a JSON object, such as ${example}`);
+    return mismatch(`the response must be a JSON object, such as ${example}`);
   }
   if (status !== undefined && !isSuccess(status)) {
     const why = `the status ${JSON.stringify(status)} does not count as success unless submission.json lists it`;
     return typeof status === 'string' && !failureWord.test(status) && !transientReason.test(status)
-      ? misfit(why, { answers: { ok: { status } } })
-      : { ...misfit(why), mayBeStarting: true };
+      ? mismatch(why, { answers: { ok: { status } } })
+      : { ...mismatch(why), mayBeStarting: true };
   }
   const result = pathTo(
     body,
     written.map(({ value }) => value),
   );
-  return misfit(
+  return mismatch(
     'the result is not in the expected field of the response',
     result === null ? undefined : { result },
   );
@@ -206,6 +206,6 @@ function classifyRedirect({ path }: WireRequest, template: string, location = ''
   const [templatePath = ''] = template.split('?', 1);
   const why = `the program redirects to ${target}`;
   return target === `${requestedPath}/`
-    ? misfit(why, { path: `${templatePath}/` })
-    : { ...misfit(why), mayBeStarting: true };
+    ? mismatch(why, { path: `${templatePath}/` })
+    : { ...mismatch(why), mayBeStarting: true };
 }

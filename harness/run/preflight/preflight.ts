@@ -113,19 +113,19 @@ export class Preflight implements Run {
     if (report.kind === 'exited') this.silence.exited(report.node);
     if (report.kind === 'outcome') {
       const { id, outcome } = report;
-      this.silence.heard(outcome);
+      this.silence.onOutcome(outcome);
       if (id === unknownPath.id) {
         this.unknownPathResponse =
           outcome.kind === 'answer' ? fingerprint(unknownPath.request, outcome) : null;
         this.hasProbed = this.unknownPathResponse !== null;
         return [];
       }
-      const sent = this.tracker.answered(id, outcome);
+      const sent = this.tracker.onOutcome(id, outcome);
       if (sent !== null) this.recordOutcome(sent, outcome, nowNs);
     }
     const commands = run.on(report, nowNs);
     for (const command of commands) {
-      const sent = this.tracker.hear(command);
+      const sent = this.tracker.handle(command);
       if (sent === null) continue;
       const { node, action } = sent;
       const { kind } = action;

@@ -41,7 +41,7 @@ export class RequestTracker {
   }
 
   /** An operation's first request directly follows its invocation. Retries send the same request object. */
-  hear(command: Command): SentRequest | null {
+  handle(command: Command): SentRequest | null {
     if (command.kind === 'record') {
       const { op } = command;
       this.invoked = op.type === 'invoke' && op.process !== 'nemesis' ? op : null;
@@ -58,7 +58,7 @@ export class RequestTracker {
   }
 
   /** Records an outcome and returns its request; null if no client sent it. */
-  answered(id: number, outcome: WireOutcome): SentRequest | null {
+  onOutcome(id: number, outcome: WireOutcome): SentRequest | null {
     const sent = this.inFlight.get(id);
     if (sent === undefined) return null;
     this.inFlight.delete(id);

@@ -20,7 +20,7 @@ export class Silence {
     this.readyMs = readyMs;
   }
 
-  heard(outcome: WireOutcome): void {
+  onOutcome(outcome: WireOutcome): void {
     this.hasResponse ||= outcome.kind === 'answer';
   }
 

@@ -22,7 +22,7 @@ import type { Endpoint, NodeClient } from './nodeClient.ts';
 export interface GrpcMethod {
   readonly request: (body: Json) => Buffer;
   /** Throws if the message is malformed. */
-  readonly answer: (message: Buffer) => Json;
+  readonly decodeResponse: (message: Buffer) => Json;
 }
 /** Keyed by path. */
 export type GrpcMethods = ReadonlyMap<string, GrpcMethod>;
@@ -184,7 +184,7 @@ class Call {
 
   private success(): WireOutcome {
     try {
-      const body = this.method.answer(unframed(Buffer.concat(this.chunks)));
+      const body = this.method.decodeResponse(unframed(Buffer.concat(this.chunks)));
       const reason = boundsProblem(body);
       return reason === null ? { kind: 'answer', status: 200, body } : { kind: 'broken', why: reason };
     } catch (error) {

@@ -21,7 +21,7 @@ export function kvMethods(): GrpcMethods {
       path,
       {
         request: (body) => requestSerialize(messageOf(body as Fields, exactJson)),
-        answer: (message) => fieldsOf(responseDeserialize(message), exactJson),
+        decodeResponse: (message) => fieldsOf(responseDeserialize(message), exactJson),
       },
     ]),
   );
@@ -34,7 +34,12 @@ export function protoMethods(folder: string, proto: string): GrpcMethods {
       if (resolvedRequestType === null || resolvedResponseType === null) return [];
       const request = (body: Parameters<typeof encodeMessage>[1]): Buffer =>
         encodeMessage(resolvedRequestType, body);
-      return [[path, { request, answer: (message: Buffer) => decodeMessage(resolvedResponseType, message) }]];
+      return [
+        [
+          path,
+          { request, decodeResponse: (message: Buffer) => decodeMessage(resolvedResponseType, message) },
+        ],
+      ];
     }),
   );
 }

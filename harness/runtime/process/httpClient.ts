@@ -42,7 +42,7 @@ export class HttpClient implements NodeClient {
   send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
     return new Promise((resolve) => {
       const connection = this.take(endpoint);
-      connection.ask(encodeRequest(endpoint, request), timeoutMs, resolve);
+      connection.send(encodeRequest(endpoint, request), timeoutMs, resolve);
     });
   }
 
@@ -124,7 +124,7 @@ class Connection {
     this.socket.on('close', () => this.break('the connection was closed'));
   }
 
-  ask(request: string, timeoutMs: number, resolve: (outcome: WireOutcome) => void): void {
+  send(request: string, timeoutMs: number, resolve: (outcome: WireOutcome) => void): void {
     const timer = setTimeout(() => this.finish({ kind: 'timeout' }, 'close'), timeoutMs);
     this.pending = { resolve, timer };
     this.socket.write(request);

@@ -37,7 +37,7 @@ export class MachineWatch {
   private readonly delays: IntervalHistogram = monitorEventLoopDelay({ resolution: resolutionMs });
   private before = processorTicks();
 
-  begin(): void {
+  start(): void {
     this.before = processorTicks();
     this.delays.reset();
     this.delays.enable();

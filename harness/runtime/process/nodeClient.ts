@@ -4,7 +4,7 @@ import type { WireOutcome } from '../../contract/runtime.ts';
 
 export interface NodeClient {
   /** Receives the run's start time, from `process.hrtime`. */
-  begin?(startedNs: bigint): void;
+  start?(startedNs: bigint): void;
   /** Always resolves, shortly after `timeoutMs` at the latest. */
   send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome>;
   /** Closes every connection; requests in flight end as broken. */

@@ -110,7 +110,7 @@ class ProcessDriver {
       onFailed: (error) => this.fail(error),
     });
     options.signal?.addEventListener('abort', this.onAbort);
-    this.client.begin?.(this.startedNs);
+    this.client.start?.(this.startedNs);
     this.report({ kind: 'start' });
     if (options.signal?.aborted === true) this.onAbort();
   }

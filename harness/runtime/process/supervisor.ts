@@ -88,7 +88,7 @@ class Supervisor {
         this.processes.get(order.node)?.resume();
         return null;
       case 'ask':
-        return this.switchboard?.ask(order.request, order.timeoutMs) ?? null;
+        return this.switchboard?.request(order.request, order.timeoutMs) ?? null;
       case 'keep-messages':
         this.switchboard?.keep(new Journal(order.file, BigInt(order.startedNs)));
         return null;

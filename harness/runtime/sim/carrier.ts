@@ -65,7 +65,7 @@ export class SimCarrier {
       if (isDone) return;
       isDone = true;
       if (sender.incarnation !== incarnation) return;
-      const result = model.answered?.(message, response) ?? null;
+      const result = model.onResponse?.(message, response) ?? null;
       if (result !== null) sender.message(to, result);
     };
   }

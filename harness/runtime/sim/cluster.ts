@@ -169,13 +169,13 @@ export class SimCluster implements VirtualCluster {
     }
     const routed = toCore(model, request);
     if (routed.kind === 'refused') {
-      respond({ kind: 'answer', ...routed.answer });
+      respond({ kind: 'answer', ...routed.response });
       return;
     }
     host.request(routed.request, (response, isBroken) => {
       if (isBroken) respond({ kind: 'broken', why: `${host.id} crashed` });
       else {
-        const { status, body } = model.toAnswer(response);
+        const { status, body } = model.toWireResponse(response);
         respond({ kind: 'answer', status, body });
       }
     });

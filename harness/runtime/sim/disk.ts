@@ -27,7 +27,7 @@ export class SimDisk {
   }
 
   /** Starts a sync, which covers everything written so far. */
-  beginSync(): void {
+  startSync(): void {
     this.syncing = this.unsynced.length;
   }
 

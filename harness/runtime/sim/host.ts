@@ -275,8 +275,8 @@ export class SimHost implements VirtualNode {
   }
 
   private beginSync(instance: Instance): void {
-    instance.commit.beginSync();
-    this.disk.beginSync();
+    instance.commit.startSync();
+    this.disk.startSync();
     this.setup.scheduler.after(sampleUs(this.setup.fsync, this.diskPrng), this.endSync, instance);
   }
 

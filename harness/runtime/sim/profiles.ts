@@ -34,7 +34,7 @@ export interface SimProfile {
   readonly meaning: string;
   /** Only for models that support membership changes. */
   readonly changesMembers?: true;
-  draw(prng: Prng): RunParameters;
+  generate(prng: Prng): RunParameters;
   /** Makes the random schedule harsher, in ways that are practical only in simulation. */
   tune?(entries: readonly ScheduleEntry[], prng: Prng, options: TuneOptions): readonly ScheduleEntry[];
 }
@@ -49,7 +49,7 @@ export interface TuneOptions {
 const swarm: SimProfile = {
   name: 'swarm',
   meaning: 'a random subset of all faults, on a random network',
-  draw: (prng) => ({
+  generate: (prng) => ({
     nodes: prng.chance(0.4) ? 3 : 5,
     faults: [...randomSubset(prng, simulated('often')), ...rareFaults(prng.fork('seldom'))],
     faultIntervalSeconds: between(prng, 0.3, 1.5),
@@ -64,7 +64,7 @@ const swarm: SimProfile = {
 const crash: SimProfile = {
   name: 'crash',
   meaning: 'three nodes that crash and restart within milliseconds, sometimes all at once',
-  draw: (prng) => ({
+  generate: (prng) => ({
     nodes: 3,
     faults: ['kill'],
     faultIntervalSeconds: between(prng, 0.3, 1.2),
@@ -85,7 +85,7 @@ const crash: SimProfile = {
 const partition: SimProfile = {
   name: 'partition',
   meaning: 'network partitions only',
-  draw: (prng) => ({
+  generate: (prng) => ({
     nodes: prng.chance(0.3) ? 3 : 5,
     faults: ['partition'],
     faultIntervalSeconds: between(prng, 0.4, 1.5),
@@ -99,7 +99,7 @@ const partition: SimProfile = {
 const slow: SimProfile = {
   name: 'slow',
   meaning: 'lost, duplicated, reordered and delayed messages, and paused nodes',
-  draw: (prng) => ({
+  generate: (prng) => ({
     nodes: prng.chance(0.5) ? 3 : 5,
     faults: randomSubset(prng, ['slow', 'flaky', 'pause']),
     faultIntervalSeconds: between(prng, 0.5, 2),
@@ -113,7 +113,7 @@ const slow: SimProfile = {
 const leaders: SimProfile = {
   name: 'leaders',
   meaning: 'each leader is killed or partitioned soon after its election',
-  draw: (prng) => ({
+  generate: (prng) => ({
     nodes: 5,
     faults: ['kill', 'partition'],
     faultIntervalSeconds: between(prng, 0.12, 0.28),
@@ -130,7 +130,7 @@ const members: SimProfile = {
   name: 'members',
   meaning: 'bursts of membership changes, during partitions and crashes',
   changesMembers: true,
-  draw: (prng) => ({
+  generate: (prng) => ({
     nodes: prng.chance(0.3) ? 3 : 5,
     faults: ['membership', 'rejoin-empty', 'partition', 'kill'],
     faultIntervalSeconds: between(prng, 0.3, 1.2),

@@ -7,7 +7,7 @@ import { type WireResponse, type WireRequest, errorResponse } from '../../../nod
 
 export type ToCore =
   | { readonly kind: 'request'; readonly request: unknown }
-  | { readonly kind: 'refused'; readonly answer: WireResponse };
+  | { readonly kind: 'refused'; readonly response: WireResponse };
 
 /**
  * Finds the route and converts the request. Bodies are not validated, because generators never produce malformed
@@ -17,11 +17,11 @@ export function toCore(model: NodeModel, request: WireRequest): ToCore {
   const routing = routeOf(model.routes, request);
   switch (routing) {
     case 'not-found':
-      return { kind: 'refused', answer: { status: 404, body: null } };
+      return { kind: 'refused', response: { status: 404, body: null } };
     case 'wrong-method':
-      return { kind: 'refused', answer: errorResponse('not-supported', `not with ${request.method}`) };
+      return { kind: 'refused', response: errorResponse('not-supported', `not with ${request.method}`) };
     case 'malformed':
-      return { kind: 'refused', answer: errorResponse('malformed-request', 'the path is malformed') };
+      return { kind: 'refused', response: errorResponse('malformed-request', 'the path is malformed') };
     default: {
       const { route, params } = routing;
       const { body = null, requestId } = request;

@@ -103,7 +103,7 @@ export function profileOf(campaign: Campaign<System>, seed: number): SimProfile 
 export function planTrial(campaign: Campaign<System>, seed: number): Plan {
   const profile = profileOf(campaign, seed);
   const prng = streamOf(seed, profile);
-  const parameters = profile.draw(prng.fork('character'));
+  const parameters = profile.generate(prng.fork('character'));
   const nodeCount = campaign.nodes ?? parameters.nodes;
   const options = randomOptions(campaign, nodeCount, prng.fork('options'));
   const survived = new Set(survivedBy(campaign.model, options));

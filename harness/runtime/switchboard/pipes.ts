@@ -24,7 +24,7 @@ export function attachProcess(
     return true;
   });
   const text = new StringDecoder('utf8');
-  const feed = lineReader((line) => switchboard.hear(node, line), lineLengthMax);
+  const feed = lineReader((line) => switchboard.receive(node, line), lineLengthMax);
   stdout.on('data', (chunk: Buffer) => feed(text.write(chunk)));
   // The last line may lack its newline.
   stdout.on('end', () => feed('\n'));

@@ -45,7 +45,7 @@ export interface SwitchboardReport {
 }
 
 interface NodePipe {
-  readonly tell: WriteLine;
+  readonly write: WriteLine;
   /** Messages held until `init`, which must be the first message that a node reads. */
   held: string[] | null;
 }
@@ -103,13 +103,13 @@ export class Switchboard {
   }
 
   /** Connects a node's process, replacing the previous incarnation. */
-  attach(node: NodeId, tell: WriteLine): void {
+  attach(node: NodeId, write: WriteLine): void {
     const { held } = this.pipes.get(node) ?? {};
-    this.pipes.set(node, { tell, held: held ?? [] });
+    this.pipes.set(node, { write, held: held ?? [] });
   }
 
   /** Sends a client request. The client must have no other request pending. */
-  ask({ src: client, dest: node, body }: ClientRequest, timeoutMs: number): Promise<ClientResponse> {
+  request({ src: client, dest: node, body }: ClientRequest, timeoutMs: number): Promise<ClientResponse> {
     const id = body.msg_id;
     this.requestCount += 1;
     return new Promise((resolve) => {
@@ -124,15 +124,15 @@ export class Switchboard {
       const pipe = this.pipes.get(node);
       if (pipe !== undefined && body['type'] === 'init') {
         this.expect((body['node_ids'] ?? []) as readonly NodeId[]);
-        pipe.tell(line);
-        for (const held of pipe.held ?? []) pipe.tell(held);
+        pipe.write(line);
+        for (const held of pipe.held ?? []) pipe.write(held);
         pipe.held = null;
       } else if (!this.deliver(this.envelope(client, node, line))) end('refused');
     });
   }
 
   /** Routes a line that a node has printed. */
-  hear(node: NodeId, line: string): void {
+  receive(node: NodeId, line: string): void {
     const message = messageIn(line);
     if (typeof message === 'string') return this.reportProblem(message, `${node} printed ${line}`);
     const { dest } = message;
@@ -189,7 +189,7 @@ export class Switchboard {
     this.between += 1;
     this.travel(() => {
       this.journal?.note('arrived', request);
-      const response = service.answer(node, body);
+      const response = service.respond(node, body);
       const { msg_id: id } = body;
       if (id === undefined || id === null) return;
       this.between += 1;
@@ -228,7 +228,7 @@ export class Switchboard {
     const { to, line } = envelope;
     const pipe = this.pipes.get(to);
     if (pipe === undefined) return false;
-    const isAccepted = pipe.held === null ? pipe.tell(line) : pipe.held.length < unreadMax;
+    const isAccepted = pipe.held === null ? pipe.write(line) : pipe.held.length < unreadMax;
     this.journal?.note(isAccepted === true ? 'arrived' : 'dropped', envelope);
     if (isAccepted === false)
       this.reportProblem('messages were dropped because a node does not read its stdin', `to ${to}: ${line}`);

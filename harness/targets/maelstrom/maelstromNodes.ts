@@ -33,7 +33,7 @@ export class MaelstromNodes implements Wiring, NodeClient {
     this.clients = new MaelstromClients(dialect, clientsPerNode);
   }
 
-  begin(startedNs: bigint): void {
+  start(startedNs: bigint): void {
     const order = { kind: 'keep-messages', file: this.journal, startedNs: String(startedNs) } as const;
     // A dead supervisor is reported to the run separately.
     this.supervisor.order(order).catch(() => undefined);

@@ -62,7 +62,7 @@ class StdioTransport implements Transport {
           trace.message(fate, from, to, sentNs / 1000, JSON.parse(line)),
       });
     const order = ({ request, timeoutMs }: Extract<Order, { kind: 'ask' }>): unknown =>
-      switchboard.ask(request, timeoutMs);
+      switchboard.request(request, timeoutMs);
     const names = Array.from({ length: config.nodes }, (_, at) => nodeId(firstNumber + at));
     const neighbours = neighboursIn(topology, names);
     const clientsPerNode = Math.ceil(config.concurrency / config.nodes);
@@ -84,7 +84,7 @@ class StdioTransport implements Transport {
     const { scheduler, hash } = this.parts.simulation;
     const onLine = (line: string): void => {
       hash.text(line);
-      this.switchboard.hear(node, line);
+      this.switchboard.receive(node, line);
     };
     // Each line is routed in a separate step, outside guest code.
     this.readers.set(

@@ -54,7 +54,7 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
   if (operations === undefined) return declared;
   const service = serviceOf(declared);
   const operationOf = (kind: ActionKind): ApiOperation => {
-    const isKeyless = service.knows(kind) && !service.hasKeys(kind);
+    const isKeyless = service.supports(kind) && !service.hasKeys(kind);
     const fields = actionFields[kind].filter((field) => field !== 'key' || !isKeyless);
     const body = Object.fromEntries(fields.map((field) => [field, `{${field}}`]));
     return { method: 'POST', path: `/${kind}`, body, result: 'result' };

@@ -51,7 +51,7 @@ function methodOf(model: ServedModel, rpc: Rpc, handle: Handle): handleUnaryCall
     handle(
       incoming,
       // Strings are responses to peers, which never use gRPC.
-      (outgoing) => typeof outgoing === 'object' && respond(outgoing.answer),
+      (outgoing) => typeof outgoing === 'object' && respond(outgoing.response),
       (gone) => call.on('cancelled', gone),
     );
   };

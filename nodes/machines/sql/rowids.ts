@@ -12,7 +12,7 @@ const rowidLimit = 2n ** 62n;
 /** The checks to run before and after a statement that assigns rowids. */
 export interface RowidChecks {
   /** The reason to reject the statement, or null. */
-  readonly refusal: string | null;
+  readonly rejection: string | null;
   /** Queries that each find a row whose rowid is too high, if there is one. */
   readonly searches: readonly string[];
 }
@@ -32,15 +32,16 @@ export function rowidChecksOf(
     if (!hasOpcode('Insert', cursor)) continue;
     if (isMultiRow && hasOpcode('NewRowid', cursor) && hasOpcode('MustBeInt') && hasOpcode('Delete', cursor))
       return {
-        refusal: 'a statement that replaces rows by rowid may write only one row; use one statement per row',
+        rejection:
+          'a statement that replaces rows by rowid may write only one row; use one statement per row',
         searches: [],
       };
     const name = rowidAliasOf(connection, table);
     if (name === undefined)
-      return { refusal: `the columns of ${table} shadow every alias of rowid`, searches: [] };
+      return { rejection: `the columns of ${table} shadow every alias of rowid`, searches: [] };
     searches.add(`SELECT 1 FROM ${quoted(table)} WHERE ${name} >= ${rowidLimit} LIMIT 1`);
   }
-  return { refusal: null, searches: [...searches] };
+  return { rejection: null, searches: [...searches] };
 }
 
 /** The reason to roll back if a rowid is too high, or null. O(log n) per table. */

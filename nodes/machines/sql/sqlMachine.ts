@@ -75,7 +75,7 @@ export class SqlMachine implements StateMachine<SqlRequest, SqlRequest, SqlState
     this.settings = settings;
   }
 
-  refusal({ type, statements }: SqlRequest): MachineResult | null {
+  rejection({ type, statements }: SqlRequest): MachineResult | null {
     if (type !== 'sql')
       return { type: 'refused', error: 'not-supported', why: 'this node only accepts SQL: use POST /sql' };
     for (const [at, statement] of statements.entries()) {
@@ -185,7 +185,7 @@ export function warmUp(): void {
   const machine = new SqlMachine();
   for (const sql of ['CREATE TABLE t (a PRIMARY KEY, b)', 'INSERT INTO t VALUES (1, 2)', 'SELECT b FROM t']) {
     const request: SqlRequest = { type: 'sql', statements: [{ sql }], isSingle: true };
-    assert(machine.refusal(request) === null, 'SQLite works');
+    assert(machine.rejection(request) === null, 'SQLite works');
     machine.apply(request);
   }
 }
@@ -206,7 +206,7 @@ function checkedRows(
   { sql, params = [] }: SqlStatement,
 ): number {
   if (program === null) return 0;
-  if (program.refusal !== null) throw new SqlError('txn-conflict', program.refusal);
+  if (program.rejection !== null) throw new SqlError('txn-conflict', program.rejection);
   // A UTF-16 code unit takes at most three bytes in UTF-8.
   const inputBytes = 3 * (sql.length + JSON.stringify(params).length);
   const { rows, valueBytes, bufferedBytes } = workOf(connection, program, inputBytes);

@@ -30,7 +30,7 @@ export const bufferedBytesMax = 512 * 1024 * 1024;
 /** The analysis of a statement's bytecode. Valid until the schema changes. */
 export interface Program {
   /** The reason to reject the statement, or null. */
-  readonly refusal: string | null;
+  readonly rejection: string | null;
   /** The table of each loop over a table or an index. A table that is scanned twice appears twice. */
   readonly tables: readonly string[];
   /** The number of duplicated cursors, each of which may rescan all these tables, and a factor for literal rows. */
@@ -58,7 +58,7 @@ const insertOpcodes = new Set(['Insert', 'IdxInsert']);
 export function programOf(connection: Connection, sql: string): Program {
   const tooLong = lengthProblem(connection, sql);
   if (tooLong !== null)
-    return { refusal: tooLong, tables: [], copies: 0, literalRows: 1, growth: 1, searches: [] };
+    return { rejection: tooLong, tables: [], copies: 0, literalRows: 1, growth: 1, searches: [] };
   const instructions = instructionsOf(connection, sql);
   const tables: string[] = [];
   const opened = tablesOfCursors(connection, instructions);
@@ -71,19 +71,19 @@ export function programOf(connection: Connection, sql: string): Program {
   const rowids =
     effectOf(sql) === 'changes'
       ? rowidChecksOf(connection, instructions, opened)
-      : { refusal: null, searches: [] };
-  let refusal: string | null = rowids.refusal;
+      : { rejection: null, searches: [] };
+  let rejection: string | null = rowids.rejection;
   for (const { opcode, p1, p4 } of instructions) {
     if (callOpcodes.has(opcode)) {
       const called = p4.replace(/\(.*/, '').toLowerCase();
-      if (!allowedFunctions.has(called)) refusal = `${called}() is not a supported function`;
+      if (!allowedFunctions.has(called)) rejection = `${called}() is not a supported function`;
       growth *= growthOf(called, instructions.length);
     }
     if (opcode === 'Concat') growth *= 2;
     // Only the connection's first database is the replicated file.
     if (opcode === 'Transaction' && p1 !== 0)
-      refusal = 'temporary tables belong to the connection of one node';
-    if (opcode === 'VOpen') refusal = 'virtual tables are not supported';
+      rejection = 'temporary tables belong to the connection of one node';
+    if (opcode === 'VOpen') rejection = 'virtual tables are not supported';
     if (opcode === 'OpenDup') copies++;
     if (opcode === 'InitCoroutine') literalRows *= count(p1, yieldOpcodes);
     if (!loopOpcodes.has(opcode)) continue;
@@ -91,7 +91,7 @@ export function programOf(connection: Connection, sql: string): Program {
     if (table !== undefined) tables.push(table);
     else if (!sorters.has(p1)) literalRows *= count(p1, insertOpcodes) || instructions.length;
   }
-  return { refusal, tables, copies, literalRows, growth, searches: rowids.searches };
+  return { rejection, tables, copies, literalRows, growth, searches: rowids.searches };
 }
 
 /** The maximum length of a function's result, as a multiple of its longest argument. */

@@ -14,8 +14,8 @@ function routes(sessions: Sessions = 'roaming'): NodeChoice {
 describe('node choice under membership changes', () => {
   it('keeps the remembered nodes while they are members', () => {
     const one = routes();
-    one.answered(true, n2);
-    one.answered(false, n3);
+    one.onResponse(true, n2);
+    one.onResponse(false, n3);
     assert.equal(one.setNodes([n1, n2, n4], n4), false);
     assert.deepEqual([one.next(true), one.next(false)], [n2, n1]);
     assert.equal(one.setNodes([n2, n4], n4), false);
@@ -37,7 +37,7 @@ describe('node choice under membership changes', () => {
     assert.equal(reader.setNodes([n3], n3), true);
     assert.equal(reader.next(true), n3);
     const settled = routes('one-node');
-    settled.answered(false, n2);
+    settled.onResponse(false, n2);
     assert.equal(settled.setNodes([n2, n3], n3), false, 'its home node left, but it is bound to another');
     assert.equal(settled.setNodes([n3], n3), true);
     assert.equal(settled.next(true), n3);

@@ -109,7 +109,7 @@ describe('the built-in API profile', () => {
     assert.deepEqual(Object.keys(whole.operations), Object.keys(keyValueProfile.operations));
     assert(whole.leader);
     const leaderless = apiProfileOf({ api, routes, leaderless: true }, {});
-    assert(leaderless.leader === undefined && !serviceOf(leaderless).knows('leader'));
+    assert(leaderless.leader === undefined && !serviceOf(leaderless).supports('leader'));
     const simple = routes.filter(({ path }) => path === '/get/:key' || path === '/put');
     const some = apiProfileOf({ api, routes: simple }, {});
     assert.deepEqual(Object.keys(some.operations).sort(), [
@@ -120,7 +120,7 @@ describe('the built-in API profile', () => {
       'stock',
       'write',
     ]);
-    assert.ok(serviceOf(some).knows('write') && !serviceOf(some).knows('cas'));
+    assert.ok(serviceOf(some).supports('write') && !serviceOf(some).supports('cas'));
   });
 
   it('reports which actions take a key', () => {

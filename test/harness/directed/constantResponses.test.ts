@@ -12,7 +12,7 @@ import { play } from './simulated.ts';
 /** Every operation succeeds, and every read returns `value`. */
 const alwaysReturning = (model: NodeModel, value: Json): NodeModel => ({
   ...model,
-  toAnswer: () => ({ status: 200, body: { status: 'success', value } }),
+  toWireResponse: () => ({ status: 200, body: { status: 'success', value } }),
 });
 
 /** The values that the test writes or waits for, which are the constants most likely to pass. */

@@ -21,8 +21,8 @@ const hitsIn = (history: readonly Op[]): BreakpointHit[] =>
 /** The quorum model, except that it acknowledges a write whose second phase failed. */
 const acksAfterQuery: NodeModel = {
   ...model('quorum'),
-  toAnswer: (response) => {
-    const answer = model('quorum').toAnswer(response);
+  toWireResponse: (response) => {
+    const answer = model('quorum').toWireResponse(response);
     const { code } = fieldsOf(answer.body);
     return typeof code === 'number' && !isDefinite(code)
       ? { status: 200, body: { status: 'success' } }

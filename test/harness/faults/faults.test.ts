@@ -50,7 +50,7 @@ describe('every fault', () => {
       fc.property(cases, ({ name, seed, size, aim }) => {
         const view = cluster(size);
         const draw = (): ScheduleEntry['params'] =>
-          fault(name).draw(createPrng(seed), { nodes: view.nodes, ...(aim && { aim }) });
+          fault(name).generate(createPrng(seed), { nodes: view.nodes, ...(aim && { aim }) });
         const params = draw();
         assert.deepEqual(draw(), params);
         assert.deepEqual(JSON.parse(JSON.stringify(params)), params);
@@ -70,7 +70,7 @@ describe('every fault', () => {
       const { name } = known;
       // restart-all hits every node, and the other two need membership changes (members.test.ts).
       if (['restart-all', 'membership', 'rejoin-empty'].includes(name)) continue;
-      const params = known.draw(createPrng(1), { nodes: cluster(5).nodes, aim: 'leader' });
+      const params = known.generate(createPrng(1), { nodes: cluster(5).nodes, aim: 'leader' });
       const resolved = effectOf(name, params, cluster(5, 3)).resolved;
       assert.deepEqual(resolved['nodes'], ['n3'], name);
       assert.equal(resolved['target'], 'leader');
@@ -150,7 +150,7 @@ describe('restart-all', () => {
     const downModes = new Set<unknown>();
     for (let seed = 0; seed < 30; seed++) {
       const view = cluster(3, null);
-      const params = fault('restart-all').draw(createPrng(seed), { nodes: view.nodes, aim: 'leader' });
+      const params = fault('restart-all').generate(createPrng(seed), { nodes: view.nodes, aim: 'leader' });
       const { down, resolved } = effectOf('restart-all', params, view, seed);
       const { by } = params;
       assert.deepEqual(
@@ -177,7 +177,7 @@ describe('slow and flaky', () => {
   it('only some slow links have limited bandwidth', () => {
     const widths = Array.from(
       { length: 50 },
-      (_, seed) => fault('slow').draw(createPrng(seed), { nodes: cluster(3).nodes })['bytesPerSecond'],
+      (_, seed) => fault('slow').generate(createPrng(seed), { nodes: cluster(3).nodes })['bytesPerSecond'],
     );
     assert(widths.some((width) => width === null) && widths.some((width) => width !== null));
   });
@@ -185,8 +185,8 @@ describe('slow and flaky', () => {
   it('a flaky link resets connections, and duplicates requests only where that is allowed', () => {
     const { nodes } = cluster(3);
     for (let seed = 0; seed < 20; seed++) {
-      const plain = fault('flaky').draw(createPrng(seed), { nodes });
-      const reference = fault('flaky').draw(createPrng(seed), { nodes, duplicates: true });
+      const plain = fault('flaky').generate(createPrng(seed), { nodes });
+      const reference = fault('flaky').generate(createPrng(seed), { nodes, duplicates: true });
       assert((plain['resetRatio'] as number) > 0);
       assert.equal(plain['duplicateRatio'], 0);
       assert((reference['duplicateRatio'] as number) > 0);
@@ -231,7 +231,7 @@ describe('clock', () => {
 
   it('generates jumps and drifts in both directions, from milliseconds to minutes', () => {
     const draws = Array.from({ length: 300 }, (_, seed) =>
-      fault('clock').draw(createPrng(seed), { nodes: view.nodes }),
+      fault('clock').generate(createPrng(seed), { nodes: view.nodes }),
     );
     const offsets = draws.map(({ offsetMs }) => Number(offsetMs)).filter((offsetMs) => offsetMs !== 0);
     const drifts = draws.map(({ driftMs }) => Number(driftMs)).filter((driftMs) => driftMs !== 0);

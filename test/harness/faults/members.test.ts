@@ -57,7 +57,7 @@ describe('the membership fault', () => {
     const drawn = (aim?: 'leader'): Set<string> =>
       new Set(
         Array.from({ length: 60 }, (_, seed) => {
-          const { mode, target } = membership.draw(createPrng(seed), { nodes, ...(aim && { aim }) });
+          const { mode, target } = membership.generate(createPrng(seed), { nodes, ...(aim && { aim }) });
           return JSON.stringify([mode, target]);
         }),
       );

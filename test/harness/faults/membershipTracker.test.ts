@@ -13,8 +13,8 @@ const lose = { leaves: n2, joins: n4, isPermanent: true, isLost: true };
 
 function settle(tracker: MembershipTracker): void {
   for (const { kind, node } of tracker.dueChanges) {
-    tracker.asked(node);
-    tracker.heard(node, kind === 'add' ? 'member' : 'outside');
+    tracker.requested(node);
+    tracker.recordOutcome(node, kind === 'add' ? 'member' : 'outside');
   }
 }
 
@@ -22,7 +22,7 @@ describe('membership tracking', () => {
   it('adds a node while an entry is active, and discards it once its removal is confirmed', () => {
     const tracker = new MembershipTracker(three, false);
     assert.equal(tracker.view?.fresh, n4);
-    tracker.begin(7, add);
+    tracker.start(7, add);
     assert.deepEqual(tracker.nodes, [n1, n2, n3, n4]);
     assert.deepEqual(tracker.dueChanges, [{ kind: 'add', node: n4 }]);
     settle(tracker);
@@ -37,14 +37,14 @@ describe('membership tracking', () => {
 
   it('keeps a new node for as long as it may have become a member', () => {
     const tracker = new MembershipTracker(three, false);
-    tracker.begin(1, add);
-    tracker.asked(n4);
+    tracker.start(1, add);
+    tracker.requested(n4);
     tracker.end(1);
     assert.deepEqual(tracker.nodes, [n1, n2, n3, n4], 'the response is still pending');
-    tracker.heard(n4, 'unclear');
+    tracker.recordOutcome(n4, 'unclear');
     assert.deepEqual(tracker.dueChanges, [{ kind: 'remove', node: n4 }]);
-    tracker.asked(n4);
-    tracker.heard(n4, null);
+    tracker.requested(n4);
+    tracker.recordOutcome(n4, null);
     assert.equal(tracker.isSettled, false, 'a rejection proves nothing about the earlier attempt');
     assert.equal(tracker.nodes.includes(n4), true);
     settle(tracker);
@@ -53,27 +53,27 @@ describe('membership tracking', () => {
 
   it('changes nothing after a rejected attempt', () => {
     const tracker = new MembershipTracker(three, false);
-    tracker.begin(1, add);
-    tracker.asked(n4);
-    assert.equal(tracker.heard(n4, null), 1);
+    tracker.start(1, add);
+    tracker.requested(n4);
+    assert.equal(tracker.recordOutcome(n4, null), 1);
     assert.deepEqual(tracker.confirmed, three);
     assert.deepEqual(tracker.dueChanges, [{ kind: 'add', node: n4 }]);
   });
 
   it('drops a lost node at once, replaces it when the entry ends, and defers other removals', () => {
     const tracker = new MembershipTracker([...three, n4, nodeId(5)], false);
-    tracker.begin(1, { ...lose, joins: nodeId(6) });
+    tracker.start(1, { ...lose, joins: nodeId(6) });
     assert.equal(tracker.nodes.includes(n2), false);
     assert.deepEqual(tracker.dueChanges, []);
     assert.equal(tracker.view?.mayLoseDisk, false);
-    tracker.begin(2, { leaves: n3, joins: null, isPermanent: false, isLost: false });
+    tracker.start(2, { leaves: n3, joins: null, isPermanent: false, isLost: false });
     assert.deepEqual(tracker.dueChanges, [], 'the lost node must be removed first');
     tracker.end(1);
     assert.deepEqual(tracker.dueChanges, [
       { kind: 'remove', node: n2 },
       { kind: 'add', node: 'n6' },
     ]);
-    tracker.heard(n2, 'outside');
+    tracker.recordOutcome(n2, 'outside');
     assert.deepEqual(tracker.dueChanges, [
       { kind: 'remove', node: n3 },
       { kind: 'add', node: 'n6' },
@@ -83,7 +83,7 @@ describe('membership tracking', () => {
   it('allows no removal or disk loss that could lose the majority', () => {
     const tracker = new MembershipTracker(three, false);
     assert.deepEqual(tracker.view, { fresh: n4, free: three, mayShrink: true, mayLoseDisk: true });
-    tracker.begin(1, { leaves: n1, joins: null, isPermanent: false, isLost: false });
+    tracker.start(1, { leaves: n1, joins: null, isPermanent: false, isLost: false });
     assert.deepEqual(tracker.view, { fresh: n4, free: [n2, n3], mayShrink: false, mayLoseDisk: false });
     settle(tracker);
     assert.equal(tracker.view.mayLoseDisk, false, 'neither of two members may be lost');
@@ -109,9 +109,9 @@ function runRandomScenario(prng: Prng): void {
       tracker.end(active.splice(prng.int(0, active.length), 1)[0] ?? 0);
     for (const { kind, node } of tracker.dueChanges) {
       if (prng.chance(0.5)) continue;
-      tracker.asked(node);
+      tracker.requested(node);
       const done: MemberStatus = kind === 'add' ? 'member' : 'outside';
-      tracker.heard(node, prng.pick([done, done, 'unclear', null]));
+      tracker.recordOutcome(node, prng.pick([done, done, 'unclear', null]));
     }
     const { nodes, confirmed } = tracker;
     for (const node of known) if (!nodes.includes(node)) gone.add(node);
@@ -135,9 +135,9 @@ function begin(tracker: MembershipTracker, prng: Prng, entry: number, active: nu
   const fault = prng.pick([membership, membership, rejoinEmpty]);
   const { members: nodes, view } = tracker;
   const leader = prng.pick(nodes);
-  const params = fault.draw(prng, { nodes });
+  const params = fault.generate(prng, { nodes });
   const effect = fault.effect(params, { nodes, leader, ...(view && { membership: view }) }, prng);
   if ('unavailable' in effect || effect.members === undefined) return;
-  tracker.begin(entry, effect.members);
+  tracker.start(entry, effect.members);
   active.push(entry);
 }

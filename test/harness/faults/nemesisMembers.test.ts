@@ -11,7 +11,7 @@ describe('the nemesis with membership changes', () => {
     entry(1, 'rejoin-empty', 3000, 1000, { nodes: ['n3'] }),
   ];
   const confirm = (nemesis: Nemesis, node: NodeId, standing: 'member' | 'outside'): NemesisStep => {
-    nemesis.asked(node);
+    nemesis.requested(node);
     return nemesis.changed(node, standing);
   };
 

@@ -86,7 +86,7 @@ describe('a partition', () => {
     assert.deepEqual(shapesFor(1), []);
     assert(!shapesFor(3).includes('majorities-ring'));
     for (let seed = 0; seed < 100; seed++) {
-      const { shape } = fault('partition').draw(createPrng(seed), { nodes: cluster(2).nodes });
+      const { shape } = fault('partition').generate(createPrng(seed), { nodes: cluster(2).nodes });
       assert((shapesFor(2) as readonly unknown[]).includes(shape));
     }
     assert.deepEqual(cutOf('bridge', cluster(2), createPrng(1)), {
@@ -97,7 +97,7 @@ describe('a partition', () => {
   it('holds, drops or resets all traffic on its links', () => {
     const modes = new Set<unknown>();
     for (let seed = 0; seed < 50; seed++)
-      modes.add(fault('partition').draw(createPrng(seed), { nodes: view.nodes })['mode']);
+      modes.add(fault('partition').generate(createPrng(seed), { nodes: view.nodes })['mode']);
     assert.deepEqual([...modes].sort(), ['drop', 'hold', 'reset']);
     const effect = effectOf('partition', { shape: 'halves', mode: 'hold' }, view);
     assert(effect.links?.every(({ rule }) => rule.mode === 'hold'));

@@ -10,7 +10,7 @@ describe('background requests', () => {
     const heard: string[] = [];
     const requests = new BackgroundRequests(() => sent++);
     const ask = (purpose: string, nowNs: number): void =>
-      requests.ask(
+      requests.request(
         {
           purpose,
           node: nodeId(1),

@@ -22,7 +22,7 @@ class ToyNemesis {
   constructor(dueChanges: readonly DueChange[]) {
     this.dueChanges = dueChanges;
   }
-  asked(node: NodeId): void {
+  requested(node: NodeId): void {
     this.told.push(`asked ${node}`);
   }
   changed(node: NodeId, standing: MemberStatus | null): NemesisStep {
@@ -119,13 +119,13 @@ describe('membership changes', () => {
 
   it('are polled only while a change is due', () => {
     const { changes, nemesis, cluster } = changing();
-    changes.look(5);
+    changes.schedulePoll(5);
     assert.equal(changes.nextNs, null);
     nemesis.dueChanges = [remove];
-    changes.look(10);
+    changes.schedulePoll(10);
     assert.equal(changes.nextNs, 10);
     changes.poll(nodes, n1, 10);
-    changes.look(20);
+    changes.schedulePoll(20);
     assert.equal(changes.nextNs, 10 + 100e6, 'the pause is not shortened');
     cluster.requests.onOutcome(0, response(200, {}));
     changes.poll(nodes, n1, 10 + 100e6);
@@ -142,7 +142,7 @@ describe('membership changes', () => {
     assert.equal(cluster.sent.length, 10);
     changes.poll(nodes, n1, 1e9);
     assert.equal(nemesis.told.at(-1), 'given up');
-    changes.look(2e9);
+    changes.schedulePoll(2e9);
     assert.deepEqual([cluster.sent.length, changes.nextNs], [10, null]);
   });
 });

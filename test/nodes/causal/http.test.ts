@@ -1,7 +1,7 @@
 /** The client API: request mapping, response format and validation. */
 import assert from 'node:assert/strict';
 import { Ajv } from 'ajv';
-import { toAnswer } from '../../../nodes/causal/http.ts';
+import { toWireResponse } from '../../../nodes/causal/http.ts';
 import type { Request, Response } from '../../../nodes/causal/messages.ts';
 import { causal } from '../../../nodes/causal/model.ts';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
@@ -14,7 +14,7 @@ function mapped(method: string, path: string, body?: Json | string): Request | n
   const text = typeof body === 'string' ? body : JSON.stringify(body ?? null);
   const understood = api.parseRequest({ method, path, requestId: undefined, body: text });
   if (understood === null) return 404;
-  return 'answer' in understood ? understood.answer.status : understood.request;
+  return 'response' in understood ? understood.response.status : understood.request;
 }
 
 const badSessions = [
@@ -125,7 +125,7 @@ describe('causal over HTTP', () => {
     [{ type: 'refused', error: 'temporarily-unavailable', why: 'so' }, 503, { error: 'so', code: 11 }],
   ] as [Response, number, Json][]) {
     it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
-      assert.deepEqual(toAnswer(response), { status, body });
+      assert.deepEqual(toWireResponse(response), { status, body });
     });
   }
 

@@ -9,7 +9,7 @@ import type {
   Response,
   Status,
 } from '../../../nodes/crdt/messages.ts';
-import { answered, carried, toAnswer } from '../../../nodes/crdt/http.ts';
+import { onResponse, carried, toWireResponse } from '../../../nodes/crdt/http.ts';
 import { crdt } from '../../../nodes/crdt/model.ts';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
 import { nodeId, requestId, type NodeId } from '../../../nodes/kernel/ids.ts';
@@ -129,7 +129,7 @@ export class Cores {
     this.step(to, { kind: 'request', id: requestId(id), request: requestOf(request) });
     const response = this.answers.get(id);
     assert(response !== undefined);
-    const answer = answered(message, toAnswer(response));
+    const answer = onResponse(message, toWireResponse(response));
     if (answer !== null) this.letters.push({ from: to, to: from, message: answer, ...(asker && { asker }) });
   }
 

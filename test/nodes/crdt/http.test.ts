@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import { apiProfileOf } from '../../../harness/client/profiles/index.ts';
 import { serviceOf } from '../../../harness/client/profile.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
-import { answered, carried, toAnswer } from '../../../nodes/crdt/http.ts';
+import { onResponse, carried, toWireResponse } from '../../../nodes/crdt/http.ts';
 import type { Message, Request, Response } from '../../../nodes/crdt/messages.ts';
 import { crdt } from '../../../nodes/crdt/model.ts';
 import { dataTypes } from '../../../nodes/crdt/dataTypes.ts';
@@ -18,7 +18,7 @@ function mapped(method: string, path: string, body?: Json | string): Request | n
   const text = typeof body === 'string' ? body : JSON.stringify(body ?? null);
   const understood = api.parseRequest({ method, path, requestId: undefined, body: text });
   if (understood === null) return 404;
-  return 'answer' in understood ? understood.answer.status : understood.request;
+  return 'response' in understood ? understood.response.status : understood.request;
 }
 
 const nested = (depth: number): Json => (depth === 0 ? 1 : [nested(depth - 1)]);
@@ -205,7 +205,7 @@ describe('crdt over HTTP', () => {
   it('treats only sync_received as a receipt, and only kept: true as durable', () => {
     const sync = { type: 'sync', dataType: 'g-set', entries: [], size: 3, through: 7 } as const;
     const receipt = (status: number, body: Json): string | null => {
-      const told = answered(sync, { status, body });
+      const told = onResponse(sync, { status, body });
       return told?.type === 'synced' && told.through === 7 ? told.receipt : null;
     };
     assert.equal(receipt(200, { status: 'sync_received' }), 'taken');
@@ -214,7 +214,7 @@ describe('crdt over HTTP', () => {
     assert.equal(receipt(200, { status: 'ok', kept: true }), 'none');
     assert.equal(receipt(500, { status: 'sync_received' }), 'none');
     assert.equal(receipt(200, null), 'none');
-    assert.deepEqual(answered(sync, null), { type: 'synced', through: 7, receipt: 'none' });
+    assert.deepEqual(onResponse(sync, null), { type: 'synced', through: 7, receipt: 'none' });
   });
 
   const responses: readonly (readonly [response: Response, status: number, body: Json])[] = [
@@ -230,7 +230,7 @@ describe('crdt over HTTP', () => {
   ];
   for (const [response, status, body] of responses) {
     it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
-      assert.deepEqual(toAnswer(response), { status, body });
+      assert.deepEqual(toWireResponse(response), { status, body });
     });
   }
 
@@ -250,13 +250,13 @@ describe('crdt over HTTP', () => {
       const service = serviceOf(apiProfileOf(crdt, crdt.defaultsFor?.(name) ?? {}));
       const { needs = [] } = workloadNamed(name) ?? {};
       assert(
-        needs.some((kinds) => kinds.every((kind) => service.knows(kind))),
+        needs.some((kinds) => kinds.every((kind) => service.supports(kind))),
         name,
       );
     }
     const service = serviceOf(apiProfileOf(crdt, { type: 'g-set' }));
     assert.deepEqual(
-      (['add', 'remove', 'elements', 'count'] as const).map((kind) => service.knows(kind)),
+      (['add', 'remove', 'elements', 'count'] as const).map((kind) => service.supports(kind)),
       [true, false, true, false],
     );
   });

@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
 import { jsonDepthMax } from '../../../nodes/host/jsonBounds.ts';
 import { entriesMax, type Clock } from '../../../nodes/eventual/clock.ts';
-import { answered, carried, syncBody, toAnswer } from '../../../nodes/eventual/http.ts';
+import { onResponse, carried, syncBody, toWireResponse } from '../../../nodes/eventual/http.ts';
 import type { Entries, Request, Response } from '../../../nodes/eventual/messages.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
@@ -16,7 +16,7 @@ function mapped(method: string, path: string, body?: Json | string): Request | n
   const text = typeof body === 'string' ? body : JSON.stringify(body ?? null);
   const understood = api.parseRequest({ method, path, requestId: undefined, body: text });
   if (understood === null) return 404;
-  return 'answer' in understood ? understood.answer.status : understood.request;
+  return 'response' in understood ? understood.response.status : understood.request;
 }
 
 const nested = (depth: number): Json => (depth === 0 ? 1 : [nested(depth - 1)]);
@@ -164,14 +164,14 @@ describe('eventual over HTTP', () => {
   it('treats only sync_received as an acknowledgement', () => {
     const sync = { type: 'sync', entries: [] } as const;
     const taken = (status: number, body: Json): boolean => {
-      const told = answered(sync, { status, body });
+      const told = onResponse(sync, { status, body });
       return told?.type === 'synced' && told.taken;
     };
     assert.equal(taken(200, { status: 'sync_received' }), true);
     assert.equal(taken(200, { status: 'ok' }), false);
     assert.equal(taken(500, { status: 'sync_received' }), false);
     assert.equal(taken(200, null), false);
-    assert.deepEqual(answered(sync, null), { type: 'synced', taken: false });
+    assert.deepEqual(onResponse(sync, null), { type: 'synced', taken: false });
   });
 
   for (const [response, status, body] of [
@@ -205,7 +205,7 @@ describe('eventual over HTTP', () => {
     [{ type: 'refused', error: 'abort', why: 'so' }, 409, { error: 'so', code: 14 }],
   ] as [Response, number, Json][]) {
     it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
-      assert.deepEqual(toAnswer(response), { status, body });
+      assert.deepEqual(toWireResponse(response), { status, body });
     });
   }
 

@@ -43,7 +43,7 @@ describe('the carrier', () => {
   });
 
   const ask = (request: WireRequest = sync, to = origin): void =>
-    carrier.ask(to, request, (answer) => answers.push(answer));
+    carrier.request(to, request, (answer) => answers.push(answer));
 
   it('sends requests as given, and reuses the connection', async () => {
     ask();
@@ -114,7 +114,7 @@ describe('the carrier', () => {
   });
 
   it('drops a request without an address, and reports that asynchronously', async () => {
-    carrier.ask(undefined, sync, (answer) => answers.push(answer));
+    carrier.request(undefined, sync, (answer) => answers.push(answer));
     assert.deepEqual(answers, []);
     await eventually('it ended', () => answers.length === 1);
     assert.deepEqual([answers, carrier.counters.dropped], [[null], 1]);

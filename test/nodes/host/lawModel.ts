@@ -178,10 +178,10 @@ const lawModelData: Omit<NodeModel<LawProtocol>, 'create'> = {
   claim: () => ({ guarantees: [], because: 'it claims nothing' }),
   carried: ({ request }) =>
     request === undefined ? null : { method: 'POST', path: '/do', body: { ...request } as Json },
-  answered: (_message, answer) => ({
+  onResponse: (_message, answer) => ({
     type: 'told',
     value: answer === null ? 'none' : `${answer.status} ${JSON.stringify(answer.body)}`,
   }),
-  toAnswer: (response) => ({ status: 200, body: { values: response.values } }),
+  toWireResponse: (response) => ({ status: 200, body: { values: response.values } }),
   leader: () => null,
 };

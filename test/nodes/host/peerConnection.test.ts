@@ -32,7 +32,7 @@ describe('the connection to a peer', () => {
   });
 
   const ask = (body = '{}'): Promise<string | null> =>
-    new Promise((resolve) => connection.ask('/peer', body, resolve));
+    new Promise((resolve) => connection.request('/peer', body, resolve));
 
   it('sends each request in one write, with its length in bytes, and reuses the socket', async () => {
     const texts: string[] = [];
@@ -94,6 +94,6 @@ describe('the connection to a peer', () => {
     assert.equal(await ask(), null);
     server.close();
     const refused = new PeerConnection(url, () => undefined);
-    assert.equal(await new Promise((resolve) => refused.ask('/peer', '{}', resolve)), null);
+    assert.equal(await new Promise((resolve) => refused.request('/peer', '{}', resolve)), null);
   });
 });

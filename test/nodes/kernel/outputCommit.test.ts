@@ -14,7 +14,7 @@ describe('output commit', () => {
     const commit = new OutputCommit<string>();
     assert.equal(commit.add('write', true), false);
     assert.equal(commit.wantsSync, true);
-    commit.beginSync();
+    commit.startSync();
     assert.equal(commit.wantsSync, false);
     assert.deepEqual(commit.endSync(), ['write']);
   });
@@ -22,7 +22,7 @@ describe('output commit', () => {
   it('releases a batch without records with the current sync, if that covers all earlier ones', () => {
     const commit = new OutputCommit<string>();
     commit.add('write', true);
-    commit.beginSync();
+    commit.startSync();
     assert.equal(commit.add('read', false), false);
     assert.deepEqual(commit.endSync(), ['write', 'read']);
   });
@@ -30,21 +30,21 @@ describe('output commit', () => {
   it('holds a batch without records for the next sync, if an earlier one missed the current sync', () => {
     const commit = new OutputCommit<string>();
     commit.add('write 1', true);
-    commit.beginSync();
+    commit.startSync();
     commit.add('write 2', true);
     commit.add('read', false);
     assert.deepEqual(commit.endSync(), ['write 1']);
-    commit.beginSync();
+    commit.startSync();
     assert.deepEqual(commit.endSync(), ['write 2', 'read']);
   });
 
   it('covers all batches added during one sync with the next', () => {
     const commit = new OutputCommit<number>();
     commit.add(0, true);
-    commit.beginSync();
+    commit.startSync();
     for (let batch = 1; batch <= 100; batch++) commit.add(batch, true);
     commit.endSync();
-    commit.beginSync();
+    commit.startSync();
     assert.equal(commit.endSync().length, 100);
   });
 
@@ -52,8 +52,8 @@ describe('output commit', () => {
     const commit = new OutputCommit<string>();
     assert.throws(() => commit.endSync(), /must start before it ends/);
     commit.add('write', true);
-    commit.beginSync();
-    assert.throws(() => commit.beginSync(), /only one sync may run at a time/);
+    commit.startSync();
+    assert.throws(() => commit.startSync(), /only one sync may run at a time/);
   });
 
   it('releases exactly what law 2 allows, in order, for any sequence of events', () => {
@@ -79,7 +79,7 @@ describe('output commit', () => {
           } else if (commit.wantsSync) {
             coveredCount = hasRecords.length;
             isSyncing = true;
-            commit.beginSync();
+            commit.startSync();
           }
           const undurable = hasRecords.findIndex((has, batch) => has && batch >= durableCount);
           const allowed = undurable < 0 ? hasRecords.length : undurable;

@@ -17,7 +17,7 @@ function understood(
 ): Request | { status: number; body: Json } {
   const found = api.parseRequest({ method, path, body, requestId });
   assert(found, `there is no route ${path}`);
-  return 'request' in found ? found.request : found.answer;
+  return 'request' in found ? found.request : found.response;
 }
 
 describe('leader-follower over HTTP', () => {
@@ -124,7 +124,7 @@ describe('leader-follower over HTTP', () => {
     [{ type: 'about', about: { node: 'n1' } }, 200, { node: 'n1' }],
   ] as [Response, number, Json][]) {
     it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
-      assert.deepEqual(leaderFollower.toAnswer(response), { status, body });
+      assert.deepEqual(leaderFollower.toWireResponse(response), { status, body });
     });
   }
 });

@@ -69,10 +69,10 @@ describe('replication thresholds', () => {
     for (const ack of ['none', '1', '2', '3', 'majority', 'all']) {
       for (let nodes = 1; nodes < 8; nodes++) {
         for (const failover of ['none', 'highest-log']) {
-          const { toAnswer, toBeVisible, toBeSafe } = copiesOf(parseOptions({ ack, failover }), nodes);
-          assert(toBeVisible <= toAnswer, 'an acknowledged write is visible');
+          const { toAck, toBeVisible, toBeSafe } = copiesOf(parseOptions({ ack, failover }), nodes);
+          assert(toBeVisible <= toAck, 'an acknowledged write is visible');
           if (failover === 'none') assert.deepEqual([toBeVisible, toBeSafe], [1, 1]);
-          else if (toAnswer >= majority(nodes))
+          else if (toAck >= majority(nodes))
             assert.deepEqual([toBeVisible, toBeSafe], [toBeSafe, majority(nodes)]);
         }
       }

@@ -49,7 +49,7 @@ describe('proxy over HTTP', () => {
   it('polls /leader, and accepts only a 200 with a leader and a term', () => {
     assert.deepEqual(proxy.carried?.({ type: 'who-leads' }), { method: 'GET', path: '/leader' });
     const told = (status: number, body: null | object): unknown =>
-      proxy.answered?.({ type: 'who-leads' }, { status, body: body as never });
+      proxy.onResponse?.({ type: 'who-leads' }, { status, body: body as never });
     assert.deepEqual(told(200, { leader: 'n2', term: 3 }), {
       type: 'leads',
       said: { leader: 'n2', term: 3 },

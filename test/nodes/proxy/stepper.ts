@@ -74,7 +74,7 @@ export class ProxyStepper {
   answer(answer: WireResponse | null): Sent {
     const asked = this.asked.shift();
     assert(asked, 'nothing was forwarded');
-    const told = proxy.answered?.(asked.message, answer);
+    const told = proxy.onResponse?.(asked.message, answer);
     assert(told, 'every outcome maps to a message');
     this.step({ kind: 'message', from: asked.to, message: told });
     return asked;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { toAnswer } from '../../../nodes/quorum/http.ts';
+import { toWireResponse } from '../../../nodes/quorum/http.ts';
 import type { Request, Response } from '../../../nodes/quorum/messages.ts';
 import { quorum } from '../../../nodes/quorum/model.ts';
 import { n1, Stepper } from './stepper.ts';
@@ -14,7 +14,7 @@ function understood(method: string, path: string, body?: Json): Request | number
   const text = body === undefined ? '' : JSON.stringify(body);
   const result = api.parseRequest({ method, path, requestId: undefined, body: text });
   if (result === null) return null;
-  return 'request' in result ? result.request : result.answer.status;
+  return 'request' in result ? result.request : result.response.status;
 }
 
 const version = { value: 1, timestamp: [3, 1] as const };
@@ -118,7 +118,7 @@ describe('quorum over HTTP', () => {
     [{ type: 'no-quorum', error: 'timeout', why: 'because' }, 503, { error: 'because', code: 0 }],
   ] as [Response, number, Json][]) {
     it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
-      assert.deepEqual(toAnswer(response), { status, body });
+      assert.deepEqual(toWireResponse(response), { status, body });
     });
   }
 });

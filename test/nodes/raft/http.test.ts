@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import { errorKinds, isDefinite } from '../../../nodes/kernel/errors.ts';
 import { routeOf } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../nodes/kernel/wire.ts';
-import { toAnswer } from '../../../nodes/raft/http.ts';
+import { toWireResponse } from '../../../nodes/raft/http.ts';
 import type { Request, Response } from '../../../nodes/raft/messages.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 import { n3 } from './stepper.ts';
@@ -97,13 +97,13 @@ describe('raft over HTTP', () => {
     [{ type: 'transferred', leader: n3 }, 200, { status: 'success', leader: 'n3' }],
   ] as [Response, number, Json][]) {
     it(`maps ${JSON.stringify(response)} to status ${status}`, () => {
-      assert.deepEqual(toAnswer(response), { status, body });
+      assert.deepEqual(toWireResponse(response), { status, body });
     });
   }
 
   for (const { name, code, status } of errorKinds) {
     it(`maps the error ${name} to status ${status} and code ${code}`, () => {
-      const answer = toAnswer({ type: 'refused', error: name, why: 'because' });
+      const answer = toWireResponse({ type: 'refused', error: name, why: 'because' });
       const problems = status === 400 ? { problems: ['because'] } : {};
       assert.deepEqual(answer, { status, body: { error: 'because', code, ...problems } });
     });

@@ -39,7 +39,7 @@ function tableOf(history: History, spec: SequentialSpec): Int32Array {
   for (let row = 0, at = 0; row < length; row++, at += rowSize) {
     const isOk = outcome[row] === okOutcome;
     if (outcome[row] === failOutcome) table[at] = nothing;
-    else if (!reader.knows(f[row] ?? 0) || !reader.read(row, isOk)) table[at] = foreign;
+    else if (!reader.supports(f[row] ?? 0) || !reader.read(row, isOk)) table[at] = foreign;
     else if (reader.isNoOp) table[at] = nothing;
     else {
       table[at] = reader.kind;

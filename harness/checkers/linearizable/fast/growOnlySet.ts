@@ -31,12 +31,12 @@ export const growOnlySet: SpecialCase = {
 };
 
 function violationOf(growth: Growth): Refutation | undefined {
-  const { answers, rank, elementCount } = growth;
+  const { results, rank, elementCount } = growth;
   const resultRanks = new Map<number, number>();
   /** The first read result of each group. */
   const groups: ReadResult[] = [];
   let seenCount = 0;
-  for (const [at, result] of answers.entries()) {
+  for (const [at, result] of results.entries()) {
     const members = membersOf(growth, result, at + 1);
     if ('what' in members) return invalidResult(growth, members);
     if (groups.length === 0 || result.size > seenCount) groups.push(result);

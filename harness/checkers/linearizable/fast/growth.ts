@@ -34,7 +34,7 @@ export interface Growth {
   /** Per element, the 1-based number of the last read result that contained it, or 0. */
   readonly stamps: Int32Array;
   /** Shortest first. */
-  readonly answers: readonly ReadResult[];
+  readonly results: readonly ReadResult[];
 }
 
 /** A violation: row `first` completed before row `last` started, but has a higher rank. */
@@ -47,7 +47,7 @@ export interface Inversion {
 
 /** A read result that is invalid regardless of the other reads. */
 export interface InvalidResult {
-  readonly answer: ReadResult;
+  readonly result: ReadResult;
   /** Id of the element. */
   readonly value: number;
   readonly what: 'never added' | 'twice';
@@ -85,7 +85,7 @@ export function growthOf(part: Part, add: string): Growth | undefined {
     elementCount,
     rank: scratch.array(1, elementCount).fill(none, 0, elementCount),
     stamps: scratch.array(4, elementCount).fill(0, 0, elementCount),
-    answers: [...results.values()].sort((a, b) => a.size - b.size || a.row - b.row),
+    results: [...results.values()].sort((a, b) => a.size - b.size || a.row - b.row),
   };
 }
 
@@ -115,17 +115,17 @@ function resultOf(
  */
 export function membersOf(
   { part, scratch, stamps }: Growth,
-  answer: ReadResult,
+  result: ReadResult,
   stamp: number,
 ): Int32Array | InvalidResult {
   const { values } = part.history.events;
-  const members = scratch.array(5, answer.size);
-  const elements = answer.id === nullId ? [] : (values.get(answer.id) as readonly Json[]);
-  for (let at = 0; at < answer.size; at++) {
+  const members = scratch.array(5, result.size);
+  const elements = result.id === nullId ? [] : (values.get(result.id) as readonly Json[]);
+  for (let at = 0; at < result.size; at++) {
     const value = values.idOf(elements[at] ?? null);
     const element = scratch.notes[value] ?? none;
-    if (element === none) return { answer, value, what: 'never added' };
-    if (stamps[element] === stamp) return { answer, value, what: 'twice' };
+    if (element === none) return { result, value, what: 'never added' };
+    if (stamps[element] === stamp) return { result, value, what: 'twice' };
     stamps[element] = stamp;
     members[at] = element;
   }

@@ -23,18 +23,18 @@ function idsIn({ history: { events } }: Part, { id }: ReadResult): number[] {
 /** A read returned an element that was never added, or returned an element twice. */
 export function invalidResult(
   { part, scratch, adder }: Growth,
-  { answer, value, what }: InvalidResult,
+  { result, value, what }: InvalidResult,
 ): Refutation {
   const { history } = part;
   const add = adder[scratch.notes[value] ?? 0] ?? 0;
   return new Refutation(() => {
-    const [read, valueText] = [describeRow(part, answer.row), describeValueId(history, value)];
+    const [read, valueText] = [describeRow(part, result.row), describeValueId(history, value)];
     if (what === 'twice') {
       const once = `it was ${verbOf(part)} only once, by ${describeRow(part, add)}`;
-      return { rows: [answer.row, add], sentence: `${read} returned ${valueText} twice, but ${once}.` };
+      return { rows: [result.row, add], sentence: `${read} returned ${valueText} twice, but ${once}.` };
     }
-    const why = explainUnwritten(history, answer.row, value, verbOf(part));
-    return { rows: [answer.row, ...why.rows], sentence: `${read} returned ${valueText}, but ${why.words}.` };
+    const why = explainUnwritten(history, result.row, value, verbOf(part));
+    return { rows: [result.row, ...why.rows], sentence: `${read} returned ${valueText}, but ${why.words}.` };
   });
 }
 
@@ -71,7 +71,7 @@ function missingElement(part: Part, having: ReadResult, lacking: ReadResult): st
 
 /** `first` completed before `last` started, but is ordered after it. */
 export function outOfOrder(growth: Growth, { first, last }: Inversion): Refutation {
-  const { part, answers } = growth;
+  const { part, results } = growth;
   return new Refutation(() => {
     const [early, late] = [resultAt(part, first), resultAt(part, last)];
     const rows = [first, last];
@@ -94,7 +94,7 @@ export function outOfOrder(growth: Growth, { first, last }: Inversion): Refutati
         sentence: `${describeRow(part, last)} is missing ${elementOf(part, first)}, but ${known}.`,
       };
     }
-    return addedInOrder(part, answers, first, last);
+    return addedInOrder(part, results, first, last);
   });
 }
 

@@ -23,11 +23,11 @@ export const listAppend: SpecialCase = {
 };
 
 function violationOf(growth: Growth): Refutation | undefined {
-  const { answers, rank } = growth;
+  const { results, rank } = growth;
   const resultRanks = new Map<number, number>();
-  const longest = answers.at(-1);
-  for (let at = answers.length - 1; at >= 0; at--) {
-    const result = answers[at] ?? longest;
+  const longest = results.at(-1);
+  for (let at = results.length - 1; at >= 0; at--) {
+    const result = results[at] ?? longest;
     if (!longest || !result) break;
     const members = membersOf(growth, result, at + 1);
     if ('what' in members) return invalidResult(growth, members);

@@ -23,7 +23,7 @@ export function repeatsEarly({ history, spec, rows, initial }: Part): boolean {
   const writeCounts = new Map<number, number>([[initialId(history, spec, initial), 1]]);
   for (let at = 0; at < rows.length && at < rowsMax; at++) {
     const row = rows[at] ?? 0;
-    if (!reader.knows(f[row] ?? 0) || !reader.read(row, outcome[row] === okOutcome)) return true;
+    if (!reader.supports(f[row] ?? 0) || !reader.read(row, outcome[row] === okOutcome)) return true;
     if (reader.isNoOp) continue;
     if (reader.left !== noValue) writeCounts.set(reader.left, (writeCounts.get(reader.left) ?? 0) + 1);
     if (reader.kind !== readAccess) continue;

@@ -58,7 +58,7 @@ function violationOf(part: Part, first: number): Refutation | undefined {
   while (started < rows.length || ended < ends.length) {
     const row = rows[started] ?? 0;
     const isStart = started < rows.length && !((ends[ended] ?? never) < (start[row] ?? 0));
-    const violation = isStart ? sweep.begin(row) : sweep.complete(ends[ended] ?? 0);
+    const violation = isStart ? sweep.start(row) : sweep.complete(ends[ended] ?? 0);
     if (violation) return violation;
     if (isStart) started++;
     else ended++;
@@ -101,7 +101,7 @@ class Sweep {
     return ends.subarray(0, count).sort();
   }
 
-  begin(row: number): Refutation | undefined {
+  start(row: number): Refutation | undefined {
     const { outcome, f, end } = this.part.history.operations;
     if (outcome[row] === failOutcome) return undefined;
     if (f[row] !== this.addF) {

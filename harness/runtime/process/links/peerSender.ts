@@ -62,7 +62,7 @@ export class PeerSender {
 
   /** Undelivered messages are lost (host law 4). */
   private post(connection: PeerConnection, messages: readonly unknown[]): void {
-    connection.ask('/peer', JSON.stringify({ from: this.parts.from, messages }), (response) => {
+    connection.request('/peer', JSON.stringify({ from: this.parts.from, messages }), (response) => {
       if (response === null) {
         this.backoffUntilMs = performance.now() + limits.backoffMs;
         this.waiting = [];

@@ -6,11 +6,11 @@ import type { MakeService } from './service.ts';
 export const linKv: MakeService = () => {
   const values = new Map<string, Json>();
   return {
-    answer: (_client, request) => {
+    respond: (_client, request) => {
       const key = canonicalText(request['key'] ?? null);
-      const { answer, written } = step(request, values.get(key));
+      const { response, written } = step(request, values.get(key));
       if (written !== undefined) values.set(key, written);
-      return answer;
+      return response;
     },
   };
 };

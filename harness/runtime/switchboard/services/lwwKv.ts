@@ -20,19 +20,19 @@ interface Replica {
 export const lwwKv: MakeService = (prng) => {
   const replicas = Array.from({ length: replicaCount }, (): Replica => ({ clock: 0, held: new Map() }));
   return {
-    answer: (_client, request) => {
+    respond: (_client, request) => {
       const key = canonicalText(request['key'] ?? null);
       const by = prng.int(0, replicaCount);
       const replica = replicas[by] as Replica;
       // Unlike Maelstrom's other stores, its lww-kv ignores `create_if_not_exists`.
-      const { answer, written } = step(
+      const { response, written } = step(
         { ...request, create_if_not_exists: false },
         replica.held.get(key)?.value,
       );
       if (written !== undefined) replica.held.set(key, { value: written, at: ++replica.clock, by });
       // One gossip round per request, so reads converge soon after writes stop.
       gossip(replica, prng.pick(replicas));
-      return answer;
+      return response;
     },
   };
 };

@@ -6,7 +6,7 @@ import { isObject, type Json, type JsonObject } from '../../../../nodes/kernel/w
 import { errorBody } from './service.ts';
 
 export interface Step {
-  readonly answer: JsonObject;
+  readonly response: JsonObject;
   /** Absent if the value is unchanged. */
   readonly written?: Json;
 }
@@ -16,24 +16,24 @@ export function step(request: JsonObject, current: Json | undefined): Step {
   const { type, value = null, from = null, to = null } = request;
   switch (type) {
     case 'read':
-      return { answer: current === undefined ? missing(request) : { type: 'read_ok', value: current } };
+      return { response: current === undefined ? missing(request) : { type: 'read_ok', value: current } };
     case 'write':
-      return { answer: { type: 'write_ok' }, ...changed(current, value) };
+      return { response: { type: 'write_ok' }, ...changed(current, value) };
     case 'cas': {
       if (current === undefined && request['create_if_not_exists'] !== true)
-        return { answer: missing(request) };
+        return { response: missing(request) };
       if (current !== undefined && canonicalText(current) !== canonicalText(from))
         return {
-          answer: errorBody(
+          response: errorBody(
             'precondition-failed',
             `current value ${canonicalText(current)} is not ${canonicalText(from)}`,
           ),
         };
-      return { answer: { type: 'cas_ok' }, ...changed(current, to) };
+      return { response: { type: 'cas_ok' }, ...changed(current, to) };
     }
     default:
       return {
-        answer: errorBody('not-supported', `unsupported request type ${canonicalText(type ?? null)}`),
+        response: errorBody('not-supported', `unsupported request type ${canonicalText(type ?? null)}`),
       };
   }
 }

@@ -32,19 +32,19 @@ export const seqKv: MakeService = (prng) => {
   };
 
   return {
-    answer: (client, request) => {
+    respond: (client, request) => {
       const key = canonicalText(request['key'] ?? null);
       const first = Math.max(seen.get(client) ?? 0, latest - lagMax);
       const moment = prng.int(first, latest + 1);
       const past = step(request, valueAt(key, moment));
       if (past.written === undefined) {
         seen.set(client, moment);
-        return past.answer;
+        return past.response;
       }
-      const { answer, written } = step(request, valueAt(key, latest));
+      const { response, written } = step(request, valueAt(key, latest));
       if (written !== undefined) write(key, written);
       seen.set(client, latest);
-      return answer;
+      return response;
     },
   };
 };

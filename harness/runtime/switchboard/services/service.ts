@@ -5,7 +5,7 @@ import { errorKind, type ErrorName } from '../../../../nodes/kernel/errors.ts';
 
 export interface Service {
   /** Returns the response body, without `in_reply_to`. */
-  answer(client: string, request: JsonObject): JsonObject;
+  respond(client: string, request: JsonObject): JsonObject;
 }
 
 export type MakeService = (prng: Prng) => Service;

@@ -13,7 +13,7 @@ const promoteAfterMs = 1_000;
 /** Monitors the cluster until the returned function is called. */
 export function operate(nodes: readonly DatabaseNode[]): () => void {
   const monitors = nodes.length > 1 ? nodes.map((node) => new Monitor(node, nodes)) : [];
-  const timers = monitors.map((monitor) => setInterval(() => void monitor.look(), pollMs));
+  const timers = monitors.map((monitor) => setInterval(() => void monitor.poll(), pollMs));
   return () => {
     timers.forEach(clearInterval);
     monitors.forEach((monitor) => monitor.close());
@@ -33,7 +33,7 @@ class Monitor {
     this.others = nodes.filter((other) => other !== node);
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     if (this.isPolling) return;
     this.isPolling = true;
     try {

@@ -10,7 +10,7 @@ describe('the keys of a load', () => {
       const keys = new Keys(100, choice, createPrng(1));
       const counts = new Map(keys.names.map((name) => [name, 0]));
       for (let left = draws; left > 0; left--) {
-        const key = keys.draw();
+        const key = keys.sample();
         counts.set(key, (counts.get(key) ?? 0) + 1);
       }
       assert.equal(counts.size, 100);

@@ -40,7 +40,7 @@ describe('a closed loop', function () {
       clients: 4,
       warmUpMs: 100,
       measuredMs: 900,
-      draw: () => ({ kind: 'read', key: 'a' }),
+      sample: () => ({ kind: 'read', key: 'a' }),
       signal: new AbortController().signal,
     };
   });
@@ -61,15 +61,15 @@ describe('a closed loop', function () {
     ];
     let next = 0;
     received.length = 0;
-    const draw = (): Action => actions[Math.min(next++, 1)] ?? { kind: 'read', key: 'b' };
-    await runClosedLoop({ ...loop, clients: 1, draw });
+    const sample = (): Action => actions[Math.min(next++, 1)] ?? { kind: 'read', key: 'b' };
+    await runClosedLoop({ ...loop, clients: 1, sample });
     assert.deepEqual(received.slice(0, 2), ['POST /put {"key":"b","value":3}', 'GET /get/b?seen=7 ']);
   });
 
   it('counts rejections as errors and excludes them from the latencies', async () => {
     const { perSecond, p50, errors } = await runClosedLoop({
       ...loop,
-      draw: () => ({ kind: 'write', key: 'bad', value: 1 }),
+      sample: () => ({ kind: 'write', key: 'bad', value: 1 }),
     });
     assert.ok(errors > 0);
     assert.deepEqual({ perSecond, p50 }, { perSecond: 0, p50: null });
@@ -77,8 +77,8 @@ describe('a closed loop', function () {
 
   it('accepts the same success statuses as the client', async () => {
     let sent = 0;
-    const draw = (): Action => ({ kind: 'write', key: `status-${sent++ % 2 === 0 ? 201 : 204}`, value: 1 });
-    const { perSecond, errors } = await runClosedLoop({ ...loop, draw });
+    const sample = (): Action => ({ kind: 'write', key: `status-${sent++ % 2 === 0 ? 201 : 204}`, value: 1 });
+    const { perSecond, errors } = await runClosedLoop({ ...loop, sample });
     assert.deepEqual([perSecond > 0, errors], [true, 0]);
   });
 

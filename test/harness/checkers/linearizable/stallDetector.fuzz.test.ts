@@ -69,7 +69,7 @@ describe('a stuck search', () => {
     const detector = new StallDetector(search);
     while (search.status === 'searching') {
       search.run(64);
-      if (search.status === 'searching') detector.look();
+      if (search.status === 'searching') detector.poll();
     }
     return search;
   }

@@ -16,7 +16,7 @@ describe('a custom .proto', () => {
       enum Color { RED = 0; BLUE = 1; } message Inner { string text = 1; M outer = 2; } message M { ${fields} }`);
     const method = protoMethods(folder(), 'node.proto').get('/p.Echo/Say');
     assert.ok(method);
-    return method.answer(method.request(body));
+    return method.decodeResponse(method.request(body));
   };
 
   it('round-trips JSON values through string and bytes fields', () => {

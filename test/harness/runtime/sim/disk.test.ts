@@ -33,7 +33,7 @@ describe('the simulated disk', () => {
             disk.compact(compacted);
             journals.push(compacted);
           } else if (step.act === 'sync-begins' && !isSyncing) {
-            disk.beginSync();
+            disk.startSync();
             [isSyncing, covered] = [true, journals.length - 1];
           } else if (step.act === 'sync-ends' && isSyncing) {
             disk.endSync();

@@ -108,7 +108,7 @@ export const toy: NodeModel<ToyProtocol> = {
     },
   ],
   claim: () => ({ guarantees: [], because: 'it claims nothing' }),
-  toAnswer: ({ value }) => ({ status: 200, body: { value } }),
+  toWireResponse: ({ value }) => ({ status: 200, body: { value } }),
   leader: () => ({ leader: nodeId(1), term: 1 }),
   create: (init) => new ToyCore(init),
 };

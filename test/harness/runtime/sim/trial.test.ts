@@ -154,7 +154,7 @@ describe('a plan', () => {
 
   it('has profile parameters that depend only on their random stream', () => {
     for (const profile of simProfiles)
-      assert.deepEqual(profile.draw(createPrng(1)), profile.draw(createPrng(1)));
+      assert.deepEqual(profile.generate(createPrng(1)), profile.generate(createPrng(1)));
   });
 });
 

@@ -73,7 +73,8 @@ describe('the message journal', () => {
     const journal = new Journal(file, process.hrtime.bigint());
     for (const node of [n1, n2]) board.attach(node, () => true);
     board.keep(journal);
-    const say = (type: string): void => board.hear(n1, `{"src":"n1","dest":"n2","body":{"type":"${type}"}}`);
+    const say = (type: string): void =>
+      board.receive(n1, `{"src":"n1","dest":"n2","body":{"type":"${type}"}}`);
     board.setRule(n1, n2, { ...openLink, mode: 'hold' });
     say('late');
     await new Promise((resolve) => setTimeout(resolve, 5));

@@ -29,7 +29,7 @@ function historyOf(name: string, seed: number): readonly Op[] {
     const isWrite = prng.chance(0.4);
     const [f, value] = isWrite ? ['write', number] : ['read', null];
     record('invoke', process, f, value);
-    const response = service.answer(`n${process}`, { type: f, key: 0, value });
+    const response = service.respond(`n${process}`, { type: f, key: 0, value });
     record('ok', process, f, isWrite ? value : (response['value'] ?? null));
   }
   return ops;
@@ -53,8 +53,8 @@ describe('the Maelstrom services', () => {
 
   it('converge on the last value across replicas', () => {
     const store = newService('lww-kv');
-    for (let value = 1; value <= 5; value++) store.answer('n1', { type: 'write', key: 'k', value });
-    const read = (): JsonObject => store.answer('n1', { type: 'read', key: 'k' });
+    for (let value = 1; value <= 5; value++) store.respond('n1', { type: 'write', key: 'k', value });
+    const read = (): JsonObject => store.respond('n1', { type: 'read', key: 'k' });
     for (let number = 0; number < 100; number++) read();
     const values = new Set(Array.from({ length: 50 }, () => read()['value']));
     assert.equal(values.size, 1);
@@ -63,20 +63,20 @@ describe('the Maelstrom services', () => {
   for (const name of ['lin-kv', 'seq-kv', 'lww-kv'])
     it(`${name} compares values deeply, and returns the right error codes`, () => {
       const store = newService(name);
-      const missing = store.answer('n1', { type: 'cas', key: 1, from: 0, to: 1 });
+      const missing = store.respond('n1', { type: 'cas', key: 1, from: 0, to: 1 });
       assert.equal(missing['code'], 20);
       const made = { type: 'cas', key: 1, from: [], to: { a: 1, b: [2] }, create_if_not_exists: true };
-      if (name === 'lww-kv') return assert.equal(store.answer('n1', made)['code'], 20, 'cas creates no key');
-      assert.equal(store.answer('n1', made)['type'], 'cas_ok');
-      assert.equal(store.answer('n1', { type: 'cas', key: 1, from: { b: [3], a: 1 }, to: 0 })['code'], 22);
+      if (name === 'lww-kv') return assert.equal(store.respond('n1', made)['code'], 20, 'cas creates no key');
+      assert.equal(store.respond('n1', made)['type'], 'cas_ok');
+      assert.equal(store.respond('n1', { type: 'cas', key: 1, from: { b: [3], a: 1 }, to: 0 })['code'], 22);
       const same = { type: 'cas', key: 1, from: { b: [2], a: 1 }, to: 0 };
-      assert.equal(store.answer('n1', same)['type'], 'cas_ok');
-      assert.equal(store.answer('n1', { type: 'jump' })['code'], 10);
+      assert.equal(store.respond('n1', same)['type'], 'cas_ok');
+      assert.equal(store.respond('n1', { type: 'jump' })['code'], 10);
     });
 
   it('lin-tso returns consecutive timestamps', () => {
     const source = newService('lin-tso');
-    const next = (): JsonObject => source.answer('n1', { type: 'ts' });
+    const next = (): JsonObject => source.respond('n1', { type: 'ts' });
     assert.deepEqual(
       [next(), next()],
       [

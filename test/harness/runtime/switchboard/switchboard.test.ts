@@ -25,14 +25,17 @@ describe('the switchboard', () => {
   const last = (node: string): Received => JSON.parse(received[node]?.at(-1) ?? '{}') as Received;
   let lastId = 0;
   const send = (dest: typeof n1, body: JsonObject, timeoutMs: number): Promise<ClientResponse> =>
-    board.ask({ src: `c${dest.slice(1)}`, dest, body: { ...body, msg_id: ++lastId } }, timeoutMs);
+    board.request({ src: `c${dest.slice(1)}`, dest, body: { ...body, msg_id: ++lastId } }, timeoutMs);
   /** Responds to `init` as a node does. */
   const initialize = async (node: typeof n1): Promise<void> => {
     const pending = send(node, { type: 'init' }, 10_000);
     const { src, body } = JSON.parse(
       received[node]?.find((line) => line.includes('"init"')) ?? '{}',
     ) as Received;
-    board.hear(node, JSON.stringify({ src: node, dest: src, body: { in_reply_to: body['msg_id'] ?? null } }));
+    board.receive(
+      node,
+      JSON.stringify({ src: node, dest: src, body: { in_reply_to: body['msg_id'] ?? null } }),
+    );
     await pending;
   };
 
@@ -47,7 +50,7 @@ describe('the switchboard', () => {
   afterEach(() => time.stop());
 
   it('delivers init first, then the messages that arrived before it', async () => {
-    board.hear(n1, '{"src":"n1","dest":"n2","body":{"type":"hello"}}');
+    board.receive(n1, '{"src":"n1","dest":"n2","body":{"type":"hello"}}');
     await new Promise((resolve) => setTimeout(resolve, 5));
     assert.deepEqual(received[n2], []);
     await initialize(n2);
@@ -57,13 +60,13 @@ describe('the switchboard', () => {
   it('forwards lines unchanged', async () => {
     await initialize(n2);
     const line = '{"dest":"n2","src":"c7","id":9,"body":{"id":9007199254740993,"one":1.0}}';
-    board.hear(n1, line);
+    board.receive(n1, line);
     await eventually('the line', () => received[n2]?.at(-1) === line);
   });
 
   it('continues after a bad line, and reports the first of each kind', () => {
     for (const line of ['hello', 'again', '{"dest":"n9","body":{}}', '{"body":{}}', '{"dest":"n2"}'])
-      board.hear(n1, line);
+      board.receive(n1, line);
     const { problems } = board.report();
     assert.deepEqual(
       Object.values(problems).map(({ count, first }) => [count, first]),
@@ -77,8 +80,8 @@ describe('the switchboard', () => {
   });
 
   it('responds to msg_id 0, but not to messages without an id', () => {
-    board.hear(n1, '{"dest":"lin-kv","body":{"type":"write","key":1,"value":12345678901234567890}}');
-    board.hear(n1, '{"dest":"lin-kv","body":{"type":"read","key":1,"msg_id":0}}');
+    board.receive(n1, '{"dest":"lin-kv","body":{"type":"write","key":1,"value":12345678901234567890}}');
+    board.receive(n1, '{"dest":"lin-kv","body":{"type":"read","key":1,"msg_id":0}}');
     assert.match(received[n1]?.at(-1) ?? '', /"value":12345678901234567890,"in_reply_to":0/);
     assert.equal(received[n1]?.length, 2);
   });
@@ -87,8 +90,8 @@ describe('the switchboard', () => {
     await initialize(n2);
     board.setRule(n1, n2, { ...openLink, mode: 'hold' });
     const before = received[n2]?.length;
-    board.hear(n1, '{"dest":"n2","body":{"type":"late"}}');
-    board.hear(n1, '{"dest":"lin-tso","body":{"type":"ts","msg_id":3}}');
+    board.receive(n1, '{"dest":"n2","body":{"type":"late"}}');
+    board.receive(n1, '{"dest":"lin-tso","body":{"type":"ts","msg_id":3}}');
     assert.equal(last(n1).body['type'], 'ts_ok');
     await eventually('the cut', () => board.report().traffic[0]?.held === 1);
     assert.equal(received[n2]?.length, before);
@@ -106,17 +109,17 @@ describe('the switchboard', () => {
   it('matches a response by in_reply_to, even as a string, and reports one without it', async () => {
     const pending = send(n1, { type: 'read' }, 60_000);
     const id = JSON.stringify(last(n1).body['msg_id']);
-    board.hear(n1, '{"dest":"c1","body":{"type":"read_ok"}}');
-    board.hear(n1, `{"dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
+    board.receive(n1, '{"dest":"c1","body":{"type":"read_ok"}}');
+    board.receive(n1, `{"dest":"c1","body":{"type":"read_ok","in_reply_to":"${id}"}}`);
     assert.deepEqual(await pending, { type: 'read_ok', in_reply_to: id });
     assert.deepEqual(Object.keys(board.report().problems), ['a response to a client has no "in_reply_to"']);
   });
 
   it('delivers a response only to its addressee, and reports one that no client expects', async () => {
     const request = (src: string, id: number): Promise<ClientResponse> =>
-      board.ask({ src, dest: n1, body: { type: 'read', msg_id: id } }, 60_000);
+      board.request({ src, dest: n1, body: { type: 'read', msg_id: id } }, 60_000);
     const respond = (dest: string, id: number, value: string): void =>
-      board.hear(n1, JSON.stringify({ dest, body: { in_reply_to: id, value } }));
+      board.receive(n1, JSON.stringify({ dest, body: { in_reply_to: id, value } }));
     const responses = Promise.all([request('c7', 2), request('c8', 2)]);
     respond('c7', 1, 'late');
     assert.deepEqual(board.report().problems, {});
@@ -136,7 +139,7 @@ describe('the switchboard', () => {
   it('detects a message storm', async () => {
     await initialize(n2);
     const count = 50_000;
-    for (let sent = 0; sent < count; sent++) board.hear(n1, '{"dest":"n2","body":{"type":"again"}}');
+    for (let sent = 0; sent < count; sent++) board.receive(n1, '{"dest":"n2","body":{"type":"again"}}');
     assert.deepEqual(
       Object.entries(board.report().problems).map(([what, problem]) => [/storm/.test(what), problem.count]),
       [[true, count]],
@@ -146,7 +149,7 @@ describe('the switchboard', () => {
   it('holds messages for nodes that start later', () => {
     const n3 = nodeId(3);
     void send(n2, { type: 'init', node_ids: [n1, n2, n3] }, 5);
-    board.hear(n2, '{"dest":"n3","body":{"type":"early"}}');
+    board.receive(n2, '{"dest":"n3","body":{"type":"early"}}');
     const read: string[] = [];
     board.attach(n3, (line) => read.push(line) > 0);
     void send(n3, { type: 'init' }, 5);

@@ -99,7 +99,7 @@ describe('the SQL machine', () => {
   it('rejects invalid SQL and key–value requests before they are started', () => {
     const { machine } = new Subject();
     const why = (...statements: string[]): string => {
-      const refusal = machine.refusal(request(...statements));
+      const refusal = machine.rejection(request(...statements));
       return refusal?.type === 'refused' ? `${refusal.error}: ${refusal.why}` : 'none';
     };
     assert.match(why('SELECT FROM'), /malformed-request: near/);
@@ -113,7 +113,7 @@ describe('the SQL machine', () => {
       'none',
       'it depends on the tables',
     );
-    const other = machine.refusal({ type: 'put', key: 'k', value: 1 } as unknown as SqlRequest);
+    const other = machine.rejection({ type: 'put', key: 'k', value: 1 } as unknown as SqlRequest);
     assert.equal(other?.type === 'refused' && other.error, 'not-supported');
   });
 
@@ -122,9 +122,9 @@ describe('the SQL machine', () => {
     const sql = `SELECT :a, @b, $c, ?4, :ñ, ':text', "$name" FROM (SELECT 1 AS "$name")`;
     const params = { ':a': 1, '@b': 2, $c: 3, '?4': 4, ':ñ': 5 };
     assert.deepEqual(subject.read(sql, params), [[1, 2, 3, 4, 5, ':text', 1]]);
-    assert.equal(subject.machine.refusal(request(statement(sql, params))), null);
+    assert.equal(subject.machine.rejection(request(statement(sql, params))), null);
     for (const name of ['a', ':A', ':text', '$name', '?1', '']) {
-      const refusal = subject.machine.refusal(request(statement(sql, { ...params, [name]: 1 })));
+      const refusal = subject.machine.rejection(request(statement(sql, { ...params, [name]: 1 })));
       assert(refusal?.type === 'refused' && refusal.error === 'malformed-request', name);
       assert.match(refusal.why, new RegExp(`no parameter "${name.replace(/[$?]/g, '\\$&')}"`));
     }
@@ -181,7 +181,7 @@ describe('the SQL machine', () => {
       assert.match(textOf(subject.do(`CREATE TABLE ${name} (a)`)), /connection of one node/, name);
       assert.match(textOf(subject.do(`CREATE VIEW ${name} AS SELECT 1`)), /connection of one node/, name);
     }
-    const refusal = new SqlMachine().refusal(request("CREATE TABLE 'temp'.x (a)"));
+    const refusal = new SqlMachine().rejection(request("CREATE TABLE 'temp'.x (a)"));
     assert.equal(refusal?.type, 'refused', 'before anything starts');
   });
 

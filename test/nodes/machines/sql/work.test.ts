@@ -18,7 +18,7 @@ function connect(): Connection {
 
 function bound(connection: Connection, sql: string): number {
   const program = programOf(connection, sql);
-  assert.equal(program.refusal, null, sql);
+  assert.equal(program.rejection, null, sql);
   return workOf(connection, program, 0).rows;
 }
 
@@ -156,6 +156,6 @@ describe('the work of a statement', () => {
   it('is rejected if the bytecode uses a forbidden function or a virtual table', () => {
     const connection = connect();
     for (const sql of ["SELECT 'a' LIKE 'b'", 'SELECT random() FROM a', "SELECT * FROM json_each('[]')"])
-      assert.notEqual(programOf(connection, sql).refusal, null, sql);
+      assert.notEqual(programOf(connection, sql).rejection, null, sql);
   });
 });
