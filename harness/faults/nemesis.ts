@@ -56,7 +56,7 @@ interface Active {
 }
 
 /** How long an entry waits for its target (a leader, or a stable membership) before it is skipped as unavailable. */
-const targetTimeoutMs = 1500;
+const targetWaitMs = 1500;
 
 export class Nemesis {
   /** The nodes that will exist once the batch in flight has taken effect. */
@@ -97,9 +97,7 @@ export class Nemesis {
   get nextMs(): number | null {
     if (this.performing || this.healing) return null;
     // An overdue entry is waiting for its target.
-    const starts = this.waiting.map(({ atMs }) =>
-      atMs > this.lastAdvanceMs ? atMs : atMs + targetTimeoutMs,
-    );
+    const starts = this.waiting.map(({ atMs }) => (atMs > this.lastAdvanceMs ? atMs : atMs + targetWaitMs));
     const changes = this.actives.map(({ effect, startMs, endMs }) =>
       Math.min(endMs, startMs + nextDriftMs(effect, this.lastAdvanceMs - startMs)),
     );
@@ -264,7 +262,7 @@ export class Nemesis {
     const view = { nodes, leader, ...(membership && { membership }) };
     const effect = faultOf(entry).effect(entry.params, view, createPrng(entry.seed));
     if ('unavailable' in effect) {
-      if (effect.isTransient === true && nowMs < entry.atMs + targetTimeoutMs) return 'wait';
+      if (effect.isTransient === true && nowMs < entry.atMs + targetWaitMs) return 'wait';
       this.pending.push({
         f: `unavailable-${entry.fault}`,
         value: { entry: entry.id, ...entry.params, why: effect.unavailable },

@@ -68,17 +68,9 @@ interface DrawingProps extends SwimLanesProps {
 }
 
 function Drawing(props: DrawingProps): JSX.Element {
-  const {
-    view,
-    found,
-    window,
-    faults,
-    layout,
-    screen,
-    of = 'surroundings',
-    translate = untranslated,
-  } = props;
-  const isMinimal = of === 'minimal';
+  const { view, found, window, faults, layout, screen, translate = untranslated } = props;
+  const { isTimed } = view;
+  const isMinimal = props.of === 'minimal';
   const id = `${isMinimal ? 'minimal' : 'lanes'}${screen === 'narrow' ? '-narrow' : ''}-${found.number}`;
   const relevant = found.diagnosis.fault?.band;
   const bands = bandRows(isMinimal ? [] : view.bands, window, relevant);
@@ -111,24 +103,12 @@ function Drawing(props: DrawingProps): JSX.Element {
           {translate(isMinimal ? minimalDescriptionOf(window) : descriptionOf(window))}
         </desc>
         <g transform={`translate(${leftMargin} 0)`}>
-          {view.isTimed && <Times layout={layout} window={window} height={height} translate={translate} />}
-          <FaultRows
-            isTimed={view.isTimed}
-            layout={layout}
-            bands={bands}
-            faults={faults}
-            translate={translate}
-          />
+          {isTimed && <Times layout={layout} window={window} height={height} translate={translate} />}
+          <FaultRows isTimed={isTimed} layout={layout} bands={bands} faults={faults} translate={translate} />
           <g transform={`translate(0 ${top})`}>
             <Lanes layout={layout} />
             {layout.bars.map((bar) => (
-              <Bar
-                key={bar.operation.index}
-                bar={bar}
-                window={window}
-                translate={translate}
-                isTimed={view.isTimed}
-              />
+              <Bar key={bar.operation.index} {...{ bar, window, translate, isTimed }} />
             ))}
             {!isMinimal && <LegalOrder layout={layout} found={found} translate={translate} />}
           </g>

@@ -235,12 +235,12 @@ export class Search {
     const to = flightAt[this.number + 1] as number;
     for (let at = flightAt[this.number] as number; at < to; at++) {
       const operation = inFlight[at] as number;
-      const opCode = code[operation] as number;
-      if (observes[opCode] === 0) continue;
+      const kind = code[operation] as number;
+      if (observes[kind] === 0) continue;
       const bit = slot[operation] as number;
       const word = current[bit >>> 5] as number;
       if ((word & (1 << (bit & 31))) !== 0) continue;
-      if (automaton.step(state, opCode) === state) current[bit >>> 5] = word | (1 << (bit & 31));
+      if (automaton.step(state, kind) === state) current[bit >>> 5] = word | (1 << (bit & 31));
     }
   }
 
@@ -274,14 +274,13 @@ export class Search {
       const generation = ++this.generation;
       for (let at = 0; at < count; at++) {
         const operation = inFlight[from + at] as number;
-        const opCode = code[operation] as number;
-        if ((this.isNeedFirst && needs[opCode] !== none) !== isNeeding || seen[opCode] === generation)
-          continue;
+        const kind = code[operation] as number;
+        if ((this.isNeedFirst && needs[kind] !== none) !== isNeeding || seen[kind] === generation) continue;
         const bit = slot[operation] as number;
         if (((arena[entry + maskWord + (bit >>> 5)] as number) & (1 << (bit & 31))) !== 0) continue;
-        seen[opCode] = generation;
+        seen[kind] = generation;
         if (tried + at < resume) continue;
-        const next = automaton.step(state, opCode);
+        const next = automaton.step(state, kind);
         if (next === inconsistent) continue;
         this.stack[frame + 1] = tried + at + 1;
         this.stack[frame + 2] = operation;

@@ -17,13 +17,7 @@ import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, NodeProgram, ProgramOf } from './program.ts';
 import { reportsPortInUse, listeningPorts, portProblem, WrongPortDetector } from './portProblem.ts';
-import {
-  accepts,
-  describeNeverReady,
-  listensPerSocketTable,
-  listensWithin,
-  NotStarted,
-} from './readiness.ts';
+import { accepts, describeNeverReady, hasListener, listensWithin, NotStarted } from './readiness.ts';
 import { spawnHint } from './spawnHint.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
 import { nodeVariable } from './supervisor/marked.ts';
@@ -277,7 +271,7 @@ export class NodeSlot {
   private isListening({ watchedAddress: host, listens = this.place }: NodeProgram): Promise<boolean> {
     const { place, options } = this;
     if (host === undefined) return accepts(place);
-    return listensPerSocketTable(place, { host, port: listens.port }, options.network?.tablesOf(place.node));
+    return hasListener(place, { host, port: listens.port }, options.network?.tablesOf(place.node));
   }
 
   private async neverReady(program: NodeProgram): Promise<HarnessError> {

@@ -41,7 +41,7 @@ export async function listensWithin(
  * Like `accepts`, but connects only if the socket tables of the node's `network` are inconclusive. `inside` is the
  * node's IPv4 address and port in that network.
  */
-export async function listensPerSocketTable(
+export async function hasListener(
   place: Pick<NodePlace, 'host' | 'port'>,
   inside: Pick<NodePlace, 'host' | 'port'>,
   network?: string,

@@ -9,7 +9,7 @@ import {
   errorLineIn,
   describeNeverReady,
   isSelfConnected,
-  listensPerSocketTable,
+  hasListener,
   type NeverReady,
 } from '../../../../harness/runtime/process/readiness.ts';
 import { nodeId } from '../../../../nodes/kernel/ids.ts';
@@ -30,14 +30,14 @@ describe('whether a port accepts connections', () => {
     const server = createServer();
     const place = { host, port: await listenOnFreePort(server) };
     const accepted = once(server, 'connection');
-    const isListening = await listensPerSocketTable(place, place);
+    const isListening = await hasListener(place, place);
     const client = connect(place).end('first');
     const [socket] = (await accepted) as [Socket];
     const received = await text(socket);
     client.destroy();
     await new Promise((resolve) => server.close(resolve));
     assert.deepEqual([isListening, received], [true, 'first']);
-    assert.equal(await listensPerSocketTable(place, place), false);
+    assert.equal(await hasListener(place, place), false);
   });
 
   it('is not proved by a self-connection', async () => {
