@@ -43,7 +43,7 @@ const requirements: readonly Requirement[] = [
     name: 'fresh',
     is: 'configuration with 99.9 % fresh reads after 10 ms',
     none: () => 'has 99.9 % fresh reads after 10 ms',
-    open: 'Confirming 99.9 % takes about 4,000 reads without a stale one, or fewer if a prediction or guarantee supports that share.',
+    open: 'Confirming 99.9 % takes about 4,000 reads, all fresh. Fewer are enough if the configuration is predicted or guaranteed to reach 99.9 %.',
     decide: (results) => isFresh(results, freshAfterMs),
   },
 ];
@@ -216,7 +216,7 @@ function comparedWithFastest(
       ? [`No other configuration is faster${candidates[0] === best ? '' : ' by more than 5 %'}.`]
       : []),
     ...(broken.length > 0
-      ? [`Faster, but violated the claimed guarantee: ${namesOf(broken, nodesOf(best))}.`]
+      ? [`Faster configurations that violated their claimed guarantee: ${namesOf(broken, nodesOf(best))}.`]
       : []),
   ];
 }

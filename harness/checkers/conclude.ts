@@ -41,7 +41,7 @@ export function setAsideReason({ history, setAside }: ReadsFrom): string | undef
     );
   }
   if (mismatches > 0)
-    return `this check does not support a cas that did not match, because such a cas does not reveal the current value (the history has ${mismatches})`;
+    return `this check cannot handle the ${counted(mismatches, 'cas operation')} whose comparison failed: a failed comparison does not reveal the current value`;
   return undefined;
 }
 

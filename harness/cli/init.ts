@@ -32,8 +32,10 @@ export function initCommand(): Command {
     .option('--run <command>', 'command that starts one node')
     .option('--build <command>', 'command to run once, before the nodes start')
     .option('--nodes <n>', 'cluster size', wholeNumber(...runLimits.nodes))
-    .option('--ports <list>', 'hard-coded ports', (text) => list(text).map(wholeNumber(1024, 65_535)))
-    .option('--hosts <list>', 'hard-coded hosts', list)
+    .option('--ports <list>', 'ports that your program hard-codes', (text) =>
+      list(text).map(wholeNumber(1024, 65_535)),
+    )
+    .option('--hosts <list>', 'hosts that your program hard-codes', list)
     .option('--in-memory', 'the program loses its data in a crash')
     .option('--force', 'replace an existing file')
     .addHelpText('after', examples)

@@ -24,7 +24,7 @@ export const fixedMembership: Unavailable = {
   unavailable: 'this cluster does not support membership changes',
 };
 export const noNameLeft: Unavailable = {
-  unavailable: 'no more nodes can be added, because names are never reused and none is left',
+  unavailable: 'no more nodes can be added: all node names have been used once',
 };
 
 export function randomMemberTarget(prng: Prng, aim: 'leader' | undefined): (typeof targets)[number] {

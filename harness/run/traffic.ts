@@ -34,12 +34,12 @@ const metrics: Readonly<Record<string, Metric>> = {
     format: (value) => value.toFixed(1),
   },
   'median-latency': {
-    meaning: 'median time until every node has a value',
+    meaning: 'median time for a value to reach every node',
     of: ({ spreadMs }) => spreadMs?.median ?? null,
     format: milliseconds,
   },
   'max-latency': {
-    meaning: 'longest time until every node has a value',
+    meaning: 'longest time for a value to reach every node',
     of: ({ spreadMs }) => spreadMs?.max ?? null,
     format: milliseconds,
   },

@@ -23,7 +23,10 @@ export function runAsUser<T>(origin: string, code: () => T): T {
 export function noteUncaught(error: unknown): boolean {
   const origin = context.getStore();
   if (origin === undefined) return false;
-  noteUserError(`your ${origin} later caused an uncaught error (is an 'error' listener missing?)`, error);
+  noteUserError(
+    `your ${origin} caused an uncaught error in the background (is an 'error' listener missing?)`,
+    error,
+  );
   return true;
 }
 

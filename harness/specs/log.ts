@@ -107,7 +107,7 @@ function step([messages, committed]: LogState, { f, value }: Input, output: Outp
     case 'committed': {
       // Without a committed offset, consumers start at 0.
       const offset =
-        output === 'unknown' ? Infinity : (parseOffset(output.value, 'the result of committed') ?? 0);
+        output === 'unknown' ? Infinity : (parseOffset(output.value, "the result of 'committed'") ?? 0);
       return offset >= (offsetOf(committed) ?? -Infinity) ? [[messages, committed]] : [];
     }
     default:

@@ -36,7 +36,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'lamport-not-advanced-on-receive',
     mistake: 'the Lamport clock advances on local writes only',
     revealedBy:
-      'the writes-know-their-past and ccv checks fail when a write loses to a value that its client had read',
+      'the writes-know-their-past and ccv checks fail when a write gets a lower timestamp than a value its client had already read',
     rules: { lamportAfter: (lamport) => lamport },
   },
   {

@@ -72,7 +72,8 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
   {
     name: 'writes-know-their-past',
     source: 'Lamport 1978 (clock condition); Lloyd et al. 2011, §3.1',
-    meaning: 'a write depends on everything its node had applied, and has a higher Lamport timestamp',
+    meaning:
+      'a new write lists all writes that its node has applied as dependencies, and has a higher Lamport timestamp than they do',
     observer: () => {
       const previous = new Map<NodeId, { applied: Vector; lamport: number }>();
       return ({ node, status }) => {

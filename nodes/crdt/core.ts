@@ -167,7 +167,7 @@ export class CrdtCore extends GossipCore<CrdtProtocol> {
       const why =
         entries === undefined
           ? `this node stores objects of type ${type.name}`
-          : `the cluster has ${size} nodes, but this state is for ${width}`;
+          : `the cluster has ${size} nodes, but the state received is for ${width} nodes`;
       this.reject(id, { error: 'malformed-request', why });
       return;
     }

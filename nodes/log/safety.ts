@@ -153,7 +153,7 @@ export function leaderHasCommitted<E extends LogEntry>(terms: Terminology<E>): O
     last: { index: Index; term: Term },
     since: Term,
   ): string =>
-    `${node} is the leader in ${terms.term} ${ledIn} but lacks entry ${last.index}/${last.term}, which was ${terms.committed} by ${terms.term} ${since}`;
+    `${node} is the leader in ${terms.term} ${ledIn} but lacks entry ${last.index} (from ${terms.term} ${last.term}), which was already ${terms.committed} in ${terms.term} ${since}`;
   return ({ node, isLeader, term, log, committedIndex }) => {
     if (committedIndex > highest && committedIndex >= log.baseIndex) {
       highest = committedIndex;

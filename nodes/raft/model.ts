@@ -21,7 +21,7 @@ function claimBehindProxies(options: RaftOptions): Claim {
     return {
       guarantees: ['linearizable', 'strict-serializable'],
       because:
-        'every write goes through the log, and before serving a read, a node applies every entry that a majority had when the read arrived',
+        'every write goes through the log, and a read waits until its node has applied the highest log index reported by a majority',
     };
   }
   if (reads === 'read-index' || reads === 'lease') {

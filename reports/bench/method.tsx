@@ -11,7 +11,7 @@ import { modeNames, type BenchView } from './view.ts';
 const definitions: readonly (readonly [what: string, how: string])[] = [
   [
     'Best',
-    'The configuration with the lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % count as equal; the smaller cluster then wins, and after that a linearizable configuration.',
+    'The configuration with the lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % count as equal; ties go to the smaller cluster, then to a linearizable configuration.',
   ],
   [
     'Latency',

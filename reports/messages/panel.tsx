@@ -65,7 +65,7 @@ function Legend({ trace: { subject, transits } }: { readonly trace: Trace }): JS
       {subject !== undefined &&
         ` A thick line means that the node has received ${visibleJson(subject.value, 40)}${subject.key === undefined ? '' : ` for ${visible(subject.key, 40)}`}.`}{' '}
       {transits.some(({ arrivalsNs }) => arrivalsNs.length === 0) &&
-        '✕ marks a message that did not arrive in time. '}
+        '✕ marks a message that was lost or still in transit. '}
       Only the relevant messages are shown; the rest are in messages.jsonl.
     </p>
   );

@@ -14,7 +14,7 @@ const entries: readonly (readonly [term: string, meaning: string, section?: stri
   ['ok', 'The operation took effect and returned the result shown.'],
   [
     'fail',
-    'The operation did not take effect: the node rejected it, or it was a read that returned no result.',
+    'The operation did not take effect: the node rejected it, or it was a read that timed out or got an error.',
   ],
   [
     'info',

@@ -100,7 +100,7 @@ export const en: Sentences = {
   witness,
   fault,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
-    `The ${f} was interrupted after ${node} had ${direction} its message ${count} (${isResponse ? 'the response to ' : ''}${name}, ${direction === 'sent' ? 'to' : 'from'} ${peer})`,
+    `The ${f} was interrupted after ${node} had ${direction} message number ${count} (${isResponse ? 'the response to ' : ''}${name}, ${direction === 'sent' ? 'to' : 'from'} ${peer})`,
   faults: {
     isolated: ['was partitioned from the majority', 'was partitioned from the majority'],
     partition: ['had lost links to its peers', 'lost links to its peers'],

@@ -61,7 +61,7 @@ const api: Catalog = [
   ],
   ['{a} has no field {b}; it has {c}', '{a} no tiene el campo {b}; tiene {c}'],
   [
-    '{a} has the message type {b}, so it needs an object',
+    '{a} must be an object, because its protobuf type is {b}',
     '{a} es un mensaje de tipo {b}, así que necesita un objeto',
   ],
   ['{a} is a map, so it needs an object', '{a} es un map, así que necesita un objeto'],

@@ -178,7 +178,7 @@ const responses: Catalog = [
   ],
   ['{a} does not handle <b> as submission.json describes', '{a} no atiende <b> como indica submission.json'],
   [
-    'to reproduce, start a node on the port in this command, then run: {a}',
+    'to reproduce, run this with a node listening on the port in the URL: {a}',
     'para reproducirlo, arranca un nodo en el puerto de este comando y ejecuta: {a}',
   ],
   ['{a} returned nothing: <b>', '{a} no respondió: <b>'],

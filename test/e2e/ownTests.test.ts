@@ -80,7 +80,7 @@ describe('a user’s own test', () => {
     const flags = ['--schedule', schedule, '--time-limit', '1.5', '--network', 'loopback', '--out', folder()];
     const { code, stdout, stderr } = await runCommand(['jepsen', '--system', file, ...flags]);
     assert.equal(code, 0, stdout + stderr);
-    assert.match(stdout, /your connect on n1 later caused an uncaught error .*ECONNREFUSED/);
+    assert.match(stdout, /your connect on n1 caused an uncaught error in the background .*ECONNREFUSED/);
     assert.equal(readFileSync(`${file}.starts`, 'utf8'), 'n1n1');
   });
 

@@ -118,7 +118,8 @@ function percentileNamed(name: string): number | null {
 
 function unknownMetric(name: string): string {
   if (name === '') return `expected a metric: ${metricNames.join(', ')}`;
-  if (name.startsWith('fresh')) return `add the delay after the write, as in ${defaultFreshMetric}`;
+  if (name.startsWith('fresh'))
+    return `expected fresh@DELAY, such as ${defaultFreshMetric} (freshness 10 ms after a write)`;
   const nearest = closest(name.replace(/^(read|write|all)s?[.\s]+/, ''), metricNames);
   return `unknown metric '${name}'. ${nearest === null ? `Metrics: ${metricNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
 }

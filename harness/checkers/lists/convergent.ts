@@ -107,7 +107,7 @@ function firstIncomplete(lists: Lists, clocks: Int32Array): Finding | undefined 
       return {
         kind: 'WriteCORead',
         nodes: [missing, node],
-        sentence: `${act(lists, node)}, which is missing ${element(lists, missing)} although that append is in its causal past: ${act(lists, missing)}`,
+        sentence: `${act(lists, node)}, which is missing ${element(lists, missing)} although the append is in the read’s causal past: ${act(lists, missing)}`,
       };
     }
   }

@@ -46,7 +46,7 @@ function checkStock(history: History, stock: Stock, findings: Findings, silence:
     findings.add('lost-write', [row], (read) => {
       const range = least === most ? `${least}` : `between ${least} and ${most}`;
       const why = isIn(row, [least, most])
-        ? 'that total is impossible, whichever updates with unknown outcomes took effect'
+        ? 'no combination of the updates with unknown outcomes gives that total'
         : `the updates add up to ${range}${least === most ? '' : ', depending on which of those with unknown outcomes took effect'}`;
       return `after the last update, ${read} returned ${seenAt.get(row) ?? 0}, but ${why}`;
     });

@@ -82,7 +82,7 @@ function reportMissing(
   }
   for (const row of missing)
     findings.add('lost-write', [row, first, ...rest], (added, final, ...others) => {
-      const all = others.length === 0 ? '' : `, and so are the final reads at all other nodes`;
+      const all = others.length === 0 ? '' : `; the final reads at all other nodes also lack it`;
       const name = describeBriefly(events.values.get(operations.input[row] ?? 0));
       return `${added} was acknowledged, but after the last update, ${final} is missing ${name}${all}`;
     });

@@ -68,7 +68,7 @@ function checkLog(
     } else if (silent.length > 0) findings.markUnknown(silenceReason(silent));
     else
       findings.add('lost-write', [send.row, first, ...rest], (sent, poll, ...others) => {
-        const all = others.length === 0 ? '' : ', and so are the final polls at all other nodes';
+        const all = others.length === 0 ? '' : '; the final polls at all other nodes also lack it';
         return `${sent} was acknowledged with offset ${send.offset}, but after the last update, ${poll} is missing ${name}${all}`;
       });
   });

@@ -18,7 +18,7 @@ export function explainRefuted({ problem, longest }: Search): Anomaly {
   const summary =
     longest.length === 0
       ? 'No operation can come first'
-      : `At most ${longest.length} of ${problem.length} operations fit a total order that respects each process’s order, and then every process is stuck`;
+      : `At most ${longest.length} of ${problem.length} operations fit a total order that respects process order. After those, no process can continue`;
   const reasons = next.slice(0, describedMax).map((id) => end.whyBlocked(id));
   const key =
     keyCount === 1 && first !== none ? history.operation(end.rowOf(first)).invocation.key : undefined;
@@ -69,7 +69,7 @@ class FinalConfiguration {
       return `${describeOperation(operation)} would overwrite a value still needed by ${this.phraseOf(witness)}`;
     const earlier = this.pendingPredecessor(id);
     return earlier === none
-      ? `${describeOperation(operation)} leads to a dead end`
+      ? `${describeOperation(operation)} could come next, but then the remaining operations have no valid order`
       : `${describeOperation(operation)} must wait for ${this.phraseOf(earlier)}`;
   }
 

@@ -26,7 +26,7 @@ export interface SessionOptions {
 const meanings = {
   'read-your-writes': 'a session sees its own writes',
   'monotonic-reads': 'a session never reads an older value of a key after a newer one',
-  'monotonic-writes': 'every session sees the writes of each session in their order',
+  'monotonic-writes': 'every session sees each writer’s writes in the order they were made',
   'writes-follow-reads': 'a session that sees a write also sees what its writer had read before',
 } as const;
 

@@ -228,7 +228,7 @@ export class ListAnomalies {
     const { describer, findings, txns } = this;
     const all = [failed, micro, read].map((each) => txns.owner[each] ?? 0);
     findings.add('dirty-update', all, txns.key[read] ?? 0, () => {
-      const onTop = `${this.ownerOf(micro)} appended ${describer.element(micro)} after it, and ${this.ownerOf(read)} read ${describer.read(read)}`;
+      const onTop = `${this.ownerOf(micro)} appended ${describer.element(micro)} after ${describer.element(failed)}, and ${this.ownerOf(read)} read ${describer.read(read)}`;
       return `${this.ownerOf(failed)} aborted, but its append of ${describer.element(failed)} to ${describer.key(failed)} was not rolled back: ${onTop}.`;
     });
   }

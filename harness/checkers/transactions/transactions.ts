@@ -256,8 +256,8 @@ class Decoder {
 }
 
 const expected: Readonly<Record<Dialect, string>> = {
-  lists: 'not a transaction of ["append", key, element] and ["r", key, list]',
-  registers: 'not a transaction of ["w", key, value] and ["r", key, value]',
+  lists: 'not a transaction: expected a list of ["append", key, element] or ["r", key, list] steps',
+  registers: 'not a transaction: expected a list of ["w", key, value] or ["r", key, value] steps',
   'single-lists': 'neither an append nor the read of a list',
 };
 

@@ -55,7 +55,7 @@ export function benchCommand(): Command {
     .option('--set <option=value>', 'set a model option; repeatable (see npm run jepsen -- list)', repeated)
     .option(
       '--sweep <option=values>',
-      'try several values, such as r=1,3 or r=1..3; repeat for all combinations',
+      'try several values, such as r=1,3 or r=1..3; several sweeps try every combination',
       repeated,
     )
     .optionsGroup('How to measure:')

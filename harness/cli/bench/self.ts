@@ -84,7 +84,7 @@ export function benchCheckersCommand(): Command {
       print(json, summary, [
         tableOf(summary.cases),
         ...summary.growth.map(describeGrowth),
-        `${plural(flags.rounds, 'cold round')} per case; Node ${node}, ${cores} × ${processor}, load ${load.toFixed(1)}. '!' marks a time above its target.`,
+        `${plural(flags.rounds, 'round')} per case, each in a fresh process; Node ${node}, ${cores} × ${processor}, load ${load.toFixed(1)}. '!' marks a time above its target.`,
       ]);
       const wrong = summary.cases.filter(({ isExpected }) => !isExpected).map(({ name }) => name);
       if (wrong.length > 0) throw new HarnessError(`wrong result in ${wrong.join(', ')}`);
@@ -163,7 +163,7 @@ export function benchPorcupineCommand(): Command {
     progress(`check ${times(ordeal)}; Porcupine ${times(porcupine)}`);
   return selfCommand(
     'porcupine',
-    'compare the speed and verdicts of check and Porcupine on the same logs',
+    'run ordeal check and Porcupine on the same logs, and compare their speed and verdicts',
     './peer ~/porcupine/test_data/jepsen --rounds 9',
   )
     .argument(

@@ -63,7 +63,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
       oneOf(
         '--failed-cas',
         ['drop', 'constrain'],
-        'ignore a failed cas (default), or treat it as seeing another value',
+        'ignore a failed cas (default), or take it as proof of a value mismatch',
       ),
     )
     .addOption(

@@ -53,7 +53,7 @@ export function gradeCommand(): Command {
     .addOption(jobsOption('submissions to grade in parallel'))
     .option(
       '--budget <time>',
-      'time budget, such as 90m or 2h; reduces the random runs for every submission',
+      'fit grading into about this time, such as 90m, by giving every submission fewer random runs',
       duration,
     )
     .option('--deadline <time>', 'stop after this time and leave unfinished items ungraded', duration)

@@ -69,9 +69,12 @@ export function addRunFlags(command: Command): Command {
       `mean time between faults (default: ${faultIntervalSeconds})`,
       seconds(runLimits.faultInterval),
     )
-    .option('--schedule <file>', 'load the fault schedule from a file or config.json')
+    .option('--schedule <file>', "a fault schedule file, or a past run's config.json")
     .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
-    .option('--network <kind>', 'links (default), or netns for a namespace per node')
+    .option(
+      '--network <kind>',
+      'links (proxies; default) or netns (a namespace per node); databases: netns (default) or loopback',
+    )
     .option('--sandbox', 'isolate and limit each node; needs --network netns')
     .optionsGroup('Maelstrom:')
     .option('--challenge <name>', 'use the settings of a Gossip Glomers challenge')

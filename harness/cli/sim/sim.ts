@@ -31,7 +31,7 @@ export function simCommand(): Command {
     .optionsGroup('Seeds:')
     .option('--seeds <n>', 'number of seeds to run', wholeNumber(...simBounds.seeds), simDefaults.seeds)
     .option('--seed <n>', 'first seed (default: random)', wholeNumber(...simBounds.seed))
-    .option('--profile <name>', `${namesOf(simProfiles)} (default: all, in rotation)`)
+    .option('--profile <name>', `mix of faults: ${namesOf(simProfiles)} (default: each in turn)`)
     .option('--jobs <n>', 'worker processes (default: one per core)', wholeNumber(...simBounds.jobs))
     .addOption(shardOption('run only part i of n; combine the parts with merge'))
     .option('--replay <folder>', 'repeat the run in this folder with the current code')
@@ -53,7 +53,7 @@ export function simCommand(): Command {
     .optionsGroup('Faults and network:')
     .option(
       '--faults <names>',
-      "comma-separated faults, 'none', or 'all' that the model tolerates (default: random)",
+      "comma-separated faults, 'none', or 'all' for every fault the model tolerates (default: random)",
     )
     .option(
       '--fault-interval <seconds>',
@@ -101,7 +101,7 @@ async function simulateCampaign(args: readonly string[], { json = false, ...flag
 
 function mergeCommand(): Command {
   return new Command('merge')
-    .description('Combine the shards of a campaign')
+    .description('Combine the results of several shards')
     .argument('<files...>', 'the --json output of each shard')
     .option('--json', 'print the summary as JSON')
     .action((files: readonly string[], { json = false }: Flags) =>

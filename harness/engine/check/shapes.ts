@@ -139,7 +139,7 @@ export function shapeMismatch(
   const problem =
     one === undefined
       ? ' although nothing was written'
-      : `, which has a different shape from ${describeValue(one)}, the value of ${puts[0]}`;
+      : `, which has a different shape from the values passed to ${puts[0]}, such as ${describeValue(one)}`;
   const advice =
     [typeof one, typeof other].sort().join() === 'number,string'
       ? 'record both as numbers or both as strings; '

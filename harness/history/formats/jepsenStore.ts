@@ -44,7 +44,7 @@ export function withPollResults(file: string, read: HistoryRead): HistoryRead {
   if (basename(file) !== 'history.edn' || !events.f.some((_, event) => isBare(event))) return read;
   const text = existsSync(textFile) ? jepsenText.read(textFile).history.events : undefined;
   if (!isDeepStrictEqual([text?.type, text?.process], [events.type, events.process]) || text === undefined) {
-    const warning = `${file}: some polls have no result in this file; Ordeal can read the results from history.txt of the same run, if you put that file in the same folder`;
+    const warning = `${file}: some polls have no result in this file; put history.txt from the same run next to it, and Ordeal will read the results from there`;
     return { ...read, warnings: [...read.warnings, warning] };
   }
   const value = events.value.map((id, event) =>

@@ -28,7 +28,8 @@ const documentBytesMax = 256 * 1024 * 1024;
 
 const claim: NonNullable<HistoryRead['claim']> = {
   levels: ['strong-session-serializable'],
-  reason: 'in the tools that write this format, serializability includes the order within each session',
+  reason:
+    'the guarantee defaults to strong-session-serializable, which the tools that write this format call serializable',
 };
 
 type Micro = readonly [f: 'r' | 'w', key: Json, value: Json];

@@ -159,11 +159,11 @@ function responseAmbiguity(
   )
     return (
       `expected the result of ${f} in ${columns.output}, found ${JSON.stringify(output)}; ` +
-      "leave the cell empty for null, and put the outcome in a 'status' column"
+      "if the operation failed or timed out, leave the cell empty and say so in a 'status' column"
     );
   // Either a fencing token or C's false.
   if (output === 0 && (f === 'acquire' || f === 'release'))
-    return `0 in ${columns.output} of ${f} could mean failure or a fencing token; write true, false or {"token":0}`;
+    return `${f} has 0 in column ${columns.output}, which could mean failure or a fencing token; write true, false or {"token":0}`;
   return undefined;
 }
 

@@ -120,7 +120,7 @@ function exchangeLines({ operation, node, request, answer, why, curl }: Exchange
     `    ${why}`,
     ...(curl === undefined
       ? []
-      : [`    to reproduce, start a node on the port in this command, then run: ${curl}`]),
+      : [`    to reproduce, run this with a node listening on the port in the URL: ${curl}`]),
   ];
 }
 

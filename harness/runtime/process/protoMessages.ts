@@ -47,7 +47,7 @@ export function fieldNamed(type: Type, name: string): Field | string {
 
 function messageOf(type: Type, body: Json, where: string, problems: string[]): unknown {
   if (body === null || typeof body !== 'object' || Array.isArray(body)) {
-    problems.push(`${where || 'the body'} has the message type ${type.name}, so it needs an object`);
+    problems.push(`${where || 'the body'} must be an object, because its protobuf type is ${type.name}`);
     return {};
   }
   return Object.fromEntries(

@@ -47,7 +47,7 @@ export function rowidChecksOf(
 /** The reason to roll back if a rowid is too high, or null. O(log n) per table. */
 export function rowidProblem(connection: Connection, searches: readonly string[]): string | null {
   const isTooHigh = searches.some((search) => rowsOf(connection, search).length > 0);
-  return isTooHigh ? 'a rowid would be 2^62 or more' : null;
+  return isTooHigh ? 'rowids must be less than 2^62' : null;
 }
 
 /** An alias of rowid that none of the table's columns shadows. */

@@ -105,7 +105,7 @@ const forbiddenWords: ReadonlyMap<string, string> = new Map([
 const forbiddenCreateKinds: ReadonlyMap<string, string> = new Map([
   ['temp', 'it would belong to the connection of one node'],
   ['temporary', 'it would belong to the connection of one node'],
-  ['trigger', 'triggers hide the cost of a statement'],
+  ['trigger', 'the cost of triggers cannot be bounded in advance'],
   ['virtual', 'only ordinary tables are supported'],
 ]);
 

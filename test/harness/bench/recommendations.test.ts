@@ -274,7 +274,7 @@ describe('benchmark recommendations', () => {
     assert.equal(linearizable(broken, lucky, costly)?.subject, 'dear');
     assert.equal(fresh(broken, costly)?.subject, 'dear');
     assert.deepEqual(linearizable(broken, costly)?.details, [
-      'Faster, but violated the claimed guarantee: broken.',
+      'Faster configurations that violated their claimed guarantee: broken.',
     ]);
   });
 
@@ -306,7 +306,7 @@ describe('benchmark recommendations', () => {
       fresh(subject('few', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few }))?.details,
       [
         'Not enough evidence for: few.',
-        'Confirming 99.9 % takes about 4,000 reads without a stale one, or fewer if a prediction or guarantee supports that share.',
+        'Confirming 99.9 % takes about 4,000 reads, all fresh. Fewer are enough if the configuration is predicted or guaranteed to reach 99.9 %.',
       ],
     );
     const unmeasured = { subject: costly.subject, claim: costly.claim };

@@ -86,7 +86,7 @@ describe('the membership fault', () => {
     assert.match(why(change({ mode: 'remove', target: 'one' }, view({ mayShrink: false }))), /too few/);
     assert.match(
       why(change({ mode: 'add', target: 'new' }, view({ fresh: null }))),
-      /names are never reused and none is left/,
+      /all node names have been used once/,
     );
   });
 

@@ -30,7 +30,7 @@ export function dequeuedTwice(part: Part, enqueue: number, dequeues: readonly [n
   const [first, last] = [...dequeues].sort((a, b) => (end[a] ?? 0) - (end[b] ?? 0)) as [number, number];
   return new Refutation(() => ({
     rows: [enqueue, first, last],
-    sentence: `${headOf(part, last)}, but so did ${describeRow(part, first)}, and ${elementOf(part, enqueue)} was enqueued only once, by ${describeRow(part, enqueue)}.`,
+    sentence: `${headOf(part, last)}, as did ${describeRow(part, first)}, but ${elementOf(part, enqueue)} was enqueued only once, by ${describeRow(part, enqueue)}.`,
   }));
 }
 

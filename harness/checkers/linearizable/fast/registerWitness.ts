@@ -59,7 +59,8 @@ export function contradiction(cells: Cells, zoneOf: Int32Array, conflict: Confli
   const overwriter = firstEnded(inner, -1);
   const last = firstEnded(outer, overwriter.end);
   const later = lastStarted(inner);
-  if (!first) throw new Error('a later value falls between the operations on the initial value');
+  if (!first)
+    throw new Error('a conflict with the initial value should have been explained by the previous case');
   return new Refutation(() => crossed(first, later, overwriter, last));
 }
 

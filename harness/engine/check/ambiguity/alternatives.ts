@@ -178,7 +178,7 @@ export function* clockSkew(input: CheckInput, valid: boolean): Iterable<Alternat
     choice:
       `${describeWithResponse(history.operation(early))} before any write of that value started. If the clients' ` +
       'clocks differ, pass --guarantee sequential, which ignores real time. If the key started with that value, pass ' +
-      `--initial. If neither applies, pass --spec ${spec.name}: with an explicit spec, the timestamps are trusted`,
+      `--initial. If neither applies, pass --spec ${spec.name}, which makes Ordeal trust the timestamps`,
     apply: () => ({
       ...input,
       plan: untimedPlan({ spec, ...(initial !== undefined && { initial }) }, ['sequential']),

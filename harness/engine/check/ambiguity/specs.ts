@@ -77,7 +77,7 @@ export function* relatedSpecs(input: CheckInput, valid: boolean): Iterable<Alter
       : [];
   if (overlap)
     yield {
-      choice: `${overlap.explanation}; this is invalid for a lock but valid for a semaphore; if it is a lock, pass --spec owner-lock`,
+      choice: `${overlap.explanation}. A semaphore allows this, but a lock does not; if this is a lock, pass --spec owner-lock`,
     };
 }
 

@@ -51,7 +51,7 @@ export const postgresql: Database<Connection> = {
       type: 'choice',
       choices: ['none', 'asynchronous', 'synchronous'],
       default: 'none',
-      meaning: 'add a standby server; commits wait for a synchronous standby',
+      meaning: 'add a standby server; if it is synchronous, commits wait for it',
     },
   ],
   workloads: ['list-append', 'rw-register', 'bank', 'register'],

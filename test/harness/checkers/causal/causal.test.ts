@@ -91,7 +91,7 @@ p0  |- x: read -> 5 -|`;
 spec: cas-register
 p0  |- x: write 1 -|  |- x: cas [1, 2] -> false -|`);
     assert.equal(verdicts.get('cc')?.valid, 'unknown');
-    assert.match(verdicts.get('cc')?.reason ?? '', /a cas that did not match, .*\(1 in this history\)/);
+    assert.match(verdicts.get('cc')?.reason ?? '', /the 1 cas operation whose comparison failed/);
     assert.equal(verdicts.get('sequential')?.valid, false);
   });
 

@@ -36,31 +36,35 @@ function strict(spec: SequentialSpec, ops: readonly Op[]): Verdict {
 describe('isolation', () => {
   it('explains why a history cannot be checked', () => {
     const reasons: [SequentialSpec, Op[], string][] = [
-      [listAppend, serial(7), 'op 1 is not a transaction of ["append", key, element] and ["r", key, list]'],
+      [
+        listAppend,
+        serial(7),
+        'op 1 is not a transaction: expected a list of ["append", key, element] or ["r", key, list] steps',
+      ],
       [
         listAppend,
         serial([['w', 'x', 1]]),
-        'op 1 is not a transaction of ["append", key, element] and ["r", key, list]',
+        'op 1 is not a transaction: expected a list of ["append", key, element] or ["r", key, list] steps',
       ],
       [
         listAppend,
         serial([['r', 'x', 1]]),
-        'op 1 is not a transaction of ["append", key, element] and ["r", key, list]',
+        'op 1 is not a transaction: expected a list of ["append", key, element] or ["r", key, list] steps',
       ],
       [
         listAppend,
         serial([['add', 'x', 1, 0]]),
-        'op 1 is not a transaction of ["append", key, element] and ["r", key, list]',
+        'op 1 is not a transaction: expected a list of ["append", key, element] or ["r", key, list] steps',
       ],
       [
         rwRegister,
         serial([['append', 'x', 1]]),
-        'op 1 is not a transaction of ["w", key, value] and ["r", key, value]',
+        'op 1 is not a transaction: expected a list of ["w", key, value] or ["r", key, value] steps',
       ],
       [
         rwRegister,
         serial({ txn: [] }),
-        'op 1 is not a transaction of ["w", key, value] and ["r", key, value]',
+        'op 1 is not a transaction: expected a list of ["w", key, value] or ["r", key, value] steps',
       ],
       [
         rwRegister,

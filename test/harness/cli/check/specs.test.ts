@@ -90,7 +90,10 @@ describe('npm run check infers the spec', () => {
     const rows = '{:val 0, :sts 17} {:val 1, :sts 18}';
     assert.deepEqual(await specAndVerdict([...added, read(`[${rows}]`)]), ['set', true]);
     const path = fileIn(folder(), 'b.edn', edn([...added, read(`[${rows}]`)]));
-    assert.match((await check(path)).stderr, /rows; only the field that holds the added element was checked/);
+    assert.match(
+      (await check(path)).stderr,
+      /rows, so Ordeal checked only the column that holds the element/,
+    );
     assert.deepEqual(await specAndVerdict([...added, read('[{:val 1, :sts 18}]')]), ['set', false]);
     assert.deepEqual(await specAndVerdict([...added, read(`[${rows} {:val 5, :sts 20}]`)]), ['set', false]);
     await assertRejected(
@@ -156,7 +159,7 @@ describe('npm run check infers the spec', () => {
       false,
     ]);
     const both = ['a', 'b'].map((client, at): Step => [at, 'acquire', '"u"', `{:client "${client}"}`]);
-    await ambiguous(both, /invalid for a lock but valid for a semaphore.*--spec/);
+    await ambiguous(both, /A semaphore allows this, but a lock does not.*--spec/);
     await assertRejected(
       [
         [0, 'acquire', '"u1"'],

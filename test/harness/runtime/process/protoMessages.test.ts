@@ -67,7 +67,7 @@ describe('a custom .proto', () => {
           'a is int32, which cannot hold k1',
           'b is bool, which cannot hold 1',
           'c is one of RED, BLUE, which cannot hold GREEN',
-          'd has the message type Inner, so it needs an object',
+          'd must be an object, because its protobuf type is Inner',
           'e is repeated, so it needs a list',
           'f is uint64, which cannot hold -1',
           'M has no field g (did you mean a?); it has a, b, c, d, e, f',

@@ -41,7 +41,7 @@ describe('the text of a statement', () => {
     ['CREATE TABLE t (a, b AS (a + a))', /exponential/],
     ['CREATE TABLE t (a, b GENERATED ALWAYS AS (a + a) STORED)', /exponential/],
     ['CREATE VIRTUAL TABLE t USING fts3', /ordinary tables/],
-    ['CREATE TRIGGER a AFTER INSERT ON t BEGIN SELECT 1; END', /triggers hide the cost/],
+    ['CREATE TRIGGER a AFTER INSERT ON t BEGIN SELECT 1; END', /the cost of triggers cannot be bounded/],
     ['SELECT 1; SELECT 2', /one statement/],
     ['SELECT 1;;', /one statement/],
     ['EXPLAIN SELECT 1', /one node/],
