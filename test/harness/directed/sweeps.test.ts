@@ -54,7 +54,7 @@ describe('a fault sweep', () => {
     assert.equal(results.valid, false);
     assert.match(
       explainRun(en, history, results)?.what ?? '',
-      /The write was interrupted after n1 had received its message 1 \(version, from n[23]\)\.$/,
+      /The write was interrupted after n1 had received message number 1 \(version, from n[23]\)\.$/,
     );
     assert.match(explainRun(es, history, results)?.what ?? '', /n1 recibiera su mensaje 1 \(version/);
   });
