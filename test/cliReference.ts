@@ -32,7 +32,7 @@ function section(command: Command, parent: string, described: Set<string>): stri
   });
   return [
     `\n${parent === '' ? '##' : '###'} ${name}${operands}\n\n${command.description()}.`,
-    repeated.length === 0 ? '\n' : ` As above: ${repeated.join(', ')}.\n`,
+    repeated.length === 0 ? '\n' : ` Also takes ${repeated.join(', ')} (see above).\n`,
     rows.length === 0 ? '' : `\n|Flag|Meaning|\n|---|---|\n${rows.join('')}`,
     ...command.commands.map((child) => section(child, `${name} `, described)),
   ].join('');

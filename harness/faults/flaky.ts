@@ -7,7 +7,7 @@ import { numberOf } from './targets.ts';
 
 export const flaky: Fault = {
   name: 'flaky',
-  meaning: 'resets connections at random; reference models may also receive duplicates',
+  meaning: 'resets connections at random; in reference models, also duplicates requests',
   kind: 'poor-links',
   simulated: 'often',
   plot: { color: '#7a5c99', label: 'flaky' },

@@ -33,7 +33,7 @@ const defaultRegions = regions.slice(0, 5);
 const delayMaxMs = 10_000;
 
 /** The accepted network names, for help text. */
-export const networkForms = `a constant delay (5ms, 0.5ms), a distribution with its mean (uniform:5ms, exponential:5ms), ${[...uniformNetworks.keys()].join(', ')}, wan, or wan: with a list of regions (wan:virginia,ireland,tokyo)`;
+export const networkForms = `a constant delay (5ms, 0.5ms), a distribution with its mean (uniform:5ms, exponential:5ms), ${[...uniformNetworks.keys()].join(', ')}, wan, or a list of regions (wan:virginia,ireland,tokyo)`;
 
 /** Looks up a network by name, ignoring case. Throws a `UsageError` that lists the valid names. */
 export function networkNamed(text: string): NetworkLatency {

@@ -80,7 +80,7 @@ function stepAppend(state: Cell, input: Input, output: Output): Cell | 'inconsis
     case 'append':
       return { value: [...((state.value ?? []) as readonly Json[]), input.value] };
     default:
-      throw new TypeError(`append has no operation '${input.f}'`);
+      throw new TypeError(`the append spec has no operation '${input.f}'`);
   }
 }
 
@@ -108,7 +108,7 @@ function footprintOfAppend(input: Input, output: Output): Footprint<Cell> {
     case 'append':
       return { grows: true };
     default:
-      throw new TypeError(`append has no operation '${input.f}'`);
+      throw new TypeError(`the append spec has no operation '${input.f}'`);
   }
 }
 

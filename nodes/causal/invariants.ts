@@ -81,7 +81,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const self = String(nodeNumber(node));
         for (const write of status.writes) {
           if (write.origin === self && !(covers(write.dependencies, applied) && write.lamport > lamport))
-            return `${node} accepted ${describeWrite(write)}, with timestamp ${write.lamport}, but had already applied ${textOfVector(applied)} with timestamps up to ${lamport}`;
+            return `${node} gave timestamp ${write.lamport} to ${describeWrite(write)}. A new write must depend on all applied writes (${textOfVector(applied)}) and have a timestamp above ${lamport}`;
           applied = withEntry(applied, write.origin, write.sequence);
           lamport = Math.max(lamport, write.lamport);
         }

@@ -20,7 +20,7 @@ function claim(values: OptionValues): Claim {
   return {
     guarantees: ['convergence', 'no-lost-writes'],
     because:
-      'replicas exchange all versions, and merging gives the same result in any order; only a causally later write, or a concurrent one that wins on every node, replaces a write',
+      'replicas exchange all versions, and merging gives the same result in any order; a write is replaced only by a causally later write, or by a concurrent one that wins on every node',
     converges: gossipConvergence(syncInterval),
     ...(resolve === 'siblings' && { siblings: true }),
   };

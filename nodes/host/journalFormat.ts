@@ -125,7 +125,7 @@ function checkTornTail(bytes: Buffer, at: number, isKnown: boolean): void {
     intactAt ??= next;
     if (found.frame.durableBytes > at) {
       throw new JournalCorrupt(
-        `${damageAt(bytes, at)}, in data that had been synced to disk, as the later frame at byte ${next} shows`,
+        `${damageAt(bytes, at)}; the frame at byte ${next} shows that this data had already been synced to disk`,
       );
     }
     next = found.endBytes;

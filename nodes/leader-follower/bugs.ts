@@ -45,7 +45,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'ack-received-not-persisted',
     mistake: 'a follower acknowledges entries without writing them to disk',
     revealedBy:
-      'the durable-log and safe-entries-stay checks fail when followers are killed (journal recovery may also fail)',
+      'the durable-log and safe-entries-stay checks fail when followers are killed (a follower may also fail to recover from its journal)',
     options: { failover: 'highest-log' },
     rules: {
       entriesRecord: (entries, role) => (role === 'leader' ? { type: 'entries', entries } : null),

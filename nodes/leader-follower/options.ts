@@ -18,7 +18,7 @@ export const optionSpecs = [
     choices: ['none', ...confirmations, 'majority', 'all'],
     default: 'majority',
     meaning:
-      'how many followers must confirm a write before it is acknowledged; the leader counts towards a majority',
+      'how many followers must confirm a write before it is acknowledged (with ack=majority, the leader counts too)',
   },
   {
     name: 'failover',

@@ -19,7 +19,7 @@ const proxyReads = {
 
 /** `localReads` is the model's value of `reads` with which any node reads local state. */
 export function proxyReadsOption(localReads: string): typeof proxyReads & { readonly meaning: string } {
-  const meaning = `where proxies send reads. follower: a follower, which first gets a read index from the leader unless reads=${localReads}; leader: the leader; quorum: any node, which queries a quorum`;
+  const meaning = `where proxies send reads: to a follower (which first gets a read index from the leader, unless reads=${localReads}), to the leader, or to any node, which queries a quorum`;
   return { ...proxyReads, meaning };
 }
 

@@ -54,7 +54,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'no-timestamp-query',
     mistake: "a coordinator picks a write's timestamp from local state, without querying a quorum",
     revealedBy:
-      'the linearizable check fails when a coordinator was partitioned or down (its acknowledged write is never read)',
+      'the linearizable check fails when a coordinator that was partitioned or down acknowledges a write that no later read sees',
     rules: { queriesHighest: false },
   },
   {

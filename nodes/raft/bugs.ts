@@ -206,7 +206,7 @@ const bugs: readonly Bug<Rules>[] = [
   {
     name: 'members-changed-before-own-commit',
     mistake:
-      "a leader changes the membership before committing an entry of its own term (Ongaro's 2015 correction)",
+      'a leader changes the membership before committing an entry of its own term (a flaw that Ongaro fixed in 2015)',
     revealedBy:
       'the election-safety and state-machine-safety checks fail when leaders change during membership changes',
     rules: { mayChangeMembers: ({ isChanging }) => !isChanging },

@@ -33,7 +33,7 @@ export function Recommendations({
       <p class="note">
         {withNonBreakingSpaces(describeComparison(view))}
         {favoursLeader(view) &&
-          ' Each client runs next to the node it contacts, so a leader’s clients are all in the leader’s region. Clients in other regions would see an extra round trip.'}
+          ' These results favour systems with a leader, because their clients run in the leader’s region. Clients in other regions would see an extra round trip.'}
       </p>
       {isPartial && (
         <p class="warning">
@@ -89,7 +89,7 @@ function describeQuorums(subject: SubjectView | undefined): string | null {
   const protocol = subject.protocol === 'ABD' ? 'ABD, with two rounds. ' : '';
   if (r === w || !isAbd(subject))
     return `${protocol}A read waits for ${formatQuorum(r, n)} replicas, a write for ${formatQuorum(w, n)}.`;
-  return `${protocol}A read queries ${formatQuorum(r, n)} replicas, a write is stored on ${formatQuorum(w, n)}; both need ${formatQuorum(Math.max(r, w), n)} to be up.`;
+  return `${protocol}A read queries ${formatQuorum(r, n)} replicas, a write is stored on ${formatQuorum(w, n)}; each operation uses both quorums, so it needs ${formatQuorum(Math.max(r, w), n)} to be up.`;
 }
 
 /** Prevents line breaks between a number and its unit. */

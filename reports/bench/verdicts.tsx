@@ -36,7 +36,7 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
     if (measured.loads.length === 0) return [`no response ${modeNames[mode]}`];
     const { runs: number } = measured.verdict;
     return [
-      `${number === 0 ? 'only runs without faults' : `${plural(number, 'run')} with faults`} ${modeNames[mode]}`,
+      `${number === 0 ? 'tested only without faults' : `${plural(number, 'run')} with faults`} ${modeNames[mode]}`,
     ];
   });
   return (

@@ -46,7 +46,7 @@ const verdicts: Catalog = [
     '{a}: las lecturas finales devolvieron {b} y {c}, pero las réplicas aún podrían estar convergiendo: no se volvió a leer en todos los nodos tras el último cambio',
   ],
   [
-    '{a}: the final reads returned {b} and {c}, but there are too few rounds of reads to rule out that the replicas are still converging',
+    '{a}: the final reads returned {b} and {c}, but the replicas may still be converging: there were too few rounds of final reads to tell',
     '{a}: las lecturas finales devolvieron {b} y {c}, pero hubo muy pocas rondas de lectura para descartar que las réplicas sigan convergiendo',
   ],
   [

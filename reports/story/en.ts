@@ -209,7 +209,7 @@ export const en: Sentences = {
       cause: 'one addition overwrites another',
       fix: {
         any: 'make each addition atomic, for example with a lock or compare-and-set',
-        crdt: 'keep one count per node, update it atomically, and merge by taking the maximum of each',
+        crdt: 'keep one count per node, update it atomically, and merge by taking the per-node maximum',
       },
     },
     'applied-twice': {

@@ -65,7 +65,7 @@ const api: Catalog = [
     '{a} es un mensaje de tipo {b}, así que necesita un objeto',
   ],
   ['{a} is a map, so it needs an object', '{a} es un map, así que necesita un objeto'],
-  ['{a} is repeated, so it needs a list', '{a} es repeated, así que necesita una lista'],
+  ['{a} is a repeated field, so it needs a list', '{a} es un campo repeated, así que necesita una lista'],
   ['{a} is <b>, which cannot hold {c}', '{a} es <b>, que no puede contener {c}'],
   ['{a} imports more than {1} files', '{a} importa más de {1} archivos'],
   ['{a}, line {1}: <b>', '{a}, línea {1}: <b>'],

@@ -200,7 +200,7 @@ const responses: Catalog = [
     '{1} no cuenta como éxito, salvo que submission.json lo indique',
   ],
   [
-    'the status {a} does not count as success unless submission.json lists it',
+    'the response body has "status": {a}, which submission.json does not list as a success',
     'el estado {a} no cuenta como éxito, salvo que submission.json lo indique',
   ],
   ['the program rejected the request body', 'el programa rechazó el cuerpo de la solicitud'],

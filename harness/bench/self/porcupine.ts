@@ -77,7 +77,7 @@ export async function benchPorcupine(settings: PorcupineSettings): Promise<Porcu
 }
 
 const peerContract =
-  'The peer must be an executable that takes log paths as arguments and prints one line for each: true if it is linearizable, false if not';
+  'The checker to compare with (PEER) must be an executable that takes log paths as arguments and prints one line for each: true if it is linearizable, false if not';
 
 function executableAt(path: string): string {
   const stat = statSync(path, { throwIfNoEntry: false });
@@ -94,7 +94,7 @@ function executableAt(path: string): string {
 function logFiles(paths: readonly string[]): readonly string[] {
   if (paths.length === 0)
     throw new UsageError(
-      "no logs given. After the peer, name log files or a folder, such as Porcupine's test_data/jepsen",
+      "no logs given. After the executable, pass log files or a folder, such as Porcupine's test_data/jepsen",
     );
   return paths.flatMap((path) => {
     const stat = statSync(path, { throwIfNoEntry: false });

@@ -181,7 +181,7 @@ function unknownReason(
     return `${what}, but ${openUpdates} updates with unknown outcomes could explain the difference`;
   return rounds === 0
     ? `${what}, but the replicas may still be converging: not every node was read again after a value last changed`
-    : `${what}, but there are too few rounds of reads to rule out that the replicas are still converging`;
+    : `${what}, but the replicas may still be converging: there were too few rounds of final reads to tell`;
 }
 
 function report(
@@ -197,7 +197,7 @@ function report(
       outcome.kind === 'alternating'
         ? `the proxy's response changed ${outcome.changes} times after the replicas should have converged`
         : outcome.rounds === 1
-          ? 'the history marks both as final reads'
+          ? 'both are final reads, which must agree'
           : `no node changed its value in ${outcome.rounds} rounds of reads`;
     return `after the last update, ${one} returned ${a} but ${other} returned ${b}, and ${proof}`;
   });

@@ -85,7 +85,8 @@ function report(findings: Findings, missing: readonly Missing[], { empty, open, 
   const isReportedIndividually = open === 0 && rows.length === missing.length;
   if (isReportedIndividually) return;
   const shown = open === 0 ? [] : rows.slice(0, shownMax);
-  const caveat = open === 0 ? '' : `; dequeues with unknown outcomes account for at most ${open}`;
+  const caveat =
+    open === 0 ? '' : `; dequeues with unknown outcomes could have removed at most ${open} of them`;
   findings.add('lost', [empty, ...shown], (found, ...enqueues) => {
     const names = shown.length > 0 ? ` (${listed(enqueues, 'and')})` : '';
     const count = open === 0 ? lost - rows.length : missing.length;

@@ -50,7 +50,7 @@ export function benchCommand(): Command {
       '--submission <dir>',
       'your program; add --model or --compare to compare it with reference models',
     )
-    .option('--system <name>', 'a database, or a file with a test or a system definition')
+    .option('--system <name>', 'a database, or a file that defines a test or a system')
     .option('--nodes <n>', 'cluster size (default: depends on the model)', wholeNumber(...benchLimits.nodes))
     .option('--set <option=value>', 'set a model option; repeatable (see npm run jepsen -- list)', repeated)
     .option(

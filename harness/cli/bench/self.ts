@@ -203,7 +203,7 @@ export function benchSimCommand(): Command {
     '--seeds 100 --rounds 5',
     '--seeds 200 -- --submission test/submissions/maelstrom-counter',
   )
-    .argument('[flags...]', 'after --: flags that select a program, to compare its simulated and real speed')
+    .argument('[flags...]', 'the program to time in both simulated and real runs, as in -- --submission DIR')
     .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
     .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
     .action(async (flags: readonly string[], { json, seeds, rounds }: Counts<'seeds' | 'rounds'>) => {

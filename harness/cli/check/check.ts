@@ -43,7 +43,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     )
     .option(
       '--initial <value>',
-      'initial value of every key, as JSON (default: empty; nil or 0 for EDN registers)',
+      'initial value of every key, as JSON (default: empty; for EDN registers, tries both nil and 0)',
     )
     .option('--budget <seconds>', 'time limit per file', seconds(86_400), defaultBudgetSeconds)
     .optionsGroup('How to read the files:')

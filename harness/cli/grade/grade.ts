@@ -47,7 +47,7 @@ export function gradeCommand(): Command {
       `a YAML or JSON file, or a built-in rubric: ${Object.keys(rubrics).join(', ')} (default: the one for each submission's model)`,
     )
     .option('--only <names>', 'grade only these comma-separated submissions and keep the other grades')
-    .option('--rerun-failed', 'rerun failed trials, except those that have a counterexample')
+    .option('--rerun-failed', 'rerun trials that failed without a counterexample, such as by being too slow')
     .addOption(shardOption('grade part i of n; combine the parts with merge'))
     .optionsGroup('Execution:')
     .addOption(jobsOption('submissions to grade in parallel'))

@@ -151,7 +151,7 @@ function platform(): Finding {
   return {
     ...found,
     state: 'note',
-    so: 'namespaces, the sandbox and clock faults on other programs need Linux',
+    so: 'you need Linux for network namespaces, for the sandbox, and to skew the clock of your own program',
   };
 }
 

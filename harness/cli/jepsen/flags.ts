@@ -73,7 +73,7 @@ export function addRunFlags(command: Command): Command {
     .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
     .option(
       '--network <kind>',
-      'links (proxies; default) or netns (a namespace per node); databases: netns (default) or loopback',
+      'links (via proxies), netns (a namespace per node) or, for databases, loopback (default: links; netns for databases)',
     )
     .option('--sandbox', 'isolate and limit each node; needs --network netns')
     .optionsGroup('Maelstrom:')

@@ -28,7 +28,7 @@ export function jepsenCommand(): Command {
   const command = new Command('jepsen').description('Test a cluster of real processes under faults');
   return addRunFlags(command)
     .addOption(reporterOption())
-    .option('--json', 'print results.json and the run folder as JSON')
+    .option('--json', "print results.json, with the run folder's path added")
     .addHelpText('after', examples)
     .allowExcessArguments(true)
     .action(jepsen)

@@ -112,7 +112,7 @@ function unlistedAccount({ operations, events }: History): Mismatch | undefined 
     const unlisted = [from, to].find((account) => !accounts.includes(account));
     if (unlisted === undefined) continue;
     const problem =
-      `bank: account ${unlisted} is unknown. Balances in a list belong to accounts 0 to ${accounts.length - 1} (see the read at event ` +
+      `bank: account ${unlisted} is unknown. Reads return a list of balances, so the accounts are numbered 0 to ${accounts.length - 1} (see event ` +
       `${completion[listed]}); to use other names, record each read as a map from account name to balance`;
     return { index: start[row] ?? 0, problem };
   }

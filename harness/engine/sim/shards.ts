@@ -39,7 +39,7 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   const { flags, of } = first;
   if (new Set(shards.map(campaignKey)).size > 1)
     throw new UsageError(
-      'the shards are from different campaigns: their flags, seeds and Ordeal versions must match',
+      'cannot merge these shards: all must be run with the same flags, --seed, --seeds and Ordeal version',
     );
   const numbers = Array.from({ length: of }, (_, at) => at + 1);
   const missing = numbers.filter((number) => !shards.some((shard) => shard.number === number));

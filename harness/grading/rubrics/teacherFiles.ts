@@ -31,7 +31,7 @@ export function supportFiles(rubric: Rubric, folder: string): Files {
     if (files.has(path)) return;
     if (isAbsolute(path) || !contains(resolve(folder), resolve(folder, path)))
       throw new UsageError(
-        `the rubric needs ${path}. Put that file in ${resolve(folder)} and use a relative path`,
+        `${path} must be a relative path to a file inside the rubric's folder, ${resolve(folder)}`,
       );
     const text = readFileSync(join(folder, path), 'utf8');
     files.set(path, text);

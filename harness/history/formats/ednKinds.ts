@@ -33,7 +33,7 @@ export class EdnKinds {
       if (before === kind) continue;
       const what = table === keys ? `map key ${text}` : text;
       const [one, other] = [before, kind].sort();
-      return `expected ${what} as ${one} or as ${other}, found both; they would be equal after conversion to JSON`;
+      return `${what} appears both as ${one} and as ${other}, which Ordeal cannot tell apart; use one form throughout`;
     }
     this.drop();
     return undefined;

@@ -62,7 +62,7 @@ function warningOf({ processes }: Events, first: number): string {
   const name = first === unnamedProcess ? 'without a number' : processes.processOf(first);
   return (
     'some processes continue after an operation with an unknown outcome (for example, ' +
-    `process ${name}); their later operations are treated as new processes`
+    `process ${name}); Ordeal assigns their later operations to new processes`
   );
 }
 

@@ -183,7 +183,7 @@ function classifySuccess({ request, written }: SentRequest, body: Json | undefin
     return mismatch(`the response must be a JSON object, such as ${example}`);
   }
   if (status !== undefined && !isSuccess(status)) {
-    const why = `the status ${JSON.stringify(status)} does not count as success unless submission.json lists it`;
+    const why = `the response body has "status": ${JSON.stringify(status)}, which submission.json does not list as a success`;
     return typeof status === 'string' && !failureWord.test(status) && !transientReason.test(status)
       ? mismatch(why, { answers: { ok: { status } } })
       : { ...mismatch(why), mayBeStarting: true };

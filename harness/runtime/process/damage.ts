@@ -24,7 +24,7 @@ export function damageJournal(folder: string, damage: Damage, prng: Prng): strin
   const file = join(folder, journalFile);
   const bytes = readFileSync(file);
   writeFileSync(file, damaged(bytes, bytes.length - unsynced, damage, prng));
-  return `${damage}: the last ${unsynced} of ${bytes.length} bytes were not synced`;
+  return `${damage} in the unsynced end of the journal (${unsynced} of ${bytes.length} bytes)`;
 }
 
 /** A damaged copy whose first `durableBytes` bytes are intact. Requires promised < bytes.length. O(bytes). */

@@ -75,7 +75,7 @@ function fieldOf(field: Field, value: Json, where: string, problems: string[]): 
   if (!field.repeated) return singleValue(field, value, where, problems);
   if (Array.isArray(value))
     return (value as readonly Json[]).map((item) => singleValue(field, item, where, problems));
-  problems.push(`${where} is repeated, so it needs a list`);
+  problems.push(`${where} is a repeated field, so it needs a list`);
   return [];
 }
 

@@ -80,7 +80,7 @@ function hasZeroBasedIds({
 }: Pick<PlacementOptions, 'model' | 'peers'> & { readonly id: number; readonly port: number }): boolean {
   if (model !== zeroBasedModel) {
     if (id > 0) return false;
-    throw new UsageError(`--id 0 is only allowed for ${zeroBasedModel}; other ids start at 1`);
+    throw new UsageError(`--id 0 is only allowed for ${zeroBasedModel}; in other models, ids start at 1`);
   }
   const isInOrder = peers.every((peer, at) => at === 0 || (peers[at - 1] ?? 0) < peer);
   return id === 0 || (isInOrder && port > 0 && peers.filter((peer) => peer < port).length === id);

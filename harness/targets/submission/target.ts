@@ -111,7 +111,7 @@ async function start(
   const { manifest } = submission;
   if (manifest.client !== undefined && adapter === undefined)
     throw new UsageError(
-      `${manifest.name} uses a client adapter, which only the jepsen and grade commands support`,
+      `${manifest.name} uses a client adapter, which only jepsen, grade and bench support`,
     );
   const { nodes, options, seed } = config;
   const cluster = await startSubmission({

@@ -103,8 +103,8 @@ const forbiddenWords: ReadonlyMap<string, string> = new Map([
 
 /** Forbidden kinds of CREATE, with the reason. */
 const forbiddenCreateKinds: ReadonlyMap<string, string> = new Map([
-  ['temp', 'it would belong to the connection of one node'],
-  ['temporary', 'it would belong to the connection of one node'],
+  ['temp', 'temporary objects are not replicated'],
+  ['temporary', 'temporary objects are not replicated'],
   ['trigger', 'the cost of triggers cannot be bounded in advance'],
   ['virtual', 'only ordinary tables are supported'],
 ]);

@@ -82,7 +82,7 @@ export function programOf(connection: Connection, sql: string): Program {
     if (opcode === 'Concat') growth *= 2;
     // Only the connection's first database is the replicated file.
     if (opcode === 'Transaction' && p1 !== 0)
-      rejection = 'temporary tables belong to the connection of one node';
+      rejection = 'temporary tables are not allowed: they would not be replicated';
     if (opcode === 'VOpen') rejection = 'virtual tables are not supported';
     if (opcode === 'OpenDup') copies++;
     if (opcode === 'InitCoroutine') literalRows *= count(p1, yieldOpcodes);

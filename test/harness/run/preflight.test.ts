@@ -309,7 +309,7 @@ describe('the API preflight', () => {
     const done = store((asked) => (writes(asked) ? response(200, '{"status":"HECHO"}') : null));
     assert.match(
       runPreflight(done).found['write'] ?? '',
-      /"HECHO" does not count as success unless submission.json lists it/,
+      /"HECHO", which submission.json does not list as a success/,
     );
   });
 

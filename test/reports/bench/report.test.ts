@@ -61,7 +61,10 @@ describe('the report of a benchmark', () => {
   it('says how many replicas the reads and writes of a recommendation need', () => {
     const subjects = quorum.subjects.filter(({ subject }) => subject.name === 'quorum r=1 w=3');
     const text = textOf(renderBench({ ...quorum, subjects, answers: recommend(subjects) }, environment));
-    assert.match(text, /queries 1.of.3 replicas, a write is stored on all.3; both need all.3 to be up/);
+    assert.match(
+      text,
+      /queries 1.of.3 replicas, a write is stored on all.3; each operation uses both quorums, so it needs all.3 to be up/,
+    );
     assert.match(textOf(page), /A read waits for 2.of.3 replicas, a write for 2.of.3\./);
   });
 
@@ -166,8 +169,8 @@ describe('the report of a benchmark', () => {
       const failures = first ? [{ ...first, failure: 'leader-killed' as const }] : [];
       return { ...subject, ...(subject.sim && { sim: { ...subject.sim, failures } }) };
     });
-    assert.match(textOf(renderBench({ ...far, subjects }, environment)), /clients are all in the leader/);
-    assert.doesNotMatch(textOf(renderBench(far, environment)), /clients are all in the leader/);
+    assert.match(textOf(renderBench({ ...far, subjects }, environment)), /clients run in the leader/);
+    assert.doesNotMatch(textOf(renderBench(far, environment)), /clients run in the leader/);
   });
 
   it('shows what was not measured as a dash with its reason, never as 0', () => {

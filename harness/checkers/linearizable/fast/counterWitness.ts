@@ -60,7 +60,7 @@ function reasonOf(part: Part, from: number, adds: readonly number[]): string {
   const read = explainKnown(operation, sum, true);
   return adds.length === 0
     ? `${read}, and the counter never decreases`
-    : `${read}, and ${added} ran and completed between the two reads`;
+    : `${read}, and ${added} started and completed between the two reads`;
 }
 
 /**

@@ -57,7 +57,7 @@ export function forked({ part }: Growth, a: ReadResult, b: ReadResult, position:
     });
     return {
       rows: [a.row, b.row],
-      sentence: `${first} at index ${position}, but ${second} there, and the list is append-only.`,
+      sentence: `${first} at index ${position}, but ${second} at that index, although the list is append-only.`,
     };
   });
 }

@@ -72,11 +72,8 @@ export function neverEmpty(
   }));
   return new Refutation(() => {
     const clauses = intervals.map(({ enqueued, dequeued }) => {
-      const until =
-        dequeued === none
-          ? 'and had not been dequeued by then'
-          : `and until ${describeRow(part, dequeued)} started`;
-      return `${elementOf(part, enqueued)} was in the queue after ${describeRow(part, enqueued)} ${until}`;
+      const until = dequeued === none ? 'onwards' : `until ${describeRow(part, dequeued)} started`;
+      return `${elementOf(part, enqueued)} was in the queue from the end of ${describeRow(part, enqueued)} ${until}`;
     });
     const rows = intervals.flatMap(({ enqueued, dequeued }) =>
       dequeued === none ? [enqueued] : [enqueued, dequeued],

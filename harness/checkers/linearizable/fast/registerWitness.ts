@@ -106,9 +106,9 @@ function between(first: Fact | number, single: Fact, last: Fact): Proof {
 /** States that `value` can only result from an uninterrupted chain of cas operations on an earlier value. */
 function describeChain(first: Fact | number, value: number, { history }: Fact): string {
   const made = describeValueId(history, value);
-  const chain = `${made} can only result from a chain of cas operations on`;
+  const chain = `${made} can only result from a chain of cas operations that starts at`;
   if (typeof first === 'number') return `${chain} the initial value ${describeValueId(history, first)}`;
-  return `${chain} ${describeValueId(history, leftBy(first))}, an earlier value (${describeFact(first)})`;
+  return `${chain} the earlier value ${describeValueId(history, leftBy(first))} (${describeFact(first)})`;
 }
 
 /**

@@ -122,7 +122,7 @@ export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alterna
     choice:
       removeOp === undefined
         ? `a read returned ${text}, which was never written; if that is the initial value, pass --initial '${text}'; if not, pass --initial null`
-        : `${removeOp} returned ${text}, which was never added; if it means empty, pass ${mappingFlag({ nulls })}; if not, pass ${mappingFlag({ nulls: known })}`,
+        : `${removeOp} returned ${text}, which was never added; if that value means "empty", pass ${mappingFlag({ nulls })}; if not, pass ${mappingFlag({ nulls: known })}`,
     apply: remapped(input, { nulls }),
   };
 }

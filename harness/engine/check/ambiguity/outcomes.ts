@@ -115,7 +115,7 @@ function suspectValues({ history, spec }: CheckInput): Map<number, string> {
     else if (id > trueId && echoed.has(id))
       suspects.set(
         id,
-        'a write returned this value, so if that write stored it, record the value in the write’s invocation',
+        'it does appear in a write’s response. If that write stored it, record it in the invocation too',
       );
   return suspects;
 }

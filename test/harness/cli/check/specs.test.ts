@@ -116,7 +116,7 @@ describe('npm run check infers the spec', () => {
     ]);
     await assertRejected(
       [read('[10 10]'), transfer(1, 2)],
-      /a\.edn:3: .*account 2 is unknown\. Balances in a list belong to accounts 0 to 1/,
+      /a\.edn:3: .*account 2 is unknown\. Reads return a list of balances, so the accounts are numbered 0 to 1/,
     );
   });
 

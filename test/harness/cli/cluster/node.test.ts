@@ -73,7 +73,7 @@ describe('npm run node', () => {
   it('rejects invalid flags with a helpful message', async () => {
     const cases: [string, RegExp][] = [
       ['--model rft --id 1 --port 0', /unknown model 'rft'.*Did you mean 'raft'/],
-      ['--model raft --id 0 --port 0', /--id 0 is only allowed for crdt; other ids start at 1/],
+      ['--model raft --id 0 --port 0', /--id 0 is only allowed for crdt; in other models, ids start at 1/],
       ['--model raft --id 3 --port 0 --peers 7001', /--id 3 is too high: with 1 peer the ids are 1 to 2/],
       ['--model raft --id 1 --port 7001 --peers 7001', /--peers includes this node's own port, 7001/],
       ['--model proxy --id 4 --port 0', /--peers is missing: a proxy needs the ports of the nodes behind it/],

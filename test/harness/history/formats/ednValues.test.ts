@@ -76,7 +76,7 @@ describe('EDN values as JSON', () => {
     ['{:a}', "a value after the key 'a'"],
     ['#:user{:id 1 :user/id 2}', "found 'user/id' twice"],
     ['#:user 1', 'a map after #:user'],
-    ['[22/7 "22/7"]', 'expected 22/7 as a number or as a string, found both'],
+    ['[22/7 "22/7"]', '22/7 appears both as a number and as a string'],
     ['["9007199254740993N" 9007199254740993]', 'expected 9007199254740993N as a number or as a string'],
     ['{:a 1 "a" 2}', "found 'a' twice"],
     ['#{1 1}', 'found 1 twice'],
@@ -116,9 +116,9 @@ describe('values that are distinct in EDN but equal in JSON', () => {
       assertRejected(
         event(0, 'invoke', one) + event(1, 'invoke', other),
         2,
-        'found both; they would be equal',
+        'which Ordeal cannot tell apart',
       );
-      assertRejected(event(0, 'invoke', other) + event(0, 'ok', one), 2, 'found both');
+      assertRejected(event(0, 'invoke', other) + event(0, 'ok', one), 2, 'appears both as');
     });
 
   it('ignores nemesis events, errors, and names in other positions', () => {

@@ -54,7 +54,7 @@ describe('damage to a journal', () => {
         const what = damageJournal(folder, damage, createPrng(seed));
         assert.match(
           what ?? '',
-          new RegExp(`^${damage}: the last ${unsynced} of \\d+ bytes were not synced$`),
+          new RegExp(`^${damage} in the unsynced end of the journal \\(${unsynced} of \\d+ bytes\\)$`),
         );
         const left = await recovered();
         assert.deepEqual(left.map((record) => record[0]).join(''), 'abcde'.slice(0, left.length));

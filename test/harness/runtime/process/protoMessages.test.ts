@@ -68,7 +68,7 @@ describe('a custom .proto', () => {
           'b is bool, which cannot hold 1',
           'c is one of RED, BLUE, which cannot hold GREEN',
           'd must be an object, because its protobuf type is Inner',
-          'e is repeated, so it needs a list',
+          'e is a repeated field, so it needs a list',
           'f is uint64, which cannot hold -1',
           'M has no field g (did you mean a?); it has a, b, c, d, e, f',
         ]);

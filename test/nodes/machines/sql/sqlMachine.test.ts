@@ -178,8 +178,8 @@ describe('the SQL machine', () => {
   it('rejects temporary tables, however their name is quoted', () => {
     for (const name of ["'temp'.x", "'TEMP' . x", '"temp".x', "'temp'/**/.x"]) {
       const subject = new Subject();
-      assert.match(textOf(subject.do(`CREATE TABLE ${name} (a)`)), /connection of one node/, name);
-      assert.match(textOf(subject.do(`CREATE VIEW ${name} AS SELECT 1`)), /connection of one node/, name);
+      assert.match(textOf(subject.do(`CREATE TABLE ${name} (a)`)), /not (be )?replicated/, name);
+      assert.match(textOf(subject.do(`CREATE VIEW ${name} AS SELECT 1`)), /not (be )?replicated/, name);
     }
     const refusal = new SqlMachine().rejection(request("CREATE TABLE 'temp'.x (a)"));
     assert.equal(refusal?.type, 'refused', 'before anything starts');
