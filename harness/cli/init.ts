@@ -26,7 +26,7 @@ Examples:
 export function initCommand(): Command {
   const list = (text: string): string[] => text.split(',').map((item) => item.trim());
   return new Command('init')
-    .description('Write a submission.json for your program, and try it')
+    .description('Create a submission.json for your program, then try a write and a read')
     .argument('[dir]', "the program's folder", '.')
     .option('--model <name>', 'the reference model that your program implements')
     .option('--run <command>', 'command that starts one node')
@@ -52,7 +52,7 @@ async function init(folder: string, flags: Flags): Promise<void> {
     signal: stop.signal,
     onFix: (fields) => note(`the program's API differs from the default; trying ${JSON.stringify(fields)}`),
   }).finally(() => stop.release());
-  if (stop.signal.aborted) throw new Interrupted(`interrupted; ${file} has not been tried`);
+  if (stop.signal.aborted) throw new Interrupted(`interrupted before ${file} could be tested`);
   const explanation = failureOf(result);
   if (explanation !== undefined)
     throw new ProgramError({

@@ -113,7 +113,7 @@ function unclaimedFaultWarnings({ config, model }: CheckRunInput): string[] {
   const survived = model === undefined ? config.faults : survivedBy(model, config.options);
   return config.faults
     .filter((fault) => !survived.includes(fault))
-    .map((fault) => `${config.model} with these options does not claim to survive the fault ${fault}`);
+    .map((fault) => `with these options, ${config.model} does not claim to survive ${fault} faults`);
 }
 
 function reasonOf(name: string, verdict: Verdict | undefined): string[] {

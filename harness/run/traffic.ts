@@ -78,7 +78,7 @@ export function parseThreshold(text: string): Threshold {
     const nearest = closest(name, metricNames);
     throw new UsageError(
       `--fail-if: '${text}' is not a valid condition${nearest === null ? '' : `; did you mean ${nearest}?`}. ` +
-        `Use one of ${metricNames.join(', ')}, then >, >=, < or <=, and a number, as in 'msgs-per-op>30'`,
+        `Write a metric, a comparison (>, >=, <, <=) and a number, as in 'msgs-per-op>30'. Metrics: ${metricNames.join(', ')}`,
     );
   }
   const bound = Number(`${amount}e${exponents[unit] ?? 0}`);

@@ -54,7 +54,7 @@ export const boundedCounter: SequentialSpec<number> = {
     {
       f: 'add',
       invoked: 'the amount, negative to subtract',
-      answered: 'false if the value would go below zero; any other value means success',
+      answered: 'false if the counter would go below zero; anything else means success',
     },
     { f: 'read', invoked: 'null', answered: 'the value; null means 0' },
   ],

@@ -78,9 +78,9 @@ function nameOf({ known, moved, less, least }: PreexistingBankState): string {
   const bounds = (of: BankState, word: string): string =>
     [...of]
       .sort()
-      .map(([account, bound]) => `, ${account} initially ${word} ${bound}`)
+      .map(([account, bound]) => `; account ${account} started ${word} ${bound}`)
       .join('');
-  return `the unknown initial balances plus ${nameOfBalances(moved)}${bounds(less, 'below')}${bounds(least, 'at least')}`;
+  return `unknown initial balances, changed by ${nameOfBalances(moved)}${bounds(less, 'below')}${bounds(least, 'at or above')}`;
 }
 
 function preexisting(spec: SequentialSpec<BankState>): SequentialSpec<PreexistingBankState> {

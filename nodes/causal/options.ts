@@ -34,7 +34,7 @@ export const optionSpecs = [
     default: 1000,
     vary: [1, 30],
     meaning:
-      'number of writes per node to keep for lagging peers; a peer that is further behind gets the whole state. Journal compaction also waits for this many writes',
+      'number of writes per node to keep for lagging peers; a peer that is further behind gets the whole state. The journal is never compacted while it holds fewer writes than this',
   },
 ] as const satisfies readonly OptionSpec[];
 

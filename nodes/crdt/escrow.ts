@@ -119,7 +119,7 @@ export class Escrow {
     if (left >= amount) return insufficientRights;
     return {
       error: 'precondition-failed',
-      why: `the amount exceeds the counter's value on this replica, ${left}`,
+      why: `the amount exceeds the counter's value (${left}) on this replica`,
     };
   }
 

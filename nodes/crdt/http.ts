@@ -158,7 +158,7 @@ export const routes: readonly Route<CrdtProtocol>[] = [
   counterRoute(
     '/counter/:key/decrement',
     'take',
-    'subtracts if the local value is large enough; a bounded counter needs a large enough share',
+    "subtracts, unless the amount exceeds this replica's value (for a bounded counter, its share)",
   ),
   readRoute('counter', '/counter/:key', "reads a counter and each replica's share"),
   setRoute('add', 'adds an element (a string or a number)'),
@@ -168,7 +168,7 @@ export const routes: readonly Route<CrdtProtocol>[] = [
     method: 'POST',
     path: '/register/:key',
     schema: objectOf({ value: anyJson }, { context: vectorSchema }),
-    meaning: 'writes a register; to overwrite the values in an earlier response, pass its `context`',
+    meaning: 'writes a register; to replace values you have read, pass the `context` from that read',
     example: { path: '/register/k1', body: { value: 1 } },
     toRequest: ({ params, body: given }) => writeRequest(keyOf(params), fields(given)),
   },

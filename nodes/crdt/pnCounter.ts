@@ -35,7 +35,7 @@ function mutate(state: PnCounterState, self: number, operation: Operation): Muta
   if (operation.kind === 'take' && netOf(state) < operation.amount)
     return {
       error: 'precondition-failed',
-      why: `the amount exceeds the counter's value on this replica, ${netOf(state)}`,
+      why: `the amount exceeds the counter's value (${netOf(state)}) on this replica`,
     };
   const change = operation.kind === 'take' ? -operation.amount : operation.amount;
   const side = change < 0 ? 'decrements' : 'values';

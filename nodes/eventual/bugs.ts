@@ -59,7 +59,8 @@ function withoutOwnEntry({ value, clock }: Version, self: string): Version {
 const bugs: readonly Bug<Rules>[] = [
   {
     name: 'first-key-tie-break',
-    mistake: "a node breaks ties by comparing its own id with the first key of the other version's clock",
+    mistake:
+      "a node breaks ties by comparing its own id with the first id in the other version's vector clock",
     revealedBy:
       'the convergence and one-value-per-version checks fail when three nodes write a key concurrently',
     rules: { merge: mergedByFirstKey },
@@ -79,7 +80,7 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'counter-not-durable',
-    mistake: "a node's own clock entries are kept in memory only",
+    mistake: 'a node keeps its own vector clock entries in memory only',
     revealedBy:
       'the nothing-forgotten and counters-grow checks fail when nodes crash (their new writes look old and are lost)',
     rules: { journal: (versions, self) => versions.map((version) => withoutOwnEntry(version, self)) },

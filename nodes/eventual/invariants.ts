@@ -60,7 +60,8 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
   {
     name: 'counters-grow',
     source: 'Parker et al. 1983, §3; Preguiça et al. 2012, §4 (dots are unique)',
-    meaning: "a node's entry in a key's clock grows only when that node writes, and never repeats a value",
+    meaning:
+      "a node's counter in a key's vector clock grows only when that node writes, and no count is reused",
     observer: () => {
       const given = new Map<string, number>();
       return ({ node, status: { write, changed, isFirst } }) => {
@@ -75,7 +76,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
           const held = own === undefined ? 0 : counterOf(own.clock, self);
           // After a crash, a write that was journaled but not yet released may or may not be present.
           if (held > (wrote ?? last) && !isFirst)
-            return `${node} holds ${describeVersions(key, versions)} with a counter for ${node} that ${node} never issued`;
+            return `${node} holds ${describeVersions(key, versions)} but never issued its own counter ${held}`;
           given.set(name, Math.max(last, held, wrote ?? 0));
         }
         return null;

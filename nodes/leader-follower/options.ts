@@ -25,7 +25,8 @@ export const optionSpecs = [
     type: 'choice',
     choices: ['none', 'highest-log'],
     default: 'none',
-    meaning: 'when the leader dies: wait for it (none), or promote the most up-to-date node of a majority',
+    meaning:
+      'when the leader dies: wait for it (none), or poll a majority and promote its most up-to-date node',
   },
   {
     name: 'reads',

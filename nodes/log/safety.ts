@@ -135,7 +135,7 @@ export function committedAgree<E extends LogEntry>(terms: Terminology<E>): Obser
     }
     const base = committed.get(log.baseIndex);
     if (base === undefined || base.term === log.baseTerm) return null;
-    return `${node} has a snapshot at ${log.baseIndex}/${log.baseTerm}, but ${base.node} considers ${terms.entry(base.entry)} ${terms.committed}`;
+    return `${node} has a snapshot that ends at index ${log.baseIndex} in ${terms.term} ${log.baseTerm}, but ${base.node} considers ${terms.entry(base.entry)} ${terms.committed}`;
   };
 }
 

@@ -22,7 +22,7 @@ export const machineOption = {
   default: 'kv',
   isKept: true,
   meaning:
-    'the replicated state machine: a key–value store, or SQLite (POST /sql), which supports the register, bank, session and leader workloads',
+    'the replicated state machine: a key–value store or SQLite (POST /sql); SQLite supports only the register, bank, session and leader workloads',
 } as const satisfies OptionSpec;
 
 /** The state machine that these options select. Applies only to log-based models. */

@@ -25,7 +25,7 @@ const bugs: readonly Bug<Rules>[] = [
   },
   {
     name: 'stale-leader-cached',
-    mistake: 'a proxy keeps using the first leader it found after another one is elected (proxy=on)',
+    mistake: 'a proxy keeps using the old leader after a new one is elected (proxy=on)',
     revealedBy: 'the latest-leader check fails when leaders change',
     options: { proxy: 'on' },
     rules: { supersedes: (_reported, known) => known === null },

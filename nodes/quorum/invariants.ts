@@ -141,7 +141,7 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
           if (change.type === 'hinted') kept.set(`${change.key} for ${change.node}`, change.timestamp);
           else if (change.type === 'delivered') kept.delete(`${change.key} for ${change.node}`);
         }
-        return before && findLost(before, kept, (hint) => `${node} had a hint for ${hint}`);
+        return before && findLost(before, kept, (hint) => `${node} held a hinted write to ${hint}`);
       };
     },
   },

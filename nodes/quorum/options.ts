@@ -70,7 +70,7 @@ export const optionSpecs = [
     choices: ['logical', 'wall'],
     default: 'logical',
     meaning:
-      "logical: a write gets a higher counter than any in a read quorum; wall: it gets the time on the coordinator's clock",
+      "how writes are timestamped. logical: a counter higher than any seen in a read quorum; wall: the coordinator's clock",
   },
   {
     name: 'antiEntropyInterval',

@@ -28,7 +28,7 @@ function claimBehindProxies(options: RaftOptions): Claim {
     return {
       guarantees: ['linearizable', 'strict-serializable'],
       because:
-        'every write goes through the log, and a node serves a read only after applying up to a read index confirmed by the leader',
+        'every write goes through the log, and a node serves a read only after applying the log up to an index that the leader has confirmed',
     };
   }
   return localReadsClaim(true, logConvergence(options.electionTimeoutMs, options.heartbeatMs));

@@ -43,8 +43,9 @@ export function StoryPanel({ view, trace, found, faults }: StoryProps): JSX.Elem
       <h2>{title}</h2>
       <p class="note">
         Time runs downwards, in order but not to scale. Only messages sent in the causal past of the violation
-        are shown{omitted > 0 && ` (except the first ${omitted})`}. “3 ×” marks a message sent three times,
-        and ✕ marks a message that did not arrive. Click a message, or step with <kbd>←</kbd> <kbd>→</kbd>.
+        are shown{omitted > 0 && ` (the earliest ${omitted} are omitted)`}. “3 ×” marks a message sent three
+        times, and ✕ marks a message that did not arrive. Click a message, or step with <kbd>←</kbd>{' '}
+        <kbd>→</kbd>.
       </p>
       <MessageDiagram picture={picture} faults={faults} title={title} />
       <div id="story-steps" aria-live="polite">

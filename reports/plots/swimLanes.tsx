@@ -155,7 +155,7 @@ function descriptionOf(window: ViolationWindow): string {
 }
 
 function minimalDescriptionOf({ shown, ofKey }: ViolationWindow): string {
-  return `${shown.length} of ${ofKey} operations, one lane per process; they fail the check without the rest of the history.`;
+  return `${shown.length} of ${ofKey} operations, one lane per process; these are enough to prove the violation.`;
 }
 
 /** The row labels. The page's script keeps them in view when the diagram is scrolled. */

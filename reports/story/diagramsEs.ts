@@ -31,7 +31,7 @@ export const diagramsEs: Catalog = [
   ['Operations around <a>', 'Operaciones alrededor de <a>'],
   ['violation {1}', 'la violación {1}'],
   [
-    '{1} of {2} operations, one lane per process; they fail the check without the rest of the history.',
+    '{1} of {2} operations, one lane per process; these are enough to prove the violation.',
     '{1} de {2} operaciones, una fila por cliente. Bastan para demostrar la violación.',
   ],
   [

@@ -79,4 +79,4 @@ function check(
 }
 
 const missingReason = (count: number): string =>
-  `the last read is missing ${counted(count, 'added element')}, but this may be replication lag: final reads at all nodes would settle it`;
+  `the last read is missing ${counted(count, 'added element')}, which may only be replication lag; to find out, end the test with a read at every node`;

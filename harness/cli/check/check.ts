@@ -39,7 +39,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     )
     .option(
       '--guarantee <level>',
-      "the guarantee to check, or 'strongest' to find all that hold (default: what the run claimed, otherwise the strongest for the spec)",
+      "the guarantee to check, or 'strongest' to find all that hold (default: the run's claim, or else the spec's strictest guarantee)",
     )
     .option(
       '--initial <value>',
@@ -63,7 +63,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
       oneOf(
         '--failed-cas',
         ['drop', 'constrain'],
-        'ignore a failed cas (default), or take it as proof of a value mismatch',
+        'ignore a failed cas (default), or infer that the key did not hold the expected value',
       ),
     )
     .addOption(

@@ -47,7 +47,10 @@ export function gradeCommand(): Command {
       `a YAML or JSON file, or a built-in rubric: ${Object.keys(rubrics).join(', ')} (default: the one for each submission's model)`,
     )
     .option('--only <names>', 'grade only these comma-separated submissions and keep the other grades')
-    .option('--rerun-failed', 'rerun trials that failed without a counterexample, such as by being too slow')
+    .option(
+      '--rerun-failed',
+      'rerun failed trials that have no counterexample, such as those that were too slow',
+    )
     .addOption(shardOption('grade part i of n; combine the parts with merge'))
     .optionsGroup('Execution:')
     .addOption(jobsOption('submissions to grade in parallel'))
@@ -56,7 +59,7 @@ export function gradeCommand(): Command {
       'fit grading into about this time, such as 90m, by giving every submission fewer random runs',
       duration,
     )
-    .option('--deadline <time>', 'stop after this time and leave unfinished items ungraded', duration)
+    .option('--deadline <time>', 'stop after this time and leave unfinished rubric items ungraded', duration)
     .option('--unsafe-no-sandbox', 'run submissions with your own permissions')
     .optionsGroup('Output:')
     .option('--out <dir>', 'output folder', 'grades')
@@ -151,7 +154,7 @@ function exportCommand(): Command {
       const { file, excessSeconds } = await exportAutograder(flags);
       if (excessSeconds !== undefined)
         process.stderr.write(
-          `Grading a submission takes about ${formatSeconds(excessSeconds)}, so its last rubric items would not be graded in time. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
+          `Grading a submission takes about ${formatSeconds(excessSeconds)}, so the last rubric items would miss the timeout. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
         );
       process.stdout.write(`${file}\n`);
     });

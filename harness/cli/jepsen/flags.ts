@@ -63,7 +63,10 @@ export function addRunFlags(command: Command): Command {
     )
     .option('--repeat <n>', 'try n seeds, and stop at the first violation', wholeNumber(...runLimits.repeat))
     .optionsGroup('Faults and network:')
-    .option('--faults <names>', `a list, all or none (default: ${faultsDefault.join(',')})`)
+    .option(
+      '--faults <names>',
+      `comma-separated faults, 'all' or 'none' (default: ${faultsDefault.join(',')})`,
+    )
     .option(
       '--fault-interval <seconds>',
       `mean time between faults (default: ${faultIntervalSeconds})`,
@@ -73,7 +76,7 @@ export function addRunFlags(command: Command): Command {
     .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
     .option(
       '--network <kind>',
-      'links (via proxies), netns (a namespace per node) or, for databases, loopback (default: links; netns for databases)',
+      'links (proxies, the default) or netns (a namespace per node); databases use netns (their default) or loopback',
     )
     .option('--sandbox', 'isolate and limit each node; needs --network netns')
     .optionsGroup('Maelstrom:')

@@ -41,7 +41,7 @@ export function customInputOf(recording: Recording, options: InputOptions): Cust
     );
   if (recording.isTimeless && guarantee !== 'sequential')
     throw new UsageError(
-      `${path} has no invocation times, so a spec from a file needs --guarantee sequential`,
+      `${path} has no invocation times, so your spec can only be checked for sequential consistency: pass --guarantee sequential`,
     );
   const { spec = placeholderSpec(), plan } = ownChecks(
     config,

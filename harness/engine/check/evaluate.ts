@@ -157,7 +157,7 @@ function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): 
   if (verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) }) !== false)
     return [];
   return [
-    'some reads returned nil after a write and were ignored; if nil means that the key was empty, the history is ' +
+    'reads that returned nil after a write were ignored; if nil means that the key was empty, the history is ' +
       'invalid: pass --nil-read value',
   ];
 }

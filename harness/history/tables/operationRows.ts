@@ -147,10 +147,10 @@ function responseAmbiguity(
   if (input === null && !isPlaceholder(value) && !sameValue(value, output))
     return (
       `${f} takes no argument, but ${columns.value} is ${JSON.stringify(value)}; ` +
-      `put its result in ${columns.output} and its key in a 'key' column`
+      `if that is its result, move it to ${columns.output}; if it is the key, move it to a 'key' column`
     );
   if (f === 'cas' && typeof output === 'number')
-    return `expected true or false in ${columns.output} of cas, found ${output}`;
+    return `expected true or false in the '${columns.output}' column of a cas, found ${output}`;
   if (
     !hasStatus &&
     isObserver(f) &&

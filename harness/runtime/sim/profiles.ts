@@ -48,7 +48,7 @@ export interface TuneOptions {
 /** Swarm testing: a random subset of the faults in a random environment. */
 const swarm: SimProfile = {
   name: 'swarm',
-  meaning: 'a random subset of all faults, on a random network',
+  meaning: 'a random subset of all faults, with random network conditions',
   generate: (prng) => ({
     nodes: prng.chance(0.4) ? 3 : 5,
     faults: [...randomSubset(prng, simulated('often')), ...rareFaults(prng.fork('seldom'))],

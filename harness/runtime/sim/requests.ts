@@ -19,7 +19,10 @@ export function toCore(model: NodeModel, request: WireRequest): ToCore {
     case 'not-found':
       return { kind: 'refused', response: { status: 404, body: null } };
     case 'wrong-method':
-      return { kind: 'refused', response: errorResponse('not-supported', `not with ${request.method}`) };
+      return {
+        kind: 'refused',
+        response: errorResponse('not-supported', `${request.method} is not allowed`),
+      };
     case 'malformed':
       return { kind: 'refused', response: errorResponse('malformed-request', 'the path is malformed') };
     default: {

@@ -41,7 +41,7 @@ export function topologyProblems(manifest: Manifest): readonly string[] {
     ...Object.entries({ ports, hosts }).flatMap(([name, list]) =>
       list === undefined || list.length === needed
         ? []
-        : [`${name} needs one entry per process, but has ${list.length}; the cluster has ${clusterSize}`],
+        : [`${name} needs ${needed} entries for ${clusterSize}, but has ${list.length}`],
     ),
     ...(hosts !== undefined && ports === undefined
       ? ['hosts needs "ports", with one port for each host']

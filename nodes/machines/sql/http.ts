@@ -57,7 +57,7 @@ export const sqlRoute: MachineRoute = {
 function requestOf({ statements, ...single }: Body, requestId: string | undefined): MachineRequest {
   const isSingle = statements === undefined;
   if (!isSingle && Object.keys(single).length > 0)
-    return { type: 'malformed', why: '"params" and "changes" must be in the same object as their "sql"' };
+    return { type: 'malformed', why: 'with "statements", put "params" and "changes" inside each statement' };
   const request: SqlRequest = { type: 'sql', statements: statements ?? [single], isSingle };
   if (isReadOnly(request.statements)) return { type: 'query', query: request };
   return operationRequest(request, requestId);

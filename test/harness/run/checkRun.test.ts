@@ -317,7 +317,7 @@ describe('checking a run', () => {
       checkRun({ ...given, model: { ...usual, survives: () => survived } }).warnings;
     assert.deepEqual(of(['partitions', 'crashes', 'pauses']), []);
     assert.deepEqual(of(['partitions', 'pauses']), [
-      'raft with these options does not claim to survive the fault kill',
+      'with these options, raft does not claim to survive kill faults',
     ]);
   });
 

@@ -147,7 +147,7 @@ const blindWrites: readonly BenchCase[] = (['uniform', 'zipf'] as const).flatMap
 const weakerLevels: readonly BenchCase[] = [
   ...(['strong-session-serializable', 'serializable', 'snapshot-isolation'] as const).map((level) => ({
     name: `untimed-5k-${level}`,
-    meaning: `${level}, 5,000 transactions with blind writes, stored by session`,
+    meaning: `${level}, 5,000 transactions with blind writes, listed session by session`,
     aimMs: 1000,
     prepare: () => checkWork(level, 'rw-register', untimedTransactions(5000, seed), 'valid'),
   })),

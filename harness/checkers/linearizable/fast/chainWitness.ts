@@ -107,7 +107,7 @@ export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluste
   const shown = acknowledged[0] ?? factOf(cells, read);
   return new Refutation(() => {
     const values = casFacts.map((fact) => describeValueId(fact.history, fact.left));
-    const only = `${listed(values, 'and')} can only result from each other, through a cycle of cas operations: ${listed(casFacts.map(describeFact), 'and')}`;
+    const only = `${listed(values, 'and')} are written only by a cycle of cas operations, none of which can go first: ${listed(casFacts.map(describeFact), 'and')}`;
     return {
       rows: rowsOf([...casFacts, shown]),
       sentence: `${describeOutcome(operationOf(shown))}, but ${only}.`,

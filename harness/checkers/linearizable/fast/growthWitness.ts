@@ -112,7 +112,7 @@ function addedInOrder(part: Part, results: readonly ReadResult[], first: number,
       sentence: `${describeRow(part, result.row)} returned ${had}, but ${order}.`,
     };
   }
-  throw new Error('an unranked element precedes another one');
+  throw new Error('two elements are out of order, but no read returned the later one');
 }
 
 function elementOf({ history }: Part, add: number): string {

@@ -68,7 +68,7 @@ function uncertaintyExplainer(input: CheckInput): (row: number, at: number) => s
         : undefined;
     if (indefinite.test(error))
       return (
-        `${f} is recorded as ${isOk ? 'ok' : 'fail'} with error '${elideMiddle(error)}' (op ${at}), so it may or may not ` +
+        `${f} is recorded as ${isOk ? 'ok' : 'fail'} with error '${elideMiddle(error)}' (op ${at}), but after such an error it may or may not ` +
         'have taken effect; record such outcomes as info, and use fail only for operations that definitely had no effect'
       );
     if (isOk && result === falseId && given !== falseId && infallible.test(f))

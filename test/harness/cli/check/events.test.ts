@@ -185,7 +185,7 @@ describe('npm run check on third-party events', () => {
       assert.equal(exitCode, 2, error);
       assert.match(
         stdout,
-        /unknown: write is recorded as fail with error '.*' \(op 1\), so it may or may not .* as info/,
+        /unknown: write is recorded as fail with error '.*' \(op 1\), but after such an error it may or may not .* as info/,
       );
       assert.equal((await rowOf(file('a.jsonl', events(error, 2)))).valid, false, '2 was never written');
     }
