@@ -151,13 +151,13 @@ function nextTarget(
 
 function afterEvent(plan: Plan, state: State, event: Op): State {
   const { key = '', node, type, value } = event;
-  const answers = new Map(state.responses);
+  const responses = new Map(state.responses);
   if (type === 'ok' && node !== undefined)
-    answers.set(
+    responses.set(
       key,
-      new Map(answers.get(key)).set(node, canonicalName(value, plan.read.isUnordered === true)),
+      new Map(responses.get(key)).set(node, canonicalName(value, plan.read.isUnordered === true)),
     );
-  const after = { ...state, answers, open: Math.max(0, state.open - 1) };
+  const after = { ...state, responses, open: Math.max(0, state.open - 1) };
   return after.open > 0 || after.targets.length > 0 ? after : finishRound(plan, after, event.timeNs);
 }
 

@@ -7,7 +7,7 @@ import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
 
-/** The units in stock per shelf, with one shelf per product. */
+/** The units in stock of each product. */
 export type InventoryState = ReadonlyMap<string, number>;
 
 /** A quantity of one product. */

@@ -5,7 +5,7 @@ import type { Operation as KeyValueOperation, Query as KeyValueQuery } from './k
 import { parseSerial, type Serial } from './sessions.ts';
 import type { SqlRequest } from './sql/sqlMachine.ts';
 
-/** The operations of all machines. Each machine rejects the others' up front (`StateMachine.refusal`). */
+/** The operations of all machines. Each machine rejects the others' up front (`StateMachine.rejection`). */
 export type Operation = KeyValueOperation | SqlRequest;
 export type Query = KeyValueQuery | SqlRequest;
 

@@ -202,7 +202,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     if (open === undefined) return;
     const outcome = classifyResponse(response);
     // A late response to an earlier attempt is still a valid response to the request.
-    if (outcome.kind === 'final') this.answer(open, outcome.answer);
+    if (outcome.kind === 'final') this.respond(open, outcome.answer);
     else if (open.attempt !== number) return;
     else if (outcome.kind === 'refused') this.onRejected(open, node, outcome.leader);
     else this.onUnknown(open);
@@ -271,10 +271,10 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     const why = open.isUnclear
       ? `${this.self} timed out waiting for a definite response`
       : `${this.self} found no node that could serve the request`;
-    this.answer(open, errorResponse(name, why));
+    this.respond(open, errorResponse(name, why));
   }
 
-  private answer(open: PendingRequest, answer: WireResponse): void {
+  private respond(open: PendingRequest, answer: WireResponse): void {
     this.open.delete(open.id);
     if (open.lane !== null) this.lanes?.release(open.lane);
     this.out.reply(open.id, answer);

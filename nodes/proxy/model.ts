@@ -32,7 +32,7 @@ export const proxy: NodeModel<ProxyProtocol> = {
     return message.type === 'who-leads' ? { type: 'leads', said: leaderInfoOf(answer) } : null;
   },
   stores: (message) => message.type === 'pass-on' && message.request.method !== 'GET',
-  toWireResponse: (answer) => answer,
+  toWireResponse: (response) => response,
   leader: ({ leader, term }) => ({ leader, term }),
   create: (init) => new ProxyCore(init),
 };
