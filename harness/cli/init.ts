@@ -80,7 +80,7 @@ async function promptForMissing(flags: Flags): Promise<InitSettings> {
   if (model !== undefined && run !== undefined) return { ...flags, model, run };
   if (!process.stdin.isTTY)
     throw new UsageError(
-      `--model and --run are required without a terminal. Example: --model eventual --run '${runExample}'`,
+      `--model and --run are required when stdin is not a terminal. Example: --model eventual --run '${runExample}'`,
     );
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const closed = new AbortController();

@@ -104,7 +104,7 @@ export class Script implements Director {
       const { swept, total } = sweepRounds.coverage;
       if (swept < total)
         this.warnings.push(
-          `the sweep stopped early: it injected the fault at only ${swept} of the ${total} planned points during the operation`,
+          `the fault sweep stopped early: it tried only ${swept} of ${total} injection points in the operation`,
         );
       this.sweepRounds = null;
       return;

@@ -39,7 +39,7 @@ export function unitsRead(response: Json): number | undefined {
 function required<T>(found: T | undefined, value: Json): T {
   if (found === undefined)
     throw new TypeError(
-      `an inventory quantity must be a number or {"cantidad": N}, not ${JSON.stringify(value)}`,
+      `an inventory quantity must be a number, or an object with the number in "cantidad", not ${JSON.stringify(value)}`,
     );
   return found;
 }

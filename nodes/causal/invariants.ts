@@ -152,7 +152,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const known = digests.get(text) ?? { digest: replica.digest, node };
         digests.set(text, known);
         if (known.digest === replica.digest) return null;
-        return `${node} and ${known.node} have both applied ${text}, but their states differ`;
+        return `${node} and ${known.node} have applied the same writes (version vector ${text}), but their states differ`;
       };
     },
   },

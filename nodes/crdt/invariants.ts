@@ -122,7 +122,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
   {
     name: 'never-below-zero',
     source: 'Balegas et al. 2015, §3.2',
-    meaning: 'a bounded counter never goes below zero across all replicas',
+    meaning: 'the total of a bounded counter over all replicas never goes below zero',
     observer: () => {
       const known = new Map<string, State>();
       return ({ node, status: { dataType, changed } }) => {

@@ -102,7 +102,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'put-ignores-context',
     mistake: "a write's clock omits the context that the client sent",
     revealedBy:
-      'the clock-covers-context check fails; with resolve=siblings, overwritten values remain, so only-concurrent fails too',
+      'the clock-covers-context check fails; with resolve=siblings, the only-concurrent check also fails, because overwritten values remain',
     options: { resolve: 'siblings' },
     rules: {
       contextOfWrite: (_client, local, resolve) => (resolve === 'lww' ? clockOf(local) : {}),

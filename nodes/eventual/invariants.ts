@@ -76,7 +76,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
           const held = own === undefined ? 0 : counterOf(own.clock, self);
           // After a crash, a write that was journaled but not yet released may or may not be present.
           if (held > (wrote ?? last) && !isFirst)
-            return `${node} holds ${describeVersions(key, versions)} but never issued its own counter ${held}`;
+            return `${node} holds ${describeVersions(key, versions)} but never made a write with counter ${held}`;
           given.set(name, Math.max(last, held, wrote ?? 0));
         }
         return null;

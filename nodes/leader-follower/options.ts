@@ -26,7 +26,7 @@ export const optionSpecs = [
     choices: ['none', 'highest-log'],
     default: 'none',
     meaning:
-      'when the leader dies: wait for it (none), or poll a majority and promote its most up-to-date node',
+      'when the leader dies: wait for it to return (none), or promote the most up-to-date node of a majority (highest-log)',
   },
   {
     name: 'reads',

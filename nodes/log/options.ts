@@ -19,7 +19,7 @@ const proxyReads = {
 
 /** `localReads` is the model's value of `reads` with which any node reads local state. */
 export function proxyReadsOption(localReads: string): typeof proxyReads & { readonly meaning: string } {
-  const meaning = `where proxies send reads: to a follower (which first gets a read index from the leader, unless reads=${localReads}), to the leader, or to any node, which queries a quorum`;
+  const meaning = `who serves a proxy's reads: a follower, the leader, or any node after querying a quorum. Unless reads=${localReads}, a follower first gets the leader's commit index`;
   return { ...proxyReads, meaning };
 }
 
@@ -33,7 +33,7 @@ export const snapshotEntriesOption = {
   default: 1000,
   vary: [4, 20, 100],
   meaning:
-    'number of log entries between snapshots; half of them are kept after a snapshot, for lagging followers',
+    'number of log entries between snapshots; after a snapshot, the log keeps half this many for lagging followers',
 } as const satisfies OptionSpec;
 
 export const sessionLimitOption = {

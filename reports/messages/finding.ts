@@ -32,7 +32,7 @@ export function findingOf(trace: Trace, find: FindMessages): string | undefined 
   if (known !== undefined && known.fromNs < blamed.startNs) {
     const received = `${name} ${node === observationOf(writer).node ? 'accepted' : 'received'} ${what} at ${atSeconds(known.fromNs)}`;
     return known.toNs < blamed.endNs
-      ? `${received}. Its process ended at ${atSeconds(known.toNs)}, and after the restart it did not return the value.`
+      ? `${received}. It went down at ${atSeconds(known.toNs)}, and did not return the value after restarting.`
       : `${received}, but did not return it.`;
   }
   if (known !== undefined)

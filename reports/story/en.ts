@@ -288,7 +288,7 @@ export const en: Sentences = {
     regular: 'a read returns the last acknowledged write or a concurrent one',
     sequential: "all clients see one order of operations, consistent with each client's own order",
     ccv: 'no client sees a write without its causes, and all clients order writes the same way',
-    cm: "no client sees a write without its causes, and a client's view of the past never changes",
+    cm: 'no client sees a write without its causes, and each client sees concurrent writes in one fixed order',
     cc: 'no client sees a write without its causes',
     pram: "each client's writes are seen in the order in which it made them",
     'read-your-writes': 'a client sees its own writes',

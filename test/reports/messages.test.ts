@@ -139,7 +139,7 @@ describe('the messages around a violation', () => {
     assert.equal(findingFor(lost, [arrived, answered]), 'n3 received 7 at 0.102 s, but did not return it.');
     assert.equal(
       findingFor([...lost, nemesis(200, 'start-kill', ['n3'])], [arrived, answered]),
-      'n3 received 7 at 0.102 s. Its process ended at 0.200 s, and after the restart it did not return the value.',
+      'n3 received 7 at 0.102 s. It went down at 0.200 s, and did not return the value after restarting.',
     );
   });
 

@@ -36,7 +36,7 @@ const meanings: Readonly<Record<CausalLevel, string>> = {
   cc: 'every operation observes its causal past, in causal order',
   ccv: 'causal consistency, with one order of writes for all sessions (causal convergence)',
   cm: 'each session sees the writes in a single order that respects causality (causal memory)',
-  pram: 'each session sees the writes in a single order that respects every writer’s order (PRAM)',
+  pram: 'each session sees all writes in some order that keeps each writer’s writes in sequence (PRAM)',
 };
 
 /**

@@ -40,7 +40,7 @@ function clause(lists: Lists, node: number, next: number, reason: number): strin
     case reasons.saw:
       return `${act(lists, node)}, and ${act(lists, next)}, which includes it`;
     case reasons.missed:
-      return `${act(lists, node)}, which is missing ${element(lists, next)}, so that read came before ${act(lists, next)}`;
+      return `${act(lists, node)}, which is missing ${element(lists, next)}, so the read happened before ${act(lists, next)}`;
     default:
       return `${element(lists, node)} precedes ${element(lists, next)} in a list, so ${act(lists, node)} before ${act(lists, next)}`;
   }

@@ -52,7 +52,7 @@ function check(accesses: Accesses | undefined, findings: Findings, budget: Budge
       'replaced-sibling',
       [row[read] ?? 0, row[write] ?? 0, row[source] ?? 0, row[replaced] ?? 0],
       (reader, writer) =>
-        `${reader} returned both ${shown} and the value of ${writer}. That write should have replaced ${shown}, because its process had already ${learned} ${shown} at the same node (${where})`,
+        `${reader} returned both ${shown} and the value of ${writer}. That write should have replaced ${shown}, because its process had already ${learned} ${shown} at the node that accepted the write (${where})`,
     );
   };
   let readsWithSiblings = 0;

@@ -77,7 +77,7 @@ function reasonOf({ events }: History, versions: Versions): string {
   const skipped = skippedOf(versions);
   const what = versions.key === noName ? '' : ` of ${events.keyNames.get(versions.key)}`;
   return (
-    `version ${versions.last}${what} exceeds what the recorded writes can explain by ${skipped}; if each write raises its key's version by one, ` +
+    `version ${versions.last}${what} is ${skipped} higher than the recorded writes can explain; if each write raises its key's version by one, ` +
     `${skipped === 1 ? 'a write was' : 'some writes were'} applied twice`
   );
 }

@@ -43,7 +43,7 @@ export function addRunFlags(command: Command): Command {
     .option('--guarantee <level>', 'check this guarantee instead of the claimed one')
     .option(
       '--concurrency <n>',
-      `number of clients; 2n means two per node (default: ${concurrency})`,
+      `number of clients, such as 5, or '2n' for two per node (default: ${concurrency})`,
       clients,
     )
     .option(
@@ -76,7 +76,7 @@ export function addRunFlags(command: Command): Command {
     .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
     .option(
       '--network <kind>',
-      'links (proxies, the default) or netns (a namespace per node); databases use netns (their default) or loopback',
+      'links (proxies; default) or netns (a namespace per node). For databases: netns (default) or loopback',
     )
     .option('--sandbox', 'isolate and limit each node; needs --network netns')
     .optionsGroup('Maelstrom:')

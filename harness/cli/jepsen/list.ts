@@ -140,7 +140,9 @@ function asJson(): unknown {
 
 export function listCommand(): Command {
   return new Command('list')
-    .description('List models, options, bugs, workloads, faults and guarantees')
+    .description(
+      'List models, options, bugs, workloads, faults and guarantees, or describe one model or database',
+    )
     .argument('[name]', 'show only this model or database')
     .option('--json', 'print everything as JSON')
     .action((name: string | undefined, _: unknown, command: Command) => {

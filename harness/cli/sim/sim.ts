@@ -24,7 +24,7 @@ export function simCommand(): Command {
   );
   addModelFlags(command.optionsGroup('System under test:'))
     .option('--submission <folder>', 'a JavaScript or TypeScript program with a submission.json')
-    .option('--maelstrom <program>', 'a JavaScript or TypeScript program written for Maelstrom')
+    .option('--maelstrom <program>', 'a JavaScript or TypeScript Maelstrom program; its arguments follow --')
     .argument('[args...]', 'after --: the arguments of a Maelstrom program')
     .option('--nodes <n>', 'cluster size (default: random)', wholeNumber(...simBounds.nodes))
     .option('--guarantee <level>', 'check this guarantee instead of the claimed ones')

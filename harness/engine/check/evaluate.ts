@@ -158,7 +158,7 @@ function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): 
     return [];
   return [
     'reads that returned nil after a write were ignored; if nil means that the key was empty, the history is ' +
-      'invalid: pass --nil-read value',
+      'invalid. To check it that way, pass --nil-read value',
   ];
 }
 

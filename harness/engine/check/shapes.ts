@@ -68,7 +68,7 @@ export function inferenceCaveat(
     .map((id) => events.values.get(id))
     .find((value) => typeof value === 'object' && Object.values(value ?? {}).some((part) => part !== null));
   return argument !== undefined && spec.accesses !== undefined
-    ? `${flow.get} was invoked with ${describeValue(argument)}, but takes no value; put the key in a field named 'key'`
+    ? `${flow.get} was invoked with ${describeValue(argument)}, but takes no argument; if this is the key, move it to a field named 'key'`
     : shapeMismatch(history, spec, initial);
 }
 
@@ -139,7 +139,7 @@ export function shapeMismatch(
   const problem =
     one === undefined
       ? ' although nothing was written'
-      : `, which has a different shape from the values passed to ${puts[0]}, such as ${describeValue(one)}`;
+      : `, but the values passed to ${puts[0]} look like ${describeValue(one)}`;
   const advice =
     [typeof one, typeof other].sort().join() === 'number,string'
       ? 'record both as numbers or both as strings; '

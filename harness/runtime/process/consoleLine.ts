@@ -50,7 +50,7 @@ const cutModes = ['hold', 'drop', 'reset', 'refuse'] as const;
 const verbs: Readonly<Record<string, Verb>> = {
   1: {
     usage: '1 [KEY VALUE]',
-    meaning: 'write as a client would, through a proxy if any; prompts for missing arguments',
+    meaning: 'write as a client would (through a proxy, if there is one); prompts for missing arguments',
     parse: (words) => menuCommand('write', words),
   },
   2: { usage: '2 [KEY]', meaning: 'read as a client would', parse: (words) => menuCommand('read', words) },

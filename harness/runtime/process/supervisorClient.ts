@@ -90,7 +90,7 @@ export class SupervisorClient {
     const client = new SupervisorClient(options);
     const timer = setTimeout(() => client.child.kill('SIGKILL'), startTimeoutMs);
     const ended = new Promise<never>((_, reject) => {
-      client.child.once('exit', () => reject(client.deathError('it did not start')));
+      client.child.once('exit', () => reject(client.deathError('during startup')));
       client.child.once('error', (error) => reject(client.deathError(error.message)));
     });
     try {

@@ -31,7 +31,7 @@ export function definitionOf(exported: unknown, file: string): Loaded {
   const { problems, warnings } = isSystem ? validateSystem(fields) : validateTest(fields);
   if (problems.length > 0) {
     const what = isSystem
-      ? 'must export a test (with `nodes`) or a system definition as its default export. It is not a valid system definition:'
+      ? 'must export a test (with `nodes`) or a system definition as its default export. Read as a system definition, it has these problems:'
       : 'is not a valid test:';
     throw new UsageError(`${file} ${what} ${[...problems, ...warnings].join('; ')}`);
   }

@@ -117,7 +117,7 @@ function peersOf({
   const isProxy = isProxyModel(model);
   if (isProxy && id <= peers.length) {
     throw new UsageError(
-      `--id ${id} is already used by a node: the nodes behind this ${model} have ids up to ${peers.length}, so give the ${model} a higher id`,
+      `--id ${id} is already used by a node: give the ${model} an id above ${peers.length}`,
     );
   }
   if (!isProxy && id > peers.length + 1) {

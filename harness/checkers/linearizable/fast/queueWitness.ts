@@ -73,7 +73,7 @@ export function neverEmpty(
   return new Refutation(() => {
     const clauses = intervals.map(({ enqueued, dequeued }) => {
       const until = dequeued === none ? 'onwards' : `until ${describeRow(part, dequeued)} started`;
-      return `${elementOf(part, enqueued)} was in the queue from the end of ${describeRow(part, enqueued)} ${until}`;
+      return `${elementOf(part, enqueued)} was in the queue from the completion of ${describeRow(part, enqueued)} ${until}`;
     });
     const rows = intervals.flatMap(({ enqueued, dequeued }) =>
       dequeued === none ? [enqueued] : [enqueued, dequeued],

@@ -1,5 +1,5 @@
 /** Generates the other plausible mappings of a file. Settings that the user chose explicitly have no alternatives. */
-import { describeWithResponse } from '../../../checkers/describe.ts';
+import { describeOutcome, describeWithResponse } from '../../../checkers/describe.ts';
 import { nullId } from '../../../history/columns/interner.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { inEnglish } from '../../../history/inEnglish.ts';
@@ -155,7 +155,7 @@ export function* initialStates(input: CheckInput, valid: boolean): Iterable<Alte
     if (spec.step(spec.init(), request, { value: values.get(result) }) === 'inconsistent')
       yield {
         choice:
-          `${describeWithResponse(history.operation(row))} before anything was added. Pass the ` +
+          `${describeOutcome(history.operation(row))} before anything was added. Pass the ` +
           `initial state as JSON with --initial, or --initial '${empty}' if it started empty`,
       };
   }
@@ -178,7 +178,7 @@ export function* clockSkew(input: CheckInput, valid: boolean): Iterable<Alternat
     choice:
       `${describeWithResponse(history.operation(early))} before any write of that value started. If the clients' ` +
       'clocks differ, pass --guarantee sequential, which ignores real time. If the key started with that value, pass ' +
-      `--initial. If neither applies, pass --spec ${spec.name}, which makes Ordeal trust the timestamps`,
+      `--initial. If neither applies, this is a violation; pass --spec ${spec.name} to confirm it`,
     apply: () => ({
       ...input,
       plan: untimedPlan({ spec, ...(initial !== undefined && { initial }) }, ['sequential']),

@@ -59,7 +59,7 @@ const drawings: readonly {
     drawing: 'p0  |- x: append 1 -|  |- x: read -> [] -|',
     says: {
       sequential:
-        'process 0 appended 1 to x (ops 0–1), then read [] from x (ops 2–3); process 0 read [] from x (ops 2–3), which is missing 1, so that read came before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
+        'process 0 appended 1 to x (ops 0–1), then read [] from x (ops 2–3); process 0 read [] from x (ops 2–3), which is missing 1, so the read happened before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
       ccv: 'process 0 read [] from x (ops 2–3), which is missing 1 although the append is in the read’s causal past: process 0 appended 1 to x (ops 0–1).',
       'read-your-writes':
         'process 0 appended 1 to x (ops 0–1), and then read [] from x (ops 2–3), which is missing 1.',
@@ -73,7 +73,7 @@ const drawings: readonly {
     `,
     says: {
       sequential:
-        'process 0 appended 1 to x (ops 0–1), and process 1 read [1] from x (ops 2–3), which includes it; process 1 read [1] from x (ops 2–3), then read [] from x (ops 4–5); process 1 read [] from x (ops 4–5), which is missing 1, so that read came before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
+        'process 0 appended 1 to x (ops 0–1), and process 1 read [1] from x (ops 2–3), which includes it; process 1 read [1] from x (ops 2–3), then read [] from x (ops 4–5); process 1 read [] from x (ops 4–5), which is missing 1, so the read happened before process 0 appended 1 to x (ops 0–1): these operations form a cycle.',
       ccv: 'process 1 read [] from x (ops 4–5), which is missing 1 although the append is in the read’s causal past: process 0 appended 1 to x (ops 0–1).',
       'monotonic-reads':
         'process 1 read [1] from x (ops 2–3), and then read [] from x (ops 4–5), which is missing 1.',

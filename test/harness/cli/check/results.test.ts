@@ -128,7 +128,10 @@ describe('npm run check on results in tables', () => {
       rowOf(file('a.csv', `op,value,output,start,end\nwrite,0,,1,2\ncas,5->1,${output},3,4\nread,,0,5,6\n`));
     for (const output of ['False', 'fail', 'FAILED']) assert.equal((await cas(output)).valid, true, output);
     for (const output of ['True', 'ok']) assert.equal((await cas(output)).valid, false, output);
-    await assert.rejects(cas('0'), /a\.csv:3: expected true or false in the 'output' column of a cas, found 0/);
+    await assert.rejects(
+      cas('0'),
+      /a\.csv:3: expected true or false in the 'output' column of a cas, found 0/,
+    );
   });
 
   it('accepts an error word as a read value only if the status is ok', async () => {
@@ -194,7 +197,7 @@ describe('npm run check on results in tables', () => {
     const read = (output: string): Promise<Row> =>
       rowOf(file('a.csv', `op,value,output,start,end\nwrite,a,,1,2\nread,,"${output}",3,4\n`));
     for (const output of ['Some(a)', '(a, ok)', 'a (3 ms)'])
-      await assert.rejects(read(output), /has a different shape from/, output);
+      await assert.rejects(read(output), /but the values passed to \w+ look like/, output);
     assert.equal((await read('b')).valid, false);
   });
 });
