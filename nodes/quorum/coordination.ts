@@ -286,5 +286,5 @@ function timeOut(replica: Replica, coordination: Coordination): void {
   const { r, w } = coordination.quorums;
   const have = new Set(coordination.answered).size;
   const need = phase === 'ask' ? r : w;
-  reject(replica, client, error, `the quorum is ${need}, but only ${have} responded in time`);
+  reject(replica, client, error, `${have} of ${need} replicas responded in time`);
 }

@@ -331,7 +331,7 @@ export const es: Sentences = {
     regular: 'una lectura devuelve la última escritura confirmada o una concurrente',
     sequential: 'todos los clientes ven un mismo orden de operaciones, que respeta el orden de cada cliente',
     ccv: 'ningún cliente ve una escritura sin sus causas, y todos ordenan igual las escrituras',
-    cm: 'ningún cliente ve una escritura sin sus causas, y su visión del pasado no cambia',
+    cm: 'ningún cliente ve una escritura sin sus causas, y cada cliente ve las escrituras concurrentes en un orden fijo',
     cc: 'ningún cliente ve una escritura sin sus causas',
     pram: 'las escrituras de cada cliente se ven en el orden en que las hizo',
     'read-your-writes': 'un cliente ve sus propias escrituras',

@@ -181,12 +181,12 @@ const manifest: Catalog = [
     '{a} tiene un marcador desconocido {b}; se esperaba uno de {c}',
   ],
   [
-    '{a} has length {1}, but the cluster has {2} nodes and {3} proxies',
-    '{a} tiene longitud {1}, pero el clúster tiene {2} nodos y {3} proxies',
+    '{a} needs {4} entries for {2} nodes and {3} proxies, but has {1}',
+    '{a} necesita {4} entradas para {2} nodos y {3} proxies, pero tiene {1}',
   ],
   [
-    '{a} has length {1}, but the cluster has {2} nodes',
-    '{a} tiene longitud {1}, pero el clúster tiene {2} nodos',
+    '{a} needs {3} entries for {2} nodes, but has {1}',
+    '{a} necesita {3} entradas para {2} nodos, pero tiene {1}',
   ],
   [
     'env.{a} cannot be set: Ordeal uses it to find its processes',

@@ -88,7 +88,7 @@ export class ClusterActions {
         // Reported later, because the run is still issuing commands.
         if (records > 0)
           scheduler.after(0, () =>
-            damaged(action.node, `${action.damage} in the unsynced end of the journal (${records} records)`),
+            damaged(action.node, `${action.damage}: ${records} records were not synced`),
           );
         return;
       }

@@ -37,8 +37,8 @@ describe('proxy over HTTP', () => {
       ['POST', '/txn', '{"txn":[["x","k",null]]}'],
       ['GET', '/get/%E0%A4%A', ''],
     ] as const) {
-      const refusal = understood(method, path, body) as { answer?: { status: number } };
-      assert.equal(refusal.answer?.status, 400, `${method} ${path} ${body}`);
+      const parsed = understood(method, path, body) as { response?: { status: number } };
+      assert.equal(parsed.response?.status, 400, `${method} ${path} ${body}`);
     }
     assert.deepEqual(understood('POST', '/delete', '{"key":"k"}', 'no number'), {
       request: { type: 'malformed', why: 'Request-Id must be <client>/<n>, where n is an integer' },

@@ -13,7 +13,10 @@ describe('npm run check on ambiguous files', () => {
   it('asks for the output column if no read has a result, and accepts --columns', async () => {
     const seen = (name: string, read: string): string =>
       table(`client,op,value,${name},start,end`, 'a,write,1,,1,2', 'a,write,2,,3,4', `b,read,,${read},5,6`);
-    await assert.rejects(check(seen('last seen', '1')), /no read has a result; .*--columns output=last seen/);
+    await assert.rejects(
+      check(seen('last seen', '1')),
+      /no read has a result, and .*--columns output=last seen/,
+    );
     assert.equal(await verdict(seen('last seen', '1'), '--columns', 'output=last seen'), false);
     assert.equal(await verdict(seen('last seen', '2'), '--columns', 'output=last seen'), true);
     for (const name of ['got', 'reply', 'actual']) assert.equal(await verdict(seen(name, '2')), true, name);

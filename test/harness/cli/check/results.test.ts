@@ -161,7 +161,10 @@ describe('npm run check on results in tables', () => {
     const lock = (output: string): Promise<Row> =>
       rowOf(file('a.csv', `op,output,start,end\nacquire,1,1,2\nacquire,${output},3,4\n`));
     assert.equal((await lock('false')).valid, true);
-    await assert.rejects(lock('0'), /a\.csv:3: expected true, false or {"token":0} in output of acquire/);
+    await assert.rejects(
+      lock('0'),
+      /a\.csv:3: acquire has 0 in column output, .* write true, false or {"token":0}/,
+    );
   });
 
   it('rejects a read that has an unexplained argument', async () => {

@@ -56,16 +56,10 @@ describe('npm run node', () => {
     const line = (id: number, ...peers: number[]): string =>
       `--model crdt --id ${id} --port ${port} --num-nodes 3 --peers ${peers.join()}`;
     const first = await started(line(0, port + 1, port + 2));
-    const note = 'ids start at 0 here';
-    assert.ok(
-      first.includes(`n2 ${at(port + 1)}, n3 ${at(port + 2)}\n${note}, so --id 0 is named n1`),
-      first,
-    );
+    const note = "this cluster's ids start at 0, but node names start at n1";
+    assert.ok(first.includes(`n2 ${at(port + 1)}, n3 ${at(port + 2)}\n${note}, so --id 0 is n1`), first);
     const second = await started(line(1, port - 1, port + 1));
-    assert.ok(
-      second.includes(`n1 ${at(port - 1)}, n3 ${at(port + 1)}\n${note}, so --id 1 is named n2`),
-      second,
-    );
+    assert.ok(second.includes(`n1 ${at(port - 1)}, n3 ${at(port + 1)}\n${note}, so --id 1 is n2`), second);
     const usual = await started(line(1, port + 1, port + 2));
     assert.ok(usual.startsWith('n1 of crdt') && !usual.includes(note), usual);
   });

@@ -164,7 +164,7 @@ describe('EDN histories', () => {
       [...history.ops()].map(({ process }) => process),
       [1, 1, 7, 8, 8, 8, 8, 9],
     );
-    assert.match(warnings.join(), /first: process 1\)/);
+    assert.match(warnings.join(), /for example, process 1\)/);
     assert.equal(history.operations.length, 5);
   });
 

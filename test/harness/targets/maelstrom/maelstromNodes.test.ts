@@ -43,7 +43,7 @@ describe('the response of a Maelstrom node', () => {
     const offset = { type: 'send_ok', offset: '3' };
     assert.deepEqual(await outcomeOf('kafka', { kind: 'send', key: 'k1', message: 1 }, offset), {
       kind: 'unclear',
-      error: '200 without the result, but "3"',
+      error: '200 without the result; its "result" is "3"',
     });
   });
 

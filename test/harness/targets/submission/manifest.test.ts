@@ -70,7 +70,7 @@ describe('submission.json', () => {
       'run has an unknown placeholder {prt}; did you mean {port}?',
       'env.PEERS has an unknown placeholder {peerPort}; did you mean {peerPorts}?',
       'stdin has an unknown placeholder {x}; expected one of {id} {index}',
-      'ports has length 1, but the cluster has 3 nodes',
+      'ports needs 3 entries for 3 nodes, but has 1',
       'env.ORDEAL_NODE cannot be set',
       'env.ORDEAL_CLUSTER cannot be set: Ordeal uses it to find its processes',
       'api.operations.reed is not a known operation; did you mean read?',

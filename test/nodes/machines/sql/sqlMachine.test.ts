@@ -201,9 +201,9 @@ describe('the SQL machine', () => {
       [/2\^62/, `INSERT INTO plain (oid, a) VALUES (${last}, 1)`, 'INSERT INTO plain (a) VALUES (2)'],
       [/2\^62/, `INSERT INTO shadowed (oid) VALUES (${last})`],
       [/every alias/, 'INSERT INTO nameless VALUES (1, 2, 3)'],
-      [/one at a time/, `REPLACE INTO t VALUES (${last}, 1), (NULL, 1)`],
+      [/only one row/, `REPLACE INTO t VALUES (${last}, 1), (NULL, 1)`],
       [
-        /one at a time/,
+        /only one row/,
         `INSERT INTO t VALUES (${last}, 1), (NULL, 2), (7, 1) ON CONFLICT (b) DO UPDATE SET a = 5`,
       ],
     ] as const) {
