@@ -20,7 +20,7 @@ export const rejoinEmpty: Fault = {
     const { fresh, mayLoseDisk } = membership;
     if (!mayLoseDisk)
       return {
-        unavailable: 'erasing a disk now could leave less than a majority of members with their data',
+        unavailable: 'erasing another disk could lose the majority',
         isTransient: true,
       };
     if (fresh === null) return noNameLeft;

@@ -77,7 +77,7 @@ export function parseThreshold(text: string): Threshold {
   if (!Object.hasOwn(metrics, name)) {
     const nearest = closest(name, metricNames);
     throw new UsageError(
-      `--fail-if: '${text}' is not a valid condition${nearest === null ? '' : `; did you mean ${nearest}?`}. ` +
+      `--fail-if: '${text}' is not a valid condition${nearest === null ? '.' : `; did you mean ${nearest}?`} ` +
         `Write a metric, a comparison (>, >=, <, <=) and a number, as in 'msgs-per-op>30'. Metrics: ${metricNames.join(', ')}`,
     );
   }

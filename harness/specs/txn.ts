@@ -52,7 +52,7 @@ function appendStep(held: Json, f: string, value: Json, hasOutput: boolean): Jso
         throw new TypeError(`a read must return a list, not ${JSON.stringify(value)}`);
       return !hasOutput || sameValue(held, normalize(value)) ? held : undefined;
     default:
-      throw new TypeError(`a list has no micro-operation '${f}'`);
+      throw new TypeError(`a micro-operation on a list must be 'append' or 'r', not '${f}'`);
   }
 }
 
@@ -63,7 +63,7 @@ function registerStep(held: Json, f: string, value: Json, hasOutput: boolean): J
     case 'r':
       return !hasOutput || sameValue(held, value) ? held : undefined;
     default:
-      throw new TypeError(`a register has no micro-operation '${f}'`);
+      throw new TypeError(`a micro-operation on a register must be 'w' or 'r', not '${f}'`);
   }
 }
 

@@ -73,7 +73,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
     name: 'writes-know-their-past',
     source: 'Lamport 1978 (clock condition); Lloyd et al. 2011, §3.1',
     meaning:
-      'a new write lists all writes that its node has applied as dependencies, and has a higher Lamport timestamp than they do',
+      'a new write depends on every write that its node has applied, and has a higher Lamport timestamp than any of them',
     observer: () => {
       const previous = new Map<NodeId, { applied: Vector; lamport: number }>();
       return ({ node, status }) => {

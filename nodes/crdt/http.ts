@@ -158,7 +158,7 @@ export const routes: readonly Route<CrdtProtocol>[] = [
   counterRoute(
     '/counter/:key/decrement',
     'take',
-    "subtracts, unless the amount exceeds this replica's value (for a bounded counter, its share)",
+    "subtracts; fails if the amount exceeds the value on this replica, or this replica's share of a bounded counter",
   ),
   readRoute('counter', '/counter/:key', "reads a counter and each replica's share"),
   setRoute('add', 'adds an element (a string or a number)'),

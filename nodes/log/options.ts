@@ -19,7 +19,7 @@ const proxyReads = {
 
 /** `localReads` is the model's value of `reads` with which any node reads local state. */
 export function proxyReadsOption(localReads: string): typeof proxyReads & { readonly meaning: string } {
-  const meaning = `who serves a proxy's reads: a follower, the leader, or any node after querying a quorum. Unless reads=${localReads}, a follower first gets the leader's commit index`;
+  const meaning = `who serves a proxy's reads: a follower, the leader, or any node after querying a quorum. A follower first gets the leader's commit index, except with reads=${localReads}`;
   return { ...proxyReads, meaning };
 }
 

@@ -68,8 +68,8 @@ function TwoRounds({ plane, oneRound }: { readonly plane: Plane; readonly oneRou
       </p>
       {before?.load && after?.load && readOneBefore?.load && readOne?.load && (
         <p>
-          <b>The price:</b> with majorities, writes take {median(after, 'write')} instead of{' '}
-          {median(before, 'write')}. Every operation needs max(r, w) replicas, so with r=1 w={n} reads take{' '}
+          <b>The cost of ABD:</b> with majorities, writes take {median(after, 'write')} instead of{' '}
+          {median(before, 'write')}. Every operation needs max(r, w) replicas, so with r=1 w={n}, reads take{' '}
           {median(readOne, 'read')} instead of {median(readOneBefore, 'read')}
           {unavailableKinds(readOne).includes('reads') && ', and fail when one node is down'}.
         </p>

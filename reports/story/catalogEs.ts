@@ -20,7 +20,7 @@ const verdicts: Catalog = [
   ['no response named a leader', 'ninguna respuesta nombró a un líder'],
   ['no read returned an added element', 'ninguna lectura devolvió un elemento añadido'],
   [
-    'no key was read after its last update and the end of the last fault',
+    'no key was read after both its last update and the last fault',
     'no se leyó ninguna clave después de su última actualización y del último fallo',
   ],
   [

@@ -20,7 +20,7 @@ const api: Catalog = [
     'api.{a} necesita "result": el campo de la respuesta que contiene el resultado, como "value", o "" para todo el cuerpo',
   ],
   [
-    'api.{a} applies only to HTTP. Over gRPC you can set an operation to null to remove it, or set "proto" to use your own service',
+    'api.{a} applies only to HTTP. With gRPC, api can only remove operations (set them to null). To use your own service, set "proto"',
     'api.{a} solo se aplica a HTTP. Con gRPC puedes poner una operación a null para quitarla, o indicar "proto" para usar tu propio servicio',
   ],
   ['api.leader applies only to HTTP; remove it', 'api.leader solo se aplica a HTTP; quítalo'],
@@ -181,12 +181,12 @@ const manifest: Catalog = [
     '{a} tiene un marcador desconocido {b}; se esperaba uno de {c}',
   ],
   [
-    '{a} needs {4} entries for {2} nodes and {3} proxies, but has {1}',
-    '{a} necesita {4} entradas para {2} nodos y {3} proxies, pero tiene {1}',
+    '{a} has length {1}, but needs one entry for each of {2} nodes and {3} proxies',
+    '{a} tiene longitud {1}, pero necesita una entrada por cada uno de los {2} nodos y {3} proxies',
   ],
   [
-    '{a} needs {3} entries for {2} nodes, but has {1}',
-    '{a} necesita {3} entradas para {2} nodos, pero tiene {1}',
+    '{a} has length {1}, but needs one entry for each of {2} nodes',
+    '{a} tiene longitud {1}, pero necesita una entrada por cada uno de los {2} nodos',
   ],
   [
     'env.{a} cannot be set: Ordeal uses it to find its processes',

@@ -219,11 +219,11 @@ const responses: Catalog = [
   ['the program does not speak gRPC', 'el programa no usa gRPC'],
   ['suggested fix for submission.json:', 'corrección sugerida para submission.json:'],
   [
-    'no other route for <a> was found. If the program has one, set it in submission.json:',
+    'no other route for <a> was found. If the program has such a route, set it in submission.json:',
     'no se encontró otra ruta para <a>. Si el programa la tiene, indícala en submission.json:',
   ],
   [
-    'no other route for <a> was found; the source code mentions {b}. If the program has one, set it in submission.json:',
+    'no other route for <a> was found; the source code mentions {b}. If the program has such a route, set it in submission.json:',
     'no se encontró otra ruta para <a>; su código nombra {b}. Si el programa la tiene, indícala en submission.json:',
   ],
   [

@@ -75,7 +75,9 @@ export function parseThreshold(input: string): Threshold {
     fail(
       whole.length,
       `expected one of ${comparisons.join(' ')}` +
-        (text === whole ? '. Quote the condition, or the shell takes > and < as redirections' : ''),
+        (text === whole
+          ? '. Quote the condition so that the shell does not treat > and < as redirections'
+          : ''),
     );
   const rest = text.slice(whole.length + sign.length);
   const at = text.length - rest.trimStart().length;

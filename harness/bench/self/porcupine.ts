@@ -84,7 +84,7 @@ function executableAt(path: string): string {
   if (stat === undefined) throw new UsageError(`${path} does not exist. ${peerContract}`);
   if (stat.isDirectory())
     throw new UsageError(
-      `${path} is a folder, and Ordeal does not build Porcupine from a checkout. ${peerContract}. Build one, then run:\n` +
+      `${path} is a folder, and Ordeal does not build Porcupine from a checkout. ${peerContract}. Build such an executable, then run:\n` +
         `  npm run bench:porcupine -- PEER ${shellQuote(join(path, 'test_data', 'jepsen'))}`,
     );
   if (!isExecutable(path)) throw new UsageError(`${path} is not executable. ${peerContract}`);

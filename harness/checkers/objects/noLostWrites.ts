@@ -75,9 +75,7 @@ function check(history: History, budget: Budget, spec: SequentialSpec, options: 
   const unread = reportUnread(history, spec, findings);
   if (typeof checked === 'string') findings.markUnknown(checked);
   else if (checked === 0)
-    findings.markUnknown(
-      'nothing to check: no key was read after its last update and the end of the last fault',
-    );
+    findings.markUnknown('nothing to check: no key was read after both its last update and the last fault');
   return findings.verdict({
     judged: typeof checked === 'number' ? checked : 0,
     lost: lostIn(findings),

@@ -79,7 +79,7 @@ const levels: Readonly<Record<IsolationLevel, Level>> = {
     order: 'none',
   },
   'repeatable-read': {
-    meaning: 'data that a transaction has read is not overwritten until it commits (PL-2.99)',
+    meaning: 'until a transaction commits, no other overwrites the data it has read (PL-2.99)',
     promise: { isSnapshot: false, order: 'none' },
     anomalies: [...dirtyReads, 'lost-update'],
     classes: allClasses,

@@ -182,7 +182,7 @@ export function benchPorcupineCommand(): Command {
       print(json, summary, [
         `check      ${times(summary.ordeal)}`,
         `Porcupine  ${times(summary.porcupine)}`,
-        `check takes ${ratio.wall.toFixed(2)} times Porcupine's wall time and ${ratio.cpu.toFixed(2)} times its CPU time (median of ${plural(rounds, 'round')})`,
+        `Ordeal takes ${ratio.wall.toFixed(2)} times Porcupine's wall time and ${ratio.cpu.toFixed(2)} times its CPU time (median of ${plural(rounds, 'round')})`,
         `the verdicts ${summary.agree ? 'agree on all' : `DIFFER on ${disputed.length} of`} ${plural(summary.logs, 'log')}`,
         ...skipped.map((log) => `skipped ${log}: it is empty`),
       ]);
@@ -203,7 +203,7 @@ export function benchSimCommand(): Command {
     '--seeds 100 --rounds 5',
     '--seeds 200 -- --submission test/submissions/maelstrom-counter',
   )
-    .argument('[flags...]', 'the program to time in both simulated and real runs, as in -- --submission DIR')
+    .argument('[flags...]', 'flags (after --) that select a program to time in simulated and real runs')
     .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
     .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
     .action(async (flags: readonly string[], { json, seeds, rounds }: Counts<'seeds' | 'rounds'>) => {

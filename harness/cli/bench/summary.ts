@@ -98,7 +98,7 @@ function tableLines(subjects: readonly SubjectView[], mode: 'sim' | 'real'): rea
   );
   const head = ['', 'read ms', 'write ms', 'fresh', 'after 10 ms', 'one node down', 'linearizable'];
   return table(
-    `${modeNames[mode]}: p50/${tail} latency, and the share of reads that see the last write`,
+    `${modeNames[mode]}: p50/${tail} latency, and the share of reads that see a write at once (fresh) or 10 ms later`,
     head,
     rows,
   );

@@ -154,7 +154,7 @@ function exportCommand(): Command {
       const { file, excessSeconds } = await exportAutograder(flags);
       if (excessSeconds !== undefined)
         process.stderr.write(
-          `Grading a submission takes about ${formatSeconds(excessSeconds)}, so the last rubric items would miss the timeout. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
+          `Grading a submission takes about ${formatSeconds(excessSeconds)}, so it would time out before the last rubric items. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
         );
       process.stdout.write(`${file}\n`);
     });

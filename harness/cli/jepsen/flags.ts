@@ -76,7 +76,7 @@ export function addRunFlags(command: Command): Command {
     .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
     .option(
       '--network <kind>',
-      'links (proxies; default) or netns (a namespace per node). For databases: netns (default) or loopback',
+      'links (default: a proxy per link) or netns (a namespace per node). For databases: netns (default) or loopback',
     )
     .option('--sandbox', 'isolate and limit each node; needs --network netns')
     .optionsGroup('Maelstrom:')

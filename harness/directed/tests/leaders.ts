@@ -74,7 +74,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'longer-log-leads',
-    mistake: 'elects the node with the longest log, even if its entries are uncommitted',
+    mistake: 'elects the node with the longest log, even if it lacks committed entries',
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',

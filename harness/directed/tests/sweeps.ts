@@ -45,7 +45,7 @@ const interruptedRead = (...partialWrite: Sweep['sweep']): Sweep => ({
 export const sweepTests: readonly DirectedTest[] = [
   {
     name: 'partition-during-write',
-    mistake: 'acknowledges a write although a partition cut off one of its phases',
+    mistake: 'acknowledges a write that a partition kept from reaching enough nodes',
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',

@@ -157,7 +157,7 @@ function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): 
   if (verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) }) !== false)
     return [];
   return [
-    'reads that returned nil after a write were ignored; if nil means that the key was empty, the history is ' +
+    'some reads returned nil after a write, and the check ignored them; if nil means that the key was empty, the history is ' +
       'invalid. To check it that way, pass --nil-read value',
   ];
 }

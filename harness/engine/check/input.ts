@@ -74,7 +74,7 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   const notes = [
     given !== undefined && shapeMismatch(history, spec, initial),
     history !== canonical &&
-      'the set reads return whole rows, so Ordeal checked only the column that holds the element',
+      'reads of the set return whole rows, so Ordeal checked only the column that holds the element',
     final
       ? finalReadsNote
       : options.guarantee === undefined && !recording.isTimeless && recording.claim?.reason,

@@ -57,7 +57,7 @@ export function inferenceCaveat(
     (id, row) => events.fNames.get(id) === put && operations.input[row] !== nullId,
   );
   if (!hasValue && distinct(history, put, 'input').length > 0)
-    return `no ${put} operation has a value; if the values are in an unrecognised column or field, pass --columns value=NAME`;
+    return `no ${put} has a value; if the values are in an unrecognised column or field, pass --columns value=NAME`;
   // Ignoring an argument such as {key: x} would merge all keys into one.
   const argument = distinct(
     history,

@@ -285,8 +285,8 @@ export class EdnEvents {
     const isNilRead = this.type === okType && this.value === nullId && isObserver(this.f ?? '');
     if (isNilRead && this.output !== null && !isOutcome(this.output))
       this.reader.cursor.reject(
-        'the result of a read belongs in :value, but :value is nil and there is ' +
-          `${JSON.stringify(this.output)} in another field`,
+        'the result of a read belongs in :value, but :value is nil and another field holds ' +
+          JSON.stringify(this.output),
         line,
       );
     const isChecked = process !== nemesisProcess && (this.type === invokeType || this.type === okType);

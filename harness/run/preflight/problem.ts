@@ -135,7 +135,7 @@ function routeLines(kind: string, routes: readonly Route[]): readonly string[] {
   const paths = [...new Set(routes.map(({ path }) => path))].slice(0, routesShownMax);
   const named = paths.length === 0 ? '' : `; the source code mentions ${paths.join(', ')}`;
   return [
-    `no other route for ${kind} was found${named}. If the program has one, set it in submission.json:`,
+    `no other route for ${kind} was found${named}. If the program has such a route, set it in submission.json:`,
     `  "api": { "operations": { "${kind}": { "path": "/…" } } }`,
     'otherwise add the route to the program, or write a client adapter and set "client" to its file',
   ];

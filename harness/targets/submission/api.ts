@@ -156,7 +156,7 @@ function grpcProblems({
     .filter(([, part]) => part !== undefined && part !== null)
     .map(
       ([name]) =>
-        `api.${name} applies only to HTTP. Over gRPC you can set an operation to null to remove it, or set "proto" to use your own service`,
+        `api.${name} applies only to HTTP. With gRPC, api can only remove operations (set them to null). To use your own service, set "proto"`,
     );
 }
 

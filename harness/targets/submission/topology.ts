@@ -41,7 +41,7 @@ export function topologyProblems(manifest: Manifest): readonly string[] {
     ...Object.entries({ ports, hosts }).flatMap(([name, list]) =>
       list === undefined || list.length === needed
         ? []
-        : [`${name} needs ${needed} entries for ${clusterSize}, but has ${list.length}`],
+        : [`${name} has length ${list.length}, but needs one entry for each of ${clusterSize}`],
     ),
     ...(hosts !== undefined && ports === undefined
       ? ['hosts needs "ports", with one port for each host']

@@ -126,7 +126,7 @@ describe('the rejoin-empty fault', () => {
   });
 
   it('is unavailable if it could lose the majority, or the membership is fixed', () => {
-    assert.match(why(lose(view({ mayLoseDisk: false }))), /could leave less than a majority of members/);
+    assert.match(why(lose(view({ mayLoseDisk: false }))), /could lose the majority/);
     assert.match(why(lose({ nodes, leader: n3 })), /does not support membership changes/);
   });
 });

@@ -59,6 +59,6 @@ describe('challenge metrics', () => {
 
   it('reject an invalid condition with a hint', () => {
     assert.throws(() => parseThreshold('msg-per-op>30'), /did you mean msgs-per-op\?/);
-    assert.throws(() => parseThreshold('msgs-per-op=30'), /then >, >=, < or <=/);
+    assert.throws(() => parseThreshold('msgs-per-op=30'), /a comparison \(>, >=, <, <=\)/);
   });
 });

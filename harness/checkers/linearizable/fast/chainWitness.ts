@@ -107,7 +107,7 @@ export function cycle(cells: Cells, clusters: Clusters, { next }: Chains, cluste
   const shown = acknowledged[0] ?? factOf(cells, read);
   return new Refutation(() => {
     const values = casFacts.map((fact) => describeValueId(fact.history, fact.left));
-    const only = `${listed(values, 'and')} are written only by a cycle of cas operations, none of which can go first: ${listed(casFacts.map(describeFact), 'and')}`;
+    const only = `${listed(values, 'and')} are written only by cas operations that each need another of them to succeed first: ${listed(casFacts.map(describeFact), 'and')}`;
     return {
       rows: rowsOf([...casFacts, shown]),
       sentence: `${describeOutcome(operationOf(shown))}, but ${only}.`,
@@ -148,6 +148,6 @@ function inChain(first: Fact, last: Fact): Proof {
   const later = explainWrittenLater(history.events.values.get(leftBy(last)), operationOf(last));
   const saw = foundBy(first);
   if (saw === leftBy(last)) return { rows, sentence: `${head}, but ${later}.` };
-  const derivation = `${describeValueId(history, saw)} can only result from ${value} through a chain of cas operations`;
+  const derivation = `${describeValueId(history, saw)} can only result from a chain of cas operations that starts at ${value}`;
   return { rows, sentence: `${head}, but ${derivation}, and ${later}.` };
 }

@@ -87,7 +87,7 @@ function decide(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budge
 
 /** By the definition of Bailis et al., a superseded version is not read. A list, however, still shows its element. */
 const disputedReason =
-  'a transaction saw only some of another transaction’s appends, but each one it saw was followed by a later append; ' +
+  'a transaction saw only some of another transaction’s appends, but none of those it saw was the last element of its list; ' +
   'only some definitions of read atomic count this as a violation';
 
 interface VisibilityCheck {

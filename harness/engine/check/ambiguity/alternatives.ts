@@ -156,7 +156,7 @@ export function* initialStates(input: CheckInput, valid: boolean): Iterable<Alte
       yield {
         choice:
           `${describeOutcome(history.operation(row))} before anything was added. Pass the ` +
-          `initial state as JSON with --initial, or --initial '${empty}' if it started empty`,
+          `initial state as JSON with --initial (use '${empty}' if the system started empty)`,
       };
   }
 }
@@ -178,7 +178,7 @@ export function* clockSkew(input: CheckInput, valid: boolean): Iterable<Alternat
     choice:
       `${describeWithResponse(history.operation(early))} before any write of that value started. If the clients' ` +
       'clocks differ, pass --guarantee sequential, which ignores real time. If the key started with that value, pass ' +
-      `--initial. If neither applies, this is a violation; pass --spec ${spec.name} to confirm it`,
+      `--initial. If neither applies, pass --spec ${spec.name} to have this reported as a violation`,
     apply: () => ({
       ...input,
       plan: untimedPlan({ spec, ...(initial !== undefined && { initial }) }, ['sequential']),

@@ -115,7 +115,7 @@ function suspectValues({ history, spec }: CheckInput): Map<number, string> {
     else if (id > trueId && echoed.has(id))
       suspects.set(
         id,
-        'it does appear in a write’s response. If that write stored it, record it in the invocation too',
+        'if the write that returned this value also stored it, record the value in that write’s invocation',
       );
   return suspects;
 }

@@ -11,7 +11,7 @@ const levels = {
   'read-committed': ['read-committed', 'a read “sets and reads its own fresh snapshot”'],
   'repeatable-read': [
     'read-committed',
-    '“all consistent reads within the same transaction read the snapshot established by the first read”, which promises nothing about writes',
+    '“all consistent reads within the same transaction read the snapshot established by the first read”, but nothing is promised about writes',
   ],
   serializable: [
     'serializable',

@@ -112,7 +112,7 @@ describe('a threshold', () => {
     'p100>5ms': [/unknown metric 'p100'. Metrics: p50/, 0],
     ' troughput<5': [/Did you mean 'throughput'\?/, 1],
     'p99=5ms': [/expected one of > < >= <=/, 3],
-    p99: [/Quote the condition, or the shell takes > and < as redirections/, 3],
+    p99: [/Quote the condition so that the shell does not treat > and < as redirections/, 3],
     'p99>': [/expected a number/, 4],
     'p99 > fast': [/expected a number/, 6],
     'p99>5min': [/p99 is measured in ms or s/, 5],

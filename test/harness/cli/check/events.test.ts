@@ -204,7 +204,7 @@ describe('npm run check on third-party events', () => {
     const path = file('a.json', JSON.stringify([...events, ...read]));
     await assert.rejects(
       check(path),
-      /read returned "1", .* shape from 1, the value of write.*record both as numbers/,
+      /read returned "1", but the values passed to write look like 1.*record both as numbers/,
     );
   });
 

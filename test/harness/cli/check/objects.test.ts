@@ -154,7 +154,10 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
   it('rejects a result that wraps the value in an object', async () => {
     const got = (seen: string): Promise<unknown> =>
       verdict('client,op,key,value,output', ['1,put,x,1,', `2,get,x,,"${seen}"`]);
-    await assert.rejects(got('{""value"":1}'), /get returned {value: 1}, .* shape from 1, the value of put/);
+    await assert.rejects(
+      got('{""value"":1}'),
+      /get returned {value: 1}, but the values passed to put look like 1/,
+    );
   });
 
   it('gives no verdict if an update that returned false may not have taken effect', async () => {
@@ -196,7 +199,7 @@ describe('npm run check on tables of queues, locks, sets and counters', () => {
       values.map((value, at) => JSON.stringify({ process: 0, type: ['invoke', 'ok'][at], f, value })),
     );
     const path = fileIn(folder(), 'a.jsonl', events.join('\n'));
-    await assert.rejects(check(path), /read was invoked with {key: x}.* in a field named 'key'/);
+    await assert.rejects(check(path), /read was invoked with {key: x}.* to a field named 'key'/);
     const cached = (seen: string): Promise<unknown> =>
       verdict('client,op,key,value,ttl', ['1,set,x,1,5', `2,get,x,${seen},`]);
     assert.equal(await cached('1'), true);

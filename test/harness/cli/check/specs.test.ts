@@ -98,7 +98,7 @@ describe('npm run check infers the spec', () => {
     assert.deepEqual(await specAndVerdict([...added, read(`[${rows} {:val 5, :sts 20}]`)]), ['set', false]);
     await assertRejected(
       [[0, 'add', '0'], read('[[0 17]]')],
-      /read returned \[0,17\], .* shape from 0, the value of add.*--spec/,
+      /read returned \[0,17\], but the values passed to add look like 0.*--spec/,
     );
   });
 
@@ -318,7 +318,7 @@ describe('npm run check infers the spec', () => {
     const path = fileIn(folder(), 'a.edn', edn(steps));
     const { exitCode, stderr } = await check(path, '--spec', 'register');
     assert.equal(exitCode, 1);
-    assert.match(stderr, /read returned {value: 5, version: 1}, .* shape from 5, the value of write/);
+    assert.match(stderr, /read returned {value: 5, version: 1}, but the values passed to write look like 5/);
     assert.deepEqual(await specAndVerdict(steps, '--spec', 'versioned-register'), [
       'versioned-register',
       true,

@@ -70,7 +70,7 @@ describe('submission.json', () => {
       'run has an unknown placeholder {prt}; did you mean {port}?',
       'env.PEERS has an unknown placeholder {peerPort}; did you mean {peerPorts}?',
       'stdin has an unknown placeholder {x}; expected one of {id} {index}',
-      'ports needs 3 entries for 3 nodes, but has 1',
+      'ports has length 1, but needs one entry for each of 3 nodes',
       'env.ORDEAL_NODE cannot be set',
       'env.ORDEAL_CLUSTER cannot be set: Ordeal uses it to find its processes',
       'api.operations.reed is not a known operation; did you mean read?',
@@ -263,7 +263,7 @@ describe('submission.json', () => {
         [{ ...withProto, api: 'escribir' }, 'when proto is set; map operations to methods'],
         [
           { ...needed, transport: 'grpc', api: { operations: { read } } },
-          'set "proto" to use your own service',
+          'To use your own service, set "proto"',
         ],
       ] as const)
         assert.ok(rejectionOf(wrong).includes(word), `${word} in ${rejectionOf(wrong)}`);

@@ -50,7 +50,7 @@ describe('the topology of a submission', () => {
     assert.deepEqual(
       topologyProblems({ ...base, hosts: ['10.77.0.1', '300.1.1.1'], startOrder: ['proxy'] }),
       [
-        'hosts needs 3 entries for 3 nodes, but has 2',
+        'hosts has length 2, but needs one entry for each of 3 nodes',
         'hosts needs "ports", with one port for each host',
         'hosts: 10.77.0.1 is an invalid or reserved IPv4 address',
         'hosts: 300.1.1.1 is an invalid or reserved IPv4 address',
