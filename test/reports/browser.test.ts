@@ -54,6 +54,17 @@ describe('a page in a browser', () => {
       assert.deepEqual(consoleMessages, []);
     });
 
+    it('keeps the colours of its bars in high-contrast mode', async () => {
+      const { page } = await open(renderReport(small));
+      const fill = `getComputedStyle(document.querySelector('.bars.ok')).fill`;
+      const normal = await page.evaluate<string>(fill);
+      await page.emulateMedia({ forcedColors: 'active' });
+      const forced = await page.evaluate<string>(fill);
+      await page.emulateMedia({ forcedColors: null });
+      assert.match(normal, /^rgb/);
+      assert.equal(forced, normal);
+    });
+
     it('draws only the operations in view, and merges them when there are many', async () => {
       const run = syntheticRun({ seed: 7, operations: 5_000, seconds: 20, faults: true, staleRead: true });
       const { page, consoleMessages } = await open(renderReport(run), { link: '#op=1234' });

@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { systemOf } from '../../../../harness/targets/database/asSystem.ts';
 import type { Database, DatabaseNode } from '../../../../harness/targets/database/database.ts';
 import type { Connection } from '../../../../harness/targets/database/redis/connection.ts';
 import { databaseOf } from '../../../../harness/targets/database/index.ts';
 import { operations } from '../../../../harness/targets/database/redis/operations.ts';
+import { command } from '../../../../harness/targets/database/redis/server.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
 import { Rejected } from '../../../../harness/contract/definiteErrors.ts';
 
 describe('a Redis write that waits for replicas', () => {
@@ -28,5 +33,17 @@ describe('a Redis write that waits for replicas', () => {
     const sized = (wait: number): unknown => system.sized?.({ wait, minReplicas: 0 }, 3);
     assert.deepEqual(sized(2), { wait: 2, minReplicas: 0 });
     assert.throws(() => sized(3), /need 3 replicas besides the primary: use --nodes 4 or more/);
+  });
+});
+
+describe('the command that starts Redis', () => {
+  const folder = temporaryFolder();
+
+  it('runs programs whose paths contain an apostrophe', () => {
+    const echo = join(folder(), "ana's redis");
+    symlinkSync('/bin/echo', echo);
+    const [shell = '', ...args] = command({ program: () => echo } as unknown as DatabaseNode);
+    const printed = execFileSync(shell, args, { encoding: 'utf8' });
+    assert.deepEqual(printed.trim().split('\n').sort(), ['redis.conf', 'sentinel.conf']);
   });
 });
