@@ -26,18 +26,18 @@ const found = (flags: string): Detection => ({ flags });
 const unseen = (unseen: string): Detection => ({ unseen });
 
 const staleLeader = unseen(
-  'fewer operations succeed while the first leader is away, and no guarantee says how many. A directed test expects an answer: old-leader-reads',
+  'fewer operations succeed while the first leader is unreachable, which violates no guarantee. The directed test old-leader-reads requires a response',
 );
 
 export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detection>>>> = {
   raft: {
     'vote-not-persisted': unseen(
-      'a voter has to die, start and be asked again in the same term: a pre-vote asks for a later one, so only the request of a candidate of the same moment can do that, which arrives after the restart',
+      'a voter must crash, restart and get a second vote request in the same term. Pre-votes are for a later term, so the request must come from a concurrent candidate and arrive after the restart',
     ),
     'term-not-persisted': found('--workload leader --faults restart-all --fault-interval 1'),
     'log-not-persisted': found('--faults restart-all,kill --fault-interval 1'),
     'old-term-committed-by-count': unseen(
-      'four leaders have to follow each other in one order (Figure 3.7), each before it has replicated a write',
+      'four leaders must take over in a specific order (Figure 3.7), each before a write is fully replicated',
     ),
     'majority-off-by-one': found('--faults partition --fault-interval 1'),
     'votes-twice': found(
@@ -48,7 +48,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
       '--nodes 3 --rate 100 --concurrency 60 --set checkQuorum=off --schedule test/long/schedules/longer-log.json',
     ),
     'stale-votes-counted': unseen(
-      'a vote has to arrive after its election, while its node runs again and another one is elected in that very term; and both have to be asked before they hear of a later one',
+      'a vote must arrive after its election, while its candidate is campaigning again and another node wins that same term; both leaders must then get requests before they learn of a later term',
     ),
     'accepts-stale-append': found(
       '--set checkQuorum=off --set reads=follower --guarantee convergence --faults partition --fault-interval 2',
@@ -71,7 +71,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
       '--workload append --set snapshotEntries=4 --faults kill,flaky --fault-interval 1',
     ),
     'installs-older-snapshot': unseen(
-      'the entries behind an old snapshot come again with the next message, and are applied again: only who reads in these milliseconds what he has read just before misses them',
+      'the next message resends the entries after the old snapshot, and they are applied again, so a client misses them only if it repeats a read within those few milliseconds',
     ),
     'stale-leader-read': found('--set checkQuorum=off --faults partition'),
     'read-confirmed-by-old-acks': found(
@@ -88,12 +88,12 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
     'lease-too-long': found(
       '--set reads=lease --set checkQuorum=off --set electionTimeoutMs=1000 --concurrency 60 --faults partition',
     ),
-    'lease-survives-transfer': unseen('neither clients nor faults ask a leader to hand its leadership over'),
+    'lease-survives-transfer': unseen('no client or fault triggers a leadership transfer'),
     'restart-votes-at-once': unseen(
-      'only a node that has all entries, and has not heard the leader for an election timeout, can be elected while the lease lasts: so nothing may be written for most of that time, and something at its end',
+      'to be elected during the lease, a node must have all entries and must not have heard from the leader for an election timeout, so there must be no writes for most of that time, and one at its end',
     ),
     'members-changed-before-own-commit': unseen(
-      'two leaders have to append changes of members that no majority receives, one after the other',
+      'two successive leaders must each append a membership change that does not reach a majority',
     ),
     'two-changes-at-once': found('--nodes 5 --schedule test/long/schedules/two-removed.json'),
     'commit-not-journaled': found('--set reads=follower --workload session --faults kill --fault-interval 1'),

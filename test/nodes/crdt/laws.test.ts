@@ -33,7 +33,7 @@ const laws: Readonly<Record<string, Law>> = {
     const [a, b, c] = three(played);
     assert.deepEqual(type.merge(type.merge(a, b), c), type.merge(a, type.merge(b, c)));
   },
-  'merge is idempotent, and says so': (type, played) => {
+  'merge is idempotent, and returns the same object': (type, played) => {
     const [a, b] = three(played);
     const joined = type.merge(a, b);
     assert.equal(type.merge(a, a), a);
@@ -56,12 +56,12 @@ const laws: Readonly<Record<string, Law>> = {
       assertAbove(type, after, delta);
     }
   },
-  'all deltas joined are all states joined': (type, { states, steps }) => {
+  'the join of all deltas equals the join of all states': (type, { states, steps }) => {
     const joinOf = (all: readonly State[]): State => all.reduce(type.merge, type.bottom);
     assert.deepEqual(joinOf(steps.map(({ delta }) => delta)), joinOf(states));
     assert.deepEqual(joinOf(steps.map(({ delta }) => delta).reverse()), joinOf(states));
   },
-  'an operation takes effect at once where it is carried out': (type, { steps }) => {
+  'an operation takes effect at once on its own replica': (type, { steps }) => {
     for (const { operation, before, after } of steps) {
       const [old, now] = [before, after].map((state) => type.view(state, 3)['value']);
       const shown = (Array.isArray(now) ? now : [now]) as readonly Json[];
@@ -72,7 +72,7 @@ const laws: Readonly<Record<string, Law>> = {
       else assert.equal(shown.includes(operation.element), operation.kind === 'add');
     }
   },
-  'equal states give equal answers': (type, played) => {
+  'equal states give equal results': (type, played) => {
     const [a, b] = three(played);
     assert.deepEqual(type.view(type.merge(a, b), 3), type.view(type.merge(b, a), 3));
   },

@@ -59,11 +59,11 @@ describe('log', () => {
   });
 
   for (const { change, to, expected } of [
-    { change: 'nothing', to: () => undefined, expected: 4 },
+    { change: 'no change', to: () => undefined, expected: 4 },
     { change: 'an append', to: (log) => log.append(entries(4, 3)), expected: 4 },
     { change: 'a truncation', to: (log) => log.truncateFrom(3), expected: 3 },
     {
-      change: 'other entries in the place of the last two',
+      change: 'replacing the last two entries',
       to: (log) => {
         log.truncateFrom(2);
         log.append(entries(2, 5, 5, 5));

@@ -74,7 +74,7 @@ const anomalies: readonly Anomaly[] = [
     explanation: staleRead,
   },
   {
-    what: 'without hints and anti-entropy a replica never gets what it missed',
+    what: 'without hints and anti-entropy a replica never catches up',
     set: ['r=1', 'w=1', 'readRepair=off', 'handoff=off', 'antiEntropyInterval=0'],
     guarantee: 'convergence',
     profile: 'partition',

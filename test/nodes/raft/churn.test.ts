@@ -67,11 +67,11 @@ describe('a list history', () => {
 
   for (const [what, expected, ops] of [
     ['a lost value', /1 was acknowledged and is lost/, [append(1, 0, 1), read([], 0, 3)]],
-    ['a value that was refused', /1 was refused and is there/, [append(1, 0, 1, 'fail'), read([1], 2, 3)]],
+    ['a rejected value', /1 was refused and is there/, [append(1, 0, 1, 'fail'), read([1], 2, 3)]],
     ['a value twice', /appended twice/, [append(1, 0, 1), read([1, 1], 2, 3)]],
-    ['two pasts', /different pasts/, [read([1, 2], 0, 1), read([2], 2, 3)]],
-    ['an old read', /0 of at least 1/, [append(1, 0, 1), read([1], 2, 3), read([], 4, 5)]],
-    ['an order against time', /1 of at least 2/, [append(1, 0, 1), append(2, 2, 3), read([2, 1], 4, 5)]],
+    ['diverging prefixes', /different pasts/, [read([1, 2], 0, 1), read([2], 2, 3)]],
+    ['a stale read', /0 of at least 1/, [append(1, 0, 1), read([1], 2, 3), read([], 4, 5)]],
+    ['a time inversion', /1 of at least 2/, [append(1, 0, 1), append(2, 2, 3), read([2, 1], 4, 5)]],
   ] as [string, RegExp, ListOp[]][]) {
     it(`must not show ${what}`, () => {
       assert.match(problemsOf(ops).join('\n'), expected);

@@ -103,7 +103,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'leader-append-only',
-    why: 'a leader that appends, and compacts',
+    why: 'a leader that appends and compacts',
     broken: false,
     shown: [
       { node: 1, status: { role: 'leader', log: short } },
@@ -113,7 +113,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'log-matching',
-    why: 'the same entry after different ones',
+    why: 'matching entries with different predecessors',
     broken: true,
     shown: [
       { node: 1, status: { log: logOf('1 2') } },
@@ -131,7 +131,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'log-matching',
-    why: 'a suffix of another term, replaced later, and a log that begins at a snapshot',
+    why: 'a conflicting suffix that is later replaced, and a log that starts at a snapshot',
     broken: false,
     shown: [
       { node: 1, status: { log: logOf('1 1 1') } },
@@ -142,7 +142,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'leader-completeness',
-    why: 'a later leader without what an earlier term has committed',
+    why: 'a later leader that lacks an entry committed in an earlier term',
     broken: true,
     shown: [
       { node: 1, status: { role: 'leader', term: 1, log: logOf('1 1'), commitIndex: 2 } },
@@ -151,7 +151,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'leader-completeness',
-    why: 'an earlier term that commits what a later leader does not have',
+    why: 'a commit in an earlier term of an entry that a later leader lacks',
     broken: true,
     shown: [
       { node: 2, status: { role: 'leader', term: 2, log: logOf('1 2') } },
@@ -160,7 +160,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'leader-completeness',
-    why: 'a deposed leader that still calls itself one, without later commits',
+    why: 'a deposed leader that has not stepped down and lacks later commits',
     broken: false,
     shown: [
       { node: 2, status: { role: 'leader', term: 2, log: logOf('1 2'), commitIndex: 2 } },
@@ -187,7 +187,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'state-machine-safety',
-    why: 'a snapshot of another history',
+    why: 'a snapshot that conflicts with a committed entry',
     broken: true,
     shown: [
       { node: 1, status: { log: logOf('1 1'), commitIndex: 2 } },
@@ -205,7 +205,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'monotonic-commit',
-    why: 'a commit index that goes back',
+    why: 'a commit index that decreases',
     broken: true,
     shown: [
       { node: 1, status: { log: grown, commitIndex: 2 } },
@@ -214,7 +214,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'monotonic-commit',
-    why: 'a restart behind what was journaled',
+    why: 'a restart with a commit index below the journaled one',
     broken: true,
     shown: [
       { node: 1, status: { log: grown, commitIndex: 3, journaledCommitIndex: 2 } },
@@ -223,7 +223,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'monotonic-commit',
-    why: 'a restart behind what was not journaled',
+    why: 'a restart that falls back to the journaled commit index',
     broken: false,
     shown: [
       { node: 1, status: { log: grown, commitIndex: 3, journaledCommitIndex: 2 } },
@@ -247,7 +247,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'one-vote-per-term',
-    why: 'a vote that a restart forgets',
+    why: 'a vote lost in a restart',
     broken: true,
     shown: [
       { node: 1, status: { term: 2, votedFor: nodeId(2) } },
@@ -256,7 +256,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'one-vote-per-term',
-    why: 'a term that a restart forgets',
+    why: 'a term lost in a restart',
     broken: true,
     shown: [
       { node: 1, status: { term: 2 } },
@@ -284,7 +284,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'durable-log',
-    why: 'a log in which older entries came back in a restart',
+    why: 'a log in which older entries reappear after a restart',
     broken: true,
     shown: [
       { node: 1, status: { term: 3, log: logOf('1 3') } },
@@ -293,7 +293,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'durable-log',
-    why: 'a log whose end a later leader had replaced before the restart',
+    why: 'a log whose suffix a later leader replaced before the restart',
     broken: false,
     shown: [
       { node: 1, status: { term: 2, log: logOf('1 1 2 2') } },
@@ -302,7 +302,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'durable-log',
-    why: 'a log whose end a later leader had replaced by entries of an earlier term',
+    why: 'a log whose suffix a later leader replaced with entries from an earlier term',
     broken: false,
     shown: [
       { node: 1, status: { term: 3, log: logOf('1 3') } },
@@ -311,7 +311,7 @@ const cases: readonly { name: string; why: string; broken: boolean; shown: reado
   },
   {
     name: 'durable-log',
-    why: 'a log that is the same after a restart, and one that is truncated without one',
+    why: 'a log that is unchanged by a restart, and truncation without a restart',
     broken: false,
     shown: [
       { node: 1, status: { log: logOf('1 1 2') } },
