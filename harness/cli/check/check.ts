@@ -48,8 +48,12 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .option('--budget <seconds>', 'time limit per file', seconds(86_400), defaultBudgetSeconds)
     .optionsGroup('How to read the files:')
     .option('--format <name>', 'file format, such as jsonl, csv or edn', 'auto')
-    .option('--mapping <file>', 'override how a table is read, with inline JSON or a JSON file', parseMapping)
-    .option('--columns <role=name,…>', 'name the columns of a table, such as start=t0,end=t1', parseColumns)
+    .option(
+      '--mapping <file>',
+      'how to read the columns and values of a table (a JSON file or inline JSON)',
+      parseMapping,
+    )
+    .option('--columns <role=name,…>', 'which column has which role, such as start=t0,end=t1', parseColumns)
     .option('--merge', 'check per-client files as one history, in order of time')
     .addOption(oneOf('--sort', ['file', 'time'], 'order events as in the file (default) or by timestamp'))
     .addOption(

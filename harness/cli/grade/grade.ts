@@ -49,7 +49,7 @@ export function gradeCommand(): Command {
     .option('--only <names>', 'grade only these comma-separated submissions and keep the other grades')
     .option(
       '--rerun-failed',
-      'rerun failed trials that have no counterexample, such as those that were too slow',
+      'when resuming, rerun trials that failed without a counterexample, such as by timing out',
     )
     .addOption(shardOption('grade part i of n; combine the parts with merge'))
     .optionsGroup('Execution:')

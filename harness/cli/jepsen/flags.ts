@@ -32,15 +32,15 @@ export function addRunFlags(command: Command): Command {
   const { concurrency, rate, timeLimitSeconds, faultIntervalSeconds } = runDefaults;
   addModelFlags(command.optionsGroup('System under test:'))
     .option('--submission <dir>', 'your program (default: the nearest submission.json)')
-    .option('--manifest <file>', 'use this file instead of the submission.json')
+    .option('--manifest <file>', 'read this file instead of submission.json')
     .option('--rules <json>', 'override fields of submission.json')
     .option('--system <name>', 'a database, or a file with your own test')
-    .option('--maelstrom <program>', 'a Maelstrom program; its arguments follow --')
+    .option('--maelstrom <program>', "a Maelstrom program; put its arguments after '--'")
     .option('--nodes <n>', 'cluster size', nodeCount)
     .optionsGroup('Workload:')
     .option('--workload <name>', 'the operations that clients run')
-    .option('--test <name>', "run a directed test; 'all' runs all that apply")
-    .option('--guarantee <level>', 'check this guarantee instead of the claimed one')
+    .option('--test <name>', "run a directed test (a scripted scenario), or 'all' that apply")
+    .option('--guarantee <level>', 'the guarantee to check (default: what the system claims)')
     .option(
       '--concurrency <n>',
       `number of clients, such as 5, or '2n' for two per node (default: ${concurrency})`,
@@ -76,12 +76,12 @@ export function addRunFlags(command: Command): Command {
     .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
     .option(
       '--network <kind>',
-      'links (default: a proxy per link) or netns (a namespace per node). For databases: netns (default) or loopback',
+      'links (default) uses proxies; netns isolates nodes. Databases default to netns, and also accept loopback',
     )
-    .option('--sandbox', 'isolate and limit each node; needs --network netns')
+    .option('--sandbox', 'isolate each node and limit its resources; needs --network netns')
     .optionsGroup('Maelstrom:')
     .option('--challenge <name>', 'use the settings of a Gossip Glomers challenge')
-    .option('--topology <name>', 'which nodes are neighbours (default: grid)')
+    .option('--topology <name>', 'the neighbours of broadcast nodes (default: grid)')
     .option('--fail-if <condition>', `exit 99 on a condition such as 'msgs-per-op>30'`, repeated)
     .optionsGroup('Output:')
     .option('--out <dir>', 'where run folders are created (default: runs)');

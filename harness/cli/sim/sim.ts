@@ -24,10 +24,13 @@ export function simCommand(): Command {
   );
   addModelFlags(command.optionsGroup('System under test:'))
     .option('--submission <folder>', 'a JavaScript or TypeScript program with a submission.json')
-    .option('--maelstrom <program>', 'a JavaScript or TypeScript Maelstrom program; its arguments follow --')
+    .option(
+      '--maelstrom <program>',
+      "a JavaScript or TypeScript Maelstrom program; put its arguments after '--'",
+    )
     .argument('[args...]', 'after --: the arguments of a Maelstrom program')
     .option('--nodes <n>', 'cluster size (default: random)', wholeNumber(...simBounds.nodes))
-    .option('--guarantee <level>', 'check this guarantee instead of the claimed ones')
+    .option('--guarantee <level>', 'the guarantee to check (default: all that the system claims)')
     .optionsGroup('Seeds:')
     .option('--seeds <n>', 'number of seeds to run', wholeNumber(...simBounds.seeds), simDefaults.seeds)
     .option('--seed <n>', 'first seed (default: random)', wholeNumber(...simBounds.seed))

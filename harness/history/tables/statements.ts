@@ -25,7 +25,7 @@ export function groupedByTransaction(mapped: MappedTable): MappedTable {
   if (table.lines.every((_, row) => cell('txn', row) === 0))
     table.reject(
       0,
-      `expected transaction ids in ${txn}, found 0 in every row; remove the column if there are no transactions`,
+      `expected transaction ids in ${txn}, found the value 0 in every row; remove the column if there are no transactions`,
     );
   if ((start === undefined) !== (end === undefined))
     table.reject(0, 'statements need both a start and an end time; pass --columns start=NAME,end=NAME');

@@ -115,7 +115,7 @@ describe('npm run check on transactions', () => {
       `client,tx,op,key,value,start,end\na,${txn},write,x,1,0,1\na,${txn},write,x,2,2,3\nb,${txn},read,x,2,4,5\n`;
     await assert.rejects(
       specAndVerdict(rows(0), '--format', 'csv'),
-      /transaction ids in tx, found 0 in every row/,
+      /transaction ids in tx, found the value 0 in every row/,
     );
     assert.deepEqual(await specAndVerdict(rows(1), '--format', 'csv'), ['rw-register', true]);
     const short = rows(1).replaceAll('write', 'w').replaceAll('read', 'r');
