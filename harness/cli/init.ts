@@ -37,7 +37,7 @@ export function initCommand(): Command {
     )
     .option('--hosts <list>', 'hosts that your program hard-codes', list)
     .option('--in-memory', 'the program loses its data in a crash')
-    .option('--force', 'replace an existing file')
+    .option('--force', 'overwrite an existing submission.json')
     .addHelpText('after', examples)
     .action(init);
 }

@@ -39,7 +39,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     )
     .option(
       '--guarantee <level>',
-      "the guarantee to check, or 'strongest' to find all that hold (default: the run's claim, or else the spec's strictest guarantee)",
+      "the guarantee to check, or 'strongest' to list the strongest that hold (default: the run's claim, or else the spec's strictest guarantee)",
     )
     .option(
       '--initial <value>',

@@ -34,7 +34,7 @@ export function clusterCommand(): Command {
     .option('--nodes <n>', "cluster size (default: the model's)", wholeNumber(1, 25))
     .option(
       '--base-port <port>',
-      'port of n1; the other nodes use the following ones (default: any free ports)',
+      'port of n1; n2 uses the next port, and so on (default: any free ports)',
       wholeNumber(1, 65_511),
     )
     .option('--latency <network>', 'latency between nodes, such as 5ms or wan (default: none)')

@@ -53,7 +53,7 @@ function noticeOf(event: GradingProgress): readonly string[] {
       ];
     case 'provisional':
       return list(
-        'These submissions have withheld rubric items, so they have no grade in grades.csv yet',
+        'These submissions have no grade in grades.csv yet, because some rubric items need a rerun or manual review',
         event.names,
       );
     case 'budget':

@@ -39,7 +39,7 @@ export function addRunFlags(command: Command): Command {
     .option('--nodes <n>', 'cluster size', nodeCount)
     .optionsGroup('Workload:')
     .option('--workload <name>', 'the operations that clients run')
-    .option('--test <name>', "run a directed test (a scripted scenario), or 'all' that apply")
+    .option('--test <name>', "run a directed test (a scripted scenario); 'all' runs every applicable one")
     .option('--guarantee <level>', 'the guarantee to check (default: what the system claims)')
     .option(
       '--concurrency <n>',
@@ -76,7 +76,7 @@ export function addRunFlags(command: Command): Command {
     .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
     .option(
       '--network <kind>',
-      'links (default) uses proxies; netns isolates nodes. Databases default to netns, and also accept loopback',
+      "'links' (proxies; default), 'netns' (network namespaces; default for databases) or 'loopback' (databases only)",
     )
     .option('--sandbox', 'isolate each node and limit its resources; needs --network netns')
     .optionsGroup('Maelstrom:')

@@ -103,7 +103,7 @@ export class SupervisorClient {
 
   /** Resolves with the order's result. Rejects if it fails or times out. */
   order<Kind extends Order['kind']>(order: Extract<Order, { kind: Kind }>): Promise<OrderResult[Kind]> {
-    if (this.hasEnded) return Promise.reject(this.deathError('it had already exited'));
+    if (this.hasEnded) return Promise.reject(this.deathError('earlier in the run'));
     const id = ++this.lastId;
     const line: OrderLine = { id, order };
     const deadlineMs =
