@@ -76,7 +76,7 @@ export function addRunFlags(command: Command): Command {
     .option('--latency <network>', 'delay between nodes, such as 10ms or wan')
     .option(
       '--network <kind>',
-      "'links' (proxies; default), 'netns' (network namespaces; default for databases) or 'loopback' (databases only)",
+      'links (proxies), netns (namespaces) or, for databases, loopback (default: links; netns for databases)',
     )
     .option('--sandbox', 'isolate each node and limit its resources; needs --network netns')
     .optionsGroup('Maelstrom:')

@@ -33,7 +33,7 @@ export class EdnKinds {
       if (before === kind) continue;
       const what = table === keys ? `map key ${text}` : text;
       const [one, other] = [before, kind].sort();
-      return `${what} appears both as ${one} and as ${other}, which Ordeal cannot tell apart; use one form throughout`;
+      return `expected ${what} in one form, found it both as ${one} and as ${other}, which Ordeal cannot tell apart`;
     }
     this.drop();
     return undefined;

@@ -120,7 +120,7 @@ describe('a threshold', () => {
     'throughput<10,000': [/numbers cannot contain commas/, 13],
     'p99>5ms and p50>1ms': [/separate conditions with a comma/, 5],
     'throughput<5ms': [/throughput is measured in \/s/, 12],
-    'fresh_10<0.9': [/as in fresh@10ms/, 0],
+    'fresh_10<0.9': [/such as fresh@10ms/, 0],
     'fresh@7ms<0.9': [
       /fresh@7ms is not available: freshness is measured only 0, 1, 10, 100 ms after a write/,
       0,

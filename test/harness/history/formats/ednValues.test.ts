@@ -76,8 +76,11 @@ describe('EDN values as JSON', () => {
     ['{:a}', "a value after the key 'a'"],
     ['#:user{:id 1 :user/id 2}', "found 'user/id' twice"],
     ['#:user 1', 'a map after #:user'],
-    ['[22/7 "22/7"]', '22/7 appears both as a number and as a string'],
-    ['["9007199254740993N" 9007199254740993]', 'expected 9007199254740993N as a number or as a string'],
+    ['[22/7 "22/7"]', 'expected 22/7 in one form, found it both as a number and as a string'],
+    [
+      '["9007199254740993N" 9007199254740993]',
+      'expected 9007199254740993N in one form, found it both as a number and as a string',
+    ],
     ['{:a 1 "a" 2}', "found 'a' twice"],
     ['#{1 1}', 'found 1 twice'],
     ['(1 2]', "found ']"],
@@ -118,7 +121,7 @@ describe('values that are distinct in EDN but equal in JSON', () => {
         2,
         'which Ordeal cannot tell apart',
       );
-      assertRejected(event(0, 'invoke', other) + event(0, 'ok', one), 2, 'appears both as');
+      assertRejected(event(0, 'invoke', other) + event(0, 'ok', one), 2, 'found it both as');
     });
 
   it('ignores nemesis events, errors, and names in other positions', () => {

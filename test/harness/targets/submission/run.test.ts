@@ -316,7 +316,7 @@ describe('a run of a submission', () => {
       [
         { run: ['x'], transport: 'grpc', api: { operations: { read: { path: '/r' } }, leader: null } },
         [],
-        /api\.operations\.read applies only to HTTP\. Over gRPC/,
+        /api\.operations\.read applies only to HTTP\. With gRPC/,
       ],
       [{ run: ['x'], transport: 'grpc', model: 'crdt' }, ['--workload', 'counter'], /needs/],
       [
