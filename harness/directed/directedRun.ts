@@ -38,7 +38,7 @@ const noClaim: Claim = {
 export function directedRun(test: DirectedTest, options: DirectedOptions): Runner {
   const { model, profile, leader } = options;
   const reportsLeader = leader !== undefined || profile?.leader !== undefined;
-  const leadership = model.leaderless ? 'none' : reportsLeader ? 'told' : 'untold';
+  const leadership = model.leaderless ? 'none' : reportsLeader ? 'reported' : 'unreported';
   return new Runner({
     ...options,
     // If no level is checked, the run need not wait for replicas to converge.

@@ -18,14 +18,14 @@ import { SweepRounds } from './sweepRounds.ts';
 import type { AnyOf, OperationStep, DirectedTest, Group, Repeat, Start, Step } from './directedTest.ts';
 
 /** Systems with a leader get extra time to detect its failure and elect a new one. */
-const timeoutMs = { none: 8_000, told: 15_000, untold: 15_000 } as const;
+const timeoutMs = { none: 8_000, reported: 15_000, unreported: 15_000 } as const;
 const exchangeMsDefault = 500;
 /** Data that is sent every interval arrives within two intervals. `lateMs` adds slack for busy machines. */
 const exchanges = 2;
 const lateMs = 1_000;
 
-/** Whether the system has a leader and, if so, whether nodes report it (`told`) or not (`untold`). */
-export type Leadership = 'none' | 'told' | 'untold';
+/** Whether the system has a leader and, if so, whether nodes report it (`reported`) or not (`unreported`). */
+export type Leadership = 'none' | 'reported' | 'unreported';
 
 export class Script implements Director {
   private readonly run: DirectedRun;
@@ -230,7 +230,7 @@ export class Script implements Director {
     const { faults, port } = this.run;
     const { leader, isLeaderUnreported } = faults;
     if (this.leadership === 'none' || leader !== null) this.numbered = this.withLeaderFirst(leader);
-    const isUnreported = this.leadership === 'untold' || isLeaderUnreported;
+    const isUnreported = this.leadership === 'unreported' || isLeaderUnreported;
     return this.numbered !== null || isUnreported || nowNs >= port.atMs(this.timeoutMs);
   }
 
