@@ -20,7 +20,7 @@ const nameLengthMax = 60;
 
 export interface ConnectionContext {
   /** Carries the requests. */
-  readonly there: DirectedLink;
+  readonly outbound: DirectedLink;
   /** Carries the responses. */
   readonly back: DirectedLink;
   /** The peer's current port. */
@@ -28,7 +28,7 @@ export interface ConnectionContext {
   /** Delivers a request on a new connection and discards the response. */
   readonly sendDetached: (request: Buffer) => void;
   /** Consumes a batch of datagrams and returns the immediate response; null for other requests. */
-  readonly takeApart: (request: Frame) => string | null;
+  readonly intercept: (request: Frame) => string | null;
   readonly onClosed: (connection: LinkConnection) => void;
 }
 
@@ -51,7 +51,7 @@ export class LinkConnection {
     this.client = client;
     this.context = context;
     this.responseFrames = responseParser(() => this.methods.shift());
-    this.requests = new MessageStream(context.there, 'requests', {
+    this.requests = new MessageStream(context.outbound, 'requests', {
       deliver: (item) => this.deliverRequest(item),
       label: (frame) => labelOf(frame, frame),
       reset: () => this.close(true),
@@ -64,7 +64,7 @@ export class LinkConnection {
       backPressure: (on) => this.upstream && throttle(this.upstream, on),
     });
     this.attach(client, this.requestFrames, this.requests, this.responses, (frame) => {
-      const receipt = context.takeApart(frame);
+      const receipt = context.intercept(frame);
       if (receipt !== null) client.write(receipt);
       return receipt !== null;
     });
@@ -89,7 +89,7 @@ export class LinkConnection {
   /** Connects so that the peer can speak first, but not while the link is cut. */
   private connectAfterSilence(): void {
     this.silenceTimer = setTimeout(() => {
-      if (this.context.there.rule.mode === 'pass') this.upstream ??= this.openUpstream();
+      if (this.context.outbound.rule.mode === 'pass') this.upstream ??= this.openUpstream();
       else this.connectAfterSilence();
     }, headerTimeoutMs);
   }
@@ -150,7 +150,7 @@ export class LinkConnection {
   }
 
   private forward(frame: Frame): boolean {
-    const { rule, prng, traffic } = this.context.there;
+    const { rule, prng, traffic } = this.context.outbound;
     if (!frame.opaque && rule.duplicateRatio > 0 && prng.chance(rule.duplicateRatio)) {
       traffic.duplicated += 1;
       this.context.sendDetached(frame.bytes);

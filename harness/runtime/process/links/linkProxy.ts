@@ -8,7 +8,7 @@ import { LinkConnection, type ConnectionContext } from './linkConnection.ts';
 /** The timeout of a request that is sent on a separate connection. */
 const detachedTimeoutMs = 5_000;
 
-export type ProxyParts = Pick<ConnectionContext, 'there' | 'back' | 'targetPort' | 'takeApart'>;
+export type ProxyParts = Pick<ConnectionContext, 'outbound' | 'back' | 'targetPort' | 'intercept'>;
 
 export class LinkProxy implements RuleWatcher {
   private readonly outbound: DirectedLink;
@@ -22,13 +22,13 @@ export class LinkProxy implements RuleWatcher {
   /** The most recent opening or closing of the listener. These changes are serialized. */
   private settling: Promise<void> = Promise.resolve();
 
-  constructor({ there, back, targetPort, takeApart }: ProxyParts) {
-    this.outbound = there;
+  constructor({ outbound, back, targetPort, intercept }: ProxyParts) {
+    this.outbound = outbound;
     this.back = back;
     this.targetPort = targetPort;
-    this.intercept = takeApart;
+    this.intercept = intercept;
     this.server = this.createServer();
-    there.watch(this);
+    outbound.watch(this);
   }
 
   get port(): number {
@@ -81,10 +81,10 @@ export class LinkProxy implements RuleWatcher {
     }
     this.connections.add(
       new LinkConnection(socket, {
-        there: this.outbound,
+        outbound: this.outbound,
         back: this.back,
         targetPort: this.targetPort,
-        takeApart: this.intercept,
+        intercept: this.intercept,
         sendDetached: (request) => this.sendDetached(request),
         onClosed: (connection) => this.connections.delete(connection),
       }),

@@ -65,10 +65,10 @@ export class Mesh {
     return Promise.all(
       fresh.map(async ({ from, to }) => {
         const proxy = new LinkProxy({
-          there: this.link(from, to),
+          outbound: this.link(from, to),
           back: this.link(to, from),
           targetPort: () => this.port(to),
-          takeApart: (request) => this.datagrams?.take(from, to, request) ?? null,
+          intercept: (request) => this.datagrams?.take(from, to, request) ?? null,
         });
         this.proxies.set(keyOf(from, to), proxy);
         await proxy.open();
