@@ -2,8 +2,8 @@
  * The public API: `defineTest`, `verify` and `runTest`, the checkers with their specs and guarantees, and their
  * types.
  */
-export { guarantees, type Guarantee } from '../nodes/kernel/model.ts';
-export type { Json } from '../nodes/kernel/wire.ts';
+export { guarantees, type Guarantee } from './contract/guarantee.ts';
+export type { Json } from './base/json.ts';
 export { CheckError, type CheckOptions, type CheckResult, type FoundAnomaly } from './verdict/check.ts';
 export { deadlineBudget, nodeBudget, unlimited } from './checkers/budget.ts';
 export type { Budget, Checker } from './checkers/checker.ts';

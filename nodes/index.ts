@@ -1,12 +1,13 @@
 /** The registry of models. */
-import type { NodeModel, OptionValues } from './kernel/model.ts';
+import type { NodeModel } from './kernel/model.ts';
+import type { OptionValues } from '../harness/contract/system.ts';
 import type { Protocol } from './kernel/protocol.ts';
 import { causal } from './causal/model.ts';
 import { crdt } from './crdt/model.ts';
 import { eventual } from './eventual/model.ts';
 import { quorum } from './quorum/model.ts';
 import { leaderFollower } from './leader-follower/model.ts';
-import { transportOf } from './kernel/transport.ts';
+import { transportOf } from '../harness/contract/transport.ts';
 import { proxy } from './proxy/model.ts';
 import { raft } from './raft/model.ts';
 

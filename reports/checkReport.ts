@@ -1,5 +1,5 @@
 /** Renders the report for a standalone history, checked by the `check` command or the library. */
-import { guarantees } from '../nodes/kernel/model.ts';
+import { guarantees } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
 import type { Op } from '../harness/contract/event.ts';

@@ -15,7 +15,7 @@ import { join } from 'node:path';
 import { glob } from 'zx';
 import { compiled } from '../harness/build/compiled.js';
 import { $ } from '../harness/build/shell.ts';
-import { shellQuote } from '../harness/contract/shellQuote.ts';
+import { shellQuote } from '../harness/text/shellQuote.ts';
 import type { Failure, Outcome, TestFile } from './lane.ts';
 
 const lanesMax = 4;

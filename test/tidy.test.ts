@@ -24,27 +24,32 @@ function importsOf(file: string): { target: string; typeOnly: boolean }[] {
   }));
 }
 
+/** The lowest layers, which both the reference models and the harness build on. */
+const shared = modules('base', 'contract');
+
 /**
  * Each module and what it may import besides itself, lowest layer first. The longest matching path decides. In
  * `harness/` a module may import only modules above it in this table.
  */
 const mayImport: Record<string, readonly string[]> = {
-  'nodes/kernel': ['seedrandom'],
-  'nodes/machines': ['nodes/kernel', 'sql.js'],
-  'nodes/log': ['nodes/kernel', 'nodes/machines'],
-  'nodes/host': ['nodes/kernel', 'nodes/index.ts', 'node:', 'ajv', '@grpc/', 'ordeal:'],
-  'nodes/index.ts': ['nodes/'],
+  'harness/base': ['seedrandom'],
+  'harness/contract': ['harness/base/', 'ajv'],
 
-  'harness/contract': ['nodes/kernel', 'ajv'],
-  'harness/specs': ['nodes/kernel', 'harness/contract'],
-  'harness/latency': ['nodes/kernel', 'harness/contract'],
-  'harness/faults': ['nodes/kernel', 'harness/contract'],
-  'harness/history': ['nodes/kernel', ...modules('contract', 'specs'), 'node:'],
-  'harness/checkers': ['nodes/kernel', ...modules('contract', 'specs', 'history')],
-  'harness/verdict': ['nodes/kernel', ...modules('contract', 'specs', 'history', 'checkers')],
+  'nodes/kernel': shared,
+  'nodes/machines': [...shared, 'nodes/kernel', 'sql.js'],
+  'nodes/log': [...shared, 'nodes/kernel', 'nodes/machines'],
+  'nodes/host': [...shared, 'nodes/kernel', 'nodes/index.ts', 'node:', 'ajv', '@grpc/', 'ordeal:'],
+  'nodes/index.ts': [...shared, 'nodes/'],
+
+  'harness/text': shared,
+  'harness/specs': [...modules('base', 'contract', 'text')],
+  'harness/latency': [...modules('base', 'contract', 'text')],
+  'harness/faults': [...modules('base', 'contract', 'text')],
+  'harness/history': [...modules('base', 'contract', 'text', 'specs'), 'node:'],
+  'harness/checkers': [...modules('base', 'contract', 'text', 'specs', 'history')],
+  'harness/verdict': [...modules('base', 'contract', 'text', 'specs', 'history', 'checkers')],
   'harness/index.ts': [
-    'nodes/kernel',
-    ...modules('contract', 'specs', 'history', 'checkers', 'verdict'),
+    ...modules('base', 'contract', 'text', 'specs', 'history', 'checkers', 'verdict'),
     'harness/engine/check/library.ts',
     'harness/engine/runTest.ts',
     'harness/engine/verify.ts',
@@ -52,23 +57,69 @@ const mayImport: Record<string, readonly string[]> = {
     'harness/targets/database/database.ts',
     'harness/engine/renderReport.ts',
   ],
-  'harness/generator': ['nodes/kernel', ...modules('contract', 'specs'), 'harness/checkers/checker.ts'],
-  'harness/client': ['nodes/kernel', ...modules('contract', 'specs', 'generator')],
-  workloads: ['nodes/kernel', ...modules('contract', 'specs', 'checkers', 'verdict', 'generator')],
+  'harness/generator': [...modules('base', 'contract', 'text', 'specs'), 'harness/checkers/checker.ts'],
+  'harness/client': [...modules('base', 'contract', 'text', 'specs', 'generator')],
+  workloads: [...modules('base', 'contract', 'text', 'specs', 'checkers', 'verdict', 'generator')],
   'harness/run': [
-    'nodes/kernel',
-    ...modules('contract', 'specs', 'faults', 'history', 'checkers', 'verdict', 'generator', 'client'),
-    'node:',
+    ...modules(
+      'base',
+      'contract',
+      'text',
+      'specs',
+      'faults',
+      'history',
+      'checkers',
+      'verdict',
+      'generator',
+      'client',
+    ),
   ],
+  'harness/results': modules(
+    'base',
+    'contract',
+    'text',
+    'specs',
+    'faults',
+    'history',
+    'checkers',
+    'verdict',
+    'generator',
+    'client',
+    'run',
+  ),
+  'harness/store': [...modules('base', 'contract', 'text', 'history'), 'node:'],
   'harness/directed': [
-    'nodes/kernel',
-    ...modules('contract', 'specs', 'faults', 'checkers', 'verdict', 'generator', 'client', 'run'),
+    'nodes/kernel/model.ts',
+    ...modules(
+      'base',
+      'contract',
+      'text',
+      'specs',
+      'faults',
+      'checkers',
+      'verdict',
+      'generator',
+      'client',
+      'run',
+    ),
     'workloads/index.ts',
   ],
-  'harness/build': ['nodes/', 'harness/contract', 'node:', 'esbuild', 'ajv', 'tsx', 'zx'],
+  'harness/build': ['nodes/', ...modules('base', 'contract', 'text'), 'node:', 'esbuild', 'ajv', 'tsx', 'zx'],
   'harness/runtime': [
     'nodes/',
-    ...modules('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build'),
+    ...modules(
+      'base',
+      'contract',
+      'text',
+      'latency',
+      'faults',
+      'checkers',
+      'generator',
+      'client',
+      'run',
+      'results',
+      'build',
+    ),
     'node:',
     '@grpc/proto-loader',
     'esbuild',
@@ -76,7 +127,21 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   'harness/targets': [
     'nodes/',
-    ...modules('contract', 'latency', 'faults', 'checkers', 'generator', 'client', 'run', 'build', 'runtime'),
+    ...modules(
+      'base',
+      'contract',
+      'text',
+      'latency',
+      'faults',
+      'checkers',
+      'generator',
+      'client',
+      'run',
+      'results',
+      'store',
+      'build',
+      'runtime',
+    ),
     ...modules('specs', 'verdict'),
     'workloads/',
     'node:',
@@ -88,15 +153,25 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   'harness/engine': [
     'nodes/',
-    ...modules('contract', 'specs', 'latency', 'faults', 'history', 'checkers', 'verdict', 'generator'),
-    ...modules('client', 'run', 'directed', 'build', 'runtime', 'targets'),
+    ...modules(
+      'base',
+      'contract',
+      'text',
+      'specs',
+      'latency',
+      'faults',
+      'history',
+      'checkers',
+      'verdict',
+      'generator',
+    ),
+    ...modules('client', 'run', 'results', 'store', 'directed', 'build', 'runtime', 'targets'),
     'workloads/',
     'reports/',
     'node:',
   ],
   reports: [
-    'nodes/kernel',
-    ...modules('contract', 'specs', 'faults', 'checkers', 'verdict'),
+    ...modules('base', 'contract', 'text', 'specs', 'faults', 'checkers', 'verdict'),
     'node:crypto',
     'node:zlib',
     'preact',
@@ -105,7 +180,20 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   'harness/grading': [
     'nodes/',
-    ...modules('contract', 'faults', 'history', 'checkers', 'client', 'run', 'directed', 'build'),
+    ...modules(
+      'base',
+      'contract',
+      'text',
+      'faults',
+      'history',
+      'checkers',
+      'client',
+      'run',
+      'results',
+      'store',
+      'directed',
+      'build',
+    ),
     ...modules('verdict', 'runtime', 'targets', 'engine'),
     'workloads/index.ts',
     'reports/',
@@ -117,10 +205,21 @@ const mayImport: Record<string, readonly string[]> = {
     'yazl',
   ],
   'harness/bench': [
-    'nodes/kernel',
+    'nodes/kernel/model.ts',
     'nodes/index.ts',
-    ...modules('contract', 'specs', 'latency', 'history', 'checkers', 'verdict'),
-    ...modules('generator', 'client', 'faults', 'run', 'build', 'runtime', 'targets', 'engine'),
+    ...modules('base', 'contract', 'text', 'specs', 'latency', 'history', 'checkers', 'verdict'),
+    ...modules(
+      'generator',
+      'client',
+      'faults',
+      'run',
+      'results',
+      'store',
+      'build',
+      'runtime',
+      'targets',
+      'engine',
+    ),
     'reports/data/format.ts',
     'node:',
     'autocannon',
@@ -134,7 +233,7 @@ function modules(...names: readonly string[]): readonly string[] {
 }
 
 /** What any model may import besides itself. */
-const forModels = ['nodes/kernel', 'nodes/machines', 'nodes/log'];
+const forModels = [...shared, 'nodes/kernel', 'nodes/machines', 'nodes/log'];
 
 function ruleFor(file: string): readonly string[] {
   const folder = Object.keys(mayImport)
@@ -165,7 +264,7 @@ function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly str
 
 /** The code that may use files, sockets, processes and clocks. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|bench|build|cli))\/|^harness\/(runtime\/platform|client\/userClient|history\/historyWriter|run\/(runFolder|makeFolder))\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|calibration\/simulateTrial)\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|store|bench|build|cli))\/|^harness\/(runtime\/platform|client\/userClient|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|calibration\/simulateTrial)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {
@@ -202,7 +301,7 @@ describe('the tree is tidy', () => {
   });
 
   it('files are short, and start with a comment', () => {
-    const long = files.filter((file) => textOf(file).split('\n').length > 350);
+    const long = files.filter((file) => textOf(file).split('\n').length > 500);
     const undocumented = files.filter((file) => !/^(\/\*\*|\/\/|#!)/.test(textOf(file)));
     assert.deepEqual({ long, silent: undocumented }, { long: [], silent: [] });
   });

@@ -6,7 +6,7 @@ import { checkerOf } from '../harness/verdict/levels.ts';
 import { fromState, type Generator } from '../harness/generator/index.ts';
 import { append as appendSpec } from '../harness/specs/kv.ts';
 import type { Workload } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
+import { assert } from '../harness/base/assert.ts';
 import { appliedOnce, onlyWritten } from '../harness/checkers/objects/index.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 

@@ -15,7 +15,7 @@ import {
 } from '../harness/generator/index.ts';
 import { bank as bankSpec } from '../harness/specs/bank.ts';
 import type { Workload } from '../harness/generator/workload.ts';
-import type { Json } from '../nodes/kernel/wire.ts';
+import type { Json } from '../harness/base/json.ts';
 
 const accounts = ['a0', 'a1', 'a2', 'a3', 'a4'];
 /** Low enough that some transfers are rejected. */

@@ -4,7 +4,7 @@ import { counterBounds } from '../harness/checkers/objects/index.ts';
 import { fromFunction, type Generator } from '../harness/generator/index.ts';
 import { counter as counterSpec } from '../harness/specs/counter.ts';
 import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
+import { assert } from '../harness/base/assert.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 
 /** A key is retired after about this many operations. */

@@ -7,9 +7,9 @@ import { onlyConcurrent, onlyWritten } from '../harness/checkers/objects/index.t
 import { fromState, type Generator } from '../harness/generator/index.ts';
 import { kv } from '../harness/specs/kv.ts';
 import type { Workload } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
-import type { Guarantee } from '../nodes/kernel/model.ts';
-import type { Prng } from '../nodes/kernel/prng.ts';
+import { assert } from '../harness/base/assert.ts';
+import type { Guarantee } from '../harness/contract/guarantee.ts';
+import type { Prng } from '../harness/base/prng.ts';
 import { pickKey, initialSlots, type KeySlots } from './keySlots.ts';
 import type { FinalRead } from './settlingReads.ts';
 import { finalReads, onKeys, slowSyncMs } from './singleKey.ts';

@@ -7,8 +7,8 @@ import type { Op } from '../harness/contract/event.ts';
 import type { Generator, GeneratorContext, Step } from '../harness/generator/index.ts';
 import { nodesOf, type UsedKey, type WorkloadOptions } from '../harness/generator/workload.ts';
 import { jsonOf, moved, pageOf, type Offset } from '../harness/specs/offsets.ts';
-import type { NodeId } from '../nodes/kernel/ids.ts';
-import type { ConvergenceTiming } from '../nodes/kernel/model.ts';
+import type { NodeId } from '../harness/base/ids.ts';
+import type { ConvergenceTiming } from '../harness/contract/claim.ts';
 
 const defaultSettling: ConvergenceTiming = { intervalMs: 250, deadlineMs: 10_000 };
 /** Gives up on nodes that disagree or do not respond after this many rounds without new messages. */

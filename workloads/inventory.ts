@@ -9,9 +9,9 @@ import { checkerOf, implies } from '../harness/verdict/levels.ts';
 import { fromState, perKeyGroups, type Generator } from '../harness/generator/index.ts';
 import { inventory as inventorySpec } from '../harness/specs/inventory.ts';
 import type { Workload } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
-import type { Guarantee } from '../nodes/kernel/model.ts';
-import type { Json } from '../nodes/kernel/wire.ts';
+import { assert } from '../harness/base/assert.ts';
+import type { Guarantee } from '../harness/contract/guarantee.ts';
+import type { Json } from '../harness/base/json.ts';
 import { crashesMax, finalReads, groupsOf } from './singleKey.ts';
 import type { Action, Service } from '../harness/contract/action.ts';
 

@@ -9,8 +9,8 @@ import type { Workload } from '../harness/generator/workload.ts';
 import { log } from '../harness/specs/log.ts';
 import { jsonOf, moved, offsetOf, pageOf, type Offset } from '../harness/specs/offsets.ts';
 import { checkerOf } from '../harness/verdict/levels.ts';
-import { assert } from '../nodes/kernel/assert.ts';
-import type { Json } from '../nodes/kernel/wire.ts';
+import { assert } from '../harness/base/assert.ts';
+import type { Json } from '../harness/base/json.ts';
 import { finalPolls } from './finalPolls.ts';
 import { groupsOf } from './singleKey.ts';
 

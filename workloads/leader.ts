@@ -3,7 +3,7 @@ import { leaderTerms } from '../harness/checkers/objects/leaderTerms.ts';
 import { fromFunction, list, type Generator } from '../harness/generator/index.ts';
 import { leader as leaderSpec } from '../harness/specs/leader.ts';
 import { nodesOf, type Workload, type WorkloadOptions } from '../harness/generator/workload.ts';
-import { nodeId } from '../nodes/kernel/ids.ts';
+import { nodeId } from '../harness/base/ids.ts';
 
 export const leader: Workload = {
   name: 'leader',

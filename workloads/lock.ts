@@ -9,8 +9,8 @@ import { exhausted, fromState, perKeyGroups, type Generator } from '../harness/g
 import { fencedLock } from '../harness/specs/fencedLock.ts';
 import { lock as lockSpec } from '../harness/specs/lock.ts';
 import type { Workload } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
-import type { Guarantee } from '../nodes/kernel/model.ts';
+import { assert } from '../harness/base/assert.ts';
+import type { Guarantee } from '../harness/contract/guarantee.ts';
 import { groupsOf } from './singleKey.ts';
 
 /** A lock is retired after about this many operations. */

@@ -7,7 +7,7 @@ import { totalQueue } from '../harness/checkers/objects/index.ts';
 import { fromState, perKeyGroups, type Generator } from '../harness/generator/index.ts';
 import { queue as queueSpec } from '../harness/specs/queue.ts';
 import type { UsedKey, Workload, WorkloadOptions } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
+import { assert } from '../harness/base/assert.ts';
 import { crashesMax, finalKeys, groupsOf } from './singleKey.ts';
 
 /** After this many operations, a queue is drained and then retired. */

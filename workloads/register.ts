@@ -12,8 +12,8 @@ import {
 import type { Op } from '../harness/contract/event.ts';
 import { casOf, casRegister } from '../harness/specs/register.ts';
 import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
-import type { Json } from '../nodes/kernel/wire.ts';
+import { assert } from '../harness/base/assert.ts';
+import type { Json } from '../harness/base/json.ts';
 import { onlyConcurrent, onlyWritten } from '../harness/checkers/objects/index.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 

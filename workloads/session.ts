@@ -7,9 +7,9 @@ import { onlyConcurrent, onlyWritten } from '../harness/checkers/objects/index.t
 import { fromState, type Generator } from '../harness/generator/index.ts';
 import { register as registerSpec } from '../harness/specs/register.ts';
 import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
-import { nodeId } from '../nodes/kernel/ids.ts';
-import type { Guarantee } from '../nodes/kernel/model.ts';
+import { assert } from '../harness/base/assert.ts';
+import { nodeId } from '../harness/base/ids.ts';
+import type { Guarantee } from '../harness/contract/guarantee.ts';
 import { pickKey, initialSlots, type KeySlots } from './keySlots.ts';
 import { finalReads, slowSyncMs } from './singleKey.ts';
 

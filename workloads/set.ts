@@ -7,7 +7,7 @@ import { setFull } from '../harness/checkers/objects/index.ts';
 import { fromState, type Generator } from '../harness/generator/index.ts';
 import { set as setSpec } from '../harness/specs/set.ts';
 import type { Workload } from '../harness/generator/workload.ts';
-import { assert } from '../nodes/kernel/assert.ts';
+import { assert } from '../harness/base/assert.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
 import type { Service } from '../harness/contract/action.ts';
 

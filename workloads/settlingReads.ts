@@ -14,9 +14,9 @@ import type { Generator, GeneratorContext, Invocation } from '../harness/generat
 import type { Op } from '../harness/contract/event.ts';
 import { nameOfValue } from '../harness/specs/describe.ts';
 import { nodesOf, type UsedKey, type WorkloadOptions } from '../harness/generator/workload.ts';
-import type { NodeId } from '../nodes/kernel/ids.ts';
-import type { ConvergenceTiming } from '../nodes/kernel/model.ts';
-import type { Json } from '../nodes/kernel/wire.ts';
+import type { NodeId } from '../harness/base/ids.ts';
+import type { ConvergenceTiming } from '../harness/contract/claim.ts';
+import type { Json } from '../harness/base/json.ts';
 
 /** How to read a key, and whether the response is an unordered list. */
 export interface FinalRead {

@@ -4,9 +4,9 @@ import type { Op } from '../harness/contract/event.ts';
 import type { UsedKey, Workload, WorkloadOptions } from '../harness/generator/workload.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
 import { checkerOf } from '../harness/verdict/levels.ts';
-import type { OptionSpec } from '../nodes/kernel/model.ts';
-import type { Prng } from '../nodes/kernel/prng.ts';
-import type { Json } from '../nodes/kernel/wire.ts';
+import type { OptionSpec } from '../harness/contract/system.ts';
+import type { Prng } from '../harness/base/prng.ts';
+import type { Json } from '../harness/base/json.ts';
 import { finalKeys } from './singleKey.ts';
 
 const defaults = { keyCount: 5, maxTxnLength: 4, maxWritesPerKey: 40 };

@@ -1,6 +1,6 @@
 /** Ranks subjects for the recommendations: by their weaknesses first, then by cost, which is mean latency. */
 import type { LoadResults, Measured, Staleness, SubjectResults, Times } from '../contract/bench.ts';
-import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../contract/benchFindings.ts';
+import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../verdict/benchFindings.ts';
 import { milliseconds } from '../../reports/data/format.ts';
 
 export interface Candidate {

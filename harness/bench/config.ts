@@ -1,8 +1,8 @@
 /** The options that determine a benchmark's results, and the commands that reproduce or resume it. */
 import { relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
-import { flagArgs } from '../contract/flags.ts';
-import { shellCommand } from '../contract/shellQuote.ts';
+import { flagArgs } from '../text/flags.ts';
+import { shellCommand } from '../text/shellQuote.ts';
 
 /** The flags of `bench`. Plain JSON, because the journal stores it. */
 export interface BenchConfig {

@@ -3,7 +3,7 @@
  * that do not depend on the load are repeated in every row of their subject.
  */
 import type { BenchResults, LoadResults, Measured, SubjectResults, Times } from '../contract/bench.ts';
-import { csvLine, plainText } from '../contract/spreadsheet.ts';
+import { csvLine, plainText } from '../text/spreadsheet.ts';
 
 type Cell = string | number | null | undefined;
 type Row = ReadonlyMap<string, Cell>;

@@ -13,7 +13,7 @@
 import { appendFileSync, existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
-import { newFolder, writeAtomically, recoverLines } from '../run/runFolder.ts';
+import { newFolder, writeAtomically, recoverLines } from '../store/runFolder.ts';
 import type { BenchConfig } from './config.ts';
 
 const journalName = 'journal.jsonl';

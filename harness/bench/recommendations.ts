@@ -10,7 +10,7 @@
  * it also claims to be. A share of fresh reads needs its confidence interval, a prediction or a guarantee to support it.
  */
 import type { Recommendation, Comparison, Staleness, SubjectResults } from '../contract/bench.ts';
-import { primaryMode, isBroken, wasLinearizable, measurementsOf } from '../contract/benchFindings.ts';
+import { primaryMode, isBroken, wasLinearizable, measurementsOf } from '../verdict/benchFindings.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { cheapestOf, isAboutAsCheap, isFresh, isLinearizable } from '../verdict/benchChoice.ts';
 import { percent, share } from '../../reports/data/format.ts';

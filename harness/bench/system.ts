@@ -1,24 +1,25 @@
 /** A subject of a benchmark, planned and ready to start, in virtual time or on real processes. */
-import type { NodeModel, System as Model } from '../../nodes/kernel/model.ts';
-import type { Subject } from '../contract/bench.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+import type { System as Model } from '../contract/system.ts';
+import type { BenchSubject } from '../contract/bench.ts';
 import type { NetworkLatency } from '../contract/latency.ts';
 import type { Plan } from '../engine/plan.ts';
 
 /** The plan is that of a short run with faults, which checks the claimed guarantee. Other measurements use its cluster only. */
-export interface System<M extends Model = Model> extends Plan<M> {
-  readonly subject: Subject;
+export interface BenchSystem<M extends Model = Model> extends Plan<M> {
+  readonly subject: BenchSubject;
   readonly network: NetworkLatency;
 }
 
-export type ReferenceSystem = System<NodeModel>;
+export type ReferenceSystem = BenchSystem<NodeModel>;
 
-export function asReference(system: System): ReferenceSystem {
+export function asReference(system: BenchSystem): ReferenceSystem {
   if (system.target.isSimulatable !== true)
     throw new RangeError(`${system.subject.name} cannot run in virtual time`);
   return system as ReferenceSystem;
 }
 
 /** Whether requests go through code, such as a database driver or an adapter, and not through Ordeal's HTTP or gRPC client. */
-export function hasOwnClient({ profile }: Pick<System, 'profile'>): boolean {
+export function hasOwnClient({ profile }: Pick<BenchSystem, 'profile'>): boolean {
   return profile.name === 'operations' || profile.name === 'adapter';
 }

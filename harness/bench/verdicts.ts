@@ -1,13 +1,15 @@
 /**
  * Combines checks into a verdict: whether a system keeps its claim, and whether it is linearizable, claimed or not.
  */
-import type { Guarantee, NodeModel, OptionValues } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
+import type { System } from '../contract/system.ts';
+import type { OptionValues } from '../contract/system.ts';
 import type { BenchVerdict, Measured } from '../contract/bench.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { implies } from '../verdict/levels.ts';
 
 export interface ClaimingSystem {
-  readonly model: Pick<NodeModel, 'claim'>;
+  readonly model: Pick<System, 'claim'>;
   readonly config: { readonly options: OptionValues };
 }
 

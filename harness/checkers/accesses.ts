@@ -6,7 +6,7 @@
  * matched, and is dropped if it is open. A cas that returned `false` shows only which value was absent; each checker
  * decides whether it can use that.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { History } from '../history/columns/history.ts';
 import { falseId, nullId } from '../history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../history/columns/operations.ts';

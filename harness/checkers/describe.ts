@@ -2,7 +2,7 @@
  * Formats operations for messages: `read of k3 at n1 (process 7, ops 120–123)`, or if the node is unknown, `read of
  * k3 by process 7 (ops 120–123)`.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { Op, Operation } from '../contract/event.ts';
 import { describeInput, describeValue, isSaleOf, elideMiddle } from '../specs/describe.ts';
 

@@ -9,7 +9,7 @@
  * - `refusal`: it must not succeed. An unknown outcome does not count as success.
  * - `done`: the test depends on it, and is inconclusive if it did not succeed.
  */
-import { fieldsOf } from '../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../base/json.ts';
 import type { NemesisEvent, Operation } from '../contract/event.ts';
 import type { Anomaly, Verdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';

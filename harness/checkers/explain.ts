@@ -2,7 +2,7 @@
  * Shared helpers for reporting anomalies: the clauses that follow "but" in an explanation, and the anomaly itself.
  */
 import type { Operation } from '../contract/event.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { Anomaly } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import { noEvent } from '../history/columns/operations.ts';

@@ -1,7 +1,7 @@
 /**
  * Finds a failed write of a value, the likeliest source when a read returns a value that no other operation wrote.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { History } from '../history/columns/history.ts';
 import { falseId, nullId } from '../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';

@@ -10,7 +10,7 @@
  * aside and counted. Removing them cannot create a violation, so any violation found is real, but finding none proves
  * nothing.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { History } from '../history/columns/history.ts';
 import { never } from '../history/columns/operations.ts';
 import type { SequentialSpec } from '../specs/spec.ts';

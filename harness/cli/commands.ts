@@ -1,6 +1,6 @@
 /** The command registry. */
 import type { Command } from 'commander';
-import { unknownName } from '../contract/choice.ts';
+import { unknownName } from '../text/choice.ts';
 
 /** Commands are loaded lazily, to keep startup fast. */
 const loaders: Readonly<Record<string, () => Promise<Command>>> = {

@@ -1,7 +1,7 @@
 /** `--model`, `--set` and `--bug`, which mean the same in every command. */
 import { Option, type Command } from 'commander';
 import { models } from '../../nodes/index.ts';
-import { namesOf } from '../contract/choice.ts';
+import { namesOf } from '../text/choice.ts';
 import { repeated } from './flagValues.ts';
 
 export function addModelFlags(command: Command): Command {

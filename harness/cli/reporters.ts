@@ -4,7 +4,7 @@ import { InvalidArgumentError, Option } from 'commander';
 import { githubAnnotations, githubSummary } from '../../reports/ci/github.ts';
 import { junitXml } from '../../reports/ci/junit.ts';
 import type { Suite } from '../../reports/ci/cases.ts';
-import { writeAtomically } from '../run/runFolder.ts';
+import { writeAtomically } from '../store/runFolder.ts';
 
 export interface Reporter {
   readonly kind: string;

@@ -1,6 +1,6 @@
 /** The verdict of a run as printed in the terminal. It explains one violation; the report and `--json` have the rest. */
 import { styleText } from 'node:util';
-import { guarantees } from '../../nodes/kernel/model.ts';
+import { guarantees } from '../contract/guarantee.ts';
 import { summarizeStaleness } from '../checkers/staleness/staleness.ts';
 import type { Explanation } from '../contract/explanation.ts';
 import type { Results } from '../contract/results.ts';

@@ -13,11 +13,12 @@
  * it deduplicates. In the latter case a few writes are sent twice on purpose, to test deduplication even without
  * faults.
  */
-import { assert } from '../../nodes/kernel/assert.ts';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Sessions } from '../../nodes/kernel/model.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
+import { assert } from '../base/assert.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Sessions } from '../contract/claim.ts';
+import type { Prng } from '../base/prng.ts';
+import type { Json } from '../base/json.ts';
+import type { WireRequest } from '../contract/wire.ts';
 import { Contexts } from './contexts.ts';
 import { attemptOutcome, failureType, type AttemptOutcome } from './outcome.ts';
 import { toWire } from './profile.ts';

@@ -2,11 +2,12 @@
  * The client threads of a run. The interpreter chooses each operation, a client executes it, and the pool records it
  * in the history and updates the metrics of the live view. O(1) per event, for a fixed number of threads.
  */
-import { assert } from '../../nodes/kernel/assert.ts';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Sessions, ConvergenceTiming } from '../../nodes/kernel/model.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
+import { assert } from '../base/assert.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Sessions, ConvergenceTiming } from '../contract/claim.ts';
+import type { Prng } from '../base/prng.ts';
+import type { Json } from '../base/json.ts';
+import type { WireRequest } from '../contract/wire.ts';
 import { Client, type ClientResult } from './client.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { stagger, type Generator } from '../generator/index.ts';

@@ -5,7 +5,7 @@
  * infers which context a client sent (harness/checkers/objects/onlyConcurrent.ts) assumes that workloads never return
  * to an evicted key; test/workloads/contexts.test.ts verifies this.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { contextsIn } from './profile.ts';
 import type { Fields } from './template.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';

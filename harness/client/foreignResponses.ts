@@ -3,7 +3,7 @@
  * every request and report failure in the body; treating that as success would produce a false lost write. Many store
  * values as strings. Pure.
  */
-import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../base/json.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ResponseMeaning } from '../contract/apiProfile.ts';
 

@@ -4,12 +4,12 @@
  * writes only at its leader, and a client that keeps reading from the same node is the one that sees a deposed
  * leader's stale state.
  *
- * Some guarantees hold only for sticky sessions (Sessions in nodes/kernel/model.ts). In that case a process is either
+ * Some guarantees hold only for sticky sessions (Sessions in harness/contract/claim.ts). In that case a process is either
  * bound to the first node that responded, until a redirect ends its session, or it reads only from its home node.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Sessions } from '../../nodes/kernel/model.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Sessions } from '../contract/claim.ts';
+import type { Prng } from '../base/prng.ts';
 
 /**
  * Fraction of operations sent to the home node instead of the remembered one, so that every node keeps getting

@@ -11,9 +11,9 @@
  *   expected. A profile may define the meaning of body fields (responses.ts).
  * - Any other outcome is indeterminate if the request may have been sent.
  */
-import { errorKinds, isDefinite } from '../../nodes/kernel/errors.ts';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import { fieldsOf, isObject, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
+import { errorKinds, isDefinite } from '../contract/errors.ts';
+import type { NodeId } from '../base/ids.ts';
+import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
 import { lookupKinds, meaningOf } from './responses.ts';
 import { doneStatus } from './foreignResponses.ts';
 import { malformed, resultOf } from './profile.ts';

@@ -3,7 +3,8 @@
  * the response. It is plain JSON, so a service with its own API can be tested without writing code. See template.ts
  * for the template syntax.
  */
-import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
+import type { WireRequest } from '../contract/wire.ts';
 import { offsetOf, pageOf } from '../specs/offsets.ts';
 import { withNumbers } from './foreignResponses.ts';
 import { bodyTemplate, pathTemplate, type Fields, type Lookup, type Template } from './template.ts';

@@ -1,5 +1,5 @@
 /** Interprets the body of a successful response: by the API profile's rules, or else by common naming conventions. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ResponseMeaning, ApiProfile } from '../contract/apiProfile.ts';
 import {

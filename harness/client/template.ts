@@ -9,8 +9,8 @@
  *
  * A template is compiled once and filled in for every request.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
-import { plainText } from '../contract/exactJson.ts';
+import type { Json } from '../base/json.ts';
+import { plainText } from '../text/exactJson.ts';
 
 /** Values by name. */
 export type Fields = Readonly<Record<string, Json>>;

@@ -2,8 +2,9 @@
  * Turns a `ClientDefinition` into a client for the `operations` API profile. Each request calls one operation and has
  * exclusive use of a connection. A connection is discarded after a timeout or an indeterminate error.
  */
-import { nodeId } from '../../nodes/kernel/ids.ts';
-import { errorResponse, fieldsOf, type WireRequest } from '../../nodes/kernel/wire.ts';
+import { nodeId } from '../base/ids.ts';
+import { errorResponse, type WireRequest } from '../contract/wire.ts';
+import { fieldsOf } from '../base/json.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ClientDefinition, NodeAddress } from '../contract/clientDefinition.ts';
 import type { NotApplied, Rejected } from '../contract/definiteErrors.ts';

@@ -1,5 +1,5 @@
 /** Converts what a user's operation returned or threw into what the history records. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { ActionKind } from '../contract/action.ts';
 import { Rejected } from '../contract/definiteErrors.ts';
 

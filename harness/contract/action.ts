@@ -1,5 +1,5 @@
 /** The actions that clients perform on a service, and the capabilities of a service. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 
 /** The capabilities of a service, as a workload queries them. */
 export interface Service {

@@ -1,5 +1,5 @@
 /** A client adapter: the default export of the file that `"client"` names in submission.json. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { ClientDefinition, NodeAddress } from './clientDefinition.ts';
 
 /** A node or proxy of a submission, as its adapter sees it. */

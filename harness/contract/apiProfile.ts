@@ -2,8 +2,9 @@
  * Describes a service's API as data: the method, path and body of each request, and the location of the result in the
  * response. Profiles are plain JSON, so a service with a custom API can be tested without writing code.
  */
-import type { OptionValues } from '../../nodes/kernel/model.ts';
-import type { Json, WireMethod } from '../../nodes/kernel/wire.ts';
+import type { OptionValues } from './system.ts';
+import type { Json } from '../base/json.ts';
+import type { WireMethod } from './wire.ts';
 import type { ActionKind } from './action.ts';
 
 /** The request and response for one kind of action. */

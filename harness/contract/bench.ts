@@ -3,7 +3,8 @@
  * of the machine and the time of day go in environment.json, so that in virtual time the same seed produces the same
  * file.
  */
-import type { Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from './guarantee.ts';
+import type { OptionValues } from './system.ts';
 import type { NetworkLatency } from './latency.ts';
 import type { Problem } from './results.ts';
 import type { Validity } from './verdict.ts';
@@ -32,7 +33,7 @@ export interface BenchResults {
 export type Mode = 'sim' | 'real';
 
 /** One of the systems being compared, with its options. */
-export interface Subject {
+export interface BenchSubject {
   /** Unique within the benchmark, such as `quorum r=1 w=2`. */
   readonly name: string;
   readonly model: string;
@@ -44,7 +45,7 @@ export interface Subject {
 }
 
 export interface SubjectResults {
-  readonly subject: Subject;
+  readonly subject: BenchSubject;
   readonly claim: { readonly guarantees: readonly Guarantee[]; readonly because: string };
   /** In virtual time. */
   readonly sim?: Measured;

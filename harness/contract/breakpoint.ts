@@ -1,5 +1,5 @@
 /** A breakpoint stops a node's traffic at a message boundary, so that a fault can be injected inside an operation. */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { NodeId } from '../base/ids.ts';
 
 /**
  * The moment right after the delivery of a node's nth sent or received message. The two directions are counted

@@ -1,5 +1,7 @@
 /** Everything needed to reproduce a run, stored as config.json in its folder. */
-import type { Claim, Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
+import type { Claim } from './claim.ts';
+import type { Guarantee } from './guarantee.ts';
+import type { OptionValues } from './system.ts';
 import type { ScheduleEntry } from './schedule.ts';
 import type { Submission } from './submission.ts';
 

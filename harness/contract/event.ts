@@ -2,8 +2,8 @@
  * A history is the ordered record of client invocations, their completions, and nemesis actions. Every verdict
  * depends on the history alone.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Json } from '../base/json.ts';
 
 /** A logical single-threaded client, or the nemesis. A client process that got `info` never acts again. */
 export type Process = number | 'nemesis';

@@ -2,7 +2,8 @@
  * The types of grading. A rubric lists what is tested and what it is worth; a gradebook records the results.
  * Scores are a pure function of the rubric and the trials.
  */
-import type { Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from './guarantee.ts';
+import type { OptionValues } from './system.ts';
 import type { Problem } from './results.ts';
 import type { Manifest } from './submission.ts';
 
@@ -71,7 +72,7 @@ export type Policy = 'all' | 'proportional' | { readonly atLeast: number };
 export type Visibility = 'visible' | 'hidden' | 'after-due-date' | 'after-published';
 
 /** One run for one item. */
-export interface Trial {
+export interface GradedTrial {
   /** The name of a directed test, or `seed 7`. */
   readonly name: string;
   readonly outcome: TrialOutcome;
@@ -103,7 +104,7 @@ export type TrialOutcome = 'held' | 'violated' | 'vacuous' | 'undecided' | 'dist
 const precedence: readonly TrialOutcome[] = ['broken', 'violated', 'vacuous', 'disturbed', 'undecided'];
 
 /** For an item that lost points, the trial that `why` describes. */
-export function decidingTrial(trials: readonly Trial[], isWithheld: boolean): Trial | undefined {
+export function decidingTrial(trials: readonly GradedTrial[], isWithheld: boolean): GradedTrial | undefined {
   for (const outcome of isWithheld ? precedence.slice(-2) : precedence) {
     const found = trials.find((trial) => trial.outcome === outcome);
     if (found !== undefined) return found;
@@ -129,7 +130,7 @@ export interface ItemGrade {
   readonly why?: Text;
   readonly visibility: Visibility;
   readonly hints?: readonly Text[];
-  readonly trials: readonly Trial[];
+  readonly trials: readonly GradedTrial[];
 }
 
 export interface SubmissionGrade {

@@ -1,5 +1,5 @@
 /** A line of messages.jsonl: what happened to a message in a Maelstrom run or a simulated run. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 
 export interface MessageRecord {
   /** The time of this event, in nanoseconds since the start of the run, on the history's clock. */

@@ -1,6 +1,6 @@
 /** The verdict of a run: results.json. */
-import type { Guarantee } from '../../nodes/kernel/model.ts';
-import type { JsonObject } from '../../nodes/kernel/wire.ts';
+import type { Guarantee } from './guarantee.ts';
+import type { JsonObject } from '../base/json.ts';
 import type { Validity, Verdict } from './verdict.ts';
 
 /** How a fault was injected during a run, and whether it had an effect. */

@@ -1,5 +1,5 @@
 /** A snapshot of a run for the live view. It is plain data and can be taken at any time. */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { NodeId } from '../base/ids.ts';
 
 /**
  * `warm-up`: clients run without faults. `faults`: clients and the nemesis run. `heal`: all faults are undone.

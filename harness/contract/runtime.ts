@@ -3,8 +3,8 @@
  * protocol core: it consumes reports from the runtime and emits commands. Real processes (harness/runtime/process)
  * and the simulator (harness/runtime/sim) execute the same commands.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { WireResponse, WireRequest } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
 

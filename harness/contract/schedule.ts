@@ -1,5 +1,5 @@
 /** The fault schedule of a run, as stored in config.json and in files passed to --schedule. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 
 /**
  * One planned fault. It is plain JSON, so a schedule can be saved, edited, shrunk, and executed by either runtime.

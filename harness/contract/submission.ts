@@ -1,6 +1,6 @@
 /** A program under test, as its submission.json describes it. */
-import type { OptionValues } from '../../nodes/kernel/model.ts';
-import type { Transport } from '../../nodes/kernel/transport.ts';
+import type { OptionValues } from './system.ts';
+import type { Transport } from './transport.ts';
 import type { ApiContext, ApiOperation } from './apiProfile.ts';
 
 export type Command = readonly string[];

@@ -1,5 +1,5 @@
 /** The simulator's trace of one run. Each list is sorted by time, on the history's clock. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { MessageRecord } from './messageRecord.ts';
 
 export interface SimTrace {

@@ -1,10 +1,10 @@
 /** Selects the directed tests that apply to a program. */
-import type { System, OptionValues } from '../../nodes/kernel/model.ts';
+import type { System, OptionValues } from '../contract/system.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import { serviceOf } from '../client/profile.ts';
 import type { ActionKind, Service } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
-import { orElse } from '../contract/orElse.ts';
+import { orElse } from '../base/orElse.ts';
 import { survivedBy } from '../faults/index.ts';
 import { implies } from '../verdict/levels.ts';
 import { faultsIn, nodesMinDefault, sendsDuplicates, stepsIn, type DirectedTest } from './directedTest.ts';

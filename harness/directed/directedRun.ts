@@ -1,5 +1,7 @@
 /** Sets up a run that is driven by a directed test, and selects its checks. */
-import type { Claim, NodeModel, System } from '../../nodes/kernel/model.ts';
+import type { Claim } from '../contract/claim.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+import type { System } from '../contract/system.ts';
 import { expectations } from '../checkers/expectations.ts';
 import type { Workload } from '../generator/workload.ts';
 import { Runner } from '../run/runner.ts';

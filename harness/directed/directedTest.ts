@@ -5,8 +5,9 @@
  *
  * Nodes are referred to by number. If the system has a leader, node 1 is the initial leader. Otherwise it is n1.
  */
-import type { Guarantee, OptionValues } from '../../nodes/kernel/model.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
+import type { OptionValues } from '../contract/system.ts';
+import type { Json } from '../base/json.ts';
 import type { Boundary } from '../contract/breakpoint.ts';
 
 export interface DirectedTest {

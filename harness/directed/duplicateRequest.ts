@@ -2,8 +2,8 @@
  * Sends a duplicate of a write, as a network or a retrying client would: the same request with the same Request-Id.
  * The duplicate is not recorded in the history, so the checkers catch a program that applies it again.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { WireRequest } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { WireRequest } from '../contract/wire.ts';
 import type { Next } from '../run/director.ts';
 import type { BackgroundRequests } from '../run/backgroundRequests.ts';
 

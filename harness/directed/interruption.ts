@@ -2,7 +2,7 @@
  * One operation with faults inside it. A breakpoint stops the traffic of the operation's node at a message boundary; the
  * faults are then injected like any others, so the history shows when they took effect.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { NodeId } from '../base/ids.ts';
 import {
   breakpointEvent,
   type Boundary,

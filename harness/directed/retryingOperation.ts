@@ -2,8 +2,8 @@
  * One operation of a directed test and its attempts, each of which is a separate operation in the history. A write
  * with an unknown outcome is retried with a new value, so that every value is written once.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Json } from '../base/json.ts';
 import type { Expected } from '../checkers/expectations.ts';
 import type { Op, Operation } from '../contract/event.ts';
 import type { Next } from '../run/director.ts';

@@ -3,8 +3,9 @@
  * when its operation completes or its fault has taken effect. Healing, final reads and checking then proceed as
  * usual.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Json, WireRequest } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Json } from '../base/json.ts';
+import type { WireRequest } from '../contract/wire.ts';
 import { expectedEvent, type Expected } from '../checkers/expectations.ts';
 import type { Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';

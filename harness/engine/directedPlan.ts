@@ -1,6 +1,6 @@
 /** `--test NAME`: plans a run that a directed test drives, instead of random operations and faults. */
-import type { System } from '../../nodes/kernel/model.ts';
-import { choose } from '../contract/choice.ts';
+import type { System } from '../contract/system.ts';
+import { choose } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { nodesMinDefault } from '../directed/directedTest.ts';

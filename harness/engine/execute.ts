@@ -3,7 +3,7 @@ import { nsPerMs, type Op } from '../contract/event.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
-import type { RunFolder } from '../run/runFolder.ts';
+import type { RunFolder } from '../store/runFolder.ts';
 import { Runner } from '../run/runner.ts';
 import { settlingFor } from '../run/sessions.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';

@@ -2,7 +2,7 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { models } from '../../nodes/index.ts';
-import type { JsonObject } from '../../nodes/kernel/wire.ts';
+import type { JsonObject } from '../base/json.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunResult } from '../contract/runOptions.ts';
 import type { Manifest } from '../contract/submission.ts';
@@ -19,7 +19,7 @@ export interface InitSettings extends Pick<Manifest, 'model' | 'nodes' | 'ports'
   readonly inMemory?: boolean;
 }
 
-export interface TrialOptions {
+export interface InitTrialOptions {
   readonly signal?: AbortSignal;
   /** Called with the fields that the next trial will change. */
   readonly onFix?: (fields: JsonObject) => void;
@@ -67,7 +67,7 @@ function buildCommand(text: string): readonly string[] {
 export async function writeAndTry(
   folder: string,
   draft: Manifest,
-  { signal, onFix }: TrialOptions = {},
+  { signal, onFix }: InitTrialOptions = {},
 ): Promise<RunResult> {
   const test = draft.model === 'crdt' ? 'count-and-read' : 'write-and-read';
   const settings = { submission: folder, test, out: join(folder, 'runs'), signal };

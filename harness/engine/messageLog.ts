@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { MessageRecord } from '../contract/messageRecord.ts';
 import type { FindMessages } from '../../reports/messages/transit.ts';
-import { orElse } from '../contract/orElse.ts';
+import { orElse } from '../base/orElse.ts';
 
 /** A diagram with more messages than this would be unreadable. */
 const messagesMax = 20_000;

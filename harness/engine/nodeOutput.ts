@@ -5,7 +5,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PrintedLines } from '../../reports/data/view.ts';
-import { orElse } from '../contract/orElse.ts';
+import { orElse } from '../base/orElse.ts';
 import { textBefore } from '../runtime/process/tailOf.ts';
 
 const streams = ['stdout', 'stderr'] as const;

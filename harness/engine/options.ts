@@ -2,7 +2,7 @@
  * Validates the options of `runTest`, which may come from untyped JavaScript. Names, such as the model's, are checked
  * later, during planning.
  */
-import { unknownName } from '../contract/choice.ts';
+import { unknownName } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import {
   perNodeConcurrency,

@@ -1,20 +1,20 @@
 /** Turns a system under test and its settings into a validated plan, with the fault schedule generated from the seed. */
 import { randomInt } from 'node:crypto';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { OptionValues, System } from '../../nodes/kernel/model.ts';
-import { createPrng } from '../../nodes/kernel/prng.ts';
-import { rosterOf } from '../../nodes/kernel/roster.ts';
-import { choose } from '../contract/choice.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { OptionValues, System } from '../contract/system.ts';
+import { createPrng } from '../base/prng.ts';
+import { rosterOf } from '../contract/roster.ts';
+import { choose } from '../text/choice.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
-import { guaranteeNamed } from '../contract/guaranteeNamed.ts';
+import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
 import { runLimits, type RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { customFault } from '../faults/custom.ts';
 import { faults as allFaults, faultsDefault } from '../faults/index.ts';
 import { generateSchedule, withoutLeader } from '../faults/schedule.ts';
 import { networkNamed } from '../latency/networks.ts';
-import { runDefaults } from '../run/repro.ts';
+import { runDefaults } from '../results/repro.ts';
 import { optionsForWorkload, sizedFor } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { readSchedule } from './scheduleFile.ts';

@@ -1,7 +1,7 @@
 /** The library's `renderReport`. */
 import { renderCheckReport } from '../../reports/checkReport.ts';
 import { deadlineBudget } from '../checkers/budget.ts';
-import { unknownOption } from '../contract/optionNames.ts';
+import { unknownOption } from '../text/optionNames.ts';
 import { CheckError, evidence, type CheckResult } from '../verdict/check.ts';
 import { linearizeBudgetMs } from '../verdict/linearizations.ts';
 

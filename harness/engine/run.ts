@@ -3,7 +3,7 @@ import { en } from '../../reports/story/en.ts';
 import { explainRun } from '../../reports/story/explanation.ts';
 import { HarnessError, ProgramError } from '../contract/exit.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
-import { createRunFolder } from '../run/runFolder.ts';
+import { createRunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
 import { execute, type RunFailure, type RunObserver } from './execute.ts';
 import { planTest } from './planTest.ts';

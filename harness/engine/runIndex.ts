@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { indexTitle, renderRunIndex, type RunSummary } from '../../reports/runIndex.tsx';
 import { UsageError } from '../contract/exit.ts';
-import { orElse } from '../contract/orElse.ts';
+import { orElse } from '../base/orElse.ts';
 import { describeTarget } from '../contract/target.ts';
-import { readConfig, readResults, runPaths, startTimeOf, writeAtomically } from '../run/runFolder.ts';
+import { readConfig, readResults, runPaths, startTimeOf, writeAtomically } from '../store/runFolder.ts';
 
 /** Newest first. Links such as `latest`, and folders without a valid config.json, are left out. */
 export function listRuns(out: string): readonly RunSummary[] {

@@ -3,9 +3,9 @@
  * array under `schedule`, like a run's config.json. It is validated before anything starts.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import { createPrng } from '../../nodes/kernel/prng.ts';
-import { textOf } from '../contract/encoding.ts';
+import type { NodeId } from '../base/ids.ts';
+import { createPrng } from '../base/prng.ts';
+import { textOf } from '../text/encoding.ts';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import { customFault } from '../faults/custom.ts';
 import { MalformedEntry, type Fault } from '../faults/fault.ts';

@@ -1,13 +1,14 @@
 /** Chooses a run's workload, and rejects one that cannot run or cannot check the claim. Throws UsageError. */
-import { guarantees, type OptionValues } from '../../nodes/kernel/model.ts';
+import { guarantees } from '../contract/guarantee.ts';
+import type { OptionValues } from '../contract/system.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import { serviceOf } from '../client/profile.ts';
 import { isObserver } from '../contract/action.ts';
-import { choose, namesOf } from '../contract/choice.ts';
+import { choose, namesOf } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { Workload } from '../generator/workload.ts';
-import { cannotCheckClaim } from '../run/claimCheckers.ts';
+import { cannotCheckClaim } from '../results/claimCheckers.ts';
 import { optionsForWorkload } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { isSupportedBy, needsOf, whyUnsupported, workloadsOf } from './workloadSupport.ts';

@@ -1,13 +1,13 @@
 /** Which workloads each model runs, and which of its claims they check under its default options. */
-import type { System, OptionValues } from '../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../nodes/kernel/options.ts';
+import type { System, OptionValues } from '../contract/system.ts';
+import { defaultOptions } from '../contract/options.ts';
 import { aligned } from '../../reports/data/format.ts';
 import { workloadNamed, workloads } from '../../workloads/index.ts';
 import { serviceOf } from '../client/profile.ts';
 import { clientProfileOf } from '../client/profiles/index.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Workload } from '../generator/workload.ts';
-import { claimCheckers, cannotCheckClaim } from '../run/claimCheckers.ts';
+import { claimCheckers, cannotCheckClaim } from '../results/claimCheckers.ts';
 
 export interface WorkloadRow {
   readonly model: string;

@@ -3,8 +3,8 @@
  * back when the fault ends, as after a resync. Monotonic clocks are left alone, since real machines never step them.
  * When all nodes are targeted, each gets its own offset, because a common offset would not change any ordering.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
 import type { Fault, FaultEffect } from './fault.ts';
 import {
   choiceOf,

@@ -3,7 +3,7 @@
  * The desired state is the union of the effects of all active entries, so ending one entry undoes only its own
  * effect. Actions are the difference between two states.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { NodeId } from '../base/ids.ts';
 import type { DownMode, FaultEffect } from './fault.ts';
 import { openLink, type ClusterAction, type LinkRule } from '../contract/runtime.ts';
 

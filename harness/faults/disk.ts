@@ -4,7 +4,7 @@
  * syncs before it responds survives. A kill alone cannot reveal a missing sync, because the operating system keeps
  * the written data.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { NodeId } from '../base/ids.ts';
 import type { Fault, FaultEffect } from './fault.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
 

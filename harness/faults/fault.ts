@@ -6,10 +6,10 @@
  * Effects are states, not actions: a link is cut, or a node paused or down, as long as any active entry requires it
  * (harness/faults/nemesis.ts takes the union). Ending one entry therefore undoes only its own effect.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { FaultKind } from '../../nodes/kernel/model.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { FaultKind } from '../contract/system.ts';
+import type { Prng } from '../base/prng.ts';
+import type { Json } from '../base/json.ts';
 import type { Damage, LinkRule } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 

@@ -7,7 +7,7 @@ import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
 import type { FaultReport } from '../contract/results.ts';
 import { faultNamed } from './index.ts';
-import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../base/json.ts';
 
 interface Tally {
   injected: number;

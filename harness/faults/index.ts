@@ -1,5 +1,5 @@
 /** The fault registry. Each fault has its own file and one entry here. */
-import type { FaultKind, System, OptionValues } from '../../nodes/kernel/model.ts';
+import type { FaultKind, System, OptionValues } from '../contract/system.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type Fault } from './fault.ts';
 import { clock } from './clock.ts';

@@ -1,8 +1,8 @@
 /** Code shared by `slow` and `flaky`, which apply one rule to every link to and from the target nodes. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { LinkRule } from '../contract/runtime.ts';
 import type { ClusterView, FaultEffect, Unavailable } from './fault.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
+import type { Prng } from '../base/prng.ts';
 import { choiceOf, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 

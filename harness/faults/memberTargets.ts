@@ -1,6 +1,6 @@
 /** Code shared by `membership` and `rejoin-empty`: choosing the member to remove. */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
 import {
   type ClusterView,
   MalformedEntry,

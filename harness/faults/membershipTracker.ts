@@ -8,7 +8,7 @@
  * most one disk is lost at a time, and no other member leaves until that one is replaced, so a majority with complete
  * data always remains.
  */
-import { nodeId, nodeNumber, type NodeId } from '../../nodes/kernel/ids.ts';
+import { nodeId, nodeNumber, type NodeId } from '../base/ids.ts';
 import type { MemberEffect, MembershipView } from './fault.ts';
 
 /** A node's membership status. `unclear`: a change is in flight, or its outcome is unknown. */

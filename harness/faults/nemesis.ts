@@ -6,9 +6,9 @@
  * Events: `start-FAULT`, `stop-FAULT`, `unavailable-FAULT` (no such target), `members-changed` (once confirmed),
  * `disk-damaged` (a power loss hit unsynced data), `node-exited` and `heal`. Recovery emits `no-answer`.
  */
-import { assert } from '../../nodes/kernel/assert.ts';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import { createPrng } from '../../nodes/kernel/prng.ts';
+import { assert } from '../base/assert.ts';
+import type { NodeId } from '../base/ids.ts';
+import { createPrng } from '../base/prng.ts';
 import {
   healthy,
   hitsLeader,

@@ -1,5 +1,5 @@
 /** Code shared by `kill`, `stop` and `pause`, which target whole nodes and differ only in what they do to them. */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { NodeId } from '../base/ids.ts';
 import type { Fault, FaultEffect } from './fault.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
 

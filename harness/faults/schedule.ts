@@ -8,8 +8,8 @@
  * In the first round, every fault occurs once (closer together in a short run) and targets the leader, where most
  * bugs show. The partition comes first, so that even a run of a few seconds isolates a leader.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
 import { customFault } from './custom.ts';
 import type { Fault } from './fault.ts';
 import { faultNamed } from './index.ts';

@@ -10,9 +10,9 @@
  *   isolate-leader    ◉|●●●●   the current leader is isolated
  *   one-way           ●●→|●●●  one side can receive from the other, but not send to it
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
+import type { Json } from '../base/json.ts';
 import { noLeaderKnown, type ClusterView, type Unavailable } from './fault.ts';
 import { randomSubset } from './targets.ts';
 

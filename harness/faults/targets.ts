@@ -2,9 +2,9 @@
  * Symbolic fault targets, resolved to nodes when an entry starts. A target that does not exist at that time (no
  * leader, or a minority of two nodes) is recorded in the history as unavailable.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
+import type { Json } from '../base/json.ts';
 import { type ClusterView, MalformedEntry, noLeaderKnown, type Unavailable } from './fault.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 

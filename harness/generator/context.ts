@@ -1,5 +1,5 @@
 /** Restricts a context to a subset of its threads. */
-import type { Prng } from '../../nodes/kernel/prng.ts';
+import type { Prng } from '../base/prng.ts';
 import type { GeneratorContext, Invocation } from './generator.ts';
 
 /** A set of threads with a fast membership test, for restricting contexts repeatedly. */

@@ -2,9 +2,9 @@
  * A generator is an immutable value that produces the next operation. `next` has no side effects: it returns the
  * operation together with the successor generator. All randomness comes from the context.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Json } from '../base/json.ts';
+import type { Prng } from '../base/prng.ts';
 import type { Op } from '../contract/event.ts';
 
 /** The state that is visible to a generator. */

@@ -8,10 +8,10 @@
  *
  * Report completions before calling `next`, so that generators see the latest state.
  */
-import { assert } from '../../nodes/kernel/assert.ts';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import { assert } from '../base/assert.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
+import type { Json } from '../base/json.ts';
 import type { Generator, GeneratorContext, Invocation } from './generator.ts';
 import type { Op } from '../contract/event.ts';
 

@@ -11,7 +11,7 @@
  * With `suspendsKeys`, a key whose generator is waiting for a time is suspended. Its group moves on, and once the time
  * has come, the next group that needs a key resumes it.
  */
-import { assert } from '../../nodes/kernel/assert.ts';
+import { assert } from '../base/assert.ts';
 import type { Op } from '../contract/event.ts';
 import { withThread, splitThreads, restrictTo, type ThreadSet } from './context.ts';
 import { pending, type Generator, type GeneratorContext, type Step } from './generator.ts';

@@ -2,10 +2,12 @@
  * A workload defines which operations are generated, how they map to requests and their responses to completions, and
  * which checkers analyse the history. Each workload is one file in workloads/.
  */
-import { nodeId, type NodeId } from '../../nodes/kernel/ids.ts';
-import type { Guarantee, OptionValues, Sessions, ConvergenceTiming } from '../../nodes/kernel/model.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../base/ids.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
+import type { OptionValues } from '../contract/system.ts';
+import type { Sessions, ConvergenceTiming } from '../contract/claim.ts';
+import type { Prng } from '../base/prng.ts';
+import type { Json } from '../base/json.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { specNamed } from '../specs/index.ts';
 import type { SequentialSpec } from '../specs/spec.ts';

@@ -2,7 +2,7 @@
  * Detects writes whose completion has a different value from their invocation. Ordeal takes the value from the
  * invocation and Knossos from the completion, so either choice could hide a violation.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { describeValue } from '../specs/describe.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import type { History } from './columns/history.ts';

@@ -2,7 +2,7 @@
  * Handles sets whose reads return database rows: after adding 0, a read returns `{val: 0, sts: 17}`. One field of
  * each row is the element, and its name varies between tests.
  */
-import { isObject, type Json } from '../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../base/json.ts';
 import { nameOfValue } from '../specs/describe.ts';
 import { set } from '../specs/set.ts';
 import type { SequentialSpec } from '../specs/spec.ts';

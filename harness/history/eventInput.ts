@@ -1,7 +1,7 @@
 /** The forms in which library callers can pass a history: event objects, JSON Lines text, or a columnar `History`. */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
-import { DuplicateName } from '../contract/exactJson.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Json } from '../base/json.ts';
+import { DuplicateName } from '../text/exactJson.ts';
 import { parseEvent } from './eventText.ts';
 import { type GivenValue, jsonOf } from './givenValue.ts';
 import { historyOfOperations, isOperation, type OperationInput } from './operationInput.ts';

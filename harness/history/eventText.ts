@@ -2,9 +2,9 @@
  * Converts events to and from lines of history.jsonl. Fields that checkers compare are lossless; times and other
  * fields use ordinary JSON.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { Op } from '../contract/event.ts';
-import { exactText, parseExactly } from '../contract/exactJson.ts';
+import { exactText, parseExactly } from '../text/exactJson.ts';
 
 const exactFields: ReadonlySet<string> = new Set(['process', 'key', 'value']);
 

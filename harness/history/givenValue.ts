@@ -2,8 +2,8 @@
  * Converts JavaScript values to JSON losslessly, or rejects them. JSON.stringify would make a Date or Map look like
  * other values.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
-import { exactNumber, exactString } from '../contract/exactJson.ts';
+import type { Json } from '../base/json.ts';
+import { exactNumber, exactString } from '../text/exactJson.ts';
 import { nestingMax, InvalidValue } from './columns/canonical.ts';
 
 /** JSON, plus integers of any size. */

@@ -9,7 +9,7 @@
  * The benefit is that a disk that is busy with the nodes' syncs delays clients at most fifty times a second.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { assert } from '../../nodes/kernel/assert.ts';
+import { assert } from '../base/assert.ts';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import type { Op } from '../contract/event.ts';
 import { textOfEvent } from './eventText.ts';

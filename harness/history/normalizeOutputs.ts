@@ -2,8 +2,8 @@
  * Normalizes responses to the forms that the specs expect: `EMPTY` from an empty queue, `denied` from a held lock, or
  * `a, b` for a list.
  */
-import { isObject, type Json } from '../../nodes/kernel/wire.ts';
-import { exactString, plainText } from '../contract/exactJson.ts';
+import { isObject, type Json } from '../base/json.ts';
+import { exactString, plainText } from '../text/exactJson.ts';
 import { ownerLock, reentrantLock } from '../specs/ownerLock.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import { invokeType, okType } from './columns/events.ts';

@@ -1,6 +1,6 @@
 /** Histories given as whole operations with call and return times, as in Porcupine. */
 import { MalformedHistory } from '../contract/event.ts';
-import { unknownOption } from '../contract/optionNames.ts';
+import { unknownOption } from '../text/optionNames.ts';
 import { History } from './columns/history.ts';
 import { byTime } from './formats/byTime.ts';
 import type { GivenValue } from './givenValue.ts';

@@ -1,5 +1,5 @@
 /** Maps common operation names, such as `inc`, `unlock` or `SET`, to the names that the specs use. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { counter, summingCounter } from '../specs/counter.ts';
 import { specs } from '../specs/index.ts';
 import type { SequentialSpec } from '../specs/spec.ts';

@@ -2,7 +2,7 @@
  * Assembles compound values from named parts. For example, `{old: 1, new: 2}`, or a column for each, is the `[1, 2]`
  * of a cas.
  */
-import type { Json, JsonObject } from '../../nodes/kernel/wire.ts';
+import type { Json, JsonObject } from '../base/json.ts';
 
 type Parts = Readonly<Record<string, string>>;
 

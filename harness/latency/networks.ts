@@ -1,5 +1,5 @@
 /** Named network profiles, and the latency distributions between two nodes. */
-import { nodeNumber, type NodeId } from '../../nodes/kernel/ids.ts';
+import { nodeNumber, type NodeId } from '../base/ids.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Distribution, Legs, NetworkLatency } from '../contract/latency.ts';
 import { oneWayMs, regions, type Region } from './regions.ts';

@@ -1,6 +1,6 @@
 /** Samples a message's delay by inverse transform sampling, with identical results on every JavaScript engine. */
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import { assertNever } from '../../nodes/kernel/assert.ts';
+import type { Prng } from '../base/prng.ts';
+import { assertNever } from '../base/assert.ts';
 import type { Distribution } from '../contract/latency.ts';
 import { exp, ln } from './elementary.ts';
 

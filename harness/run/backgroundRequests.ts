@@ -3,8 +3,8 @@
  * At most one request per purpose is in flight, and long-overdue requests are abandoned. They are not part of the
  * history.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { WireRequest } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { WireRequest } from '../contract/wire.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 
 /** Sends a request and returns the id under which its outcome is reported. */

@@ -1,6 +1,6 @@
 /** The interface for driving a run from its start until healing, in place of a generator and a fault schedule. */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { ConvergenceTiming } from '../../nodes/kernel/model.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';

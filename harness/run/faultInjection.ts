@@ -3,8 +3,8 @@
  * events. It tracks the leader so that faults can target it, and applies membership changes as the cluster confirms
  * them. A batch that the runtime never completes times out.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { MembershipRequests } from '../../nodes/kernel/model.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { MembershipRequests } from '../contract/system.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';

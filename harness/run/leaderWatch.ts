@@ -2,8 +2,8 @@
  * Polls every node for the current leader: periodically for display, and shortly before each fault, which may target
  * the leader. The response with the highest term wins. Polls are not part of the history.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import { fieldsOf } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import { fieldsOf } from '../base/json.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
 import type { WireOutcome } from '../contract/runtime.ts';

@@ -3,9 +3,9 @@
  * leader, which rejects them while another change is in progress. At the end of a run, it gives up if membership is
  * not restored in time. Confirmed changes are recorded in the history, but the requests are not.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { MembershipRequests } from '../../nodes/kernel/model.ts';
-import { fieldsOf } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { MembershipRequests } from '../contract/system.ts';
+import { fieldsOf } from '../base/json.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { Nemesis, NemesisStep } from '../faults/nemesis.ts';
 import type { DueChange } from '../faults/membershipTracker.ts';
@@ -77,7 +77,7 @@ export class MemberChanges {
   }
 }
 
-/** Whether the change was definitely not started: it was redirected or rejected (nodes/kernel/errors.ts). */
+/** Whether the change was definitely not started: it was redirected or rejected (harness/contract/errors.ts). */
 function isRejection(outcome: WireOutcome): boolean {
   if (outcome.kind === 'refused') return true;
   if (outcome.kind !== 'answer') return false;

@@ -5,8 +5,8 @@
  * node that has no leader yet returns errors too, so they count only after a grace period. Probes are not part of the
  * history.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { WireRequest } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { WireRequest } from '../contract/wire.ts';
 import { attemptOutcome, type AttemptOutcome } from '../client/outcome.ts';
 import { toWire } from '../client/profile.ts';
 import type { Workload } from '../generator/workload.ts';

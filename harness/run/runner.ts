@@ -8,9 +8,9 @@
  * A missing report cannot hang it, because attempts, action batches and phases all have deadlines. It is
  * deterministic: the same reports produce the same commands.
  */
-import type { ConvergenceTiming } from '../../nodes/kernel/model.ts';
-import { createPrng } from '../../nodes/kernel/prng.ts';
-import { rosterOf } from '../../nodes/kernel/roster.ts';
+import type { ConvergenceTiming } from '../contract/claim.ts';
+import { createPrng } from '../base/prng.ts';
+import { rosterOf } from '../contract/roster.ts';
 import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
 import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';

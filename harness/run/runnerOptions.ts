@@ -1,6 +1,7 @@
 /** The options and timeouts of a run. */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Claim, Front, MembershipRequests, System, OptionValues } from '../../nodes/kernel/model.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Claim } from '../contract/claim.ts';
+import type { Front, MembershipRequests, System, OptionValues } from '../contract/system.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';

@@ -2,8 +2,8 @@
  * The run's side of the runtime interface (harness/contract/runtime.ts). Reports advance the clock, commands are
  * buffered until a report has been handled, and all timers share one wake-up.
  */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { WireRequest } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { WireRequest } from '../contract/wire.ts';
 import type { Breakpoint } from '../contract/breakpoint.ts';
 import type { Op } from '../contract/event.ts';
 import type { ClusterAction, Command } from '../contract/runtime.ts';

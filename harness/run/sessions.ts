@@ -1,5 +1,6 @@
 /** Client behavior for the guarantee being checked: session affinity, and how long final reads continue. */
-import type { Claim, Guarantee, Sessions, ConvergenceTiming } from '../../nodes/kernel/model.ts';
+import type { Claim, Sessions, ConvergenceTiming } from '../contract/claim.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
 import { implies } from '../verdict/levels.ts';
 
 /**

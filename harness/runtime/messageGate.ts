@@ -1,5 +1,5 @@
 /** Implements a breakpoint for the link proxies and the simulated network: counts a node's messages, then holds the rest. */
-import type { NodeId } from '../../nodes/kernel/ids.ts';
+import type { NodeId } from '../base/ids.ts';
 import type { Breakpoint, MessageLabel, ObservedMessage } from '../contract/breakpoint.ts';
 
 /** Limits the number of reports, so that a chatty program cannot flood the run. */

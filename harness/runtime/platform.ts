@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
-import { orElse } from '../contract/orElse.ts';
+import { orElse } from '../base/orElse.ts';
 
 export const isLinux: boolean = process.platform === 'linux';
 const isMac = process.platform === 'darwin';

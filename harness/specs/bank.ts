@@ -3,7 +3,7 @@
  * funds returns false. In `overdraft-bank`, balances may go negative. A bank may still reject any transfer by
  * reporting a failure.
  */
-import { fieldsOf, isObject, type Json } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, isObject, type Json } from '../base/json.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { type Output, type SequentialSpec, isRejection } from './spec.ts';

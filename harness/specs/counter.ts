@@ -2,7 +2,7 @@
  * Counters, which support adding an amount and reading the sum. A bounded counter never goes below zero, and a
  * summing counter returns the new sum from every add.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation } from './describe.ts';
 import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';

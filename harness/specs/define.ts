@@ -15,9 +15,9 @@
  *
  * States are JSON. They are frozen, so a step that mutates one throws an error instead of producing a wrong verdict.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { messageOf } from '../contract/exit.ts';
-import { unknownOption } from '../contract/optionNames.ts';
+import { unknownOption } from '../text/optionNames.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { FrozenJson } from './frozenJson.ts';
 import { rejectVerdictAsState } from './porcupineStep.ts';

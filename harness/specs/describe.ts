@@ -1,6 +1,6 @@
 /** Formats operations and values for explanations, tables and tests. */
-import { fieldsOf, isObject, type Json } from '../../nodes/kernel/wire.ts';
-import { exactText } from '../contract/exactJson.ts';
+import { fieldsOf, isObject, type Json } from '../base/json.ts';
+import { exactText } from '../text/exactJson.ts';
 import type { Input, Output } from './spec.ts';
 
 /** Formats a value for display. Omits quotes where that is unambiguous, and elides the middle of long values. */

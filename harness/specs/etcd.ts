@@ -4,7 +4,7 @@
  *
  * Source: the etcd API guarantees, and `DeterministicModel` in etcd's tests/robustness.
  */
-import { isObject, type Json } from '../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../base/json.ts';
 import { describeOperation, sameValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 

@@ -3,7 +3,7 @@
  * lock, so mutual exclusion is not checked. Safety comes from the fencing token: every acquisition gets a larger one,
  * and storage rejects smaller ones (Kleppmann 2016, "How to do distributed locking").
  */
-import { isObject, type Json } from '../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../base/json.ts';
 import { describeOperation } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 

@@ -1,5 +1,5 @@
 /** Validates that values are JSON, and deep-freezes them. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 
 /** Deeper than any reasonable state, and well below the call stack limit. */
 const depthMax = 1_000;

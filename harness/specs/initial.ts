@@ -1,5 +1,5 @@
 /** Validates a user-supplied initial value against a spec. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { SequentialSpec } from './spec.ts';
 
 /** Returns why `initial` is invalid for this spec, or undefined if it is valid. */

@@ -2,7 +2,7 @@
  * An inventory of products that are restocked and sold. A sale that exceeds the stock returns false. Each product has
  * one stock for all regions; the region only records where a request was made.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { mayBeLess, plus, sameAmount } from './amounts.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';

@@ -3,7 +3,7 @@
  * follows Jepsen's list workloads (append and read). An unwritten key, an empty string and an empty list all count as
  * absent, and may be read as null, "" or [].
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { describeOperation, describeValue, nameOfValue, sameValue } from './describe.ts';
 import { casOf, footprintOfAccess, stepCas, type Cell } from './register.ts';
 import {

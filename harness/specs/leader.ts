@@ -2,7 +2,7 @@
  * Leader election, observed through `{leader, term}` responses. Each term has one leader, fixed by the first response
  * that names it.
  */
-import { isObject, type Json } from '../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../base/json.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 

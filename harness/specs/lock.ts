@@ -1,7 +1,7 @@
 /**
  * A lock with at most one holder at a time. An operation's value names the owner, or is null if owners are anonymous.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
 import { type Footprint, type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
 

@@ -5,7 +5,7 @@
  * A consumer with no state of its own resumes at the last committed offset. `committed` may return a higher offset,
  * because some logs keep the highest one committed.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { sameValue } from './describe.ts';
 import { determinised } from './nondeterministic.ts';
 import { greatest, jsonOf, least, moved, offsetOf, pageOf, type Numbered, type Offset } from './offsets.ts';

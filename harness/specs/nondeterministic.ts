@@ -4,7 +4,7 @@
  * possible states (the powerset construction for automata), and each output eliminates the states that it does not
  * fit.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { defineSpec, type SpecDefinition } from './define.ts';
 import { nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';

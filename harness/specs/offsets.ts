@@ -1,6 +1,6 @@
 /** Log offsets. They are integers of any size, because some logs use nanosecond timestamps as offsets. */
-import type { Json } from '../../nodes/kernel/wire.ts';
-import { exactNumber } from '../contract/exactJson.ts';
+import type { Json } from '../base/json.ts';
+import { exactNumber } from '../text/exactJson.ts';
 
 /** A number if it is a safe integer, and otherwise a bigint, so that both `<` and `===` work. */
 export type Offset = number | bigint;

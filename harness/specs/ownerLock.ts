@@ -3,7 +3,7 @@
  * request has a fresh id. Fencing tokens, if present, increase with every new holder. A `reentrant-lock` can be
  * acquired again by its holder, and becomes free after the same number of releases.
  */
-import { isObject, type Json } from '../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../base/json.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { tokenOf } from './fencedLock.ts';
 import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';

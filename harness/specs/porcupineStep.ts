@@ -5,7 +5,7 @@
  * A state may legitimately have that shape, so a result is rejected only if nothing else explains it: the initial
  * state has a different shape, and the boolean did not come from the operation.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { Input, Output } from './spec.ts';
 
 export interface Step {

@@ -1,5 +1,5 @@
 /** A FIFO queue. Dequeuing from an empty queue returns null. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 

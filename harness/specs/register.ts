@@ -2,7 +2,7 @@
  * Registers, which hold one value that can be read and written. `cas-register` adds compare-and-set. A state wraps
  * its value, so that no value can be mistaken for the result `inconsistent`.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { describeOperation, describeValue, nameOfValue, sameValue } from './describe.ts';
 import {
   type AccessKind,

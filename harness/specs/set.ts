@@ -1,5 +1,5 @@
 /** A set of values that supports add, remove, a membership test, and reading all elements. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 

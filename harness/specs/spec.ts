@@ -5,7 +5,7 @@
  * With an unknown output, `step` must reach the same state as with a real one, or a state that allows at least as
  * much. Counterexample minimisation relies on this. `footprint`, `pathOf` and `values` must never change a verdict.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 
 /** An operation's name and argument. */
 export interface Input {

@@ -2,7 +2,7 @@
  * Transactions over a key-value store, each a list of micro-operations that take effect atomically. `list-append`
  * holds one list per key, and `rw-register` one value. An unwritten key reads as null (or, for a list, as []).
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { describeMicros, nameOfValue, sameValue, formatValue, elideMiddle } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 

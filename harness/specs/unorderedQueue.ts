@@ -5,7 +5,7 @@
  * The element that an open dequeue removed is unknown. It is chosen only when the queue is found empty, because until
  * then the dequeue might not have taken effect yet.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import { queue } from './queue.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';

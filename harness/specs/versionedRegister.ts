@@ -4,7 +4,7 @@
  * the parts that a request does not know yet. Versions may increase by any amount, because some stores count writes
  * per key and others globally.
  */
-import { isObject, type Json } from '../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../base/json.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
 import { casOf } from './register.ts';
 import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';

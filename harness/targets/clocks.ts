@@ -1,5 +1,5 @@
 /** Clock faults for black-box programs. Unlike the reference nodes, they need libfaketime. */
-import type { OptionValues, System } from '../../nodes/kernel/model.ts';
+import type { OptionValues, System } from '../contract/system.ts';
 import { UsageError } from '../contract/exit.ts';
 import { faultsOf, survivedBy } from '../faults/index.ts';
 import { missingForFaketime } from '../runtime/process/faketime.ts';

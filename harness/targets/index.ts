@@ -1,10 +1,10 @@
 /** The registry of targets. Each is loaded only when selected, because some import database drivers or parsers. */
 import { existsSync } from 'node:fs';
 import { models } from '../../nodes/index.ts';
-import { choose, namesOf } from '../contract/choice.ts';
+import { choose, namesOf } from '../text/choice.ts';
 import type { NetworkKind } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
-import { flagArgs } from '../contract/flags.ts';
+import { flagArgs } from '../text/flags.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';

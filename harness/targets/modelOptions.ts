@@ -1,9 +1,10 @@
 /** Validates `--model`, `--set` and `--bug`, the same way for every command. All functions throw UsageError. */
 import { models } from '../../nodes/index.ts';
-import type { NodeModel, OptionValues, System } from '../../nodes/kernel/model.ts';
-import { OptionsError, parseOptions } from '../../nodes/kernel/options.ts';
-import { plantableBugs } from '../../nodes/kernel/roster.ts';
-import { choose, namesOf } from '../contract/choice.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+import type { OptionValues, System } from '../contract/system.ts';
+import { OptionsError, parseOptions } from '../contract/options.ts';
+import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
+import { choose, namesOf } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { ModelSettings } from '../contract/runOptions.ts';
 

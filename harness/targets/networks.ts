@@ -1,5 +1,5 @@
 /** How the nodes of a target are connected. */
-import { choose } from '../contract/choice.ts';
+import { choose } from '../text/choice.ts';
 import { networkKinds, type NetworkKind, type RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';

@@ -2,7 +2,9 @@
  * The interface between the engine and the system under test: a reference model, a submission, a Maelstrom program or
  * a database. Code outside a target uses these capabilities and never branches on the kind of target.
  */
-import type { Claim, Guarantee, OptionValues, System } from '../../nodes/kernel/model.ts';
+import type { Claim } from '../contract/claim.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
+import type { OptionValues, System } from '../contract/system.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { NetworkKind, RunConfig } from '../contract/config.ts';
@@ -12,7 +14,7 @@ import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { Run } from '../contract/runtime.ts';
 import type { Workload } from '../generator/workload.ts';
-import type { RunPaths } from '../run/runFolder.ts';
+import type { RunPaths } from '../store/runFolder.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import type { VirtualProgram } from '../runtime/guest/transport.ts';
 import type { RunJob } from '../runtime/process/job.ts';

@@ -2,9 +2,9 @@
  * Determines what a benchmarked subject guarantees, and which of several subjects is cheapest. Shared by the
  * recommendations and the report's controls.
  */
-import type { Guarantee } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
 import type { SubjectResults } from '../contract/bench.ts';
-import { isBroken, measurementsOf, wasLinearizable } from '../contract/benchFindings.ts';
+import { isBroken, measurementsOf, wasLinearizable } from './benchFindings.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { implies } from './levels.ts';
 

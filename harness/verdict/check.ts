@@ -6,9 +6,9 @@
  *
  * It is pure: the same history and options give the same result, provided that the budget counts search nodes.
  */
-import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
-import { closest } from '../../nodes/kernel/options.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import { guarantees, type Guarantee } from '../contract/guarantee.ts';
+import { closest } from '../base/closest.ts';
+import type { Json } from '../base/json.ts';
 import { nodeBudget } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
 import { runChecks, type Effort, type CheckOutcome } from './runChecks.ts';
@@ -27,7 +27,7 @@ import { partitioned } from '../history/partitioned.ts';
 import { normalizeOutputs } from '../history/normalizeOutputs.ts';
 import { normalizeNames } from '../history/operationNames.ts';
 import { MalformedHistory } from '../contract/event.ts';
-import { unknownOption } from '../contract/optionNames.ts';
+import { unknownOption } from '../text/optionNames.ts';
 import { specNamed, specs, whyNotInitial } from '../specs/index.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import type { Anomaly, Validity, Verdict } from '../contract/verdict.ts';

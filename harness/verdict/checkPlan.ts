@@ -1,5 +1,5 @@
 /** Which checkers to run on a history. The commands, the library and the benchmarks all build such a plan. */
-import type { Guarantee } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
 import { unknownVerdict } from '../contract/verdict.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { anyReplica } from '../checkers/objects/index.ts';

@@ -1,5 +1,5 @@
 /** Adapts checkers to histories whose initial state differs from the one that they assume. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../base/json.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { unknownVerdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';

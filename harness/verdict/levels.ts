@@ -28,7 +28,7 @@
  * al. (2004) for the session guarantees. These checkers test only what clients can observe, so here the four session
  * guarantees together are weaker than causal consistency.
  */
-import type { Guarantee } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
 import { shareOf } from '../checkers/budget.ts';
 import { causal, type CausalLevel } from '../checkers/causal/causal.ts';
 import type { Checker } from '../checkers/checker.ts';

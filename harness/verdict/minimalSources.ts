@@ -3,7 +3,7 @@
  * This only compares values, and knows nothing about the spec except its observers. If a value has several writers,
  * any of them can be the source. The sources of a sum are all additions that started before its read completed.
  */
-import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../base/json.ts';
 import { idsOf } from '../checkers/objects/rows.ts';
 import type { History } from '../history/columns/history.ts';
 import { falseId, trueId } from '../history/columns/interner.ts';

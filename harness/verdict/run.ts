@@ -1,5 +1,5 @@
 /** Runs checkers so that every outcome, including an exception, becomes a verdict. */
-import type { Guarantee } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
 import type { History } from '../history/columns/history.ts';
 import { okType } from '../history/columns/events.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';

@@ -2,7 +2,7 @@
  * Runs a check plan on a history: the requested levels, and the checks that always apply. Optionally finds the
  * strongest levels that hold, and minimises counterexamples.
  */
-import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
+import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { History } from '../history/columns/history.ts';
 import { atMost, shareOf } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';

@@ -6,7 +6,7 @@
  * rest. Each level gets an equal share of the remaining budget, so that one endless search cannot starve the others.
  * Levels that are still unknown are retried once with what is left.
  */
-import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
+import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { History } from '../history/columns/history.ts';
 import { shareOf } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';

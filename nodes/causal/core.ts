@@ -11,9 +11,9 @@
  * Like a read, a write waits until the node has applied all that its session has seen, or it would depend on writes
  * that the node lacks. Tombstones are kept, because no node knows when all others have seen a delete.
  */
-import { assertNever } from '../kernel/assert.ts';
+import { assertNever } from '../../harness/base/assert.ts';
 import { GossipCore } from '../kernel/gossip.ts';
-import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
+import { nodeNumber, type NodeId, type RequestId } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { covers, counterOf, type Vector } from '../kernel/vector.ts';
 import { Buffer } from './buffer.ts';

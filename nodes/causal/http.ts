@@ -1,9 +1,10 @@
 /** The HTTP mapping of the client API. */
-import { assertNever } from '../kernel/assert.ts';
+import { assertNever } from '../../harness/base/assert.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { anyJson, key, objectOf } from '../kernel/schemas.ts';
 import type { Vector } from '../kernel/vector.ts';
-import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
+import { errorResponse, type WireResponse } from '../../harness/contract/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { CausalProtocol, Request, Response } from './messages.ts';
 import { textOfVector, vectorOf, vectorPattern } from './vector.ts';
 

@@ -1,7 +1,7 @@
 /** The invariants of the causal store, as observers of released statuses. Each costs O(change). */
 import { hash32 } from '../kernel/hash.ts';
-import type { NodeId } from '../kernel/ids.ts';
-import { nodeNumber } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import { nodeNumber } from '../../harness/base/ids.ts';
 import type { Invariant } from '../kernel/model.ts';
 import { counterOf, covers, sumOf, withEntry, type Vector } from '../kernel/vector.ts';
 import type { CausalProtocol, Version, Write } from './messages.ts';

@@ -1,8 +1,8 @@
 /** The protocol types of the causal store, all plain JSON. */
-import type { ErrorName } from '../kernel/errors.ts';
+import type { ErrorName } from '../../harness/contract/errors.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Vector } from '../kernel/vector.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 
 /** The contents of a key. A null value is a tombstone. */
 export interface Version {

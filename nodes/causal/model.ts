@@ -1,7 +1,9 @@
 /** The causal model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
 import { gossipConvergence } from '../kernel/gossip.ts';
-import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
-import { transportOption } from '../kernel/transport.ts';
+import type { Claim } from '../../harness/contract/claim.ts';
+import type { NodeModel } from '../kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
+import { transportOption } from '../../harness/contract/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { CausalCore } from './core.ts';
 import { routes, toWireResponse } from './http.ts';

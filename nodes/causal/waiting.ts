@@ -2,7 +2,7 @@
  * Requests from sessions that have seen more than this node has applied. They are served once the node catches up, or
  * fail with a definite error after a timeout. All have the same timeout, so the oldest expires first.
  */
-import type { RequestId } from '../kernel/ids.ts';
+import type { RequestId } from '../../harness/base/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import type { CausalProtocol, Request } from './messages.ts';
 

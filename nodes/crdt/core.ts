@@ -2,9 +2,9 @@
  * A replica of CRDT objects, generic over their data type. Operations act on local state only. Each delta is
  * journaled in the same step as its response, so the host responds once the delta is durable (law 2).
  */
-import { assertNever } from '../kernel/assert.ts';
+import { assertNever } from '../../harness/base/assert.ts';
 import { GossipCore } from '../kernel/gossip.ts';
-import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
+import { nodeNumber, type NodeId, type RequestId } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { boundedCounter, insufficientRights } from './boundedCounter.ts';
 import { rulesOf } from './bugs.ts';

@@ -6,9 +6,9 @@
  * Counts, dots and timestamps derive from journaled state, never from a clock or the PRNG. A merge that adds nothing
  * returns the same object, which tells the core that there is nothing to journal.
  */
-import type { ErrorName } from '../kernel/errors.ts';
+import type { ErrorName } from '../../harness/contract/errors.ts';
 import type { JsonSchema } from '../kernel/model.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { Vector } from './vector.ts';
 
 export type Family = 'counter' | 'set' | 'register';

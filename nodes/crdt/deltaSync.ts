@@ -12,7 +12,7 @@
  * An acknowledged delta is never resent, so a node acknowledges it only once it is durable. Received deltas are
  * forwarded, which routes around cut links. Unlike in the paper, delta numbers are not journaled.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Entries } from './messages.ts';
 import type { Rules, Synced } from './rules.ts';
 import { syncsInFlightMax, type SyncParts } from './stateSync.ts';

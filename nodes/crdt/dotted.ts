@@ -4,7 +4,7 @@
  * replica derives its next dot from its highest one in the context, so dots are unique without a separate counter.
  */
 import type { JsonSchema } from '../kernel/model.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { countMax, objectSchema, replicasMax, vectorSchema } from './dataType.ts';
 import { countOf, maxOf, joined, singleEntry, type Vector } from './vector.ts';
 

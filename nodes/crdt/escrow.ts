@@ -4,8 +4,8 @@
  * of the counter. A lost message loses no rights, because the transfer is part of the sender's state, which
  * anti-entropy also delivers.
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
-import { nodeNumber } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
+import { nodeNumber } from '../../harness/base/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import {
   boundedCounter,

@@ -2,11 +2,12 @@
  * The HTTP mapping of the client API and of `/sync` between replicas. The unnamed counter uses the course's protocol,
  * so that programs written for the course can join a cluster.
  */
-import { assertNever } from '../kernel/assert.ts';
+import { assertNever } from '../../harness/base/assert.ts';
 import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { anyJson, objectOf } from '../kernel/schemas.ts';
-import { errorResponse, type Json, type WireResponse, type WireRequest } from '../kernel/wire.ts';
+import { errorResponse, type WireResponse, type WireRequest } from '../../harness/contract/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import {
   elementSchema,
   replicasMax,

@@ -1,5 +1,5 @@
 /** The invariants of the CRDT model, as observers of released statuses. Each costs O(change). */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Invariant } from '../kernel/model.ts';
 import type { BoundedCounterState } from './boundedCounter.ts';
 import { type AnyType, dataTypeNamed, type State } from './dataTypes.ts';

@@ -3,7 +3,7 @@
  * replica's index with a Lamport counter that exceeds all that the replica and its client have seen. It never uses
  * wall time.
  */
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import {
   countMax,
   countSchema,

@@ -1,5 +1,5 @@
 /** The protocol types of the CRDT model, all plain JSON. */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Body, Family, Operation, Rejection } from './dataType.ts';
 import type { State } from './dataTypes.ts';

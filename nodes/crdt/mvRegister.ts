@@ -3,7 +3,7 @@
  * §7.4). A write replaces the values that its client has seen, and becomes a sibling of all others. A client's
  * context covers whole prefixes of dots. Only the dot distinguishes writes that have the same context.
  */
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { countMax, exhausted, unsupported, type Body, type DataType } from './dataType.ts';
 import {
   dottedSchema,

@@ -1,7 +1,7 @@
 /** The options of a node (`--set name=value`), and their typed form. */
 import { syncIntervalOption } from '../kernel/gossip.ts';
-import type { OptionSpec } from '../kernel/model.ts';
-import { optionsParser, type TypedOptions } from '../kernel/options.ts';
+import type { OptionSpec } from '../../harness/contract/system.ts';
+import { optionsParser, type TypedOptions } from '../../harness/contract/options.ts';
 import { dataTypes } from './dataTypes.ts';
 
 export const optionSpecs = [

@@ -2,7 +2,7 @@
  * State-based replication (Shapiro et al. 2011, §2.2), as in the course. In every round, each node sends its whole
  * state to each peer, so the next round makes up for a lost message.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import type { CrdtProtocol } from './messages.ts';
 import type { Objects } from './objects.ts';

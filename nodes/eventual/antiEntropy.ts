@@ -11,7 +11,7 @@
  * a version that replaced it.
  */
 import { hashOf, hexOf } from '../kernel/hash.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import type { Entries, EventualProtocol, Message } from './messages.ts';
 import type { EventualOptions } from './options.ts';

@@ -2,10 +2,10 @@
  * An eventually consistent replica, which serves reads and writes locally and converges by anti-entropy. A request's
  * response and journal record are produced in the same step, so the host responds once the change is durable (law 2).
  */
-import { assertNever } from '../kernel/assert.ts';
+import { assertNever } from '../../harness/base/assert.ts';
 import { EntryJournal } from '../kernel/entryJournal.ts';
 import { GossipCore } from '../kernel/gossip.ts';
-import { nodeNumber, type NodeId, type RequestId } from '../kernel/ids.ts';
+import { nodeNumber, type NodeId, type RequestId } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { counterOf, withEntry } from '../kernel/vector.ts';
 import { AntiEntropy } from './antiEntropy.ts';

@@ -1,10 +1,11 @@
 /** The HTTP mapping of the client API and of `/sync` between replicas, as defined by the course. */
-import { assertNever } from '../kernel/assert.ts';
+import { assertNever } from '../../harness/base/assert.ts';
 import { isTooDeep, tooDeep } from '../kernel/gossip.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { anyJson, key, objectOf } from '../kernel/schemas.ts';
 import { counterOf } from '../kernel/vector.ts';
-import { errorResponse, type Json, type WireResponse, type WireRequest } from '../kernel/wire.ts';
+import { errorResponse, type WireResponse, type WireRequest } from '../../harness/contract/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { counterMax, entriesMax, nodeNumberPattern, sizeOf, type Clock } from './clock.ts';
 import type { Entries, EventualProtocol, Message, Request, Response } from './messages.ts';
 import { clockOf, type Version, type Versions } from './versions.ts';

@@ -1,6 +1,6 @@
 /** The invariants of the eventual store, as observers of released statuses. Each costs O(change). */
-import type { NodeId } from '../kernel/ids.ts';
-import { nodeNumber } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import { nodeNumber } from '../../harness/base/ids.ts';
 import type { Invariant } from '../kernel/model.ts';
 import { counterOf, covers } from '../kernel/vector.ts';
 import { textOfClock } from './clock.ts';

@@ -1,7 +1,7 @@
 /** The protocol types of the eventual store, all plain JSON. */
-import type { ErrorName } from '../kernel/errors.ts';
+import type { ErrorName } from '../../harness/contract/errors.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { Clock } from './clock.ts';
 import type { Versions } from './versions.ts';
 

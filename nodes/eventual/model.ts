@@ -5,8 +5,10 @@
  * nodes.
  */
 import { gossipConvergence } from '../kernel/gossip.ts';
-import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
-import { transportOption } from '../kernel/transport.ts';
+import type { Claim } from '../../harness/contract/claim.ts';
+import type { NodeModel } from '../kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
+import { transportOption } from '../../harness/contract/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { EventualCore } from './core.ts';
 import { onResponse, carried, routes, toWireResponse } from './http.ts';

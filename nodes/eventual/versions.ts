@@ -12,7 +12,7 @@
  * read returns.
  */
 import { counterOf, covers, joined, sumOf } from '../kernel/vector.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { textOfClock, type Clock } from './clock.ts';
 
 export interface Version {

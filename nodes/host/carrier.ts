@@ -5,7 +5,7 @@
  * connection error or a timeout.
  */
 import { Agent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
-import type { WireResponse, WireRequest } from '../kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../harness/contract/wire.ts';
 import { parse } from './clientApi.ts';
 import { boundsProblem } from './jsonBounds.ts';
 

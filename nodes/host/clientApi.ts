@@ -2,9 +2,11 @@
  * Validates HTTP requests and maps them to a model's protocol requests. An invalid request is rejected with a list of
  * all its problems, and never reaches the core.
  */
-import { routeOf, type NodeModel, type Route } from '../kernel/model.ts';
+import { routeOf } from '../../harness/contract/routing.ts';
+import type { NodeModel, Route } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
+import { errorResponse, type WireResponse } from '../../harness/contract/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { boundsProblem } from './jsonBounds.ts';
 import { validatorsOf, type Validate } from './validation.ts';
 

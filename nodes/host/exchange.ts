@@ -7,7 +7,7 @@
  * The peer paces its requests by the responses, so none is held indefinitely: a sweep sends an empty response after
  * between `holdMs` and twice that.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { PeerBatch } from './hostApi.ts';
 
 const holdMs = 50;

@@ -1,8 +1,10 @@
 /** Parses and validates the command line of a node process. All problems are reported together. */
 import { parseArgs } from 'node:util';
-import { nodeId, type NodeId } from '../kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../kernel/model.ts';
-import { checkOptions, closest, OptionsError } from '../kernel/options.ts';
+import { nodeId, type NodeId } from '../../harness/base/ids.ts';
+import type { NodeModel } from '../kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
+import { checkOptions, OptionsError } from '../../harness/contract/options.ts';
+import { closest } from '../../harness/base/closest.ts';
 import { isClockOffset, isHttpUrl } from './hostApi.ts';
 
 export interface NodeFlags {

@@ -7,8 +7,8 @@
  *                 ├──▶ journal.append ──(group commit)──▶ sync
  *                 └──▶ OutputCommit ◀───────────────────── endSync ──▶ release: status, sends, replies
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
-import { requestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
+import { requestId } from '../../harness/base/ids.ts';
 import { OutputCommit } from '../kernel/outputCommit.ts';
 import type { Effects, NodeEvent, Now, Protocol, ProtocolCore } from '../kernel/protocol.ts';
 import { Timers } from './timers.ts';

@@ -2,11 +2,12 @@
  * The routes common to all nodes: peer messages, status, leader, peer addresses and clock skew. A model's own routes
  * take precedence; some define their own `GET /`.
  */
-import type { NodeId } from '../kernel/ids.ts';
-import { nodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import { nodeId } from '../../harness/base/ids.ts';
 import type { NodeModel } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import { errorResponse, type Json } from '../kernel/wire.ts';
+import { errorResponse } from '../../harness/contract/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import {
   bodyProblem,
   malformed,

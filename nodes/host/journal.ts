@@ -9,7 +9,7 @@
  *
  * Each incarnation is journaled before its core starts, so no two incarnations share a random stream.
  */
-import type { OptionValues } from '../kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
 import type { Disk, DiskFile } from './disk.ts';
 import {
   decodeJournal,

@@ -14,7 +14,7 @@
  * silently.
  */
 import { crc32 } from 'node:zlib';
-import type { OptionValues } from '../kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
 
 export interface JournalHeader {
   readonly format: 'ordeal-journal';

@@ -2,7 +2,7 @@
  * Rejects valid JSON that nodes cannot store. `1e999` parses as infinity and serializes as null, so a node's memory
  * would differ from its journal and its peers. Very deep nesting overflows the stack on serialization.
  */
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 
 /** The maximum nesting depth of arrays and objects. */
 export const jsonDepthMax = 100;

@@ -1,7 +1,7 @@
 /** Loads the gRPC service definition from the published kv.proto, which is also shipped next to each bundle. */
 import { loadSync, type MethodDefinition } from '@grpc/proto-loader';
 import { fileURLToPath } from 'node:url';
-import { grpcService, type Rpc } from '../kernel/transport.ts';
+import { grpcService, type Rpc } from '../../harness/contract/transport.ts';
 
 /** A decoded message. All fields are present, with defaults filled in. */
 export type Message = Readonly<Record<string, unknown>>;

@@ -4,7 +4,7 @@
  */
 import type { NodeModel } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { messageDepthMax, boundsProblem } from './jsonBounds.ts';
 import { messageValidatorsOf } from './validation.ts';
 

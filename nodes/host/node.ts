@@ -1,10 +1,11 @@
 /** Assembles and starts a real node: journal, core, event loop, peers and HTTP server. */
 import type { AddressInfo, Server } from 'node:net';
-import type { NodeId } from '../kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../kernel/model.ts';
-import { corePrng } from '../kernel/prng.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import type { NodeModel } from '../kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
+import { corePrng } from '../../harness/base/prng.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import { transportOf } from '../kernel/transport.ts';
+import { transportOf } from '../../harness/contract/transport.ts';
 import { Carrier } from './carrier.ts';
 import { ClientApi, type Incoming } from './clientApi.ts';
 import { Clock } from './clock.ts';

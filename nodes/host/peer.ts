@@ -10,7 +10,7 @@
  *
  * Batching and piggybacking save CPU time. More requests in flight did not lower latency.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import { parse } from './clientApi.ts';
 import { PeerConnection } from './peerConnection.ts';
 

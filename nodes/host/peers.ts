@@ -1,5 +1,5 @@
 /** A node's peers and their addresses. Messages that cannot be sent are dropped (host law 4). */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import { Peer, type PeerCounters } from './peer.ts';
 
 /** Delivers a batch from a peer. Returns false, and delivers nothing, if any message is invalid. */

@@ -1,5 +1,5 @@
 /** Returns all problems with a request or message, not only the first. */
-import { assert } from '../kernel/assert.ts';
+import { assert } from '../../harness/base/assert.ts';
 import type { JsonSchema, NodeModel, Route } from '../kernel/model.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import { compileSchemas, type CompiledSchema, type NamedSchema } from './compile.ts';

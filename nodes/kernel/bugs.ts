@@ -1,5 +1,5 @@
 /** Planted bugs for `--bug NAME`. Each overrides some of a model's protocol rules. */
-import type { BugSpec } from './model.ts';
+import type { BugSpec } from '../../harness/contract/system.ts';
 
 export interface Bug<Rules> extends BugSpec {
   readonly rules: Partial<Rules>;

@@ -1,5 +1,5 @@
 /** The step of a protocol core: run the handler for the event, then act on the new state in `settle`. */
-import type { NodeId, RequestId } from './ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Outbox } from './outbox.ts';
 import type { Effects, NodeEvent, Now, Protocol, ProtocolCore } from './protocol.ts';
 

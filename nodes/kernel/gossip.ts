@@ -1,10 +1,11 @@
 /** Code shared by the models that converge by periodic anti-entropy: causal, crdt and eventual. */
 import { Core } from './core.ts';
-import type { OptionSpec, ConvergenceTiming } from './model.ts';
+import type { OptionSpec } from '../../harness/contract/system.ts';
+import type { ConvergenceTiming } from '../../harness/contract/claim.ts';
 import { Outbox } from './outbox.ts';
-import type { Prng } from './prng.ts';
+import type { Prng } from '../../harness/base/prng.ts';
 import type { Effects, NodeEvent, Now, Protocol } from './protocol.ts';
-import type { Json } from './wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 
 export const syncIntervalOption = {
   name: 'syncInterval',

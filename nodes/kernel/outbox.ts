@@ -1,5 +1,5 @@
 /** Collects the effects of one step, so that handlers read like the paper: persist, send, reply, set a timer. */
-import type { NodeId, RequestId } from './ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Effects, Protocol } from './protocol.ts';
 
 /** Not frozen, because JavaScript engines iterate over frozen arrays slowly. */

@@ -8,7 +8,7 @@
  * This gives group commit: steps that run during a sync accumulate in `waiting`, and the next sync covers them all.
  * At most one sync is in progress at a time.
  */
-import { assert } from './assert.ts';
+import { assert } from '../../harness/base/assert.ts';
 
 export class OutputCommit<Batch> {
   /** Not covered by a sync yet. Invariant: empty, or its first batch has records. */

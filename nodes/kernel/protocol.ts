@@ -14,7 +14,7 @@
  * Because of law 2, a core may count its own vote or append immediately: no output is released before the record is
  * durable. For the same reason, invariants and status pages use the last *released* status, never a core's memory.
  */
-import type { NodeId, RequestId } from './ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 
 /** The types that define a protocol, all plain JSON. Each model declares them in its messages.ts. */
 export interface Protocol {
@@ -69,12 +69,4 @@ export interface ProtocolCore<P extends Protocol> {
    * step. Returning the same object as before signals that nothing has changed.
    */
   status(): P['status'];
-}
-
-/**
- * Short labels for diagrams. These functions also receive proxy messages and statuses, and return undefined for them.
- */
-export interface Descriptions {
-  message?(message: unknown): string | undefined;
-  status(status: unknown): string | undefined;
 }

@@ -3,7 +3,7 @@
  * Their writes are stored durably outside the log and overlaid on its state. They are discarded as soon as a leader
  * with an epoch appears, so they cannot bypass fencing.
  */
-import type { RequestId } from '../kernel/ids.ts';
+import type { RequestId } from '../../harness/base/ids.ts';
 import type { KeyValues } from '../machines/keyValue.ts';
 import type { Replica } from './replica.ts';
 import { compactJournal, restore, stateAt } from './snapshot.ts';

@@ -10,7 +10,7 @@
  * majority, and it nominates one node. If the nominee does not take over, a timeout starts a failover for the next
  * epoch.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import { majority } from '../kernel/quorum.ts';
 import { discardReplicated } from './courseLeader.ts';
 import type { Epoch, LogEnd, Message } from './messages.ts';

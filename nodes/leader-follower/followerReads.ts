@@ -7,12 +7,12 @@
  *     quorum    the highest last log index in a majority. If writes and reads both wait for a majority, every
  *               acknowledged or visible entry is in one of those logs. The read waits until that index is visible.
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import { majority } from '../kernel/quorum.ts';
 import { notLeader, type FollowerReader, type Reader } from '../log/leaderReads.ts';
 import { pendingReadOf, queueRead, type WaitingRead } from '../log/followerReads.ts';
 import type { Query } from '../machines/index.ts';
-import type { Index, Message, Outcome } from './messages.ts';
+import type { Index, Message, RequestOutcome } from './messages.ts';
 import type { Replica } from './replica.ts';
 
 export function onFollowerRead(replica: Replica, id: RequestId, query: Query): void {
@@ -62,7 +62,11 @@ export function sendReadIndex(
 }
 
 /** Rejects a read at the leader. Without an `error`, clients are redirected. */
-export function rejectReader(replica: Replica, reader: Reader, error: Outcome = notLeader(replica)): void {
+export function rejectReader(
+  replica: Replica,
+  reader: Reader,
+  error: RequestOutcome = notLeader(replica),
+): void {
   if (reader.kind === 'node') sendReadIndex(replica, reader, null);
   else replica.out.reply(reader.id, error);
 }

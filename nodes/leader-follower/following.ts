@@ -2,8 +2,8 @@
  * The follower copies the leader's log and confirms entries once they are durable. It rejects leaders of earlier
  * epochs, and entries that would leave a gap.
  */
-import { assert } from '../kernel/assert.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import { assert } from '../../harness/base/assert.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Entry, Index, Message } from './messages.ts';
 import { discardReplicated } from './courseLeader.ts';
 import { appendEntries, type Replica } from './replica.ts';

@@ -2,15 +2,16 @@
  * The HTTP mapping of the client API: the state machine's routes, plus the legacy course routes with their original
  * names, bodies and statuses.
  */
-import { errorKind } from '../kernel/errors.ts';
+import { errorKind } from '../../harness/contract/errors.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { key } from '../kernel/schemas.ts';
-import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
+import { errorResponse, type WireResponse } from '../../harness/contract/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { responseOfResult, redirectResponse } from '../machines/http.ts';
 import { machineRoutes, routesOfMachine, type MachineName } from '../machines/index.ts';
 import type { KeyValues } from '../machines/keyValue.ts';
 import { operationRequest } from '../machines/requests.ts';
-import type { LeaderFollowerProtocol, Outcome, Request, Response } from './messages.ts';
+import type { LeaderFollowerProtocol, RequestOutcome, Request, Response } from './messages.ts';
 
 /** `{<key>: <value>, …}`. */
 const keysWithValues: JsonSchema = { type: 'object', minProperties: 1, propertyNames: key };
@@ -88,7 +89,7 @@ export function toWireResponse(response: Response): WireResponse {
   }
 }
 
-function courseResponse(outcome: Outcome): WireResponse {
+function courseResponse(outcome: RequestOutcome): WireResponse {
   switch (outcome.type) {
     case 'not-leader':
       return forbidden('this node is not the leader', { leader: outcome.leader });

@@ -3,8 +3,8 @@
  * an `append` without entries. A heartbeat round acknowledged by a majority proves that the leader had not been
  * replaced when the round started.
  */
-import { assert } from '../kernel/assert.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import { assert } from '../../harness/base/assert.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import { majority, highestReachedBy } from '../kernel/quorum.ts';
 import { takeReads, unconfirmedRead } from '../log/leaderReads.ts';
 import { rejectReader } from './followerReads.ts';

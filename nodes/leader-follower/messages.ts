@@ -1,7 +1,7 @@
 /** The protocol types of leader–follower replication with optional failover, all plain JSON. */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { Index, LogView } from '../log/log.ts';
 import type { Ticket } from '../log/followerReads.ts';
 import type { MachineState, Operation } from '../machines/index.ts';
@@ -100,12 +100,12 @@ export type Request =
   | { readonly type: 'about' };
 
 /** The outcome of a read or a write. */
-export type Outcome = MachineResult | { readonly type: 'not-leader'; readonly leader: NodeId };
+export type RequestOutcome = MachineResult | { readonly type: 'not-leader'; readonly leader: NodeId };
 
 export type Response =
-  | Outcome
+  | RequestOutcome
   /** An outcome to be sent in the course format. */
-  | { readonly type: 'course'; readonly outcome: Outcome }
+  | { readonly type: 'course'; readonly outcome: RequestOutcome }
   | { readonly type: 'replicated' }
   /** The leader rejects /replicar. */
   | { readonly type: 'leads-itself' }

@@ -1,6 +1,8 @@
 /** The leader–follower model definition. */
-import type { Claim, NodeModel, OptionValues } from '../kernel/model.ts';
-import { transportOption } from '../kernel/transport.ts';
+import type { Claim } from '../../harness/contract/claim.ts';
+import type { NodeModel } from '../kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
+import { transportOption } from '../../harness/contract/transport.ts';
 import { localReadsClaim, logModel, logConvergence } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { LeaderFollowerCore } from './core.ts';

@@ -2,7 +2,7 @@
  * The leader's replication progress for one follower. At most one message with entries is in flight. Entries appended
  * meanwhile go into the next message, so a slow follower gets large batches. Invariant: 0 ≤ match < next.
  */
-import { assert } from '../kernel/assert.ts';
+import { assert } from '../../harness/base/assert.ts';
 import type { Index } from './messages.ts';
 
 export class Progress {

@@ -1,5 +1,5 @@
 /** Builds a node's state by replaying its journal, which is empty for a new node. */
-import { assert, assertNever } from '../kernel/assert.ts';
+import { assert, assertNever } from '../../harness/base/assert.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
 import { Log } from '../log/log.ts';

@@ -2,11 +2,11 @@
  * The state of one node: persistent state, volatile state and leader state. The other files operate on this state,
  * and core.ts drives them.
  */
-import { nodeId, type NodeId, type RequestId } from '../kernel/ids.ts';
+import { nodeId, type NodeId, type RequestId } from '../../harness/base/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
-import type { Prng } from '../kernel/prng.ts';
+import type { Prng } from '../../harness/base/prng.ts';
 import type { Now } from '../kernel/protocol.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { Log } from '../log/log.ts';
 import type { Rounds } from '../log/leaderReads.ts';
 import type { WaitingReads } from '../log/followerReads.ts';
@@ -21,7 +21,7 @@ import type {
   Index,
   LeaderFollowerProtocol,
   LogEnd,
-  Outcome,
+  RequestOutcome,
   Response,
   Role,
   Snapshot,
@@ -126,6 +126,6 @@ export function journalShownIndex(replica: Replica): void {
 }
 
 /** Wraps the outcome in the course format if the request came through a course route. */
-export function formatResponse(form: ResponseFormat, outcome: Outcome): Response {
+export function formatResponse(form: ResponseFormat, outcome: RequestOutcome): Response {
   return form === 'course' ? { type: 'course', outcome } : outcome;
 }

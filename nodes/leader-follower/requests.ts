@@ -1,6 +1,6 @@
 /** Dispatches client requests to the log, the read path or the status routes. */
-import { assertNever } from '../kernel/assert.ts';
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import { assertNever } from '../../harness/base/assert.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import { majority, highestReachedBy } from '../kernel/quorum.ts';
 import { isFollowerRead } from '../log/followerReads.ts';
 import { isRoundDue, notLeader, takeReads, type Reader } from '../log/leaderReads.ts';

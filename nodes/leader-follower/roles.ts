@@ -7,7 +7,7 @@
  *
  * Without failover, node 1 is always the leader and no node enters `asking`.
  */
-import { assert } from '../kernel/assert.ts';
+import { assert } from '../../harness/base/assert.ts';
 import type { Epoch } from './messages.ts';
 import { Progress } from './progress.ts';
 import { rejectReader } from './followerReads.ts';

@@ -2,7 +2,7 @@
  * The protocol's decisions, each a small named function. The core makes these decisions only through the rules, so a
  * planted bug (bugs.ts) just overrides a few rules.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Log } from '../log/log.ts';
 import type { SavedSessions } from '../machines/sessions.ts';
 import type { Copies } from './confirmations.ts';

@@ -2,7 +2,7 @@
  * Snapshots bound the size of the log and the journal. A snapshot replaces all entries up to its index, which must be
  * safe. Entries that a failover may roll back stay in the log, so that the state can be rebuilt without them.
  */
-import { assert } from '../kernel/assert.ts';
+import { assert } from '../../harness/base/assert.ts';
 import { createMachine, type Machine } from '../machines/index.ts';
 import { applyOnce } from '../machines/applyOnce.ts';
 import { Sessions } from '../machines/sessions.ts';

@@ -2,7 +2,7 @@
  * Linearizable reads at a node that is not the leader. A read first waits for an index that covers every write
  * acknowledged before it arrived, then until the node has applied that index. The model decides where the index comes from.
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Now } from '../kernel/protocol.ts';
 import type { Machine, Query } from '../machines/index.ts';
 import { unavailable, type MachineResult } from '../machines/machine.ts';

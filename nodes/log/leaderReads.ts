@@ -2,7 +2,7 @@
  * Reads that wait at the leader (ReadIndex, Ongaro 2014, §6.4). A read is confirmed once a majority has acknowledged a
  * heartbeat round that started after the read arrived, so one round confirms many reads.
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Query } from '../machines/index.ts';
 import { unavailable, type MachineResult } from '../machines/machine.ts';
 import type { Ticket } from './followerReads.ts';

@@ -2,7 +2,7 @@
  * A replicated log: consecutive entries after a base index, up to which a snapshot replaces them. Appending extends
  * the shared array, while truncation and compaction allocate a new one, so existing views never change.
  */
-import { assert } from '../kernel/assert.ts';
+import { assert } from '../../harness/base/assert.ts';
 
 /** A position in the log, starting at 1. 0 means "before the first entry". */
 export type Index = number;

@@ -1,7 +1,9 @@
 /**
  * Definitions shared by the models with a replicated log: their client API, and their claims when reads may be stale.
  */
-import type { Claim, Guarantee, NodeModel, ConvergenceTiming } from '../kernel/model.ts';
+import type { Claim, ConvergenceTiming } from '../../harness/contract/claim.ts';
+import type { Guarantee } from '../../harness/contract/guarantee.ts';
+import type { NodeModel } from '../kernel/model.ts';
 import { checkedMachine, machineOf, prepareMachine } from '../machines/index.ts';
 
 export const logModel = {

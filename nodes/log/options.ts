@@ -1,6 +1,6 @@
 /** Options that every model with a log has (`--set name=value`). */
-import type { OptionSpec } from '../kernel/model.ts';
-import type { TypedOptions } from '../kernel/options.ts';
+import type { OptionSpec } from '../../harness/contract/system.ts';
+import type { TypedOptions } from '../../harness/contract/options.ts';
 
 export const proxyOption = {
   name: 'proxy',

@@ -3,7 +3,7 @@
  * nodes in a run. Observers see only released statuses, so state that is not yet durable does not count. Each costs
  * O(change) per status. Each model supplies the names, citations and terminology.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Index, LogEntry, LogView, Term } from './log.ts';
 
 /** The part of a released status that these properties need. */

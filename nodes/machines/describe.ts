@@ -1,6 +1,6 @@
 /** Formats the operations of the state machines for invariant violations. */
-import { assertNever } from '../kernel/assert.ts';
-import type { Json } from '../kernel/wire.ts';
+import { assertNever } from '../../harness/base/assert.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { Operation } from './index.ts';
 import type { Serial } from './sessions.ts';
 import type { SqlStatement } from './sql/sqlMachine.ts';

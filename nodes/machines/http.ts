@@ -2,12 +2,13 @@
  * The HTTP mapping of the key–value machine's requests, and of every machine's results. Shared by all models that
  * replicate a state machine.
  */
-import { assertNever } from '../kernel/assert.ts';
-import { errorKind } from '../kernel/errors.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import { assertNever } from '../../harness/base/assert.ts';
+import { errorKind } from '../../harness/contract/errors.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { JsonSchema } from '../kernel/model.ts';
 import { anyJson, key, objectOf, tuple } from '../kernel/schemas.ts';
-import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
+import { errorResponse, type WireResponse } from '../../harness/contract/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { isReadOnly, type Operation } from './keyValue.ts';
 import type { MachineResult, MicroOperation } from './machine.ts';
 import { operationRequest, type MachineRequest, type MachineRoute } from './requests.ts';

@@ -1,6 +1,6 @@
 /** The registry of state machines that the log-based models can replicate (`--set machine=NAME`). */
-import { OptionsError } from '../kernel/options.ts';
-import type { OptionSpec, OptionValues } from '../kernel/model.ts';
+import { OptionsError } from '../../harness/contract/options.ts';
+import type { OptionSpec, OptionValues } from '../../harness/contract/system.ts';
 import { keyValueRoutes } from './http.ts';
 import { KeyValueMachine, type KeyValues } from './keyValue.ts';
 import type { StateMachine } from './machine.ts';

@@ -1,6 +1,6 @@
 /** The key–value machine: keys with JSON values. A missing key reads as null, and writing null deletes a key. */
-import { assertNever } from '../kernel/assert.ts';
-import type { Json } from '../kernel/wire.ts';
+import { assertNever } from '../../harness/base/assert.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { MachineResult, MicroOperation, StateMachine } from './machine.ts';
 
 /** A state-changing command. */

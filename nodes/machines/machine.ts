@@ -2,8 +2,8 @@
  * The interface of a replicated state machine. It must be deterministic: the same operations in the same order give
  * the same state and results on every node, so a result may depend only on the state and the operation.
  */
-import type { ErrorName } from '../kernel/errors.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { ErrorName } from '../../harness/contract/errors.ts';
+import type { Json } from '../../harness/base/json.ts';
 
 export interface StateMachine<Operation, Query, State> {
   /** The error for a request that is invalid in any state, or null. Called before the request is started. */

@@ -1,5 +1,5 @@
 /** JSON schemas for the operations and snapshots of all machines, as they appear in peer messages. */
-import { errorKinds } from '../kernel/errors.ts';
+import { errorKinds } from '../../harness/contract/errors.ts';
 import type { JsonSchema } from '../kernel/model.ts';
 import {
   anyJson,

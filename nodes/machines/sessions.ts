@@ -4,7 +4,7 @@
  * include it. It is bounded by LRU eviction. The log determines the order of use, so every node evicts the same
  * session.
  */
-import { assert } from '../kernel/assert.ts';
+import { assert } from '../../harness/base/assert.ts';
 import type { MachineResult } from './machine.ts';
 
 /** A request's serial number. Each client's numbers increase, and it has at most one request in flight. */

@@ -1,6 +1,6 @@
 /** Planted bugs for `--bug NAME`. Each overrides rules from rules.ts. */
 import { bugsOf, type Bug } from '../kernel/bugs.ts';
-import type { WireRequest } from '../kernel/wire.ts';
+import type { WireRequest } from '../../harness/contract/wire.ts';
 import { correctRules, type Rules } from './rules.ts';
 
 function withoutId({ method, path, body }: WireRequest): WireRequest {

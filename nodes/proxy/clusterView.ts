@@ -2,7 +2,7 @@
  * The proxy's view of the nodes behind it: the leader of the latest term, recent failures, and the requests in flight
  * to each node. The view may be stale, and only determines which node to try first.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { LeaderInfo } from './messages.ts';
 import type { ProxyOptions } from './options.ts';
 import type { Rules } from './rules.ts';

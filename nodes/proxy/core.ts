@@ -7,12 +7,12 @@
  * Requests are forwarded as messages, so proxies run in the simulator, their links can be cut, and nodes need not
  * know about them.
  */
-import { assert, assertNever } from '../kernel/assert.ts';
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import { assert, assertNever } from '../../harness/base/assert.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
 import type { Effects, NodeEvent, Now, ProtocolCore } from '../kernel/protocol.ts';
-import { errorResponse, type WireResponse, type WireRequest } from '../kernel/wire.ts';
+import { errorResponse, type WireResponse, type WireRequest } from '../../harness/contract/wire.ts';
 import { classifyResponse } from './responses.ts';
 import { rulesOf } from './bugs.ts';
 import { Lanes, nextId, type Lane } from './lanes.ts';

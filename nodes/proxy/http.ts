@@ -3,7 +3,7 @@
  * classifies each request as a read or a write, so a read-only transaction is a read.
  */
 import type { Route } from '../kernel/model.ts';
-import type { WireRequest } from '../kernel/wire.ts';
+import type { WireRequest } from '../../harness/contract/wire.ts';
 import { keyValueRoutes } from '../machines/http.ts';
 import type { ProxyProtocol } from './messages.ts';
 

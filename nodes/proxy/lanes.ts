@@ -3,7 +3,7 @@
  * client name (a lane) serves one request at a time. Names are unique because they include the proxy's journaled
  * incarnation, and also its start time in case it is started with an empty data directory every time.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 
 export interface Lane {
   readonly name: string;

@@ -2,9 +2,9 @@
  * The proxy's protocol types, all plain JSON. Its messages to nodes are ordinary client requests, and the messages it
  * receives are their responses.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import type { WireResponse, WireRequest } from '../kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../harness/contract/wire.ts';
 
 /** A leader and its term, as reported by a node. */
 export interface LeaderInfo {

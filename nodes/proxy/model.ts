@@ -1,6 +1,6 @@
 /** The proxy's model definition. Its nodes run in front of another model's nodes. */
 import type { NodeModel } from '../kernel/model.ts';
-import { transportOption } from '../kernel/transport.ts';
+import { transportOption } from '../../harness/contract/transport.ts';
 import { leaderInfoOf } from './responses.ts';
 import { bugSpecs } from './bugs.ts';
 import { ProxyCore } from './core.ts';

@@ -1,7 +1,8 @@
 /** Classifies a node's response as either final or a reason to try another node. */
-import { isDefinite } from '../kernel/errors.ts';
-import type { NodeId } from '../kernel/ids.ts';
-import type { Json, WireResponse } from '../kernel/wire.ts';
+import { isDefinite } from '../../harness/contract/errors.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import type { Json } from '../../harness/base/json.ts';
+import type { WireResponse } from '../../harness/contract/wire.ts';
 import type { LeaderInfo } from './messages.ts';
 
 export type ResponseClass =

@@ -2,8 +2,8 @@
  * The proxy's decisions, each a small named function. The core makes these decisions only through the rules, so a
  * planted bug (bugs.ts) just overrides a rule.
  */
-import type { ErrorName } from '../kernel/errors.ts';
-import type { WireRequest } from '../kernel/wire.ts';
+import type { ErrorName } from '../../harness/contract/errors.ts';
+import type { WireRequest } from '../../harness/contract/wire.ts';
 import type { LeaderInfo } from './messages.ts';
 
 export interface Rules {

@@ -5,7 +5,7 @@
  *
  *     A: compare, level 0 ──▶ B: compare, level 1 ──▶ A: compare, level 2 ──▶ B: summaries ──▶ A: versions, wanted ──▶ B: versions
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import { childrenOf, leafLevel, versionDigest, type MerkleTree } from './merkle.ts';
 import type { Message, Summary, Version } from './messages.ts';
 import { isReplica, store, type Replica } from './replica.ts';

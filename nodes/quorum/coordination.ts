@@ -8,8 +8,8 @@
  * second phase, and with `off` it skips that phase. Requests go to all n replicas, and the first responses form the
  * quorum (Dynamo §4.5). Replica operations are idempotent, so they are retried until the request times out.
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { Level, Response, Version } from './messages.ts';
 import { quorumsOf } from './options.ts';
 import { type Coordination, hint, isReplica, issue, newestLocal, type Replica, store } from './replica.ts';

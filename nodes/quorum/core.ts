@@ -1,7 +1,7 @@
 /** The quorum node's core. It dispatches messages, requests and timers to the handlers in the other files. */
-import { assert, assertNever } from '../kernel/assert.ts';
+import { assert, assertNever } from '../../harness/base/assert.ts';
 import { Core } from '../kernel/core.ts';
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { onAntiEntropyTimeout, onCompare, onSummaries, onVersions } from './antiEntropy.ts';
 import { coordinate, onVersion, onStored, onSweep } from './coordination.ts';

@@ -2,7 +2,7 @@
  * Hint delivery. Hints are sent periodically, and immediately after a node has acknowledged its previous batch. A
  * hint is kept until its target acknowledges the key at that timestamp or a later one.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Timestamp } from './messages.ts';
 import type { Replica } from './replica.ts';
 

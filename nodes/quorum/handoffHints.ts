@@ -4,7 +4,7 @@
  * acknowledges it. A stand-in keeps one too. Delivery is idempotent, so it is harmless if a restart restores hints
  * that were already delivered.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Timestamp, Version } from './messages.ts';
 import { compareTimestamps, compareVersions } from './timestamps.ts';
 

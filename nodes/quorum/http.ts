@@ -1,9 +1,10 @@
 /** The HTTP mapping of the client API. */
-import { assertNever } from '../kernel/assert.ts';
-import { errorKind } from '../kernel/errors.ts';
+import { assertNever } from '../../harness/base/assert.ts';
+import { errorKind } from '../../harness/contract/errors.ts';
 import type { JsonSchema, Route } from '../kernel/model.ts';
 import { anyJson, key, objectOf, tuple } from '../kernel/schemas.ts';
-import { errorResponse, type Json, type WireResponse } from '../kernel/wire.ts';
+import { errorResponse, type WireResponse } from '../../harness/contract/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { levels, type Level, type QuorumProtocol, type Response, type Timestamp } from './messages.ts';
 
 const level: JsonSchema = { enum: levels };

@@ -3,8 +3,8 @@
  * changes, so state that is not yet durable does not count. Each costs O(change), or O(keys on the node) after a
  * restart.
  */
-import type { NodeId } from '../kernel/ids.ts';
-import { nodeNumber } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import { nodeNumber } from '../../harness/base/ids.ts';
 import type { Invariant, Released } from '../kernel/model.ts';
 import type { Change, QuorumProtocol, Status, Timestamp } from './messages.ts';
 import { compareTimestamps, describeTimestamp } from './timestamps.ts';

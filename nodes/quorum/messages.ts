@@ -3,10 +3,10 @@
  * 1995 (ABD) and Lynch & Shvartsman 1997 (multiple writers). Preference lists, sloppy quorums, hinted handoff and
  * anti-entropy follow DeCandia et al. 2007 (Dynamo).
  */
-import type { ErrorName } from '../kernel/errors.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import type { ErrorName } from '../../harness/contract/errors.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
-import type { Json } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 
 /** Either wall-clock time in seconds, or a logical counter paired with the number of the issuing node. */
 export type Timestamp = number | readonly [counter: number, node: number];

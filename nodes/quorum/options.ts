@@ -1,6 +1,6 @@
 /** The options of a quorum node (`--set name=value`), their typed form, and their values for a given cluster size. */
-import type { OptionSpec, OptionValues } from '../kernel/model.ts';
-import { OptionsError, optionsParser, type TypedOptions } from '../kernel/options.ts';
+import type { OptionSpec, OptionValues } from '../../harness/contract/system.ts';
+import { OptionsError, optionsParser, type TypedOptions } from '../../harness/contract/options.ts';
 import { majority } from '../kernel/quorum.ts';
 import type { Level } from './messages.ts';
 

@@ -1,6 +1,6 @@
 /** Recovers a node's state from its journal, and compacts the journal. */
-import { assertNever } from '../kernel/assert.ts';
-import { nodeNumber } from '../kernel/ids.ts';
+import { assertNever } from '../../harness/base/assert.ts';
+import { nodeNumber } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
 import { rulesOf } from './bugs.ts';

@@ -2,8 +2,8 @@
  * The state of one node: the versions it holds as a replica, the timestamps it has issued as a coordinator, and its
  * hints for other nodes. The other files operate on this state, and core.ts drives them.
  */
-import { type NodeId, nodeNumber, type RequestId } from '../kernel/ids.ts';
-import type { Json } from '../kernel/wire.ts';
+import { type NodeId, nodeNumber, type RequestId } from '../../harness/base/ids.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { Outbox } from '../kernel/outbox.ts';
 import type { Now } from '../kernel/protocol.ts';
 import type { HandoffHints } from './handoffHints.ts';

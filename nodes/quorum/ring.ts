@@ -4,8 +4,8 @@
  * replicas that do not respond (§4.6).
  */
 import { hash32 } from '../kernel/hash.ts';
-import type { NodeId } from '../kernel/ids.ts';
-import { assert } from '../kernel/assert.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import { assert } from '../../harness/base/assert.ts';
 
 /** Virtual nodes per node: enough to balance the load, and few enough to build the ring quickly. */
 const pointsPerNode = 32;

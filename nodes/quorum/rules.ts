@@ -2,8 +2,8 @@
  * The protocol's decisions, each a small named function. The core makes these decisions only through the rules, so a
  * planted bug (bugs.ts) just overrides a rule.
  */
-import type { ErrorName } from '../kernel/errors.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import type { ErrorName } from '../../harness/contract/errors.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { JournalRecord, Version } from './messages.ts';
 import { compareVersions } from './timestamps.ts';
 

@@ -4,7 +4,7 @@
  * (§4.2.1). A leader that removes itself keeps leading, without counting itself in majorities, until the change is
  * committed, and then steps down (§4.2.2).
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import { notLeader } from '../log/leaderReads.ts';
 import { unavailable } from '../machines/machine.ts';
 import { changedMembers, type MembershipChange } from './membership.ts';

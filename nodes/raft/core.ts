@@ -2,9 +2,9 @@
  * The Raft node. Handlers only update state; `settle` then acts on it in a fixed order: commit, apply, respond, replicate,
  * compact. So each step's messages to a follower are batched, and each decision is made in one place.
  */
-import { assert, assertNever } from '../kernel/assert.ts';
+import { assert, assertNever } from '../../harness/base/assert.ts';
 import { Core } from '../kernel/core.ts';
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { expireFollowerReads, onReadIndex, serveFollowerReads } from '../log/followerReads.ts';
 import { advanceChange, isRemoved } from './changes.ts';

@@ -1,5 +1,5 @@
 /** Formats log entries, messages and states for invariant violations and diagrams, in the terms of the Raft paper. */
-import type { Descriptions } from '../kernel/protocol.ts';
+import type { Descriptions } from '../../harness/contract/system.ts';
 import { describeCommand, describeOperation } from '../machines/describe.ts';
 import type { Entry, Message, Status } from './messages.ts';
 

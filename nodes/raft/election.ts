@@ -3,8 +3,8 @@
  * from a leader (§4.2.3). This keeps a node that rejoins after a partition from disrupting the cluster, and leases
  * depend on it (§6.4.1).
  */
-import { assert } from '../kernel/assert.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import { assert } from '../../harness/base/assert.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Message } from './messages.ts';
 import { quorumValue, setHardState, type Raft } from './raft.ts';
 import {

@@ -14,7 +14,7 @@
  * log lacked a committed change, its majority would intersect the majority of the first missing change, in a node
  * with a more up-to-date log.
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Query } from '../machines/index.ts';
 import { pendingReadOf, queueRead, type Ticket, type WaitingRead } from '../log/followerReads.ts';
 import type { Message } from './messages.ts';

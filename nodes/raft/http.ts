@@ -1,8 +1,10 @@
 /** The HTTP mapping of Raft's client API: the state machine's routes, plus cluster administration. */
-import type { NodeId } from '../kernel/ids.ts';
-import type { MembershipRequests, Route } from '../kernel/model.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import type { MembershipRequests } from '../../harness/contract/system.ts';
+import type { Route } from '../kernel/model.ts';
 import { objectOf, node } from '../kernel/schemas.ts';
-import type { Json, WireResponse } from '../kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
+import type { WireResponse } from '../../harness/contract/wire.ts';
 import { responseOfResult, redirectResponse } from '../machines/http.ts';
 import { machineRoutes, routesOfMachine, type MachineName } from '../machines/index.ts';
 import type { RaftProtocol, Response } from './messages.ts';

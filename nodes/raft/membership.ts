@@ -3,8 +3,8 @@
  * rolled back if its entry is truncated. Each change adds or removes a single server, so any majority of the old
  * configuration intersects any majority of the new one.
  */
-import { assert } from '../kernel/assert.ts';
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import { assert } from '../../harness/base/assert.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Entry, Index } from './messages.ts';
 
 interface Configuration {

@@ -2,7 +2,7 @@
  * The protocol types of Raft, all plain JSON. They follow Ongaro's thesis, "Consensus: Bridging Theory and Practice",
  * to which all section numbers in this folder refer. describe.ts formats them.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Protocol } from '../kernel/protocol.ts';
 import type { Index, LogView } from '../log/log.ts';
 import type { Ticket } from '../log/followerReads.ts';

@@ -1,6 +1,8 @@
 /** Raft's model definition: its claims for each set of options, the faults it tolerates, and its constructor. */
-import type { Claim, FaultKind, NodeModel, OptionValues } from '../kernel/model.ts';
-import { transportOption } from '../kernel/transport.ts';
+import type { Claim } from '../../harness/contract/claim.ts';
+import type { FaultKind, OptionValues } from '../../harness/contract/system.ts';
+import type { NodeModel } from '../kernel/model.ts';
+import { transportOption } from '../../harness/contract/transport.ts';
 import { logGuarantees, localReadsClaim, logModel, logConvergence } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { RaftCore } from './core.ts';

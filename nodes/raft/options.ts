@@ -1,6 +1,6 @@
 /** The options of a Raft node (`--set name=value`), and their typed form. */
-import type { OptionSpec } from '../kernel/model.ts';
-import { optionsParser, type TypedOptions } from '../kernel/options.ts';
+import type { OptionSpec } from '../../harness/contract/system.ts';
+import { optionsParser, type TypedOptions } from '../../harness/contract/options.ts';
 import { proxyOption, proxyReadsOption, sessionLimitOption, snapshotEntriesOption } from '../log/options.ts';
 import { machineOption } from '../machines/index.ts';
 

@@ -5,7 +5,7 @@
  *     replicate  pipelined: `next` advances as messages are sent, up to a window of unacknowledged messages
  *     snapshot   the follower needs compacted entries; only chunks and empty heartbeats are sent
  */
-import { assert } from '../kernel/assert.ts';
+import { assert } from '../../harness/base/assert.ts';
 import type { Index, Term } from './messages.ts';
 
 /** The window of unacknowledged AppendEntries per follower. While it is full, entries accumulate into a batch. */

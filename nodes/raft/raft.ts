@@ -2,9 +2,9 @@
  * The state of one node, as in Figure 3.1 of the thesis: persistent state, volatile state and leader state. The other
  * files operate on this state, and core.ts drives them.
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Outbox } from '../kernel/outbox.ts';
-import type { Prng } from '../kernel/prng.ts';
+import type { Prng } from '../../harness/base/prng.ts';
 import type { Now } from '../kernel/protocol.ts';
 import { highestReachedBy } from '../kernel/quorum.ts';
 import type { Log } from '../log/log.ts';

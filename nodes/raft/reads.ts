@@ -9,8 +9,8 @@
  * A leader assigns no read index until it has committed an entry of its own term. One round confirms all reads that
  * arrived before it started.
  */
-import { assert } from '../kernel/assert.ts';
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import { assert } from '../../harness/base/assert.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import { isFollowerRead } from '../log/followerReads.ts';
 import {
   isRoundDue,

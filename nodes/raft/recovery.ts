@@ -1,6 +1,6 @@
 /** Builds a node's state by replaying its journal (§3.8), which is empty for a new node. */
-import { assertNever } from '../kernel/assert.ts';
-import { nodeNumber, type NodeId } from '../kernel/ids.ts';
+import { assertNever } from '../../harness/base/assert.ts';
+import { nodeNumber, type NodeId } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { Outbox } from '../kernel/outbox.ts';
 import { Log } from '../log/log.ts';

@@ -2,7 +2,7 @@
  * Log replication (§3.5). The leader sends each follower its missing entries, pipelined and batched. The follower
  * runs the consistency check and responds. A heartbeat is an AppendEntries without entries.
  */
-import type { NodeId } from '../kernel/ids.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Entry, Index, Message } from './messages.ts';
 import type { Progress } from './progress.ts';
 import { appendEntries, type Leadership, type Raft } from './raft.ts';

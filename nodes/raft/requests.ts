@@ -1,6 +1,6 @@
 /** Dispatches client requests to the log, the read path or cluster administration. */
-import { assert, assertNever } from '../kernel/assert.ts';
-import type { RequestId } from '../kernel/ids.ts';
+import { assert, assertNever } from '../../harness/base/assert.ts';
+import type { RequestId } from '../../harness/base/ids.ts';
 import { notLeader } from '../log/leaderReads.ts';
 import type { Operation, Query } from '../machines/index.ts';
 import { unavailable } from '../machines/machine.ts';

@@ -5,8 +5,8 @@
  *        ▲                        │                          │                  │
  *        └──── discovers a leader or a higher term, or loses its majority ──────┘
  */
-import { assert } from '../kernel/assert.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import { assert } from '../../harness/base/assert.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import { unavailable } from '../machines/machine.ts';
 import type { Term } from './messages.ts';
 import { Progress } from './progress.ts';

@@ -2,8 +2,8 @@
  * Raft's protocol decisions, each a small named function that cites its section of the thesis. The core makes these
  * decisions only through the rules, so a planted bug (bugs.ts) just overrides a rule.
  */
-import type { ErrorName } from '../kernel/errors.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import type { ErrorName } from '../../harness/contract/errors.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import type { Log } from '../log/log.ts';
 import type { SavedSessions } from '../machines/sessions.ts';
 import type { Entry, Index, JournalRecord, Term } from './messages.ts';

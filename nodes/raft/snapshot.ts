@@ -2,8 +2,8 @@
  * Log compaction (§5.1) and chunked InstallSnapshot (Figure 5.3). A snapshot replaces all entries up to its index.
  * The log retains the last `snapshotEntries / 2` of them, so that a slightly lagging follower needs no snapshot.
  */
-import { assert } from '../kernel/assert.ts';
-import type { NodeId } from '../kernel/ids.ts';
+import { assert } from '../../harness/base/assert.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
 import { createMachine } from '../machines/index.ts';
 import { Sessions } from '../machines/sessions.ts';
 import { Membership } from './membership.ts';

@@ -2,7 +2,7 @@
  * Leadership transfer (§3.10). The leader stops accepting entries, brings the target up to date, and sends it
  * TimeoutNow to start an election. If no node takes over within the maximum election timeout, the leader resumes.
  */
-import type { NodeId, RequestId } from '../kernel/ids.ts';
+import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import { notLeader } from '../log/leaderReads.ts';
 import { unavailable } from '../machines/machine.ts';
 import { type Leadership, type Raft } from './raft.ts';

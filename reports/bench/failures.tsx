@@ -1,7 +1,7 @@
 /** Availability during each kind of failure, and the time to recover. */
 import type { JSX } from 'preact';
 import type { FailureResults } from '../../harness/contract/bench.ts';
-import { stoppedBy } from '../../harness/contract/benchFindings.ts';
+import { stoppedBy } from '../../harness/verdict/benchFindings.ts';
 import { share, milliseconds } from '../data/format.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';

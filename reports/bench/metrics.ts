@@ -1,6 +1,6 @@
 /** The summary metrics of a subject: how each is computed and formatted, and which direction is better. */
 import type { Times } from '../../harness/contract/bench.ts';
-import { stoppedBy, wasLinearizable, worstNodeDown } from '../../harness/contract/benchFindings.ts';
+import { stoppedBy, wasLinearizable, worstNodeDown } from '../../harness/verdict/benchFindings.ts';
 import { count, share, milliseconds } from '../data/format.ts';
 import type { SubjectView } from './view.ts';
 

@@ -1,5 +1,5 @@
 /** The requirements that the reader can set on the page, and the subjects that meet them, best first. */
-import { failuresSurvived } from '../../harness/contract/benchFindings.ts';
+import { failuresSurvived } from '../../harness/verdict/benchFindings.ts';
 import { cheapestOf, isFresh, isLinearizable, type Priced } from '../../harness/verdict/benchChoice.ts';
 import type { SubjectView } from './view.ts';
 

@@ -15,7 +15,7 @@ import {
   primaryMode,
   isBroken,
   protocolOf,
-} from '../../harness/contract/benchFindings.ts';
+} from '../../harness/verdict/benchFindings.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
 

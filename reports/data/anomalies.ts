@@ -1,5 +1,5 @@
 /** Collects the violations that determine a run's verdict, each with its diagnosis, most informative first. */
-import { guarantees } from '../../nodes/kernel/model.ts';
+import { guarantees } from '../../harness/contract/guarantee.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import { contextOf, type Checked } from '../story/context.ts';
 import { diagnose, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';

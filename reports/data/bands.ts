@@ -4,7 +4,7 @@
  * of the history. An unexpected node exit is treated as a fault until the cluster is healed.
  */
 import type { Op } from '../../harness/contract/event.ts';
-import { fieldsOf, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
 import { visible, visibleJson } from './text.ts';
 
 export interface Band {

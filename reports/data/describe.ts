@@ -1,6 +1,6 @@
 /** Short descriptions of operations for lanes, tables and tooltips: `write 5`, `read → 3`, `cas 3 → 5`. */
 import type { Operation } from '../../harness/contract/event.ts';
-import { orElse } from '../../harness/contract/orElse.ts';
+import { orElse } from '../../harness/base/orElse.ts';
 import {
   describeOutput,
   describeInput,
@@ -10,13 +10,13 @@ import {
 } from '../../harness/specs/describe.ts';
 import { specs } from '../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { truncated, visible } from './text.ts';
 
 /** How an operation ended; `open` if it is still pending at the end of the history. */
-export type Outcome = 'ok' | 'fail' | 'info' | 'open';
+export type OperationEnding = 'ok' | 'fail' | 'info' | 'open';
 
-export function outcomeOf(operation: Operation): Outcome {
+export function outcomeOf(operation: Operation): OperationEnding {
   const type = operation.completion?.type;
   return type === undefined || type === 'invoke' ? 'open' : type;
 }
@@ -99,7 +99,7 @@ function formatSafely(value: Json, format: (value: Json) => string): string {
 }
 
 /** User-facing explanation of each outcome. */
-export const outcomeMeaning: Readonly<Record<Outcome, string>> = {
+export const outcomeMeaning: Readonly<Record<OperationEnding, string>> = {
   ok: 'took effect',
   fail: 'did not take effect',
   info: 'outcome unknown: may take effect later, or never',

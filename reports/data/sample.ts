@@ -2,7 +2,7 @@
  * Samples operations for the static plot, which holds about 2,000 marks. In order of priority, it keeps the
  * operations involved in violations, the slowest in each interval, rare outcomes, and an even spread of the rest.
  */
-import type { Outcome } from './describe.ts';
+import type { OperationEnding } from './describe.ts';
 import type { TimedOperation } from './view.ts';
 
 export const marksMax = 2000;
@@ -16,7 +16,7 @@ export function sampled(
   if (operations.length <= marksMax) return operations;
   const chosen = new Set(kept);
   for (const operation of slowestPerInterval(operations, endNs)) chosen.add(operation);
-  const outcomes: readonly Outcome[] = ['info', 'fail', 'open', 'ok'];
+  const outcomes: readonly OperationEnding[] = ['info', 'fail', 'open', 'ok'];
   for (const [at, outcome] of outcomes.entries()) {
     const remaining = Math.max(0, marksMax - chosen.size);
     const quota = outcome === 'ok' ? remaining : Math.floor(remaining / (outcomes.length - at));

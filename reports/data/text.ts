@@ -2,8 +2,8 @@
  * Sanitises untrusted text, such as values and error messages from nodes. Invisible and bidirectional characters are
  * written as escapes, and long text is visibly truncated. HTML escaping is left to the renderer.
  */
-import { orElse } from '../../harness/contract/orElse.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import { orElse } from '../../harness/base/orElse.ts';
+import type { Json } from '../../harness/base/json.ts';
 
 export const valueLengthMax = 160;
 export const proseLengthMax = 4000;

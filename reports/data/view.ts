@@ -2,7 +2,7 @@
  * The data that all panels share: the run, and values derived from its history. A malformed history still gets a
  * page, with the verdict and the error.
  */
-import { fieldsOf } from '../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../harness/base/json.ts';
 import { breakpointEvent, type BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import { MalformedHistory, operationsOf, type Op, type Operation } from '../../harness/contract/event.ts';
@@ -12,7 +12,7 @@ import type { SimTrace } from '../../harness/contract/trace.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { FindMessages } from '../messages/transit.ts';
 import { bandsOf, type Band } from './bands.ts';
-import { describerOf, outcomeOf, type DescribedOperation, type Outcome } from './describe.ts';
+import { describerOf, outcomeOf, type DescribedOperation, type OperationEnding } from './describe.ts';
 
 /** Machine and version details, keyed by label, in display order. */
 export type Environment = Readonly<Record<string, string | number>>;
@@ -64,7 +64,7 @@ export interface TimedOperation {
   readonly startNs: number;
   /** Completion time, or the end of the history for an open operation. */
   readonly endNs: number;
-  readonly outcome: Outcome;
+  readonly outcome: OperationEnding;
 }
 
 /** Data derived from the history alone. */

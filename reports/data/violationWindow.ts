@@ -3,7 +3,7 @@
  * neighbours on the same key. Failed operations had no effect and are omitted unless they are part of the proof.
  */
 import type { Process } from '../../harness/contract/event.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { FoundAnomaly } from './anomalies.ts';
 import { observationsOf } from '../story/witness.ts';
 import type { HistoryView, TimedOperation } from './view.ts';

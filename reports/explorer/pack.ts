@@ -3,7 +3,7 @@ import { deflateSync } from 'node:zlib';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import { keyText } from '../../harness/specs/describe.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { describeOperation } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';

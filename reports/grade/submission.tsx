@@ -11,7 +11,7 @@ import {
   type Gradebook,
   type ItemGrade,
   type SubmissionGrade,
-  type Trial,
+  type GradedTrial,
 } from '../../harness/contract/grading.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
 import { paragraphs, visible } from '../data/text.ts';
@@ -34,7 +34,7 @@ export interface SubmissionPage {
 interface ItemView {
   readonly item: ItemGrade;
   /** The trial that decided the item. */
-  readonly trial: Trial | undefined;
+  readonly trial: GradedTrial | undefined;
   readonly proof: Proof | undefined;
 }
 

@@ -3,7 +3,7 @@
  * with repeated heartbeats and gossip collapsed.
  */
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
-import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { isClient } from './transit.ts';
 
 export interface Delivery extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 'label'> {

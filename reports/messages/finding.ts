@@ -11,7 +11,7 @@ import {
   mayCarry,
   transitsOf,
   type FindMessages,
-  type Subject,
+  type TracedValue,
   type Transit,
 } from './transit.ts';
 
@@ -67,7 +67,7 @@ function notDelivered({ length }: readonly Transit[]): string {
   return `${messages} carrying the value did not arrive, and the value was not sent again before the read`;
 }
 
-function describeSubject({ value, key }: Subject): string {
+function describeSubject({ value, key }: TracedValue): string {
   const text = visibleJson(value, 40);
   return key === undefined ? text : `${text} for ${visible(key, 40)}`;
 }
@@ -76,7 +76,12 @@ function describeSubject({ value, key }: Subject): string {
  * Whether the log extends to the read's response, and no delivered message could have carried the value undetected,
  * either in truncated text or under another field name.
  */
-function isComplete(subject: Subject, fromNs: number, blamed: TimedOperation, find: FindMessages): boolean {
+function isComplete(
+  subject: TracedValue,
+  fromNs: number,
+  blamed: TimedOperation,
+  find: FindMessages,
+): boolean {
   const mayContain = mayCarry(subject);
   const isAmbiguous = (line: string): boolean =>
     line.includes('"fate":"arrived"') && (line.includes('"message":"') || mayContain(line));

@@ -2,7 +2,7 @@
  * Finds a lost update in a storage service: one node reads the sum, another writes a larger one, and the first overwrites it
  * with a value computed from the old sum.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { observationOf, isRead } from '../story/observations.ts';
 import { requestAndReply, exchangesDuring, locationOf, type Exchange } from './exchanges.ts';

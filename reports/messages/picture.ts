@@ -1,6 +1,6 @@
 /** The content of a space–time diagram: its participants, and the labelled arrows between them. */
 import { sameValue } from '../../harness/specs/describe.ts';
-import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import type { Band } from '../data/bands.ts';
 import { describeOperation, describeRequest, labelOf, outcomeMeaning } from '../data/describe.ts';
 import { atSeconds, duration } from '../data/format.ts';
@@ -8,7 +8,7 @@ import { visible, visibleJson } from '../data/text.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { observationOf, isRead } from '../story/observations.ts';
 import type { Possession, Trace } from './trace.ts';
-import { bodyOf, contentOf, carries, type Subject, type Transit } from './transit.ts';
+import { bodyOf, contentOf, carries, type TracedValue, type Transit } from './transit.ts';
 
 export interface Lane {
   /** The name used in messages; for a client, its process. */
@@ -124,7 +124,7 @@ export function clientArrows(
 }
 
 /** For a long list, whether it has the value matters more than its first elements. */
-function responseText(timed: TimedOperation, subject: Subject | undefined): string {
+function responseText(timed: TimedOperation, subject: TracedValue | undefined): string {
   const { invocation, completion } = timed.operation;
   const { value = null } = completion ?? {};
   if (invocation.f === 'txn') return labelOf(timed.operation, 60);
@@ -162,7 +162,7 @@ function abbreviate(field: Json): string {
 }
 
 /** One arrow per delivery, or one that shows where the message was stopped. */
-function messageArrows(transit: Transit, subject: Subject | undefined): readonly Arrow[] {
+function messageArrows(transit: Transit, subject: TracedValue | undefined): readonly Arrow[] {
   const { from, to, sentNs, arrivalsNs, stoppedNs, message } = transit;
   const carriesValue = subject !== undefined && carries(transit, subject);
   const label = carriesValue ? `${typeOf(transit)} ${visibleJson(subject.value, 20)}` : shortLabelOf(transit);

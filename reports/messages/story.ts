@@ -1,6 +1,6 @@
 /** Builds the diagram of a simulated failure, and the steps for walking through it. */
 import type { NodeLog, NodeState, SimTrace } from '../../harness/contract/trace.ts';
-import { fieldsOf, type Json } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';

@@ -1,7 +1,7 @@
 /** The space–time diagram of a simulated failure, with a pane that shows one step at a time (browser/steps.ts). */
 import type { JSX } from 'preact';
 import type { SimTrace } from '../../harness/contract/trace.ts';
-import { fieldsOf } from '../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../harness/base/json.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds, duration, plural } from '../data/format.ts';

@@ -2,7 +2,7 @@
  * Selects the few messages that show how a value was lost, or why an operation was slow: those that first delivered the
  * value to each node, those that were dropped on the way, and the requests that nodes made while clients waited.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
@@ -17,7 +17,7 @@ import {
   carries,
   transitsOf,
   type FindMessages,
-  type Subject,
+  type TracedValue,
   type Transit,
 } from './transit.ts';
 
@@ -27,7 +27,7 @@ export interface Trace {
   /** The operation to highlight: the culprit if `isViolation`, otherwise the slowest operation. */
   readonly blamed: TimedOperation | undefined;
   readonly isViolation: boolean;
-  readonly subject: Subject | undefined;
+  readonly subject: TracedValue | undefined;
   readonly transits: readonly Transit[];
   /** All messages that carried the value but never reached a node that lacked it. */
   readonly lost: readonly Transit[];
@@ -96,7 +96,7 @@ export function traceOfSlowest(sources: Sources): Trace | undefined {
   };
 }
 
-interface LostValue extends Subject {
+interface LostValue extends TracedValue {
   readonly writer: TimedOperation;
   readonly reader: TimedOperation;
 }
@@ -158,7 +158,7 @@ function inOrder(operations: readonly TimedOperation[]): readonly TimedOperation
 function buildTrace(
   shown: readonly TimedOperation[],
   blamed: TimedOperation | undefined,
-  subject: (Subject & { readonly writer: TimedOperation }) | undefined,
+  subject: (TracedValue & { readonly writer: TimedOperation }) | undefined,
   sources: Sources,
   toNs = 0,
 ): Omit<Trace, 'isViolation'> {
@@ -186,7 +186,7 @@ function buildTrace(
 
 /** Traces how a value propagated: its first delivery to each node, and the messages that were dropped before that. */
 function spreadOf(
-  subject: Subject & { readonly writer: TimedOperation },
+  subject: TracedValue & { readonly writer: TimedOperation },
   blamed: TimedOperation | undefined,
   { find, bands }: Sources,
   toNs: number,

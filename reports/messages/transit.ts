@@ -1,6 +1,6 @@
 /** Reassembles messages from the lines of messages.jsonl, and detects whether a message carries a given value. */
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
-import { fieldsOf, isObject, type Json, type JsonObject } from '../../nodes/kernel/wire.ts';
+import { fieldsOf, isObject, type Json, type JsonObject } from '../../harness/base/json.ts';
 
 export interface Transit extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 'message'> {
   /**
@@ -42,7 +42,7 @@ export function bodyOf({ message }: Transit): { readonly [member: string]: Json 
 }
 
 /** The value being traced, and its key if messages include one. */
-export interface Subject {
+export interface TracedValue {
   readonly value: Json;
   readonly key: string | undefined;
 }
@@ -51,7 +51,7 @@ export interface Subject {
 const bodyAt = 60;
 
 /** A cheap filter on raw lines, since a log can have millions. */
-export function mayCarry({ value }: Subject): (line: string) => boolean {
+export function mayCarry({ value }: TracedValue): (line: string) => boolean {
   const text = JSON.stringify(value);
   const escaped = text.replaceAll(/[$()*+./?[\\\]^{|}]/g, String.raw`\$&`);
   const wholeToken = new RegExp(`(?<![\\w.-])${escaped}(?![\\w.])`);
@@ -75,7 +75,7 @@ const keyName = /^k(ey)?$/i;
 const valueName = /^(v|val|value|to|new.*)$/i;
 
 /** For a truncated message, only the two ends that were kept are searched. */
-export function carries(transit: Transit, subject: Subject): boolean {
+export function carries(transit: Transit, subject: TracedValue): boolean {
   const { message } = transit;
   if (typeof message === 'string')
     return subject.key === undefined && mayCarry(subject)(`"message":${message}`);
@@ -86,7 +86,7 @@ export function carries(transit: Transit, subject: Subject): boolean {
 }
 
 /** Whether the message may carry the value in an encoding that `carries` does not recognise. */
-export function mayCarryUndetected(transit: Transit, subject: Subject): boolean {
+export function mayCarryUndetected(transit: Transit, subject: TracedValue): boolean {
   if (carries(transit, subject)) return false;
   const { key, value } = subject;
   if (typeof transit.message === 'string' || key === undefined) return true;

@@ -1,6 +1,6 @@
 /** The result of every check, and the status of every guarantee. */
 import type { JSX } from 'preact';
-import { guarantees, type Guarantee } from '../../nodes/kernel/model.ts';
+import { guarantees, type Guarantee } from '../../harness/contract/guarantee.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { atSeconds, count, listed, plural, words } from '../data/format.ts';

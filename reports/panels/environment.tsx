@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { duration, plural, words } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { ReportView } from '../data/view.ts';
 
 /** Maximum number of schedule entries shown. The rest are in config.json. */

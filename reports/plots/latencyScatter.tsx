@@ -4,7 +4,7 @@
  */
 import { scaleLog, type ScaleLogarithmic } from 'd3-scale';
 import type { JSX } from 'preact';
-import type { Outcome } from '../data/describe.ts';
+import type { OperationEnding } from '../data/describe.ts';
 import { count, duration } from '../data/format.ts';
 import { sampled } from '../data/sample.ts';
 import type { TimedOperation } from '../data/view.ts';
@@ -15,14 +15,14 @@ const height = 260;
 const geometry = { left, top: headroom, width: plotWidth, height, page: width };
 
 /** The mark of each outcome, as path commands around a point: a dot, a cross, a triangle, an open circle. */
-const shapes: Readonly<Record<Outcome, string>> = {
+const shapes: Readonly<Record<OperationEnding, string>> = {
   ok: 'h0',
   fail: 'm-3 -3l6 6m0 -6l-6 6',
   info: 'm0 -4.5l4.5 8h-9z',
   open: 'm-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
 };
 /** Rare outcomes are drawn last, on top. */
-const drawingOrder: readonly Outcome[] = ['ok', 'fail', 'info', 'open'];
+const drawingOrder: readonly OperationEnding[] = ['ok', 'fail', 'info', 'open'];
 
 export type LatencyScale = ScaleLogarithmic<number, number>;
 
@@ -96,7 +96,12 @@ export function LatencyScatter({
   );
 }
 
-function markPath(stage: Stage, y: LatencyScale, shown: readonly TimedOperation[], outcome: Outcome): string {
+function markPath(
+  stage: Stage,
+  y: LatencyScale,
+  shown: readonly TimedOperation[],
+  outcome: OperationEnding,
+): string {
   return shown
     .filter((operation) => operation.outcome === outcome)
     .map(

@@ -3,7 +3,7 @@
  * the other common causes, because a wrong hint costs the reader more time than no hint.
  */
 import { sameValue } from '../../harness/specs/describe.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { RunContext } from './context.ts';
 import type { Proof } from './findWitness.ts';
 import { isBefore, isolationOf, isRead, observationOf, readNames } from './observations.ts';

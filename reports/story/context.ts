@@ -1,5 +1,5 @@
 /** Properties of the system under test, inferred from the whole run and used to diagnose each of its violations. */
-import type { Guarantee } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { Band } from '../data/bands.ts';
 import type { HistoryData } from '../data/view.ts';

@@ -1,5 +1,5 @@
 /** Builds the explanation of a violation: a headline, what happened, the likely cause and the fix. */
-import { guarantees } from '../../nodes/kernel/model.ts';
+import { guarantees } from '../../harness/contract/guarantee.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';

@@ -1,5 +1,5 @@
 /** Views operations as observations of nodes, and infers properties of those nodes from the whole history. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { activeIn, type Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
 import type { Observation } from './witness.ts';

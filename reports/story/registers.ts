@@ -1,6 +1,6 @@
 /** Relates the reads of one register, set or list to its writes. */
 import { sameValue } from '../../harness/specs/describe.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { endOf, isBefore, isRead, observationOf, readNames } from './observations.ts';
 import type { Observation } from './witness.ts';

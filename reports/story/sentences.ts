@@ -4,7 +4,7 @@
  * under test, so callers must sanitise the result (data/text.ts).
  */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
-import type { Guarantee } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import type { Cause } from './causes.ts';
 import type { Architecture } from './context.ts';
 import type { Observation, OtherWitness, Witness } from './witness.ts';

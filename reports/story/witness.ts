@@ -2,7 +2,7 @@
  * A witness is a small set of operations that demonstrates a violation. The violation's headline, explanation and
  * diagrams are all derived from the same witness. It is plain data, so it can be described in any language.
  */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { TimedOperation } from '../data/view.ts';
 
 /** A value that a node returned to a read, or accepted in a write. */

@@ -3,7 +3,7 @@
  * without invariants. The seed that found it passes with the same flags and without the bug.
  */
 import { models } from '../../nodes/index.ts';
-import { plantableBugs } from '../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { plantedBugs, type Detection } from './plantedBugs.ts';
 import { describeSearch, searchSeeds, realRun, timeLimitSeconds } from './runs.ts';
 import type { Outcome, Unit } from './unit.ts';

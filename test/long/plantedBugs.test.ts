@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { addRunFlags, settingsIn } from '../../harness/cli/jepsen/flags.ts';
 import { planRun } from '../../harness/engine/plan.ts';
 import { models } from '../../nodes/index.ts';
-import { plantableBugs } from '../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { plantedBugs } from './plantedBugs.ts';
 import { referenceTarget } from '../../harness/targets/reference/target.ts';
 import type { RunSettings } from '../../harness/contract/runOptions.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
-import { record, shrinkSeed, type Subject } from '../../harness/engine/sim/serve.ts';
+import { record, shrinkSeed, type SimSubject } from '../../harness/engine/sim/serve.ts';
 import { median } from '../../harness/bench/statistics/median.ts';
 import { simulatePlan } from '../../harness/runtime/sim/trial.ts';
 import { runCommand } from '../command.ts';
@@ -20,7 +20,10 @@ const shrinking: Unit = {
     for (const { bug, options, seed, kind } of pins.filter(({ clientsOnly }) => !clientsOnly)) {
       const campaign = campaignOf({ ...options, bug });
       await campaign.model.prepare?.(campaign.options);
-      const subject: Subject = { campaign, simulate: (plan, trace) => simulatePlan(campaign, plan, trace) };
+      const subject: SimSubject = {
+        campaign,
+        simulate: (plan, trace) => simulatePlan(campaign, plan, trace),
+      };
       const startedMs = performance.now();
       const { scenario, trial } = await record(subject, await shrinkSeed(subject, seed));
       if (trial.kind !== kind) return { passed: false, figure: `${bug} became ${trial.kind}` };

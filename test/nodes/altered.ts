@@ -1,5 +1,5 @@
 /** Messages with a single defect: a field is missing or has the wrong type. */
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 
 type Path = readonly (string | number)[];
 type Holder = readonly Json[] | { readonly [name: string]: Json };

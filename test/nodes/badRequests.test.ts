@@ -7,9 +7,9 @@ import { Ajv } from 'ajv';
 import { bodyBytesMax } from '../../nodes/host/http.ts';
 import { models } from '../../nodes/index.ts';
 import type { JsonSchema, Route } from '../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../nodes/kernel/options.ts';
+import { defaultOptions } from '../../harness/contract/options.ts';
 import type { Protocol } from '../../nodes/kernel/protocol.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { Subject } from './subject.ts';
 
 const ajv = new Ajv({ strict: false });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../harness/runtime/sim/trial.ts';
 import { models } from '../../nodes/index.ts';
-import { plantableBugs } from '../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { pins, turmoilSeeds, unpinned, type Pin } from './pinnedBugs.ts';
 import { clientScenarios } from './raft/bugs/clients.ts';
 import { logScenarios } from './raft/bugs/log.ts';

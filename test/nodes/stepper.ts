@@ -3,9 +3,10 @@
  * says so. Records are durable immediately, so every step is released, and checked by all invariants, as it ends.
  */
 import assert from 'node:assert/strict';
-import { nodeId, requestId, type NodeId, type RequestId } from '../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../nodes/kernel/model.ts';
-import { createPrng } from '../../nodes/kernel/prng.ts';
+import { nodeId, requestId, type NodeId, type RequestId } from '../../harness/base/ids.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
+import { createPrng } from '../../harness/base/prng.ts';
 import type { NodeEvent, Protocol, ProtocolCore } from '../../nodes/kernel/protocol.ts';
 
 export interface Envelope<P extends Protocol> {

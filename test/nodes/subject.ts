@@ -1,10 +1,11 @@
 /** A node under test for invalid input, whose journal and reads can be compared before and after. */
 import assert from 'node:assert/strict';
 import { startNode, type RunningNode } from '../../nodes/host/node.ts';
-import { nodeId } from '../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues, Route } from '../../nodes/kernel/model.ts';
+import { nodeId } from '../../harness/base/ids.ts';
+import type { NodeModel, Route } from '../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
 import type { Protocol } from '../../nodes/kernel/protocol.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { eventually } from '../eventually.ts';
 import { MemoryDisk } from './host/memoryDisk.ts';
 

@@ -19,7 +19,7 @@ describe('on Windows', () => {
   });
 
   it('a result folder can be created without symbolic links', () => {
-    const script = `const { newFolder } = await import('./harness/run/runFolder.ts');
+    const script = `const { newFolder } = await import('./harness/store/runFolder.ts');
       newFolder('a', 'latest', { out: process.argv[1], startedAt: new Date(0) });`;
     const { stderr } = nodeOn('windows', ['--import', 'tsx', '--input-type=module', '-e', script, folder()]);
     assert.deepEqual(readdirSync(folder()), ['1970-01-01T00-00-00-a'], stderr);

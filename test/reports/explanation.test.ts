@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation } from '../../harness/contract/explanation.ts';
-import type { Guarantee } from '../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import { anomaliesOf, type FoundAnomaly } from '../../reports/data/anomalies.ts';
 import type { Band } from '../../reports/data/bands.ts';
 import { viewOf } from '../../reports/data/view.ts';

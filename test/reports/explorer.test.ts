@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { browserScript } from '../../harness/build/browserBundle.ts';
 import { operationsOf } from '../../harness/contract/event.ts';
 import { check, CheckError, defineSpec, renderReport, type OperationInput } from '../../harness/index.ts';
-import { createPrng } from '../../nodes/kernel/prng.ts';
+import { createPrng } from '../../harness/base/prng.ts';
 import { describeOperation, outcomeOf } from '../../reports/data/describe.ts';
 import { linkTo, noFilter, parseLink } from '../../reports/explorer/filter.ts';
 import { lanesOf, pointsOf, spacedEvents } from '../../reports/explorer/layout.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Gradebook, Trial } from '../../harness/contract/grading.ts';
+import type { Gradebook, GradedTrial } from '../../harness/contract/grading.ts';
 import { feedbackOf } from '../../harness/grading/exports/feedback.ts';
 import { suitesOf } from '../../harness/grading/exports/suites.ts';
 import { renderClass } from '../../reports/grade/class.tsx';
@@ -8,7 +8,7 @@ import { itemGrade, submissionGrade } from '../harness/grading/exports/grades.ts
 import { syntheticRun } from './syntheticRun.ts';
 
 const run = syntheticRun({ seed: 3, operations: 400, seconds: 5, faults: true, staleRead: true });
-const trial: Trial = {
+const trial: GradedTrial = {
   ...{ name: 'stale-read', outcome: 'violated', repeat: 'npm run jepsen -- --test stale-read', seconds: 2 },
   why: { en: 'n3 answered <b>39</b>', es: 'n3 respondió <b>39</b>' },
   advice: {

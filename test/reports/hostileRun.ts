@@ -1,6 +1,6 @@
 /** A run in which every string that a node or client controls is an attack on the page or its reader. */
 import type { Op } from '../../harness/contract/event.ts';
-import { nodeId, type NodeId } from '../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../harness/base/ids.ts';
 import type { ReportInput } from '../../reports/report.tsx';
 import { syntheticRun } from './syntheticRun.ts';
 

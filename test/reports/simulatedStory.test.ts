@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { writeRunFolder } from '../../harness/engine/sim/failureFolder.ts';
-import { record, shrinkSeed, type RecordedRun, type Subject } from '../../harness/engine/sim/serve.ts';
+import { record, shrinkSeed, type RecordedRun, type SimSubject } from '../../harness/engine/sim/serve.ts';
 import { simulatePlan } from '../../harness/runtime/sim/trial.ts';
 import { deliveriesOf, foldRepeats, horizonsOf, type Delivery } from '../../reports/messages/causalPast.ts';
 import { pageOpener } from './chromium.ts';
@@ -84,7 +84,7 @@ describe('the report of a shrunk failure', () => {
   const open = pageOpener();
   const options = { model: 'raft', bug: 'ack-before-commit', set: [], timeLimit: 8 };
   const campaign = campaignOf(options);
-  const subject: Subject = { campaign, simulate: (plan, trace) => simulatePlan(campaign, plan, trace) };
+  const subject: SimSubject = { campaign, simulate: (plan, trace) => simulatePlan(campaign, plan, trace) };
   let run: RecordedRun;
   let out = '';
   before(async () => {

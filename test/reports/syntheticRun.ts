@@ -5,9 +5,9 @@
 import type { RunConfig } from '../../harness/contract/config.ts';
 import { operationsOf, type Op } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
-import { nodeId } from '../../nodes/kernel/ids.ts';
-import { createPrng, type Prng } from '../../nodes/kernel/prng.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import { nodeId } from '../../harness/base/ids.ts';
+import { createPrng, type Prng } from '../../harness/base/prng.ts';
+import type { Json } from '../../harness/base/json.ts';
 import type { ReportInput } from '../../reports/report.tsx';
 
 export interface SyntheticOptions {

@@ -4,8 +4,8 @@ import type { Generator } from '../../harness/generator/index.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Dispatch } from '../../harness/generator/interpreter.ts';
 import type { Workload } from '../../harness/generator/workload.ts';
-import type { Prng } from '../../nodes/kernel/prng.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Prng } from '../../harness/base/prng.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { isObserver, type Action, type Service } from '../../harness/contract/action.ts';
 
 /** An injected bug, which may override an action. Returning null lets the store apply it normally. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { operationsOf } from '../../harness/contract/event.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { runWorkload, type Mistake } from './atomicStore.ts';
 import { detectedBy, checkersFor, named, verdicts } from './detection.ts';
 

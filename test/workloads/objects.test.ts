@@ -7,7 +7,7 @@ import { operationsOf, type Op } from '../../harness/contract/event.ts';
 import { serviceOf } from '../../harness/client/profile.ts';
 import { profiles } from '../../harness/client/profiles/index.ts';
 import { specNamed } from '../../harness/specs/index.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { workloads } from '../../workloads/index.ts';
 import { applied, runWorkload, wholeHistory, type Mistake } from './atomicStore.ts';
 import { detectedBy, checkersFor, named, only, verdicts } from './detection.ts';

@@ -1,8 +1,8 @@
 /** Runs the workloads that test ordering (sessions, leaders, transactions) on stores with one bug each. */
 import assert from 'node:assert/strict';
 import type { Op } from '../../harness/contract/event.ts';
-import type { Guarantee } from '../../nodes/kernel/model.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { Guarantee } from '../../harness/contract/guarantee.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { applied, runWorkload, type Mistake } from './atomicStore.ts';
 import { detectedBy, named } from './detection.ts';
 

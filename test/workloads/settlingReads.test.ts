@@ -4,9 +4,9 @@ import { convergence } from '../../harness/checkers/objects/index.ts';
 import { History } from '../../harness/history/columns/history.ts';
 import { register as registerSpec } from '../../harness/specs/register.ts';
 import type { UsedKey } from '../../harness/generator/workload.ts';
-import type { NodeId } from '../../nodes/kernel/ids.ts';
-import type { Sessions } from '../../nodes/kernel/model.ts';
-import type { Json } from '../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../harness/base/ids.ts';
+import type { Sessions } from '../../harness/contract/claim.ts';
+import type { Json } from '../../harness/base/json.ts';
 import { settlingReads } from '../../workloads/settlingReads.ts';
 import { simulateGenerator, type Simulated } from '../harness/generator/simulate.ts';
 

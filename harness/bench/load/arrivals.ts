@@ -1,7 +1,7 @@
 /**
  * Start times of the operations in an open loop: a Poisson process, independent of when earlier operations complete.
  */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import { sampleUs } from '../../latency/sample.ts';
 
 export class Arrivals {

@@ -3,10 +3,11 @@
  * history. Idle clients are picked at random. A client is retired when the outcome of its operation is unknown, or
  * when an operation fails and its session is tied to one node. O(1) per operation.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Sessions } from '../../../nodes/kernel/model.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Sessions } from '../../contract/claim.ts';
+import type { Prng } from '../../base/prng.ts';
+import type { Json } from '../../base/json.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import { Client, type ClientResult } from '../../client/client.ts';
 import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';

@@ -1,5 +1,5 @@
 /** The operations of a user's test, in place of reads and writes. Its spec's observers count as reads. */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { LoadOperation } from './clients.ts';
 

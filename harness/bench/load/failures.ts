@@ -1,8 +1,8 @@
 /** Injects one failure during a load, using the same nemesis as all other faults (harness/faults). */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { System } from '../../contract/system.ts';
+import type { Prng } from '../../base/prng.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import type { FailureResults } from '../../contract/bench.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
@@ -13,7 +13,7 @@ export function possibleFailures({
   model,
   config,
 }: {
-  readonly model: Pick<NodeModel, 'leaderless' | 'front'>;
+  readonly model: Pick<System, 'leaderless' | 'front'>;
   readonly config: Pick<RunConfig, 'nodes' | 'options'>;
 }): readonly FailureResults['failure'][] {
   const { nodes, fronts } = rosterOf(model, config.options, config.nodes);

@@ -1,5 +1,5 @@
 /** The key distribution of a load: uniform, or skewed as in YCSB (scrambled zipfian, exponent 0.99). */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import { exp, ln } from '../../latency/elementary.ts';
 
 export type KeyChoice = 'uniform' | 'zipfian';

@@ -7,10 +7,11 @@
  *
  * Completed operations are not stored: they go to the observer, and their events to the history.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { System } from '../../contract/system.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { createPrng, type Prng } from '../../base/prng.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Command, Report, Run } from '../../contract/runtime.ts';
@@ -28,7 +29,7 @@ import { Routes } from './routes.ts';
 import { Steadiness } from './steadiness.ts';
 
 export interface LoadOptions {
-  readonly model: Pick<NodeModel, 'leaderless' | 'front' | 'claim'>;
+  readonly model: Pick<System, 'leaderless' | 'front' | 'claim'>;
   readonly options: OptionValues;
   readonly nodes: number;
   readonly profile: ApiProfile;

@@ -1,5 +1,5 @@
 /** Generates a mix of reads and writes, in an open or a closed loop. */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Timers } from '../../run/timers.ts';
 import { Arrivals } from './arrivals.ts';
 import { readOf, writeOf, type TimerCallback, type Clients } from './clients.ts';

@@ -3,7 +3,7 @@
  * new key, and a new client reads it a fixed delay after the acknowledgement. Each read has its own write, because
  * read repair could affect a second read.
  */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Timers } from '../../run/timers.ts';
 import { Arrivals } from './arrivals.ts';
 import { readOf, writeOf, type TimerCallback, type Clients } from './clients.ts';

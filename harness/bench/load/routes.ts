@@ -3,8 +3,8 @@
  * go to it too, and which nodes refuse connections. If there is no leader, or any node can serve the operation, the
  * choice is random.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 
 export interface Route {

@@ -1,10 +1,10 @@
 /** Reads the bench.json of `--baseline`, and matches its subjects with those of the current benchmark. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import { checkComparable } from './baseline.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
-import type { BenchResults, Subject } from '../../contract/bench.ts';
+import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { systemOf, type BenchPlan } from './plan.ts';
@@ -49,7 +49,7 @@ function firstCorruptSubject({ subjects }: BenchResults): string | undefined {
 
 /** Matches subjects by their effective options, so `quorum n=3 r=1 w=1` is the same as `quorum r=1 w=1`. */
 function matchSubjects(plan: BenchPlan, earlier: BenchResults): BenchResults {
-  const identityOf = (subject: Subject): string | null => {
+  const identityOf = (subject: BenchSubject): string | null => {
     try {
       const { options } = systemOf(plan, subject).config;
       return JSON.stringify([subject.model, subject.nodes, Object.entries(options).sort()]);

@@ -1,15 +1,15 @@
 /** Turns the configuration of a benchmark into its subjects and loads. Throws UsageError. */
 import { models } from '../../../nodes/index.ts';
-import type { BenchResults, LoadResults, Mode, Subject } from '../../contract/bench.ts';
-import { oneRoundOptions } from '../../contract/benchFindings.ts';
-import { choose } from '../../contract/choice.ts';
+import type { BenchResults, LoadResults, Mode, BenchSubject } from '../../contract/bench.ts';
+import { oneRoundOptions } from '../../verdict/benchFindings.ts';
+import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { planRun } from '../../engine/plan.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { optionsForWorkload } from '../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { BenchConfig } from '../config.ts';
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 import { longEffort, shortEffort, type Effort } from './effort.ts';
 import { shortlistSize } from './shortlist.ts';
 import { subjectsOf, type SubjectSelection } from './subjects.ts';
@@ -122,14 +122,14 @@ function isFixed({ set }: BenchConfig, option: string): boolean {
 }
 
 /** Read one and write one, majority quorums, or read one and write all. */
-function isRepresentative({ nodes, options, swept }: Subject): boolean {
+function isRepresentative({ nodes, options, swept }: BenchSubject): boolean {
   const n = Number(options['n'] ?? nodes);
   const [r, w] = [Number(swept['r'] ?? options['r']), Number(swept['w'] ?? options['w'])];
   const majority = Math.floor(n / 2) + 1;
   return (r === w && (r === 1 || r === majority)) || (r === 1 && w === n);
 }
 
-function whyNot(context: SystemContext, subject: Subject): string | null {
+function whyNot(context: SystemContext, subject: BenchSubject): string | null {
   try {
     systemOf(context, subject);
     return null;
@@ -144,7 +144,10 @@ function workloadOf({ model }: SystemUnderTest): string {
   return model.workloads[0] === 'custom' ? 'custom' : 'register';
 }
 
-export function systemOf({ config, targets, network, effort }: SystemContext, subject: Subject): System {
+export function systemOf(
+  { config, targets, network, effort }: SystemContext,
+  subject: BenchSubject,
+): BenchSystem {
   const { open } = choose('model', targets, subject.model);
   const target = open({});
   const set = Object.entries(subject.options).map(([name, value]) => `${name}=${value}`);

@@ -1,5 +1,5 @@
 /** Chooses the subjects to run on real processes, after all have been measured in virtual time. */
-import type { Recommendation, Subject, SubjectResults } from '../../contract/bench.ts';
+import type { Recommendation, BenchSubject, SubjectResults } from '../../contract/bench.ts';
 
 /** Up to this many subjects, all are measured: they need at most six pairwise comparisons. */
 const measureAllMax = 4;
@@ -16,7 +16,7 @@ export function shortlistSize(subjects: number): number {
 export function shortlistOf(
   results: readonly SubjectResults[],
   recommendations: readonly Recommendation[],
-): readonly Subject[] {
+): readonly BenchSubject[] {
   const responsive = results.filter(({ sim }) => sim?.loads.length !== 0);
   const count = shortlistSize(responsive.length);
   const costOf = ({ sim }: SubjectResults): number => sim?.loads[0]?.all.response.meanMs ?? Infinity;

@@ -1,7 +1,8 @@
 /** The subjects of a benchmark: every combination of swept values for each model. Invalid ones are skipped, with a reason. */
-import type { OptionValues, System } from '../../../nodes/kernel/model.ts';
-import { checkOptions, closest, OptionsError } from '../../../nodes/kernel/options.ts';
-import type { Subject } from '../../contract/bench.ts';
+import type { OptionValues, System } from '../../contract/system.ts';
+import { checkOptions, OptionsError } from '../../contract/options.ts';
+import { closest } from '../../base/closest.ts';
+import type { BenchSubject } from '../../contract/bench.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { valuesOf, type Sweep } from './sweep.ts';
 
@@ -18,11 +19,11 @@ export interface SubjectRequest {
   /** The cluster size; null to derive it from the model and its `n`. */
   readonly nodes: number | null;
   /** The reason why a subject cannot be measured; null if it can. */
-  readonly whyNot: (subject: Subject) => string | null;
+  readonly whyNot: (subject: BenchSubject) => string | null;
 }
 
 export interface SubjectSelection {
-  readonly subjects: readonly Subject[];
+  readonly subjects: readonly BenchSubject[];
   readonly skipped: readonly { readonly name: string; readonly why: string }[];
 }
 
@@ -163,7 +164,7 @@ function validateChoice(model: Model, given: Choice): OptionValues {
   }
 }
 
-type Row = { readonly subject: Subject } | { readonly name: string; readonly why: string };
+type Row = { readonly subject: BenchSubject } | { readonly name: string; readonly why: string };
 
 const nameOf = (row: Row): string => ('subject' in row ? row.subject.name : row.name);
 

@@ -2,7 +2,7 @@
  * Parses `--sweep r=1..n` and `--sweep reads=lease,leader`. A bound can name an option that is swept earlier, so ranges are
  * expanded only when the earlier values are known.
  */
-import { closest } from '../../../nodes/kernel/options.ts';
+import { closest } from '../../base/closest.ts';
 import { UsageError } from '../../contract/exit.ts';
 
 export interface Sweep {

@@ -1,8 +1,8 @@
 /** The systems under test that a benchmark's flags select. Throws UsageError. */
 import { models } from '../../../nodes/index.ts';
-import { choose } from '../../contract/choice.ts';
+import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { flagArgs } from '../../contract/flags.ts';
+import { flagArgs } from '../../text/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';

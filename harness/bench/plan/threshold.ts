@@ -1,9 +1,9 @@
 /** Parses thresholds (`--fail-if 'p99>50ms'`) and checks results against them. */
-import { closest } from '../../../nodes/kernel/options.ts';
+import { closest } from '../../base/closest.ts';
 import { milliseconds } from '../../../reports/data/format.ts';
 import type { BenchResults, Measured, Percentiles, SubjectResults } from '../../contract/bench.ts';
 import { probedAfterMs } from '../load/loadPlan.ts';
-import { failedShare } from '../../contract/benchFindings.ts';
+import { failedShare } from '../../verdict/benchFindings.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentileAt } from '../statistics/percentiles.ts';

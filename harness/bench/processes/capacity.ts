@@ -3,8 +3,8 @@
  * throughput. The result sets the rate of the open loops (loadOnce.ts). The latencies measured here suffer from
  * coordinated omission: blocked clients send fewer requests while the system stalls.
  */
-import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { transportOf } from '../../../nodes/kernel/transport.ts';
+import { createPrng } from '../../base/prng.ts';
+import { transportOf } from '../../contract/transport.ts';
 import type { Action } from '../../contract/action.ts';
 import type { Capacity } from '../../contract/bench.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
@@ -13,7 +13,7 @@ import { runClosedLoop, type ClosedLoopResult } from './closedLoop.ts';
 import { runLoad } from './runLoad.ts';
 import { ownClientsMax, type FreshCluster } from './freshCluster.ts';
 import { withCluster, type Clusters } from './warmClusters.ts';
-import { hasOwnClient, type System } from '../system.ts';
+import { hasOwnClient, type BenchSystem } from '../system.ts';
 
 export interface CapacitySettings extends Clusters {
   readonly seed: number;
@@ -33,7 +33,7 @@ const gainMin = 1.05;
 /** This many consecutive steps without a gain mark the knee. A single one could be noise. */
 const flatSteps = 2;
 
-export async function capacityOf(system: System, settings: CapacitySettings): Promise<Capacity> {
+export async function capacityOf(system: BenchSystem, settings: CapacitySettings): Promise<Capacity> {
   const { warmUpMs, settleMs, stepMs } = (settings.effort ?? longEffort).real.capacity;
   const isHttp = !hasOwnClient(system) && transportOf(system.config.options) === 'http';
   const clientLimit = hasOwnClient(system) ? ownClientsMax : clientsMax;
@@ -53,7 +53,7 @@ export async function capacityOf(system: System, settings: CapacitySettings): Pr
 }
 
 async function withAutocannon(
-  system: System,
+  system: BenchSystem,
   { running, entrances }: FreshCluster,
   { seed, signal, readShare }: CapacitySettings,
   stepMs: number,
@@ -76,7 +76,7 @@ async function withAutocannon(
 
 /** For other protocols: autocannon supports only HTTP/1.1. */
 function withOwnClients(
-  system: System,
+  system: BenchSystem,
   { running }: FreshCluster,
   { seed, signal, readShare }: CapacitySettings,
   stepMs: number,

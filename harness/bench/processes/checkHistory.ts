@@ -1,16 +1,16 @@
 /** Checks a history for the guarantee that the system claims, and for linearizability whether it is claimed or not. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Budget } from '../../checkers/checker.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Results } from '../../contract/results.ts';
 import { worst } from '../../contract/verdict.ts';
 import { faultReports } from '../../faults/faultReports.ts';
-import { checkRun } from '../../run/checkRun.ts';
+import { checkRun } from '../../results/checkRun.ts';
 import { claimsLinearizable, ifClaimed, verdictBy } from '../verdicts.ts';
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 
-export type CheckedSystem = Pick<System, 'model' | 'config' | 'workload'>;
+export type CheckedSystem = Pick<BenchSystem, 'model' | 'config' | 'workload'>;
 
 /** Checks an ordinary run with faults and final reads against the whole claim. */
 export function checkFaultyRun(system: CheckedSystem, history: readonly Op[], budget: Budget): BenchVerdict {

@@ -1,11 +1,11 @@
 /** Measures availability during failures on real processes. Each failure runs on a new cluster, under load. */
 import type { FailureResults, LoadResults } from '../../contract/bench.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
 import { runLoad } from './runLoad.ts';
 import { withFreshCluster, type Workspace } from './freshCluster.ts';
-import { hasOwnClient, type System } from '../system.ts';
+import { hasOwnClient, type BenchSystem } from '../system.ts';
 
 type Failure = FailureResults['failure'];
 
@@ -25,7 +25,7 @@ const failoverOutageMs = 8000;
 /** An operation without a response after this time counts as failed. */
 const timeoutMs = 1000;
 
-export async function failuresOf(system: System, settings: FailureSettings): Promise<FailureResults[]> {
+export async function failuresOf(system: BenchSystem, settings: FailureSettings): Promise<FailureResults[]> {
   const { load, seed, signal, failures = possibleFailures(system) } = settings;
   const results: FailureResults[] = [];
   for (const failure of failures.filter((one) => isInjectable(system, one))) {
@@ -51,7 +51,7 @@ export async function failuresOf(system: System, settings: FailureSettings): Pro
 }
 
 /** Nodes that connect directly cannot be partitioned, and nodes of an external cluster cannot be killed. */
-function isInjectable({ target }: System, failure: Failure): boolean {
+function isInjectable({ target }: BenchSystem, failure: Failure): boolean {
   const fault = failure === 'minority-cut' ? 'partition' : 'kill';
   return orElse(() => {
     target.validateFaults([fault], { hasProxies: false, isScripted: true });

@@ -7,12 +7,12 @@ import { Runner } from '../../run/runner.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
 import { checkFaultyRun } from './checkHistory.ts';
 import { unfinishedError, withFreshCluster, type Workspace } from './freshCluster.ts';
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 
 const checkBudgetMs = 20_000;
 
 /** Uses the system's own run configuration, so `repro` reproduces the run. */
-export async function verdictOf(system: System, workspace: Workspace): Promise<BenchVerdict> {
+export async function verdictOf(system: BenchSystem, workspace: Workspace): Promise<BenchVerdict> {
   const { target, model, config, workload, profile } = system;
   const history: Op[] = [];
   await withFreshCluster(system, workspace, config.seed, async ({ running }) => {

@@ -1,13 +1,13 @@
 /** Starts a cluster with no stored state, and removes it after use. */
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
-import { hasOwnClient, type System } from '../system.ts';
+import { hasOwnClient, type BenchSystem } from '../system.ts';
 import { Unresponsive } from '../unresponsive.ts';
 
 export interface Workspace {
@@ -41,7 +41,7 @@ const pollMs = 20;
 
 /** Calls `use` once the cluster has a leader, if it elects one. Always stops the cluster afterwards. */
 export async function withFreshCluster<T>(
-  system: System,
+  system: BenchSystem,
   { folder: parent, signal }: Workspace,
   seed: number,
   use: (fresh: FreshCluster) => Promise<T>,
@@ -89,7 +89,7 @@ function withPersistentClients(running: RunningSystem): RunningSystem {
 
 /** Null for a system that does not report a leader. */
 export async function waitForLeader(
-  { profile }: Pick<System, 'profile'>,
+  { profile }: Pick<BenchSystem, 'profile'>,
   running: RunningSystem,
   nodes: readonly NodeId[],
   signal: AbortSignal,

@@ -6,7 +6,7 @@ import { runLoad } from './runLoad.ts';
 import { sampleLatenciesDuring } from './machineLatencies.ts';
 import type { FreshCluster } from './freshCluster.ts';
 import { withCluster, type Clusters } from './warmClusters.ts';
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 
 export interface FreshnessSettings extends Clusters {
   readonly seed: number;
@@ -27,7 +27,7 @@ export interface Freshness {
 const defaultDurationMs = 5000;
 const passesMax = 6;
 
-export async function freshnessOf(system: System, settings: FreshnessSettings): Promise<Freshness> {
+export async function freshnessOf(system: BenchSystem, settings: FreshnessSettings): Promise<Freshness> {
   return withCluster(system, settings, settings.seed, async (cluster) => {
     const client = await cluster.running.connect();
     try {
@@ -42,7 +42,7 @@ export async function freshnessOf(system: System, settings: FreshnessSettings): 
 
 /** Probes every delay once, then repeats the delays whose share of fresh reads is still imprecise. */
 async function probe(
-  system: System,
+  system: BenchSystem,
   { running, nextKeyPrefix }: FreshCluster,
   { seed, signal, perSecond, lastsMs = defaultDurationMs, errorMax = Infinity }: FreshnessSettings,
 ): Promise<readonly Probed[]> {

@@ -9,7 +9,7 @@ import { checkLoad, unchecked, worstOf } from './checkHistory.ts';
 import { isDisturbed } from '../../runtime/process/machineWatch.ts';
 import { runLoad, type LoadOutcome } from './runLoad.ts';
 import { withCluster, type Clusters } from './warmClusters.ts';
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 
 export interface LoadSettings extends Clusters {
   readonly load: Pick<LoadResults, 'readShare' | 'keys' | 'perSecond'>;
@@ -39,7 +39,7 @@ const repeatsDefault = 2;
 const connectOnly = { atLeastMs: 50, atMostMs: 50 };
 const checkBudgetMs = 5000;
 
-export async function loadOnce(system: System, settings: LoadSettings): Promise<LoadOnce> {
+export async function loadOnce(system: BenchSystem, settings: LoadSettings): Promise<LoadOnce> {
   const { load, seed, repeatsMax = repeatsDefault, signal } = settings;
   const { keys, lastsMs, warmUp } = { ...longEffort.real.run, ...settings };
   const plan = { ...planOf(load), keys, warmUp: settings.warm ? connectOnly : warmUp, lastsMs };

@@ -3,19 +3,19 @@
  * lowest capacity. Latency runs form a randomized block design, so machine noise affects all subjects alike: each block runs every
  * subject once, in a seeded order, and the runs of a block are compared as pairs.
  */
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../base/prng.ts';
 import { capacityOf } from './capacity.ts';
 import { failuresOf } from './failures.ts';
 import { verdictOf } from './faultyRun.ts';
 import { freshnessOf, type Freshness } from './freshness.ts';
 import { loadOnce, type LoadOnce } from './loadOnce.ts';
 import type { Workspace } from './freshCluster.ts';
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 import { paceOf } from '../plan/pace.ts';
 import { realResultsOf } from '../plan/realResults.ts';
 import { emptyResults, Unresponsive } from '../unresponsive.ts';
 import { predictSystem } from '../staleness/predictSystem.ts';
-import type { BenchVerdict, Capacity, FailureResults, Subject } from '../../contract/bench.ts';
+import type { BenchVerdict, Capacity, FailureResults, BenchSubject } from '../../contract/bench.ts';
 import { Interrupted } from '../../contract/exit.ts';
 import { overheadOf, withoutDelay } from './overhead.ts';
 import { WarmClusters, type Clusters } from './warmClusters.ts';
@@ -26,14 +26,14 @@ import type { BenchSteps } from '../steps.ts';
 
 /** A subject's measurements so far. */
 interface SubjectState {
-  readonly system: System;
+  readonly system: BenchSystem;
   capacity: Capacity | null;
   /** If set, the subject's remaining measurements are skipped. */
   unresponsive: Unresponsive | null;
   /** For each load of the plan. */
   readonly runs: readonly LoadOnce[][];
   /** Latency runs without network delay, made only if there is a prediction to add them to. */
-  readonly undelayed: { readonly system: System; readonly runs: LoadOnce[] };
+  readonly undelayed: { readonly system: BenchSystem; readonly runs: LoadOnce[] };
   freshness: Freshness | null;
   failures: readonly FailureResults[] | null;
   /** From a run with faults. */
@@ -43,7 +43,7 @@ interface SubjectState {
 /** If it ends early, subjects without a finished load run are omitted. */
 export async function measureOnProcesses(
   plan: BenchPlan,
-  subjects: readonly Subject[],
+  subjects: readonly BenchSubject[],
   steps: BenchSteps,
   workspace: Workspace,
 ): Promise<PhaseResults> {
@@ -141,7 +141,7 @@ async function measureLoads(
   const prng = createPrng(seed).fork('blocks');
   for (let block = 0; block < pairs; block++) {
     for (const [at, load] of loads.entries()) {
-      const run = (system: System): Promise<LoadOnce> =>
+      const run = (system: BenchSystem): Promise<LoadOnce> =>
         loadOnce(system, {
           ...clusters,
           ...effort.real.run,
@@ -214,6 +214,6 @@ async function measureFaults(
 }
 
 /** Only reference nodes can have several clusters at once: other systems may use fixed ports. */
-function sharesMachine({ effort }: BenchPlan, { target }: System): boolean {
+function sharesMachine({ effort }: BenchPlan, { target }: BenchSystem): boolean {
   return effort.real.allowsSeveralClusters && target.isSimulatable === true;
 }

@@ -6,10 +6,10 @@ import type { Measured } from '../../contract/bench.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { mergedTimes } from '../load/operationTimes.ts';
 import { clientUs } from '../simulated/simulateLoad.ts';
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 import type { LoadOnce } from './loadOnce.ts';
 
-export function withoutDelay(system: System): System {
+export function withoutDelay(system: BenchSystem): BenchSystem {
   return { ...system, network: networkNamed('1us') };
 }
 

@@ -5,13 +5,13 @@ import { serviceOf } from '../../client/profile.ts';
 import type { Op } from '../../contract/event.ts';
 import { ProgramError } from '../../contract/exit.ts';
 import { execute } from '../../engine/execute.ts';
-import { failureWarnings } from '../../run/failureWarnings.ts';
-import { RunFolder } from '../../run/runFolder.ts';
-import type { System } from '../system.ts';
+import { failureWarnings } from '../../results/failureWarnings.ts';
+import { RunFolder } from '../../store/runFolder.ts';
+import type { BenchSystem } from '../system.ts';
 import type { Workspace } from './freshCluster.ts';
 
 /** Ends as soon as one read and one write have succeeded. Otherwise throws ProgramError, and keeps the folder with the logs. */
-export async function preflight(system: System, { folder, signal }: Workspace): Promise<void> {
+export async function preflight(system: BenchSystem, { folder, signal }: Workspace): Promise<void> {
   const { subject, config, workload, profile } = system;
   const run = new RunFolder(mkdtempSync(join(folder, 'bench-preflight-')));
   const pending = new Set(['read', 'write']);

@@ -1,5 +1,5 @@
 /** Runs a load against a running cluster and collects its measurements. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { nsPerMs, type Op } from '../../contract/event.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
 import { customOperations } from '../load/customOperations.ts';
@@ -11,11 +11,11 @@ import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { median } from '../statistics/median.ts';
 import { MachineWatch, type MachineState } from '../../runtime/process/machineWatch.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 import { unfinishedError } from './freshCluster.ts';
 
 export interface LoadOnCluster {
-  readonly system: System;
+  readonly system: BenchSystem;
   readonly running: RunningSystem;
   readonly plan: LoadPlan;
   readonly seed: number;

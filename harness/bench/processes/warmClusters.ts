@@ -3,7 +3,7 @@
  * compiled its hot paths, which takes longer than a short run lasts. Warming up each cluster once is faster than warming up a new
  * one for every run.
  */
-import type { System } from '../system.ts';
+import type { BenchSystem } from '../system.ts';
 import { withFreshCluster, type FreshCluster, type Workspace } from './freshCluster.ts';
 import { runLoad } from './runLoad.ts';
 
@@ -25,7 +25,7 @@ export interface Clusters extends Workspace {
 
 /** Calls `use` with the system's warm cluster, or else with a new one. `use` must inject no faults. */
 export async function withCluster<T>(
-  system: System,
+  system: BenchSystem,
   clusters: Clusters,
   seed: number,
   use: (cluster: FreshCluster) => Promise<T>,
@@ -36,7 +36,7 @@ export async function withCluster<T>(
 
 export class WarmClusters {
   private readonly workspace: Workspace;
-  private readonly started = new Map<System, Promise<FreshCluster>>();
+  private readonly started = new Map<BenchSystem, Promise<FreshCluster>>();
   private readonly stops: (() => Promise<void>)[] = [];
 
   constructor(workspace: Workspace) {
@@ -44,7 +44,7 @@ export class WarmClusters {
   }
 
   /** Starts and warms up the cluster on first use. */
-  of(system: System): Promise<FreshCluster> {
+  of(system: BenchSystem): Promise<FreshCluster> {
     const cluster = this.started.get(system) ?? this.start(system);
     this.started.set(system, cluster);
     return cluster;
@@ -54,7 +54,7 @@ export class WarmClusters {
     await Promise.all(this.stops.splice(0).map((stop) => stop()));
   }
 
-  private start(system: System): Promise<FreshCluster> {
+  private start(system: BenchSystem): Promise<FreshCluster> {
     const { seed } = system.config;
     const { signal } = this.workspace;
     return new Promise((resolve, reject) => {

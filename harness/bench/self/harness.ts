@@ -4,8 +4,8 @@
  */
 import autocannon from 'autocannon';
 import { join } from 'node:path';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { createPrng } from '../../base/prng.ts';
 import { HttpClient } from '../../runtime/process/httpClient.ts';
 import type { RunningCluster } from '../../targets/systemUnderTest.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';

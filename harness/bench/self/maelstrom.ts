@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { HarnessError } from '../../contract/exit.ts';
 import type { MessageRecord } from '../../contract/messageRecord.ts';
-import { runPaths } from '../../run/runFolder.ts';
+import { runPaths } from '../../store/runFolder.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { dialects } from '../../targets/maelstrom/dialects.ts';
 import { startMaelstrom, type StartedProgram } from '../../targets/maelstrom/start.ts';

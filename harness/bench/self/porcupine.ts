@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
-import { shellQuote } from '../../contract/shellQuote.ts';
+import { shellQuote } from '../../text/shellQuote.ts';
 import { isExecutable } from '../../runtime/netns/systemPath.ts';
 import { median } from '../statistics/median.ts';
 import { timedProcess, type Times } from './timedProcess.ts';

@@ -1,5 +1,5 @@
 /** A worker process of a benchmark: measures each subject that it receives, in virtual time. */
-import type { Measured, Subject } from '../../contract/bench.ts';
+import type { Measured, BenchSubject } from '../../contract/bench.ts';
 import { HarnessError, stackOf } from '../../contract/exit.ts';
 import { serveTasks } from '../../engine/workerPool.ts';
 import type { BenchConfig } from '../config.ts';
@@ -10,7 +10,7 @@ import { measureInSim } from './measureInSim.ts';
 export interface SimTask {
   /** The same in every task. */
   readonly config: BenchConfig;
-  readonly subject: Subject;
+  readonly subject: BenchSubject;
 }
 
 let plan: BenchPlan | undefined;

@@ -2,8 +2,8 @@
  * Runs one load on a fresh cluster in virtual time. Only the network and the disks take time, so differences between
  * systems come from their protocols.
  */
-import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { createPrng } from '../../base/prng.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { LoadResults } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';

@@ -1,5 +1,5 @@
 /** Checks a system's claimed guarantee, and linearizability, by simulated runs with faults, as `npm run sim` does. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
 import { simReproLine } from '../../engine/sim/campaign.ts';
 import { runTrial, type Campaign, type Trial } from '../../runtime/sim/trial.ts';

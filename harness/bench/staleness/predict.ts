@@ -4,7 +4,7 @@
  * first query r replicas for the highest timestamp; and a read may wait until w replicas have the value that it
  * returns.
  */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Distribution } from '../../contract/latency.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import { Exchange } from './exchange.ts';

@@ -1,6 +1,7 @@
 /** Predicts the staleness of a benchmarked system from its options and its disk and client latencies. */
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import type { System } from '../../contract/system.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { createPrng } from '../../base/prng.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
@@ -14,7 +15,7 @@ export type MachineLatencies = Required<Pick<QuorumSystem, 'disk' | 'client'>>;
 
 export interface PredictedSystem {
   readonly target: Pick<SystemUnderTest, 'isSimulatable'>;
-  readonly model: Pick<NodeModel, 'name'>;
+  readonly model: Pick<System, 'name'>;
   readonly network: NetworkLatency;
   readonly config: Pick<RunConfig, 'nodes' | 'options'>;
 }

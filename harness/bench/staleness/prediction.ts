@@ -5,7 +5,7 @@
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 
 /** One write and a subsequent read. Times are in microseconds. */
-export interface Trial {
+export interface WriteThenRead {
   /** A read sees the write if it starts at least this long after the acknowledgement. Can be negative. */
   readonly visibleUs: number;
   readonly readUs: number;
@@ -19,7 +19,7 @@ export class Prediction {
   private readonly readUs: Float64Array;
   private readonly writeUs: Float64Array;
 
-  constructor(trials: number, runTrial: () => Trial) {
+  constructor(trials: number, runTrial: () => WriteThenRead) {
     this.visibleUs = new Float64Array(trials);
     this.readUs = new Float64Array(trials);
     this.writeUs = new Float64Array(trials);

@@ -1,6 +1,6 @@
 /** The replicas of a key and the message latencies to them, sampled anew for every trial. */
-import { nodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Distribution, Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import { legsBetween } from '../../latency/networks.ts';

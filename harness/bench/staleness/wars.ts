@@ -5,7 +5,7 @@
  * w-th acknowledgement; the read goes to all and uses the first r responses. It is stale if it reached each of these
  * r replicas before the write did.
  */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Distribution, Legs } from '../../contract/latency.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import { Exchange } from './exchange.ts';

@@ -4,7 +4,7 @@
  * one write, a level is violated if and only if one of a few bad patterns occurs. A cas is a read and a write in one
  * step.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { groupBy } from '../graph/groups.ts';

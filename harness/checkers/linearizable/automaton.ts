@@ -3,7 +3,7 @@
  * stored in columns, and every other step is computed once and memoised, so a search only compares and hashes
  * integers.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { Names, Values } from '../../history/columns/interner.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
 import { CodeTable } from './codeTable.ts';

@@ -8,7 +8,7 @@
  */
 import type { History } from '../../history/columns/history.ts';
 import type { Operation } from '../../contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { sameValue } from '../../specs/describe.ts';
 import type { Values } from '../../specs/spec.ts';
 import { inconsistent, type Automaton } from './automaton.ts';

@@ -4,7 +4,7 @@
  *
  * Each key is decided by a polynomial special case if one applies to its data, and otherwise by a search.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { openOutcome } from '../../history/columns/operations.ts';

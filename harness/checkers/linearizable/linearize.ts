@@ -2,7 +2,7 @@
  * Finds the linearizations that a report shows. A verdict does not need them and the special cases never build one,
  * so this second search runs only for reports. Each key gets effort in proportion to its length.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { Linearization } from '../../contract/linearization.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';

@@ -1,5 +1,5 @@
 /** Sets up a search over some operations of a history. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { Automaton, type MemoryAllowance } from './automaton.ts';

@@ -35,7 +35,7 @@ interface Running extends Task {
   taken: number;
 }
 
-export interface Outcome {
+export interface TaskOutcome {
   readonly nodes: number;
   readonly undecided: readonly { readonly part: number; readonly reason: string }[];
 }

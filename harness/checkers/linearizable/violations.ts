@@ -2,7 +2,7 @@
  * Builds the anomalies of the violated keys. There may be very many, so only the first are explained in full. For the
  * next ones only the operation is identified, and for the rest only the key.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';

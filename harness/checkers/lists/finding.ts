@@ -1,5 +1,5 @@
 /** Violations of list consistency levels, and helpers that describe list operations. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { garbageRead, anomalyOfRows } from '../explain.ts';
 import { describeAction } from '../describe.ts';

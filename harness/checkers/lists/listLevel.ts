@@ -1,5 +1,5 @@
 /** Checkers for the consistency levels of append-only lists that are read in full. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget, Checker } from '../checker.ts';
 import type { SessionLevel } from '../sessions/sessionGuarantee.ts';

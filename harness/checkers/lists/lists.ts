@@ -5,7 +5,7 @@
  * Operations that constrain nothing are omitted: failed operations, reads without a response, and appends without a
  * response whose element was never read.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';

@@ -5,7 +5,7 @@
  */
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { bank as bankSpec } from '../../specs/bank.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { describeOperation } from '../describe.ts';

@@ -7,8 +7,8 @@
  * Through a single proxy, convergence means that the responses stop changing. A replica that the proxy never reads from is
  * invisible, to this check as to any client.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { fieldsOf, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { fieldsOf, type JsonObject } from '../../base/json.ts';
 import type { NemesisEvent } from '../../contract/event.ts';
 import { nemesisProcess } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';

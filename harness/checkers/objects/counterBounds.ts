@@ -8,7 +8,7 @@
  * in flight. These weaker bounds hold at every consistency level, so they are the default.
  */
 import type { History } from '../../history/columns/history.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { StockBounds, type Bounds } from './bounds.ts';

@@ -3,7 +3,7 @@
  * integers, so those are looked up in an array and all others in a map.
  */
 import { nameOfValue } from '../../specs/describe.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 
 /** Non-negative integers below this limit use the array. */
 const tableLengthMax = 1 << 22;

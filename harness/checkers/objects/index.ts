@@ -1,5 +1,5 @@
 /** Maps each spec to the checkers for its object invariants. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { longFork } from '../transactions/longFork.ts';

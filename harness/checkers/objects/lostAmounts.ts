@@ -1,7 +1,7 @@
 /** Lost updates to a counter or inventory: the final value is not a sum of all acknowledged and some open updates. */
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { StockBounds } from './bounds.ts';
 import type { Findings, KeysChecked } from './findings.ts';

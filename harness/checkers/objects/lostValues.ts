@@ -14,7 +14,7 @@
  */
 import { garbageRead } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { never } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';

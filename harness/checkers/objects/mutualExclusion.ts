@@ -6,7 +6,7 @@
  * A lock with a time to live may change hands during such an interval, so only its fencing tokens are checked
  * (`fencingTokens`).
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId, nullId } from '../../history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../../history/columns/operations.ts';

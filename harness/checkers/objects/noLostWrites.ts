@@ -10,7 +10,7 @@
  * and hence by linearizability: a single final read that misses an acknowledged write violates both.
  */
 import type { History } from '../../history/columns/history.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { log as logSpec } from '../../specs/log.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';

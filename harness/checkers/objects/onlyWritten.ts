@@ -5,7 +5,7 @@
  */
 import { explainUnwritten } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { failOutcome, never } from '../../history/columns/operations.ts';
 import { append } from '../../specs/kv.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';

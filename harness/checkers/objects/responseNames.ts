@@ -3,7 +3,7 @@
  * equal.
  */
 import type { History } from '../../history/columns/history.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { nameOfValue } from '../../specs/describe.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { asList } from './responses.ts';

@@ -2,7 +2,7 @@
 import { canonicalText } from '../../history/columns/canonical.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { describeOperation } from '../describe.ts';
 import { nodeOf } from './rows.ts';

@@ -11,7 +11,7 @@
  * the element is resurrected if it reappears at the end.
  */
 import type { History } from '../../history/columns/history.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';

@@ -6,7 +6,7 @@ import type { History } from '../../history/columns/history.ts';
 import { nemesisProcess, okType } from '../../history/columns/events.ts';
 import { noName } from '../../history/columns/interner.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
 import { listed } from '../describe.ts';
 import { quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';

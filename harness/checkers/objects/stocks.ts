@@ -7,7 +7,7 @@
 import type { History } from '../../history/columns/history.ts';
 import { falseId } from '../../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { lotOf, unitsRead } from '../../specs/inventory.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { describeOperation } from '../describe.ts';

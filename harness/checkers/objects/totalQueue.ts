@@ -13,7 +13,7 @@
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { queue as queueSpec } from '../../specs/queue.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { atLeastOnceQueue, unorderedQueue } from '../../specs/unorderedQueue.ts';

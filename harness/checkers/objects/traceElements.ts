@@ -9,7 +9,7 @@
 import type { History } from '../../history/columns/history.ts';
 import { falseId, nullId, trueId } from '../../history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../../history/columns/operations.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget } from '../checker.ts';
 import { budgetUsedUp } from '../conclude.ts';

@@ -7,7 +7,7 @@
 import type { History } from '../../history/columns/history.ts';
 import { falseId } from '../../history/columns/interner.ts';
 import { failOutcome, noEvent, okOutcome } from '../../history/columns/operations.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { listed } from '../describe.ts';
 import type { Findings } from './findings.ts';

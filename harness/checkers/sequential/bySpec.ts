@@ -5,7 +5,7 @@
  *
  * The weaker levels fall back on this search one after another, and each resumes where the previous one stopped.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';

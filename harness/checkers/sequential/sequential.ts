@@ -6,7 +6,7 @@
  * and causal memory. The rest is decided by a search within the budget. If reads cannot be matched to writes, the
  * search runs over the spec's states, first for each key alone and then for all keys.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { shareOf } from '../budget.ts';

@@ -1,5 +1,5 @@
 /** The search problem for an arbitrary sequential spec. The spec's states are numbered as they are reached. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';

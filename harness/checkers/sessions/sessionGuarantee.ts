@@ -2,7 +2,7 @@
  * Checks the four session guarantees (Terry et al. 1994) from the values that sessions read. Each guarantee is
  * defined in its own file, and ../causal/README.md relates them to the literature.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { explainCyclicOrder } from '../causal/explain.ts';
 import { sharedFindingsOf } from '../causal/findings.ts';

@@ -6,7 +6,7 @@
  * Precedence comes from the event order. Timestamps only provide durations. O(n log n).
  */
 import { nsPerMs } from '../../contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId } from '../accesses.ts';

@@ -7,7 +7,7 @@
  * Two rules avoid most searches. A linearizable key is k-atomic for every k, and a key is not k-atomic if k writes
  * separate a read from the write that it returned.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';

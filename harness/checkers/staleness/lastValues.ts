@@ -1,5 +1,5 @@
 /** A register that remembers its last k values and may return any of them: the sequential spec of k-atomicity. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { nameOfValue, sameValue } from '../../specs/describe.ts';
 import { casOf } from '../../specs/register.ts';
 import { type Input, type Output, type SequentialSpec, isRejection } from '../../specs/spec.ts';

@@ -13,7 +13,7 @@
  * The check is one O(events) sweep. A read needs a write that completed no earlier than the latest start among the
  * writes that had completed when the read started.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, mismatchAccess, noValue, type Accesses } from '../accesses.ts';

@@ -1,6 +1,6 @@
 /** A numeric report on the staleness of a history's reads, for tables and plots. */
 import { nsPerMs } from '../../contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId } from '../accesses.ts';

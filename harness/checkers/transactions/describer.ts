@@ -1,5 +1,5 @@
 /** Formats transactions, keys and elements for explanations. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { reference } from '../describe.ts';
 import { appendMicro, readMicro } from '../../history/columns/microScanner.ts';

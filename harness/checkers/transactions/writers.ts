@@ -3,7 +3,7 @@
  * equals the initial value, reads of it cannot be traced to one write (Elle calls this property recoverability).
  */
 import { describeValue } from '../../specs/describe.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
 import { aborted, noToken, type Transactions } from './transactions.ts';
 

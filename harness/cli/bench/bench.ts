@@ -13,7 +13,7 @@ import {
   type BenchOutcome,
   type BenchProgress,
 } from '../../bench/runBench.ts';
-import { namesOf } from '../../contract/choice.ts';
+import { namesOf } from '../../text/choice.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';
 import { wholeNumber, repeated } from '../flagValues.ts';
 import { spelled } from '../spelling.ts';

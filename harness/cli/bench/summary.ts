@@ -11,7 +11,7 @@ import {
 import { listed, share, aligned } from '../../../reports/data/format.ts';
 import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
-import { stoppedBy, worstNodeDown } from '../../contract/benchFindings.ts';
+import { stoppedBy, worstNodeDown } from '../../verdict/benchFindings.ts';
 
 /** Several lines, without a trailing newline. */
 export function benchSummary(results: BenchResults): string {

@@ -1,5 +1,5 @@
 /** The tables that `check --list` prints, and the sample histories in the help. */
-import { guarantees } from '../../../nodes/kernel/model.ts';
+import { guarantees } from '../../contract/guarantee.ts';
 import { checkerOf } from '../../verdict/levels.ts';
 import { historyFormats } from '../../history/formats/index.ts';
 import { specs } from '../../specs/index.ts';

@@ -1,7 +1,7 @@
 /** The `check` command: flags, output and exit code. The work is done by engine/check. */
 import { readFileSync } from 'node:fs';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { exitCodes, messageOf, UsageError } from '../../contract/exit.ts';
 import { worst } from '../../contract/verdict.ts';

@@ -1,5 +1,5 @@
 /** The text that `check` prints for one file. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { en } from '../../../reports/story/en.ts';

@@ -1,6 +1,6 @@
 /** `check --report FILE`. */
 import { UsageError } from '../../contract/exit.ts';
-import { shellCommand } from '../../contract/shellQuote.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 import type { CheckedFile } from '../../engine/check/evaluate.ts';
 import { spelled } from '../spelling.ts';
 

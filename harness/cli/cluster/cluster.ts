@@ -2,11 +2,12 @@
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Command } from 'commander';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
-import { rosterOf, processConfigOf } from '../../../nodes/kernel/roster.ts';
-import { transportOf } from '../../../nodes/kernel/transport.ts';
+import { nodeId } from '../../base/ids.ts';
+import { rosterOf } from '../../contract/roster.ts';
+import { processConfigOf } from '../../../nodes/kernel/processConfig.ts';
+import { transportOf } from '../../contract/transport.ts';
 import { legible } from '../../../reports/data/text.ts';
-import { helpText } from '../../runtime/process/consoleLine.ts';
+import { helpText } from '../../targets/reference/consoleLine.ts';
 import { exampleRequests } from '../../targets/reference/exampleRequests.ts';
 import {
   withInteractiveCluster,

@@ -2,7 +2,7 @@
 import { Command } from 'commander';
 import type { RunningNode } from '../../../nodes/host/node.ts';
 import { frontModels, models } from '../../../nodes/index.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../base/ids.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
 import { exampleRequests } from '../../targets/reference/exampleRequests.ts';
 import { placeNode, type Placement, type PlacementOptions } from '../../targets/reference/placement.ts';

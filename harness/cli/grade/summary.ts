@@ -7,7 +7,7 @@ import { exitCodes } from '../../contract/exit.ts';
 import { textIn, type Gradebook, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
 import { gradescopeResults } from '../../grading/exports/gradescope.ts';
 import { suitesOf } from '../../grading/exports/suites.ts';
-import { writeAtomically } from '../../run/runFolder.ts';
+import { writeAtomically } from '../../store/runFolder.ts';
 import { reportTo, type Reporter } from '../reporters.ts';
 
 export interface OutputFlags {

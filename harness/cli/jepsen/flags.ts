@@ -8,7 +8,7 @@ import {
   type RunSettings,
 } from '../../contract/runOptions.ts';
 import { faultsDefault } from '../../faults/index.ts';
-import { runDefaults } from '../../run/repro.ts';
+import { runDefaults } from '../../results/repro.ts';
 import { repeated, seconds, wholeNumber } from '../flagValues.ts';
 import { addModelFlags } from '../modelFlags.ts';
 

@@ -1,6 +1,6 @@
 /** The `jepsen` command: parses flags, calls `runTest`, and prints the verdict. */
 import { Command } from 'commander';
-import { closest } from '../../../nodes/kernel/options.ts';
+import { closest } from '../../base/closest.ts';
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
 import type { Checked, RunProgress, RunResult } from '../../contract/runOptions.ts';

@@ -3,9 +3,11 @@
  */
 import { Command } from 'commander';
 import { models } from '../../../nodes/index.ts';
-import { defaultOptions } from '../../../nodes/kernel/options.ts';
-import { plantableBugs } from '../../../nodes/kernel/roster.ts';
-import { guarantees, type Guarantee, type NodeModel, type OptionSpec } from '../../../nodes/kernel/model.ts';
+import { defaultOptions } from '../../contract/options.ts';
+import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
+import { guarantees, type Guarantee } from '../../contract/guarantee.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionSpec } from '../../contract/system.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { directedTests } from '../../directed/index.ts';
 import { faults, faultsDefault, survivedBy } from '../../faults/index.ts';
@@ -18,8 +20,8 @@ import { challenges } from '../../targets/maelstrom/challenges.ts';
 import { dialects } from '../../targets/maelstrom/dialects.ts';
 import { topologies } from '../../targets/maelstrom/topology.ts';
 import { networkForms } from '../../latency/networks.ts';
-import { metricNames } from '../../run/traffic.ts';
-import { choose } from '../../contract/choice.ts';
+import { metricNames } from '../../results/traffic.ts';
+import { choose } from '../../text/choice.ts';
 import { spelled } from '../spelling.ts';
 import { workloadLines, workloadsOf, workloadTable } from '../../engine/workloadSupport.ts';
 

@@ -11,7 +11,7 @@ import type { RunView } from '../../contract/runView.ts';
 import { describeFault } from '../../faults/faultReports.ts';
 import { visible } from '../../../reports/data/text.ts';
 import { en } from '../../../reports/story/en.ts';
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../base/json.ts';
 import {
   leaderText,
   progressText,

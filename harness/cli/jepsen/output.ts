@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { ProgramError } from '../../contract/exit.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
-import { runPaths } from '../../run/runFolder.ts';
+import { runPaths } from '../../store/runFolder.ts';
 import type { Reporter } from '../reporters.ts';
 import { summary } from '../summary.ts';
 

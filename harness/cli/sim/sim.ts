@@ -1,6 +1,6 @@
 /** `ordeal sim`: the flags of a simulation campaign, and `sim merge`. */
 import { Command } from 'commander';
-import { namesOf } from '../../contract/choice.ts';
+import { namesOf } from '../../text/choice.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import { simDefaults } from '../../engine/sim/campaign.ts';
 import { mergeShards, readShard } from '../../engine/sim/shards.ts';

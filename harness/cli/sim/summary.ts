@@ -2,7 +2,7 @@
 import { plural } from '../../../reports/data/format.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { SimFailure, SimResult } from '../../engine/sim/result.ts';
-import { runPaths } from '../../run/runFolder.ts';
+import { runPaths } from '../../store/runFolder.ts';
 import { spelled } from '../spelling.ts';
 import { marked } from '../summary.ts';
 

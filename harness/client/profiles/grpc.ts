@@ -2,8 +2,8 @@
  * The service of nodes/host/kv.proto as an API profile: paths are gRPC methods, and bodies are message fields. It is
  * derived from the service's HTTP profile, so an operation means the same on either transport.
  */
-import { rpcPath, type Rpc } from '../../../nodes/kernel/transport.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { rpcPath, type Rpc } from '../../contract/transport.ts';
+import type { Json } from '../../base/json.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 

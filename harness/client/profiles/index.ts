@@ -1,6 +1,7 @@
 /** The built-in API profiles, by the name of a model's API. */
-import { routeOf, type ApiName, type System, type OptionValues } from '../../../nodes/kernel/model.ts';
-import { transportOf } from '../../../nodes/kernel/transport.ts';
+import { routeOf } from '../../contract/routing.ts';
+import type { ApiName, System, OptionValues } from '../../contract/system.ts';
+import { transportOf } from '../../contract/transport.ts';
 import { crdtProfile } from './crdt.ts';
 import { escribirProfile } from './escribir.ts';
 import { overGrpc } from './grpc.ts';

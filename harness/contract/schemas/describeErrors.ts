@@ -1,6 +1,6 @@
 /** Turns schema validation errors into messages for the author of a file, such as `nodes must be a whole number`. */
 import type { ErrorObject } from 'ajv';
-import { closest } from '../../../nodes/kernel/options.ts';
+import { closest } from '../../base/closest.ts';
 
 /** The keyword-specific `params` of a validation error. */
 interface Details {

@@ -3,7 +3,7 @@
  * folder names.
  */
 import { UsageError } from '../../contract/exit.ts';
-import { shellQuote } from '../../contract/shellQuote.ts';
+import { shellQuote } from '../../text/shellQuote.ts';
 import type { History } from '../../history/columns/history.ts';
 import { renamed } from '../../history/operationNames.ts';
 import { defineSpec } from '../../specs/define.ts';

@@ -1,5 +1,5 @@
 /** Runs the checkers on one input, and describes the result. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import { atMost, shareOf } from '../../checkers/budget.ts';
 import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
 import type { Problem } from '../../contract/results.ts';

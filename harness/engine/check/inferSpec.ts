@@ -1,6 +1,6 @@
 /** Infers a spec from the operations of a history, and finds operations that do not match a spec. */
 import type { History } from '../../history/columns/history.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { normalizeOutputs } from '../../history/normalizeOutputs.ts';

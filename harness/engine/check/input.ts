@@ -1,5 +1,5 @@
 /** Applies the spec, the operation names and the initial state to a recording, and plans its check. */
-import { choose } from '../../contract/choice.ts';
+import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { changedWrite } from '../../history/changedWrites.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -8,7 +8,7 @@ import { onlyFinalReads } from '../../history/formats/finalReads.ts';
 import { HistoryFileError } from '../../history/historyWriter.ts';
 import { normalizeOutputs } from '../../history/normalizeOutputs.ts';
 import { counterIn, normalizeNames, renamed } from '../../history/operationNames.ts';
-import { requiringFaults } from '../../run/claimPlan.ts';
+import { requiringFaults } from '../../results/claimPlan.ts';
 import { counter } from '../../specs/counter.ts';
 import { specs, whyNotInitial } from '../../specs/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
-import { unknownOption } from '../../contract/optionNames.ts';
+import { unknownOption } from '../../text/optionNames.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { HistoryInput } from '../../history/eventInput.ts';
 import { historyFormats, recognisedFormat } from '../../history/formats/index.ts';

@@ -5,7 +5,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { clientFilesIn } from '../../history/formats/etcdReport.ts';
 import { standardInput } from '../../history/formats/fileBytes.ts';
-import { readConfig } from '../../run/runFolder.ts';
+import { readConfig } from '../../store/runFolder.ts';
 
 /** History files in Ordeal and Jepsen run folders, most precise first. */
 const historyNames = ['history.jsonl', 'history.edn', 'history.txt'].flatMap((name) => [name, `${name}.gz`]);

@@ -1,9 +1,9 @@
 /** The options of `checkFile`, and their resolved forms. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
+import type { Json } from '../../base/json.ts';
 import type { Budget } from '../../checkers/checker.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
+import { guaranteeNamed } from '../../verdict/guaranteeNamed.ts';
 import type { Reading } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
 import { overridden, validMapping, type Mapping } from '../../history/tables/mapping.ts';

@@ -1,8 +1,8 @@
 /** Chooses the check plan for a file: from the options, the run that it belongs to, or its spec. */
-import { guarantees, type Guarantee } from '../../../nodes/kernel/model.ts';
+import { guarantees, type Guarantee } from '../../contract/guarantee.ts';
 import { counterBounds } from '../../checkers/objects/index.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { claimPlan } from '../../run/claimPlan.ts';
+import { claimPlan } from '../../results/claimPlan.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { checkerOf, defaultLevels, type Subject } from '../../verdict/levels.ts';
 import { checkPlanOf, recordedCheckPlan, type CheckPlan } from '../../verdict/checkPlan.ts';

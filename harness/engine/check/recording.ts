@@ -1,10 +1,10 @@
 /** A history as read from a file, with details of its origin. No spec has been applied to it yet. */
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { choose } from '../../contract/choice.ts';
+import { choose } from '../../text/choice.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { InternalFailure, Problem } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
@@ -22,7 +22,7 @@ import { inferMapping } from '../../history/tables/infer.ts';
 import type { MappedTable } from '../../history/tables/mapping.ts';
 import { Table } from '../../history/tables/table.ts';
 import { isRead, possibleOutput } from '../../history/tables/unmapped.ts';
-import { readFindings } from '../../run/runFolder.ts';
+import { readFindings } from '../../store/runFolder.ts';
 import { locate } from './locate.ts';
 import type { InputOptions } from './options.ts';
 import { runOf, type StoredRun } from './storedRun.ts';

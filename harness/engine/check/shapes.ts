@@ -1,5 +1,5 @@
 /** Detects histories whose operation names match a spec but whose values do not. */
-import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../../base/json.ts';
 import { siblingsIn } from '../../checkers/objects/responseNames.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId, nullId } from '../../history/columns/interner.ts';

@@ -4,10 +4,10 @@
  */
 import { basename } from 'node:path';
 import { workloads } from '../../../workloads/index.ts';
-import { choose } from '../../contract/choice.ts';
+import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { specOfWorkload, type Workload } from '../../generator/workload.ts';
-import { claimPlan, requiringFaults } from '../../run/claimPlan.ts';
+import { claimPlan, requiringFaults } from '../../results/claimPlan.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
 import type { TestDefinition } from '../../targets/custom/defineTest.ts';
 import { definitionOf, fileAt } from '../../targets/custom/load.ts';

@@ -1,6 +1,7 @@
 /** The workload and claim of the run that recorded a history. */
 import { modelNamed } from '../../../nodes/index.ts';
-import type { Claim, Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Claim } from '../../contract/claim.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { directedTestNamed, withExpectations } from '../../directed/index.ts';

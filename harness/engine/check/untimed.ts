@@ -1,5 +1,5 @@
 /** Check plans for histories that give the order within each process but no times. Real-time levels are unknown. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import { defaultLevels, type Subject } from '../../verdict/levels.ts';
 import { checkPlanOf, type CheckPlan } from '../../verdict/checkPlan.ts';
 

@@ -2,7 +2,7 @@
  * Tracks the values that operations store and return, and finds reads that no write explains. All functions are
  * O(operations).
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { History } from '../../history/columns/history.ts';
 import { falseId, nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';

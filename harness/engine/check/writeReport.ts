@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { renderCheckReport } from '../../../reports/checkReport.ts';
 import { deadlineBudget } from '../../checkers/budget.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import { partitioned } from '../../history/partitioned.ts';
 import { linearizeBudgetMs } from '../../verdict/linearizations.ts';
 import type { CheckedFile } from './evaluate.ts';

@@ -1,10 +1,10 @@
 /** Turns options into a campaign, and a failed trial into the command that reproduces it. */
-import type { System } from '../../../nodes/kernel/model.ts';
-import { flagArgs } from '../../contract/flags.ts';
+import type { System } from '../../contract/system.ts';
+import { flagArgs } from '../../text/flags.ts';
 import { simProfiles } from '../../runtime/sim/profiles.ts';
 import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
-import { choose } from '../../contract/choice.ts';
-import { shellCommand } from '../../contract/shellQuote.ts';
+import { choose } from '../../text/choice.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { planRun, type Plan } from '../plan.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';

@@ -1,16 +1,16 @@
 /** Stores a simulated run as an ordinary run folder, plus the scenario.json that `sim --replay` reads back. */
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { System } from '../../../nodes/kernel/model.ts';
+import type { System } from '../../contract/system.ts';
 import { deadlineBudget } from '../../checkers/budget.ts';
-import { textOf } from '../../contract/encoding.ts';
+import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { InternalFailure, Results } from '../../contract/results.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
-import { shellQuote } from '../../contract/shellQuote.ts';
+import { shellQuote } from '../../text/shellQuote.ts';
 import { faultReports } from '../../faults/faultReports.ts';
-import { checkRun } from '../../run/checkRun.ts';
-import { createRunFolder, writeAtomically } from '../../run/runFolder.ts';
+import { checkRun } from '../../results/checkRun.ts';
+import { createRunFolder, writeAtomically } from '../../store/runFolder.ts';
 import type { Scenario } from '../../runtime/sim/scenario.ts';
 import type { Campaign } from '../../runtime/sim/trial.ts';
 import { NodeOutput } from '../nodeOutput.ts';

@@ -1,5 +1,5 @@
 /** Turns options that select a user's program into a campaign. The program is not loaded here. */
-import type { System } from '../../../nodes/kernel/model.ts';
+import type { System } from '../../contract/system.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { faultsOf, survivedBy } from '../../faults/index.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';

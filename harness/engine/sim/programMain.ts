@@ -1,16 +1,16 @@
 /** The worker process of a campaign with a user's program. The program runs here, never in the caller's process. */
 import { setFlagsFromString } from 'node:v8';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
-import { flagArgs } from '../../contract/flags.ts';
+import { rosterOf } from '../../contract/roster.ts';
+import { flagArgs } from '../../text/flags.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
-import { shellCommand } from '../../contract/shellQuote.ts';
-import { runPaths } from '../../run/runFolder.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
+import { runPaths } from '../../store/runFolder.ts';
 import { Unsupported } from '../../runtime/guest/machine.ts';
 import { ProgramSimulator } from '../../runtime/guest/simulateProgram.ts';
 import { Watchdog } from '../../runtime/guest/watchdog.ts';
 import { quietPersonality } from '../../runtime/sim/personality.ts';
 import type { RunSetup, Simulated } from '../../runtime/sim/simulation.ts';
-import { planTrial, runSetupOf, type Plan } from '../../runtime/sim/trial.ts';
+import { planTrial, runSetupOf, type TrialPlan } from '../../runtime/sim/trial.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { openProgram } from './programCampaign.ts';
 import { serveCampaign } from './serve.ts';
@@ -28,10 +28,10 @@ serveCampaign(async (options) => {
   const { model, workload } = campaign;
   const simulator = new ProgramSimulator(program, new Watchdog());
   const profile = target.profile(campaign.options);
-  const setupOf = (plan: Plan): RunSetup =>
+  const setupOf = (plan: TrialPlan): RunSetup =>
     runSetupOf(model, plan, { profile, ...target.runnerOptions?.(plan.config) });
 
-  const simulate = ({ config }: Plan, setup: RunSetup): Promise<Simulated> =>
+  const simulate = ({ config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
     simulator
       .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
       .catch((error: unknown) => {

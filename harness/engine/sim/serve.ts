@@ -1,6 +1,6 @@
 /** The tasks of a campaign's worker process: run seeds, shrink a failure, or replay a scenario. */
-import type { System } from '../../../nodes/kernel/model.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import type { System } from '../../contract/system.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { HarnessError, stackOf, UsageError } from '../../contract/exit.ts';
@@ -17,16 +17,16 @@ import {
   profileOf,
   trialOf,
   type Campaign,
-  type Plan,
+  type TrialPlan,
   type Trial,
 } from '../../runtime/sim/trial.ts';
 import { serveTasks } from '../workerPool.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
 
 /** A reference model or a user's program, ready to run. */
-export interface Subject {
+export interface SimSubject {
   readonly campaign: Campaign<System>;
-  simulate(plan: Plan, trace?: Trace): Simulated | Promise<Simulated>;
+  simulate(plan: TrialPlan, trace?: Trace): Simulated | Promise<Simulated>;
 }
 
 export type Work =
@@ -51,8 +51,8 @@ export interface RecordedRun extends SimTrace {
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 const programStepCost = 10;
 
-export function serveCampaign(open: (options: CampaignOptions) => Promise<Subject>): void {
-  let opened: Promise<Subject> | undefined;
+export function serveCampaign(open: (options: CampaignOptions) => Promise<SimSubject>): void {
+  let opened: Promise<SimSubject> | undefined;
   serveTasks(async (task: Task): Promise<readonly Trial[] | RecordedRun> => {
     const subject = await (opened ??= open(task.options));
     if (task.kind === 'replay') return record(subject, task.scenario);
@@ -68,7 +68,7 @@ export function serveCampaign(open: (options: CampaignOptions) => Promise<Subjec
   });
 }
 
-async function runSeed(subject: Subject, seed: number): Promise<Trial> {
+async function runSeed(subject: SimSubject, seed: number): Promise<Trial> {
   const { campaign } = subject;
   const plan = planTrial(campaign, seed);
   const trial = trialOf(campaign, plan, await subject.simulate(plan));
@@ -81,7 +81,7 @@ async function runSeed(subject: Subject, seed: number): Promise<Trial> {
 
 function rethrowWithRepro(
   error: unknown,
-  { campaign }: Subject,
+  { campaign }: SimSubject,
   options: CampaignOptions,
   seed: number,
 ): never {
@@ -93,7 +93,11 @@ function rethrowWithRepro(
 }
 
 /** The seed must fail. */
-export async function shrinkSeed(subject: Subject, seed: number, budget = shrinkBudget): Promise<Scenario> {
+export async function shrinkSeed(
+  subject: SimSubject,
+  seed: number,
+  budget = shrinkBudget,
+): Promise<Scenario> {
   const { campaign } = subject;
   const { plan, scenarioOf } = recordSeed(campaign, seed);
   const original = await subject.simulate(plan);
@@ -117,7 +121,7 @@ function signatureOf({ kind, explanation }: Trial): string | null {
   return kind === 'crash' ? explanation.replace(/\d+/g, '') : kind;
 }
 
-function constraintsOf({ model, nodes }: Campaign<System>, { config }: Plan): Constraints {
+function constraintsOf({ model, nodes }: Campaign<System>, { config }: TrialPlan): Constraints {
   const { options, guarantee } = config;
   return {
     // Options such as quorum sizes were validated only for the sizes that seeds choose.
@@ -127,7 +131,7 @@ function constraintsOf({ model, nodes }: Campaign<System>, { config }: Plan): Co
   };
 }
 
-export async function record(subject: Subject, scenario: Scenario): Promise<RecordedRun> {
+export async function record(subject: SimSubject, scenario: Scenario): Promise<RecordedRun> {
   const { campaign } = subject;
   const plan = planScenario(campaign, scenario);
   const trace = new Trace(campaign.program ? undefined : campaign.model.describe);

@@ -1,5 +1,5 @@
 /** Manages the worker processes of a campaign from the parent process. */
-import type { System } from '../../../nodes/kernel/model.ts';
+import type { System } from '../../contract/system.ts';
 import { simJobProgram } from '../../build/processes.ts';
 import { describeTarget } from '../../contract/target.ts';
 import { HarnessError } from '../../contract/exit.ts';

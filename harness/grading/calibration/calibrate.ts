@@ -1,10 +1,11 @@
 /** Measures a rubric against known programs: how often it fails a correct one, and which planted bugs it catches. */
 import { dirname, join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
-import type { BugSpec, NodeModel } from '../../../nodes/kernel/model.ts';
-import { choose } from '../../contract/choice.ts';
+import type { BugSpec } from '../../contract/system.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { ItemGrade, Rubric, Trial } from '../../contract/grading.ts';
+import type { ItemGrade, Rubric, GradedTrial } from '../../contract/grading.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
 import { defaultJobs, runJobs, type JobOptions } from '../jobs.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
@@ -64,7 +65,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
     onProgress?.({ kind: 'step', label: `${item.id}: ${bug === null ? `correct program, ${name}` : name}` });
     const program = optionsFor(item);
     // Skip the real run if the simulation does not expose the bug. If it does, confirm it on real processes.
-    const shortcut = async (planned: PlannedTrial): Promise<Trial | undefined> => {
+    const shortcut = async (planned: PlannedTrial): Promise<GradedTrial | undefined> => {
       const trial = bug === null ? undefined : await simulateTrial(planned, program).catch(ignoreUsageError);
       return trial?.outcome === 'held' ? trial : undefined;
     };

@@ -1,7 +1,8 @@
 /** The programs used for calibration: correct ones, and each planted bug under the options that expose it. */
-import type { BugSpec, NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../../nodes/kernel/options.ts';
-import { plantableBugs } from '../../../nodes/kernel/roster.ts';
+import type { BugSpec, OptionValues } from '../../contract/system.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { defaultOptions } from '../../contract/options.ts';
+import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { Rubric, RubricItem } from '../../contract/grading.ts';

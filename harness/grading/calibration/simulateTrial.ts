@@ -1,12 +1,12 @@
 /** Runs a directed test on a reference model in virtual time, with the same nodes, steps and checkers as a real run. */
-import { nodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../base/ids.ts';
+import { createPrng } from '../../base/prng.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
-import type { Trial } from '../../contract/grading.ts';
+import type { GradedTrial } from '../../contract/grading.ts';
 import { withoutInvariants, directedRun, directedTestNamed } from '../../directed/index.ts';
 import { outcomeOf } from '../trials/outcome.ts';
 import type { PlannedTrial } from '../trials/plan.ts';
-import { checkRun } from '../../run/checkRun.ts';
+import { checkRun } from '../../results/checkRun.ts';
 import { quietPersonality } from '../../runtime/sim/personality.ts';
 import { simulate } from '../../runtime/sim/simulation.ts';
 import { planDirected } from '../../engine/directedPlan.ts';
@@ -19,7 +19,10 @@ const limitMs = 600_000;
 const searchStepsMax = 2_000_000;
 
 /** Returns undefined for a random run, which would execute differently in virtual time. */
-export async function simulateTrial(trial: PlannedTrial, program: TrialOptions): Promise<Trial | undefined> {
+export async function simulateTrial(
+  trial: PlannedTrial,
+  program: TrialOptions,
+): Promise<GradedTrial | undefined> {
   const flags = combineOptions(program, trial.options);
   const test = flags.test === undefined ? undefined : directedTestNamed(flags.test);
   if (test === undefined) return undefined;

@@ -1,6 +1,6 @@
 /** Finds the columns of a roster that receive the grades. */
 import { UsageError } from '../../contract/exit.ts';
-import { isPointsPossibleRow, type Roster } from './roster.ts';
+import { isPointsPossibleRow, type ClassRoster } from './roster.ts';
 
 /** Column indexes; -1 if the roster has no such column. */
 export interface GradeColumns {
@@ -21,7 +21,7 @@ const feedbackName =
 const assignmentId = /\s*\(\d+\)$/;
 
 /** `chosen` is the value of `--column`. Throws UsageError. */
-export function gradeColumns({ columns, below }: Roster, chosen: string | undefined): GradeColumns {
+export function gradeColumns({ columns, below }: ClassRoster, chosen: string | undefined): GradeColumns {
   const names = columns.map((column) => column.trim());
   const find = (pattern: RegExp): number => names.findIndex((name) => pattern.test(name));
   const scale = below.find(isPointsPossibleRow);

@@ -1,12 +1,12 @@
 /** Reads and writes the grading output folder. Every file is replaced atomically. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { textOf } from '../../contract/encoding.ts';
+import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Gradebook } from '../../contract/grading.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
-import { makeFolder } from '../../run/makeFolder.ts';
-import { writeAtomically } from '../../run/runFolder.ts';
+import { makeFolder } from '../../store/makeFolder.ts';
+import { writeAtomically } from '../../store/runFolder.ts';
 import type { JobOptions } from '../jobs.ts';
 import { gradeColumns } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';

@@ -2,12 +2,12 @@
  * Writes grades.csv. Given a roster, it keeps the roster's rows and columns and adds the grades, so that the platform
  * that exported the roster can import the file. Otherwise it writes one row per submission.
  */
-import { csvLine, plainText } from '../../contract/spreadsheet.ts';
+import { csvLine, plainText } from '../../text/spreadsheet.ts';
 import type { SubmissionGrade } from '../../contract/grading.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { feedbackOf } from './feedback.ts';
 import { gradeColumns } from './gradeColumns.ts';
-import type { MatchedRoster, Roster } from './roster.ts';
+import type { MatchedRoster, ClassRoster } from './roster.ts';
 
 /** Spreadsheets need this to detect UTF-8. */
 const byteOrderMark = '\ufeff';
@@ -96,7 +96,7 @@ function originalCell(cell: string): string {
  * Uses the decimal separator of the numbers in the roster. If there are none, a semicolon delimiter implies a locale
  * with decimal commas, where a spreadsheet would read 7.5 as 7 May.
  */
-function decimalSeparator({ below, rows, separator }: Roster): string {
+function decimalSeparator({ below, rows, separator }: ClassRoster): string {
   const number = [...below, ...rows].flat().find((cell) => /^\s*\d+[.,]\d{1,2}\s*$/.test(cell));
   if (number !== undefined) return number.includes(',') ? ',' : '.';
   return separator === ';' ? ',' : '.';

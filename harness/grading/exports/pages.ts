@@ -8,10 +8,10 @@ import { renderClass } from '../../../reports/grade/class.tsx';
 import type { Evidence } from '../../../reports/grade/evidence.tsx';
 import { renderSubmission } from '../../../reports/grade/submission.tsx';
 import type { Gradebook, SubmissionGrade } from '../../contract/grading.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { Results } from '../../contract/results.ts';
 import { readHistory } from '../../engine/check/library.ts';
-import { readConfig, runPaths, writeAtomically } from '../../run/runFolder.ts';
+import { readConfig, runPaths, writeAtomically } from '../../store/runFolder.ts';
 
 export function writePages(out: string, book: Gradebook, language: string): void {
   for (const grade of book.submissions) {

@@ -8,7 +8,7 @@ import { platformName, prefixName, type PlatformName } from '../submissions/plat
 
 type Row = readonly string[];
 
-export interface Roster {
+export interface ClassRoster {
   /** Rows above the header. */
   readonly above: readonly (readonly string[])[];
   readonly columns: readonly string[];
@@ -20,7 +20,7 @@ export interface Roster {
 }
 
 export interface MatchedRoster {
-  readonly roster: Roster;
+  readonly roster: ClassRoster;
   readonly matched: RosterMatch;
   /** Name of the grade column, if the user chose one. */
   readonly column?: string | undefined;
@@ -29,7 +29,7 @@ export interface MatchedRoster {
 const titleRowsMax = 20;
 
 /** `file` is used only in error messages. Throws UsageError. */
-export function readRoster(text: string, file: string): Roster {
+export function readRoster(text: string, file: string): ClassRoster {
   const { data, errors, meta } = Papa.parse<string[]>(text.replace(/^sep=.\r?\n/i, ''), {
     skipEmptyLines: 'greedy',
   });
@@ -75,7 +75,7 @@ export interface RosterMatch {
 }
 
 /** Matches submissions to students by folder or archive name. O(names × rows). */
-export function matchRoster({ columns, rows }: Roster, submissions: readonly string[]): RosterMatch {
+export function matchRoster({ columns, rows }: ClassRoster, submissions: readonly string[]): RosterMatch {
   const known = rows.map((row) => ({ row, names: new Set(namesIn(row)) }));
   const named = (name: string): readonly Row[] =>
     known.filter(({ names }) => names.has(normalizeName(name))).map(({ row }) => row);

@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { projectFile } from '../../build/projectFile.ts';
-import { choose } from '../../contract/choice.ts';
+import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
 import { loadRubric } from '../rubrics/select.ts';

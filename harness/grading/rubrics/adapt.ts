@@ -3,8 +3,8 @@
  * It is used in two forms: adapted to one program's claims, or as a standard assignment that is the same for a whole
  * class.
  */
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../../nodes/kernel/options.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { defaultOptions } from '../../contract/options.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import type { Omission, Rubric } from '../../contract/grading.ts';

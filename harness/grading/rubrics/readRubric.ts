@@ -1,8 +1,8 @@
 /** Parses and validates a rubric in YAML or JSON. Reports all errors at once, with line numbers and suggestions. */
 import { isNode, LineCounter, parseDocument, type Document } from 'yaml';
 import { models } from '../../../nodes/index.ts';
-import { closest } from '../../../nodes/kernel/options.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { closest } from '../../base/closest.ts';
+import type { Json } from '../../base/json.ts';
 import { plural } from '../../../reports/data/format.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';

@@ -3,9 +3,9 @@
  * the model's claim under the rubric's options. A program may claim more, and may choose its data type, but it cannot
  * claim less.
  */
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../contract/system.ts';
 import type { ProgramRules, RubricItem } from '../../contract/grading.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { nodesMinDefault, sendsDuplicates } from '../../directed/directedTest.ts';

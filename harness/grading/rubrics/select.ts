@@ -1,10 +1,10 @@
 /** Chooses a submission's rubric: the rubric that the user specified, or the built-in rubric for its model. */
 import { existsSync, readFileSync } from 'node:fs';
 import { models } from '../../../nodes/index.ts';
-import { guarantees } from '../../../nodes/kernel/model.ts';
+import { guarantees } from '../../contract/guarantee.ts';
 import { workloads } from '../../../workloads/index.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import { textOf } from '../../contract/encoding.ts';
+import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Rubric } from '../../contract/grading.ts';
 import { directedTests } from '../../directed/index.ts';

@@ -10,7 +10,7 @@ import {
   type Policy,
   type RubricItem,
   type Text,
-  type Trial,
+  type GradedTrial,
   type TrialOutcome,
 } from '../../contract/grading.ts';
 
@@ -21,7 +21,7 @@ const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
 };
 
 /** Call after all trials have finished, or once `isDecided` returns true. */
-export function gradeOfItem(item: RubricItem, trials: readonly Trial[], planned: number): ItemGrade {
+export function gradeOfItem(item: RubricItem, trials: readonly GradedTrial[], planned: number): ItemGrade {
   const { points: max, policy = 'all' } = item;
   const held = count(trials, 'held');
   const inconclusive = count(trials, 'undecided') + count(trials, 'disturbed');
@@ -76,7 +76,7 @@ export function withheldItem(item: RubricItem, why: Text): ItemGrade {
 /** Whether the remaining trials can no longer change the score. */
 export function isDecided(
   { policy = 'all' }: RubricItem,
-  trials: readonly Trial[],
+  trials: readonly GradedTrial[],
   planned: number,
 ): boolean {
   const failed = trials.filter(({ outcome }) => statusFor[outcome] !== undefined).length;
@@ -102,12 +102,12 @@ function roundedDown(points: number): number {
   return Math.floor(points * 100 + 1e-6) / 100;
 }
 
-function statusOf(share: number, isWithheld: boolean, reason: Trial | undefined): ItemStatus {
+function statusOf(share: number, isWithheld: boolean, reason: GradedTrial | undefined): ItemStatus {
   if (isWithheld) return 'withheld';
   if (share === 1) return 'passed';
   return (share === 0 && reason !== undefined && statusFor[reason.outcome]) || 'failed';
 }
 
-function count(trials: readonly Trial[], wanted: TrialOutcome): number {
+function count(trials: readonly GradedTrial[], wanted: TrialOutcome): number {
   return trials.filter(({ outcome }) => outcome === wanted).length;
 }

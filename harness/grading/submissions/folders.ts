@@ -1,7 +1,7 @@
 /** Lists the files that students put in a folder, ignoring files added by their tools and operating systems. */
 import { lstatSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 
 /** Includes formats that cannot be unpacked, so that the student gets an error instead of being left out. */
 export const archiveExtension = /\.(zip|tgz|tar(\.(gz|bz2|xz|zst))?|rar|7z)$/i;

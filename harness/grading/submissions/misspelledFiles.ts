@@ -6,7 +6,7 @@
 import { lstatSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProgramRules } from '../../contract/grading.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import { parseHandwritten } from '../../targets/submission/handwrittenJson.ts';
 import { manifestName, readManifest } from '../../targets/submission/manifestFile.ts';
 import { namesIn } from './folders.ts';

@@ -2,7 +2,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { models } from '../../../nodes/index.ts';
-import { closest } from '../../../nodes/kernel/options.ts';
+import { closest } from '../../base/closest.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Omission, Rubric } from '../../contract/grading.ts';

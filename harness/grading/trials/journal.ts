@@ -2,15 +2,15 @@
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, fsyncSync, openSync, writeSync } from 'node:fs';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
-import type { Trial } from '../../contract/grading.ts';
-import { orElse } from '../../contract/orElse.ts';
-import { recoverLines } from '../../run/runFolder.ts';
+import type { GradedTrial } from '../../contract/grading.ts';
+import { orElse } from '../../base/orElse.ts';
+import { recoverLines } from '../../store/runFolder.ts';
 
 interface Entry {
   readonly key: string;
   readonly submission: string;
   readonly item: string;
-  readonly trial: Trial;
+  readonly trial: GradedTrial;
 }
 
 /** Increment this when claims or checks change within a release, so that stored trials are rerun. */
@@ -25,7 +25,7 @@ export function trialKey(release: string, words: readonly string[]): string {
 
 export class Journal {
   private readonly file: string;
-  private readonly known: ReadonlyMap<string, Trial>;
+  private readonly known: ReadonlyMap<string, GradedTrial>;
   private readonly rerunFailed: boolean;
   private readonly descriptor: number;
 
@@ -41,7 +41,7 @@ export class Journal {
   }
 
   /** The stored trial, or undefined if it must be run. */
-  lookup(key: string): Trial | undefined {
+  lookup(key: string): GradedTrial | undefined {
     const trial = this.known.get(key);
     if (trial === undefined || isInconclusive(trial) || mayBeEnvironmental(trial)) return undefined;
     const isFinal = trial.outcome === 'held' || (trial.outcome === 'violated' && !trial.isLate);
@@ -68,12 +68,12 @@ export class Journal {
   }
 }
 
-function isInconclusive({ outcome }: Trial): boolean {
+function isInconclusive({ outcome }: GradedTrial): boolean {
   return outcome === 'disturbed' || outcome === 'undecided';
 }
 
 /** Build and startup failures may be caused by a package that the grading machine lacked and has since installed. */
-function mayBeEnvironmental({ problem }: Trial): boolean {
+function mayBeEnvironmental({ problem }: GradedTrial): boolean {
   return problem?.kind === 'build' || problem?.kind === 'start';
 }
 

@@ -5,7 +5,7 @@ import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { PlannedTrial } from './plan.ts';
 
-export interface Outcome {
+export interface TrialFinding {
   readonly outcome: TrialOutcome;
   readonly isLate?: true;
   /** Reasons that come from the checkers are in English only. */
@@ -37,7 +37,7 @@ export interface Observations {
   readonly isDisturbed: boolean;
 }
 
-export function outcomeOf(trial: PlannedTrial, results: Results, observed: Observations): Outcome {
+export function outcomeOf(trial: PlannedTrial, results: Results, observed: Observations): TrialFinding {
   const { valid, reasons, problem } = results;
   const [reason] = reasons;
   const why = reason === undefined ? {} : { why: reason };

@@ -1,5 +1,5 @@
 /** Expands rubric items into trials. A trial is one test run, defined by the program and the trial's options. */
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../contract/system.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { TrialOptions } from './trialOptions.ts';

@@ -3,7 +3,7 @@ import { basename, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkKind } from '../../contract/config.ts';
 import { textIn, type Omission, type Rubric, type RubricItem, type Text } from '../../contract/grading.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { requireGradable } from '../../targets/submission/trust.ts';

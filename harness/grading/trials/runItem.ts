@@ -1,6 +1,6 @@
 /** Runs the trials of one item. Skips trials that are in the journal or can no longer change the score. */
 import { release } from '../../build/release.ts';
-import type { ItemGrade, RubricItem, Trial, TrialOutcome } from '../../contract/grading.ts';
+import type { ItemGrade, RubricItem, GradedTrial, TrialOutcome } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { gradeOfItem, isDecided } from '../scoring/itemGrade.ts';
 import { trialKey, type Journal } from './journal.ts';
@@ -16,7 +16,7 @@ export interface ItemContext extends TrialContext {
   readonly journal: Journal;
   readonly onTrial?: (trial: PlannedTrial) => void;
   /** Tries to decide a trial without starting real processes. Returns undefined if they are needed. */
-  readonly shortcut?: (trial: PlannedTrial) => Promise<Trial | undefined>;
+  readonly shortcut?: (trial: PlannedTrial) => Promise<GradedTrial | undefined>;
 }
 
 /** These outcomes may be bad luck, so the trial gets one immediate retry. */
@@ -29,7 +29,7 @@ export async function runItem(
   context: ItemContext,
 ): Promise<ItemGrade | undefined> {
   const { name, identity, journal, shortcut, onTrial } = context;
-  const trials: Trial[] = [];
+  const trials: GradedTrial[] = [];
   for (const next of planned) {
     if (isDecided(item, trials, planned.length)) break;
     const steps = JSON.stringify(directedTestNamed(next.options.test ?? '') ?? null);
@@ -44,7 +44,7 @@ export async function runItem(
   return gradeOfItem(item, trials, planned.length);
 }
 
-async function runWithRetry(trial: PlannedTrial, context: TrialContext): Promise<Trial | undefined> {
+async function runWithRetry(trial: PlannedTrial, context: TrialContext): Promise<GradedTrial | undefined> {
   const first = await runTrial(trial, context);
   return inconclusive.includes(first?.outcome) ? runTrial(trial, context) : first;
 }

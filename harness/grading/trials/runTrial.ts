@@ -5,16 +5,16 @@ import { explainRun } from '../../../reports/story/explanation.ts';
 import { languages } from '../../../reports/story/languages.ts';
 import type { Op } from '../../contract/event.ts';
 import { Interrupted, messageOf, UsageError } from '../../contract/exit.ts';
-import type { Trial } from '../../contract/grading.ts';
-import { orElse } from '../../contract/orElse.ts';
+import type { GradedTrial } from '../../contract/grading.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { Results } from '../../contract/results.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
-import { shellCommand, shellQuote } from '../../contract/shellQuote.ts';
+import { shellCommand, shellQuote } from '../../text/shellQuote.ts';
 import { settingsOf } from '../../engine/options.ts';
 import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
 import { readHistory } from '../../engine/check/library.ts';
-import { runPaths } from '../../run/runFolder.ts';
+import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
 import { outcomeOf, sawWritten } from './outcome.ts';
@@ -47,7 +47,7 @@ const loopDelayMaxMs = 250;
 const stealMax = 0.3;
 
 /** Returns undefined if interrupted. */
-export async function runTrial(trial: PlannedTrial, context: TrialContext): Promise<Trial | undefined> {
+export async function runTrial(trial: PlannedTrial, context: TrialContext): Promise<GradedTrial | undefined> {
   const options = combineOptions(context.program, trial.options);
   const watch = new MachineWatch();
   const startedMs = performance.now();
@@ -86,7 +86,7 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
 }
 
 /** A run that produced no result. This is a harness failure, not the student's fault. */
-type Failure = Pick<Trial, 'outcome' | 'why'>;
+type Failure = Pick<GradedTrial, 'outcome' | 'why'>;
 
 const pastDeadline: Failure = {
   outcome: 'disturbed',
@@ -125,7 +125,10 @@ async function execute(
 }
 
 /** Explains the violation in every language, so that the reports can be regenerated in any of them. */
-function explanations(history: readonly Op[], results: Results): Partial<Pick<Trial, 'why' | 'advice'>> {
+function explanations(
+  history: readonly Op[],
+  results: Results,
+): Partial<Pick<GradedTrial, 'why' | 'advice'>> {
   const translations = Object.entries(languages).flatMap(([language, sentences]) => {
     const explanation = explainRun(sentences, history, results);
     return explanation === undefined ? [] : [[language, explanation] as const];

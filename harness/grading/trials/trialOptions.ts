@@ -1,6 +1,6 @@
 /** The test options that grading sets, and their conversion to `jepsen` flags. */
 import type { NetworkKind } from '../../contract/config.ts';
-import { flagArgs } from '../../contract/flags.ts';
+import { flagArgs } from '../../text/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 
 export type TrialOptions = Pick<RunSettings, (typeof flags)[number]>;

@@ -1,5 +1,5 @@
 /** The canonical text of a JSON value. Equal values have equal text, regardless of their original formatting. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 
 /** Deeper values are rejected, so that recursive traversals cannot overflow the stack. */
 export const nestingMax = 256;

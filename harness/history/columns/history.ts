@@ -6,7 +6,7 @@
  * the memory and time. The meaning of nil reads and failed cas operations depends on the recorder, so it belongs to
  * the history (`readAs`), not to a checker.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { Op, Operation } from '../../contract/event.ts';
 import { Errors } from './errors.ts';
 import { EventColumns } from './eventColumns.ts';

@@ -1,5 +1,5 @@
 /** Interns values and names. Equal items get equal ids, so a checker's inner loop compares only integers. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { canonicalText, rejectNonFinite, InvalidValue } from './canonical.ts';
 import { GrowableArray } from './growing.ts';
 import { Numbers } from './numbers.ts';

@@ -6,7 +6,7 @@
 import { invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import type { Op } from '../../contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { isObserver } from '../tables/cells.ts';
 import { isTransaction } from './transactions.ts';
 

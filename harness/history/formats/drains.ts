@@ -11,7 +11,7 @@ import type { Events } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';
 import { MalformedHistory, type Op } from '../../contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 
 export interface Drained {
   readonly events: Events;

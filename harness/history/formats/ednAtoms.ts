@@ -3,7 +3,7 @@
  * decimals and ratios) are kept as their source text, which preserves equality. Sources: the EDN specification, and
  * the extensions that Clojure's printer writes (`0x1f` in `#object[…]`).
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 
 const integer = /^[+-]?(?:0|[1-9]\d*)N?$/;
 const decimal = /^[+-]?(?:0|[1-9]\d*)(?:\.\d*)?(?:[eE][+-]?\d+)?M?$/;

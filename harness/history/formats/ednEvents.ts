@@ -6,7 +6,7 @@ import { infoType, invokeType, nemesisProcess, okType, opTypes } from '../column
 import type { HistoryBuilder } from '../columns/history.ts';
 import { noName, nullId } from '../columns/interner.ts';
 import { GrowableArray } from '../columns/growing.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import type { EdnReader } from './ednReader.ts';
 import { columnsOf } from '../tables/roles.ts';

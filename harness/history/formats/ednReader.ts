@@ -7,7 +7,7 @@
  * into about 100 MB, and knows the line of every error.
  */
 import { isUtf8 } from 'node:buffer';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { Names, nullId, type Values } from '../columns/interner.ts';
 import { nameOfValue } from '../../specs/describe.ts';
 import type { EdnCursor } from './ednCursor.ts';

@@ -6,7 +6,7 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { fieldsOf, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
 import type { EtcdCondition, EtcdOperation } from '../../specs/etcd.ts';
 import { defaultReading } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';

@@ -4,7 +4,7 @@
  * revisions that it could have created. This removes no valid order, because an open write that created no observed
  * revision can be omitted.
  */
-import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
 import { sameValue } from '../../specs/describe.ts';
 import type { EtcdOperation } from '../../specs/etcd.ts';
 import { History } from '../columns/history.ts';

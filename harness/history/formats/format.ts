@@ -1,5 +1,5 @@
 /** A history format: its name, how its files are recognised, and a reader. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Reading } from '../columns/events.ts';
 import type { History } from '../columns/history.ts';
 import type { ByteSource } from './byteWindow.ts';

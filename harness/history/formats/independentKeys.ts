@@ -14,7 +14,7 @@
 import { invokeType, nemesisProcess, okType, type Events } from '../columns/events.ts';
 import { Names, noName, Values } from '../columns/interner.ts';
 import { MalformedHistory } from '../../contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { isTransaction, transactionF } from './transactions.ts';
 

@@ -3,7 +3,7 @@ import { validateCompletions } from '../columns/completions.ts';
 import type { Reading } from '../columns/events.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { MalformedHistory } from '../../contract/event.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import { History } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import { csv } from './csv.ts';

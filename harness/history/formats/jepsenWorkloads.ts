@@ -4,8 +4,8 @@
  *
  * Sources: maelstrom.workload.*, maelstrom.core, jepsen.checker.
  */
-import { guarantees } from '../../../nodes/kernel/model.ts';
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import { guarantees } from '../../contract/guarantee.ts';
+import { fieldsOf } from '../../base/json.ts';
 import { nemesisProcess, okType, type Events } from '../columns/events.ts';
 import { History } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';

@@ -1,6 +1,6 @@
 /** Reads JSON events or operations: in an array, in an array inside an object, or one after another. */
-import { fieldsOf, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
-import { parseExactly } from '../../contract/exactJson.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
+import { parseExactly } from '../../text/exactJson.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { defaultReading } from '../columns/events.ts';
 import { GrowableArray } from '../columns/growing.ts';

@@ -2,7 +2,7 @@
  * Parses a JSON event, whether written by the harness, by hand or by a user's program. Extra fields are ignored, `OK`
  * means `ok`, and fields that follow from the line's position may be omitted.
  */
-import { fieldsOf, isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf, isObject, type Json, type JsonObject } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { keyText } from '../../specs/describe.ts';

@@ -9,7 +9,7 @@
  *
  * Other lines are skipped, as are objects without an operation or a process.
  */
-import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
 import { defaultReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';

@@ -3,7 +3,7 @@
  * of an enclosing object, such as `history`. Memory is bounded by the largest object, not by the file.
  */
 import { isUtf8 } from 'node:buffer';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { microIn } from './transactions.ts';
 

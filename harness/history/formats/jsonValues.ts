@@ -1,6 +1,6 @@
 /** The parsed objects of a JSON file, for formats that have a fixed shape. */
-import { fieldsOf, type JsonObject } from '../../../nodes/kernel/wire.ts';
-import { parseExactly } from '../../contract/exactJson.ts';
+import { fieldsOf, type JsonObject } from '../../base/json.ts';
+import { parseExactly } from '../../text/exactJson.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';

@@ -5,13 +5,13 @@
  * schema. Memory is bounded by the columns plus the longest line.
  */
 import { isUtf8 } from 'node:buffer';
-import { DuplicateName } from '../../contract/exactJson.ts';
+import { DuplicateName } from '../../text/exactJson.ts';
 import { defaultReading } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { parseEvent } from '../eventText.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import { describesTable } from '../tables/mapping.ts';
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../base/json.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { unrecognised } from './canonicalJson.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';

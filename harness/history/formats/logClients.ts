@@ -13,8 +13,8 @@
  * Source: jepsen.tests.kafka.
  */
 import type { Op } from '../../contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
-import { isObject } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
+import { isObject } from '../../base/json.ts';
 import { sameValue, keyText } from '../../specs/describe.ts';
 import { jsonOf, moved, pageOf } from '../../specs/offsets.ts';
 import { invokeType, type Events } from '../columns/events.ts';

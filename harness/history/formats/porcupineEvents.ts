@@ -4,7 +4,7 @@
  *     {"ClientId":0,"Kind":false,"Value":{"Op":"put","Key":"x","Value":1},"Id":0}
  *     {"ClientId":0,"Kind":true,"Value":{},"Id":0}
  */
-import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import { rolesIn } from '../tables/roles.ts';

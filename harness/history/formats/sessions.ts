@@ -8,8 +8,8 @@
  *     [[{"events": [{"write": true, "variable": 1, "value": 5, "success": true}], "success": true}]]     older DBCop
  *     [x:=1 y==2 z==?]                 DBCop's text; ! after an aborted transaction, --- between sessions
  */
-import { fieldsOf, isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
-import { exactNumber, parseExactly } from '../../contract/exactJson.ts';
+import { fieldsOf, isObject, type Json, type JsonObject } from '../../base/json.ts';
+import { exactNumber, parseExactly } from '../../text/exactJson.ts';
 import type { OpType } from '../../contract/event.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { defaultReading } from '../columns/events.ts';

@@ -7,7 +7,7 @@
  */
 import type { History } from '../columns/history.ts';
 import type { Op } from '../../contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { numberOf } from './ednAtoms.ts';
 import { isTransaction, transactionF } from './transactions.ts';
 

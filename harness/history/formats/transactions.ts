@@ -2,7 +2,7 @@
  * Recognizes transactions in imported histories: lists of micro-operations such as `[[:append 1 2] [:r 1 [1 2]]]`,
  * regardless of the name of the enclosing operation.
  */
-import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../../base/json.ts';
 import { invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { Names } from '../columns/interner.ts';
 import { keySpaces, rolesIn } from '../tables/roles.ts';

@@ -1,5 +1,5 @@
 /** Detects a stream's encoding from its first bytes and converts it to UTF-8, which all readers expect. */
-import { encodingOf, type Encoding } from '../../contract/encoding.ts';
+import { encodingOf, type Encoding } from '../../text/encoding.ts';
 import type { ByteSource } from './byteWindow.ts';
 
 const chunkBytes = 1 << 16;

@@ -1,5 +1,5 @@
 /** Splits whole calls in one cell, such as `SET x 1` or `read(x) -> 1`, into columns. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText, sameValue } from '../../specs/describe.ts';
 import { canonicalName } from '../operationNames.ts';
 import { isObserver, valueOfCell } from './cells.ts';

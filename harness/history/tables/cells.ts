@@ -1,6 +1,6 @@
 /** Parses the text of a cell as a value or an operation name. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
-import { exactNumber, exactString, parseExactly } from '../../contract/exactJson.ts';
+import type { Json } from '../../base/json.ts';
+import { exactNumber, exactString, parseExactly } from '../../text/exactJson.ts';
 import { inEnglish } from '../inEnglish.ts';
 
 /** How databases, data frames and cache clients print null. */

@@ -1,5 +1,5 @@
 /** Applies a mapping to a table with one row per invocation or completion. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import type { HistoryRead } from '../formats/format.ts';

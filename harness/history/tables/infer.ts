@@ -1,5 +1,5 @@
 /** Completes a mapping from the header and cells of a table. Nothing here depends on a verdict. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { isTransaction } from '../formats/transactions.ts';
 import { inEnglish } from '../inEnglish.ts';

@@ -1,5 +1,5 @@
 /** Describes how to read a file (contract/schemas/mapping.schema.json). Omitted fields are inferred. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import type { Columns } from './roles.ts';

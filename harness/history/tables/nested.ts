@@ -5,7 +5,7 @@
  *     {"client_id":1,"input":{"op":"get","key":"x"},"output":{"value":"a"},"call":3,"return":4}
  *     {"session":1,"ops":[{"op":"write","key":"x","value":1},{"op":"read","key":"y","value":null}]}
  */
-import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { isTransaction, transactionF, withMicros } from '../formats/transactions.ts';
 import { wholeValue } from '../parts.ts';

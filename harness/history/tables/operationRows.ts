@@ -1,5 +1,5 @@
 /** Applies a mapping to a table with one row per operation. Each row becomes two events, which are sorted by time. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText, sameValue } from '../../specs/describe.ts';
 import { InvalidValue } from '../columns/canonical.ts';
 import { invokeType, opTypes } from '../columns/events.ts';
@@ -14,14 +14,14 @@ import { holdsResponses } from './infer.ts';
 import type { MappedTable } from './mapping.ts';
 import { ProcessNames } from './processNames.ts';
 import { unitOfColumn, type Columns, type Role } from './roles.ts';
-import { flagIn, isOutcome, statusOf, unknownStatus, type Outcome } from './statuses.ts';
+import { flagIn, isOutcome, statusOf, unknownStatus, type CompletionType } from './statuses.ts';
 import { nanosecondsIn, Times } from './times.ts';
 
 interface Call {
   readonly f: string;
   readonly input: Json;
   readonly output: Json;
-  readonly outcome: Outcome;
+  readonly outcome: CompletionType;
 }
 
 /** O(rows log rows). */
@@ -177,7 +177,7 @@ function isPlaceholder(value: Json): boolean {
 function intervalReader(
   mapped: MappedTable,
   times: Times,
-): (row: number, outcome: Outcome) => readonly [number, number] {
+): (row: number, outcome: CompletionType) => readonly [number, number] {
   const { table, mapping } = mapped;
   const { start, end, duration, time } = mapping.columns;
   const units = new Map(

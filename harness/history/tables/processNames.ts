@@ -1,5 +1,5 @@
 /** Assigns numbers to named processes. A name keeps its own number if that is free, so `client-3` is process 3. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 
 export class ProcessNames {
   private readonly numbers = new Map<string, number>();

@@ -1,5 +1,5 @@
 /** The roles that columns and JSON fields can have, and the names by which they are recognised. */
-import type { JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { JsonObject } from '../../base/json.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { inEnglish } from '../inEnglish.ts';
 import { unitNamed, type TimeUnit } from './times.ts';

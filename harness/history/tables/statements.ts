@@ -1,5 +1,5 @@
 /** Turns a table with one row per statement into one with a row per transaction. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { microNamed, transactionF } from '../formats/transactions.ts';
 import { inEnglish } from '../inEnglish.ts';

@@ -1,7 +1,7 @@
 /**
  * The words for event types and outcomes. A word that only says that something went wrong means `info`, not `fail`.
  */
-import type { Json, JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
 import type { OpType } from '../../contract/event.ts';
 import { keyText } from '../../specs/describe.ts';
 import { opTypes } from '../columns/events.ts';
@@ -9,9 +9,9 @@ import { inEnglish } from '../inEnglish.ts';
 import { isObserver } from './cells.ts';
 import { columnsOf } from './roles.ts';
 
-export type Outcome = Exclude<OpType, 'invoke'>;
+export type CompletionType = Exclude<OpType, 'invoke'>;
 /** `absent` is a successful read of null, and `info` for other operations. */
-export type Status = Outcome | 'absent';
+export type Status = CompletionType | 'absent';
 
 const statusWords: readonly (readonly [Status, RegExp])[] = [
   ['ok', /^(?:ok|success(?:ful)?|succeeded|true|yes|1|commit(?:ted)?|done|completed?|finished|2\d\d)$/],

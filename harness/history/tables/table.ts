@@ -2,7 +2,7 @@
  * An in-memory table, stored by column. CSV rows and JSON objects are both loaded into one before they are
  * interpreted.
  */
-import type { Json, JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 
 export interface Row {

@@ -2,7 +2,7 @@
  * Parses times: numbers of any size and unit, durations such as `12.5ms`, and dates. Each becomes an offset from the
  * first time, which a double holds exactly, in nanoseconds if the unit is known.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 
 const number = /^([+-]?\d+)(?:\.(\d+))?[NM]?$/;

@@ -1,5 +1,5 @@
 /** Finds unmapped columns that could be the output, the key or an error. */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { inEnglish } from '../inEnglish.ts';
 import { canonicalName } from '../operationNames.ts';

@@ -3,14 +3,9 @@
  * unambiguous responses count: a node that is busy, has no leader yet or redirects the client has understood
  * the request. Pure.
  */
-import type { Transport } from '../../../nodes/kernel/transport.ts';
-import {
-  fieldsOf,
-  isObject,
-  type Json,
-  type WireMethod,
-  type WireRequest,
-} from '../../../nodes/kernel/wire.ts';
+import type { Transport } from '../../contract/transport.ts';
+import { fieldsOf, isObject, type Json } from '../../base/json.ts';
+import type { WireMethod, WireRequest } from '../../contract/wire.ts';
 import { meaningOf } from '../../client/responses.ts';
 import { attemptOutcome, isError, isSuccess, successStatuses } from '../../client/outcome.ts';
 import { valueFields } from '../../client/profile.ts';

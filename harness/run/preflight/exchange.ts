@@ -1,9 +1,9 @@
 /** Formats a request and its response for an error message, with a curl command that repeats it. */
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
-import { exactText } from '../../contract/exactJson.ts';
+import type { WireRequest } from '../../contract/wire.ts';
+import { exactText } from '../../text/exactJson.ts';
 import type { Exchange } from '../../contract/results.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
-import { shellQuote } from '../../contract/shellQuote.ts';
+import { shellQuote } from '../../text/shellQuote.ts';
 import type { Mismatch } from './preflight.ts';
 
 const responseLengthMax = 200;

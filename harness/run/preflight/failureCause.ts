@@ -1,5 +1,5 @@
 /** Finds the most likely reason in the history why no request succeeded. */
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Guesses a program's field names from its responses and error messages. Pure. */
-import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 
 const missingPatterns: readonly RegExp[] = [
   // Python, JavaScript

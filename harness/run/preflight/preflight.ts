@@ -11,12 +11,12 @@
  * acknowledged, and only if it equals the response to a path that no program has, which is requested once. A
  * store that loses everything is therefore checked, not rejected.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import { isObserver, type Action, type ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { Command, Report, Run, WireOutcome } from '../../contract/runtime.ts';
 import { RequestTracker, type SentRequest } from './requestTracker.ts';
 import { classify, type Rejection, type Classification } from './classify.ts';

@@ -2,7 +2,7 @@
  * Describes API mismatches, as text and as data, and suggests the fields of submission.json that would fix
  * them.
  */
-import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { namedProfiles } from '../../client/profiles/index.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Exchange, Problem } from '../../contract/results.ts';

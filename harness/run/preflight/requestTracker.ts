@@ -2,8 +2,9 @@
  * Observes a run's traffic from outside: which action each request carries, and which writes had been
  * acknowledged when it was sent. Pure.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Json } from '../../base/json.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import { attemptOutcome } from '../../client/outcome.ts';
 import { isObserver, type Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';

@@ -1,7 +1,7 @@
 /** Finds routes in a program's source code, and guesses which one implements an operation. Pure. */
 import { isObserver, type ActionKind } from '../../contract/action.ts';
 import type { OperationOverride } from '../../contract/submission.ts';
-import type { WireMethod } from '../../../nodes/kernel/wire.ts';
+import type { WireMethod } from '../../contract/wire.ts';
 import { isKeyName } from './guesses.ts';
 
 export interface Route {

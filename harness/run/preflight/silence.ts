@@ -2,7 +2,7 @@
  * Detects a program that never responds: all its nodes have exited, or none has responded within the start-up
  * timeout. Pure.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 
 /** `ended`: every node has exited. `mute`: nodes are running but do not respond. */

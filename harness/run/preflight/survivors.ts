@@ -2,7 +2,7 @@
  * Interrupts a run when every node has exited before any client got a response, as happens when a program is
  * started with a workload that it does not implement. Pure.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { Command, Report, Run } from '../../contract/runtime.ts';
 
 export class Survivors implements Run {

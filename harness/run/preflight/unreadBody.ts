@@ -3,8 +3,8 @@
  * store nothing, which looks like total data loss. The evidence is that a field that the source code never mentions
  * cannot have been read. Pure.
  */
-import type { JsonObject } from '../../../nodes/kernel/wire.ts';
-import { isObject } from '../../../nodes/kernel/wire.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { isObject } from '../../base/json.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Problem } from '../../contract/results.ts';

@@ -2,7 +2,7 @@
  * Detects reads that succeed but are mapped wrongly, which a checker would report as lost writes. A store that really
  * loses every write must still get a violation, so each rule needs evidence beyond the missing values. Pure.
  */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';

@@ -2,18 +2,19 @@
  * HTTP between simulated nodes and from clients. A request is one message and its response another. A link that drops either
  * resets the connection, as the links of a real run do, and so does a node that dies before it has responded.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
-import { exactText } from '../../contract/exactJson.ts';
-import { orElse } from '../../contract/orElse.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
+import type { Json } from '../../base/json.ts';
+import type { WireRequest } from '../../contract/wire.ts';
+import { exactText } from '../../text/exactJson.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import { outcomeOf } from '../process/httpClient.ts';
 import type { Endpoint } from '../process/nodeClient.ts';
 import { sampleUs } from '../sim/latency.ts';
 import { SimNetwork } from '../sim/network.ts';
 import type { HttpHandler, HttpRequest, HttpResult } from './machine.ts';
-import type { GuestProcess, HttpCall, Transport, TransportParts } from './transport.ts';
+import type { GuestProcess, HttpCall, GuestTransport, TransportParts } from './transport.ts';
 
 type Done = (result: HttpResult) => void;
 
@@ -54,7 +55,7 @@ class Packet {
 
 const loopback = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/;
 
-export class HttpTransport implements Transport {
+export class HttpTransport implements GuestTransport {
   readonly network: SimNetwork;
   readonly http = this;
   readonly readiness = 'listen on its port';

@@ -1,5 +1,5 @@
 /** The interface between the simulator and a language. A guest is one incarnation of a user's program, in virtual time. */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { VirtualFiles } from './files.ts';
 
 export interface Language {

@@ -1,12 +1,12 @@
 /** Runs a user's program in virtual time, on the same scheduler, network and faults as a reference model. */
 import { basename } from 'node:path';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts';
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/virtualCluster.ts';
 import { javascript } from './javascript/language.ts';
 import { Unsupported, type Language } from './machine.ts';
-import type { Transport, VirtualProgram } from './transport.ts';
+import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
@@ -45,7 +45,7 @@ export class ProgramSimulator {
     const { personality, prng, trace } = setup;
     const { readyMs } = this.program;
     const waves = this.program.startWaves?.(config) ?? [nodes];
-    let transport: Transport | undefined;
+    let transport: GuestTransport | undefined;
     const simulation = new Simulation({ ...setup, limitMs: setup.limitMs + 3 * readyMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
@@ -82,7 +82,7 @@ export class ProgramSimulator {
 
 function clusterOf(
   processes: readonly VirtualProcess[],
-  transport: Transport,
+  transport: GuestTransport,
   simulation: Simulation,
   { personality, prng, readyMs, waves }: RunSetup & StartPlan,
 ): VirtualCluster {

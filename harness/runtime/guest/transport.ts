@@ -2,7 +2,7 @@
  * The interface that a target implements so that its program can be simulated: the commands of its nodes, and their
  * transport.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { NodeProgram } from '../process/program.ts';
 import type { RunSetup, Simulation } from '../sim/simulation.ts';
@@ -21,7 +21,7 @@ export interface VirtualProgram {
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */
   startWaves?(config: RunConfig): readonly (readonly NodeId[])[];
   programOf(node: NodeId, config: RunConfig): Pick<NodeProgram, 'command' | 'env' | 'stdin'>;
-  connect(parts: TransportParts): Transport;
+  connect(parts: TransportParts): GuestTransport;
 }
 
 export interface TransportParts extends Pick<RunSetup, 'personality' | 'prng' | 'trace'> {
@@ -38,7 +38,7 @@ export interface GuestProcess {
   schedule(delayUs: number, run: () => void): void;
 }
 
-export interface Transport extends Pick<VirtualCluster, 'network' | 'ask'> {
+export interface GuestTransport extends Pick<VirtualCluster, 'network' | 'ask'> {
   /** What a node must do to be ready. Completes "n1 did not …". */
   readonly readiness: string;
   /** Calls `ready` at most once. */

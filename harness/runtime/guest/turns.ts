@@ -5,7 +5,7 @@
  * step, at the same virtual time, and an error that surfaces in between belongs to the guest that ran last. This lets guests use
  * Node's own streams, events and readline, which would escape a private promise queue.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { Unsupported, type Guest } from './machine.ts';
 import type { Watchdog } from './watchdog.ts';
 

@@ -1,13 +1,13 @@
 /** One node that runs a user's program: its incarnations, clocks and files, and the effects of faults. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Damage } from '../../contract/runtime.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Trace } from '../sim/trace.ts';
 import type { VirtualNode } from '../sim/virtualCluster.ts';
 import { VirtualFiles } from './files.ts';
 import type { Guest, Launch, Machine } from './machine.ts';
-import type { GuestProcess, Transport } from './transport.ts';
+import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
 
 export interface ProcessSetup extends Launch, Pick<Machine, 'env' | 'workingDirectory'> {
@@ -17,7 +17,7 @@ export interface ProcessSetup extends Launch, Pick<Machine, 'env' | 'workingDire
   readonly stdin: string | undefined;
   readonly prng: Prng;
   readonly simulation: Simulation;
-  readonly transport: Transport;
+  readonly transport: GuestTransport;
   readonly turns: Turns;
   readonly trace: Trace | undefined;
 }

@@ -3,7 +3,7 @@
  * is blocked.
  */
 import { Worker } from 'node:worker_threads';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { projectFile } from '../../build/projectFile.ts';
 
 /**

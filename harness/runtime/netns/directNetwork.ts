@@ -8,7 +8,7 @@
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeNumber, type NodeId } from '../../base/ids.ts';
 import type { LinkTraffic } from '../process/links/link.ts';
 import type { LinkSetting } from '../process/links/mesh.ts';
 import type { NodePlace } from '../process/program.ts';

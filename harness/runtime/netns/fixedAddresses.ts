@@ -3,7 +3,7 @@
  * exist only inside the namespaces, where even a public address leads to a link proxy or nowhere. No I/O.
  */
 import { isIPv4 } from 'node:net';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { harnessAddress } from './veth.ts';
 
 export interface FixedAddress {

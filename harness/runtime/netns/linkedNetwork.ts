@@ -3,7 +3,7 @@
  * they do without namespaces.
  */
 import { writeFileSync } from 'node:fs';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { LinkAddress } from '../process/links/mesh.ts';
 import type { NodeNetwork } from '../process/nodeIsolation.ts';
 import {

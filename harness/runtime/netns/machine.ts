@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import { isLinux } from '../platform.ts';
 import { findProgram, systemPath } from './systemPath.ts';
 import { translation } from './translation.ts';

@@ -1,5 +1,5 @@
 /** The nodes' network namespaces, each connected to the harness's by a veth pair. Use inside `isolatedCommand`. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { NamespaceShell } from './namespaceShell.ts';
 import { nodeVeth, hostVeth } from './veth.ts';
 

@@ -2,7 +2,7 @@
  * Builds shell commands that route traffic between nodes through the harness's namespace and drop it in the
  * directions that are cut. No I/O.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { addressOf, harnessAddress } from './veth.ts';
 import type { Rules } from './namespaces.ts';
 

@@ -6,7 +6,7 @@
  *   127.0.0.1:LINK ──NAT── veth ──NAT──▶ 127.0.0.1:LINK, a link of n1
  *   127.0.0.1:PORT ◀─NAT── veth ──NAT─── 127.0.0.1:PORT, for clients and links
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { LinkAddress } from '../process/links/mesh.ts';
 import { addressOf, harnessAddress } from './veth.ts';
 import type { Rules } from './namespaces.ts';

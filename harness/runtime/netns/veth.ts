@@ -2,7 +2,7 @@
  * Builds shell commands that connect the harness's namespace (10.77.0.254) to node i (10.77.0.i) with a veth pair.
  * The harness's end is named after the node. No I/O.
  */
-import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeNumber, type NodeId } from '../../base/ids.ts';
 
 export const harnessAddress = '10.77.0.254';
 

@@ -1,6 +1,6 @@
 /** Chooses the client for a cluster's transport. */
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { transportOf } from '../../../nodes/kernel/transport.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { transportOf } from '../../contract/transport.ts';
 import { HttpClient } from './httpClient.ts';
 import type { NodeClient } from './nodeClient.ts';
 

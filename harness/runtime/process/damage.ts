@@ -6,7 +6,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { folderDisk } from '../../../nodes/host/disk.ts';
 import { journalFile, durableLength } from '../../../nodes/host/journal.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Damage } from '../../contract/runtime.ts';
 
 const flipsMax = 3;

@@ -10,7 +10,7 @@ import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import { isLinux, readProc } from '../platform.ts';
 import { membersOf } from './supervisor/processGroup.ts';
 

@@ -11,8 +11,9 @@ import { connect, constants, type ClientHttp2Session, type ClientHttp2Stream } f
 import { NotJson } from '../../../nodes/host/grpc/messages.ts';
 import { httpResponseOf, statuses } from '../../../nodes/host/grpc/statuses.ts';
 import { boundsProblem } from '../../../nodes/host/jsonBounds.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
-import { orElse } from '../../contract/orElse.ts';
+import type { Json } from '../../base/json.ts';
+import type { WireRequest } from '../../contract/wire.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import { responseBytesMax } from './responseParser.ts';
 import { HttpClient } from './httpClient.ts';

@@ -3,7 +3,7 @@ import { Long } from '@grpc/proto-loader';
 import protobuf from 'protobufjs';
 import { fieldsOf, messageOf, type Fields } from '../../../nodes/host/grpc/messages.ts';
 import { loadService } from '../../../nodes/host/kvProto.ts';
-import { exactText, parseResponse } from '../../contract/exactJson.ts';
+import { exactText, parseResponse } from '../../text/exactJson.ts';
 import type { GrpcMethods } from './grpcClient.ts';
 import { readProto } from './protoFile.ts';
 import { decodeMessage, encodeMessage } from './protoMessages.ts';

@@ -1,5 +1,5 @@
 /** Requests to the host of a running reference node (nodes/host/hostApi.ts). */
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint } from './nodeClient.ts';

@@ -11,8 +11,9 @@
 import { STATUS_CODES } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { boundsProblem } from '../../../nodes/host/jsonBounds.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
-import { exactText, parseResponse } from '../../contract/exactJson.ts';
+import type { Json } from '../../base/json.ts';
+import type { WireRequest } from '../../contract/wire.ts';
+import { exactText, parseResponse } from '../../text/exactJson.ts';
 import type { RawResponse, WireOutcome } from '../../contract/runtime.ts';
 import { ResponseParser, type ParsedResponse } from './responseParser.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';

@@ -2,9 +2,9 @@
  * Runs a one-off command, such as a build, under the supervisor. Its output is captured, and its processes
  * die with the cluster.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import { shellCommand } from '../../contract/shellQuote.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 import { NotStarted } from './readiness.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
 import type { SupervisorClient } from './supervisorClient.ts';

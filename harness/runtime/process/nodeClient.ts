@@ -1,5 +1,5 @@
 /** A client that makes one attempt per request and reports its outcome. */
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 
 export interface NodeClient {

@@ -1,5 +1,5 @@
 /** The two ways to isolate a node: its own network, and a sandbox. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { LinkAddress } from './links/mesh.ts';
 import type { Limits } from './supervisor/limits.ts';
 

@@ -5,9 +5,9 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { nodeId, nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
-import { assertNever } from '../../../nodes/kernel/assert.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, nodeNumber, type NodeId } from '../../base/ids.ts';
+import { assertNever } from '../../base/assert.ts';
+import { createPrng, type Prng } from '../../base/prng.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { ClusterAction, Damage } from '../../contract/runtime.ts';

@@ -2,8 +2,8 @@
  * Drives a run on real processes. It passes events to the run, timestamped by a single monotonic clock, and executes
  * the commands that the run returns. The simulator does the same in virtual time, through the same interface.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { assertNever } from '../../../nodes/kernel/assert.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { assertNever } from '../../base/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Op } from '../../contract/event.ts';
 import type { ClusterAction, Command, Report, Run } from '../../contract/runtime.ts';

@@ -1,5 +1,5 @@
 /** How to start a node: a reference node, a submission or a test fixture. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 
 /** A node's identity and addresses. */
 export interface NodePlace {

@@ -5,7 +5,7 @@
 import protobuf, { type Method, type Root, type Service } from 'protobufjs';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { closest } from '../../../nodes/kernel/options.ts';
+import { closest } from '../../base/closest.ts';
 
 /** Keyed by request path, such as `/node.Proxy/Leer`. */
 export type ProtoMethods = ReadonlyMap<string, Method>;

@@ -4,10 +4,10 @@
  */
 import type { Long } from '@grpc/proto-loader';
 import protobuf, { type Field, type Type } from 'protobufjs';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import { exactNumber, exactString, exactText, parseResponse, plainText } from '../../contract/exactJson.ts';
-import { closest } from '../../../nodes/kernel/options.ts';
+import { exactNumber, exactString, exactText, parseResponse, plainText } from '../../text/exactJson.ts';
+import { closest } from '../../base/closest.ts';
 
 type Fields = Readonly<Record<string, Json>>;
 

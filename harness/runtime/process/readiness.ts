@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isLinux, tcpSockets } from '../platform.ts';
 import { startHint, type StartEvidence } from './startHint.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import { shellCommand } from '../../contract/shellQuote.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 import type { NodePlace, NodeProgram } from './program.ts';
 import type { Exit } from './supervisor/control.ts';
 

@@ -6,9 +6,9 @@
  * the same step that spawns it.
  */
 import { writeFileSync } from 'node:fs';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { assertNever } from '../../../nodes/kernel/assert.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { assertNever } from '../../base/assert.ts';
+import { createPrng } from '../../base/prng.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { WritePredicate } from './links/datagrams.ts';
 import { Mesh } from './links/mesh.ts';

@@ -5,7 +5,7 @@
 import { spawn, type ChildProcessByStdio } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
-import { assertNever } from '../../../nodes/kernel/assert.ts';
+import { assertNever } from '../../base/assert.ts';
 import type { ObservedMessage } from '../../contract/breakpoint.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';

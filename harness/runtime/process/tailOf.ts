@@ -1,6 +1,6 @@
 /** Reads the last lines of a log file. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 
 const tailBytes = 4096;
 const tailLines = 20;

@@ -2,7 +2,7 @@
  * The connections between nodes, and the network faults applied to them. Implemented by link proxies, a routed
  * network and the Maelstrom switchboard.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { Breakpoint, ObservedMessage } from '../../contract/breakpoint.ts';
 import type { LinkTraffic } from './links/link.ts';
 import type { LinkSetting } from './links/mesh.ts';

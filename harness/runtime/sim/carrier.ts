@@ -4,8 +4,8 @@
  * back. Either may be lost, delayed or duplicated. Each message completes exactly once, with its response or with
  * null.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { WireResponse, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { WireResponse, WireRequest } from '../../contract/wire.ts';
 import type { Leg } from '../../contract/latency.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { SimHost } from './host.ts';

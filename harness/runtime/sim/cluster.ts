@@ -2,12 +2,14 @@
  * A simulated cluster: its hosts, their network, and the fault actions on them. Client requests take the same path as
  * over HTTP (route, core request, response), but without serialization.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import { rosterOf, processConfigOf, type Roster, type ProcessConfig } from '../../../nodes/kernel/roster.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import type { Prng } from '../../base/prng.ts';
+import { rosterOf, type Roster } from '../../contract/roster.ts';
+import { processConfigOf, type ProcessConfig } from '../../../nodes/kernel/processConfig.ts';
 import type { NodeEvent, Protocol } from '../../../nodes/kernel/protocol.ts';
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import type { Leg } from '../../contract/latency.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import { SimCarrier } from './carrier.ts';

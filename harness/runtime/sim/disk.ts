@@ -6,7 +6,7 @@
  * A power loss may also corrupt one record and leave later ones intact. A journal that validates its records ends at
  * the first corrupt one, as the real one does (nodes/host/journalFormat.ts), so the result is again a prefix.
  */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 
 /** One write: a record to append, or a journal that replaces all earlier records. */
 type Write = { readonly record: unknown } | { readonly journal: readonly unknown[] };

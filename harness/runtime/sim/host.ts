@@ -2,11 +2,11 @@
  * Runs one protocol core in virtual time, under the five host laws (nodes/kernel/protocol.ts). Only the disk takes time. Batches
  * that arrive during a sync share the next one (group commit), and each is released once its records are durable.
  */
-import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
-import { requestId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId, RequestId } from '../../base/ids.ts';
+import { requestId } from '../../base/ids.ts';
 import type { CoreInit, NodeModel } from '../../../nodes/kernel/model.ts';
 import { OutputCommit } from '../../../nodes/kernel/outputCommit.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Effects, NodeEvent, Protocol, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
 import type { Damage } from '../../contract/runtime.ts';
 import { SimDisk } from './disk.ts';

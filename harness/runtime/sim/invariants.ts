@@ -1,5 +1,5 @@
 /** Checks the released statuses of a run against the invariants of its model. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 
 function observersOf({ invariants }: NodeModel): readonly {

@@ -2,7 +2,7 @@
  * Latency distributions for simulated time. They are integer tables because `Math.log` differs between JavaScript
  * engines, and a seed must produce the same run everywhere.
  */
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../base/prng.ts';
 
 /** `minUs` plus an exponential delay with mean `meanUs`, which is occasionally twenty times as long. */
 export interface Latency {

@@ -3,9 +3,9 @@
  * reordered according to the run's network personality, in addition to any rule that a fault sets on the link. Each
  * link has its own random stream, so a fault on one link does not perturb the others.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
+import { fieldsOf } from '../../base/json.ts';
 import type { MessageRecord } from '../../contract/messageRecord.ts';
 import type { Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
 import { type LinkRule, openLink } from '../../contract/runtime.ts';

@@ -4,8 +4,8 @@
  * through all profiles. Within a profile the seed picks the parameters, so each run stresses something specific
  * rather than a little of everything.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { Fault } from '../../faults/fault.ts';
 import { faults } from '../../faults/index.ts';
 import { faultyPhase } from '../../faults/schedule.ts';

@@ -2,8 +2,8 @@
  * Routes a client request to a core as the real host does: the host's own routes, the model's routes, and rejections.
  */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { routeOf } from '../../../nodes/kernel/model.ts';
-import { type WireResponse, type WireRequest, errorResponse } from '../../../nodes/kernel/wire.ts';
+import { routeOf } from '../../contract/routing.ts';
+import { type WireResponse, type WireRequest, errorResponse } from '../../contract/wire.ts';
 
 export type ToCore =
   | { readonly kind: 'request'; readonly request: unknown }

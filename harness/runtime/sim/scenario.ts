@@ -1,6 +1,6 @@
 /** A scenario spells out the faults and operations of one seed, so that they can be edited, stored and replayed. */
-import type { System } from '../../../nodes/kernel/model.ts';
-import { choose } from '../../contract/choice.ts';
+import type { System } from '../../contract/system.ts';
+import { choose } from '../../text/choice.ts';
 import type { Op } from '../../contract/event.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import type { Invocation } from '../../generator/generator.ts';
@@ -8,7 +8,7 @@ import { exhausted } from '../../generator/leaves.ts';
 import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
 import { quietNetwork } from './network.ts';
 import { simProfiles } from './profiles.ts';
-import { planTrial, type Campaign, type Plan } from './trial.ts';
+import { planTrial, type Campaign, type TrialPlan } from './trial.ts';
 
 export interface Scenario {
   /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
@@ -32,7 +32,7 @@ export interface Scenario {
 export function recordSeed(
   campaign: Campaign<System>,
   seed: number,
-): { readonly plan: Plan; readonly scenarioOf: (history: readonly Op[]) => Scenario } {
+): { readonly plan: TrialPlan; readonly scenarioOf: (history: readonly Op[]) => Scenario } {
   const plan = planTrial(campaign, seed);
   const { workload, config } = plan;
   const invocations: Invocation[] = [];
@@ -64,7 +64,7 @@ export function recordSeed(
   };
 }
 
-export function planScenario(campaign: Campaign<System>, scenario: Scenario): Plan {
+export function planScenario(campaign: Campaign<System>, scenario: Scenario): TrialPlan {
   const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
   const plan = planTrial(
     {

@@ -2,7 +2,7 @@
 import type { Breakpoint } from '../../contract/breakpoint.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Command, Report, Run } from '../../contract/runtime.ts';
-import { assertNever } from '../../../nodes/kernel/assert.ts';
+import { assertNever } from '../../base/assert.ts';
 import { MessageGate } from '../messageGate.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { VirtualCluster } from './virtualCluster.ts';

@@ -1,9 +1,10 @@
 /** One simulated run: a cluster, the run that drives it, and the hash of its trace. A pure function of its setup. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import type { Prng } from '../../base/prng.ts';
 import type { NodeEvent, Protocol } from '../../../nodes/kernel/protocol.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import type { Op } from '../../contract/event.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { Run } from '../../contract/runtime.ts';

@@ -1,6 +1,6 @@
 /** Records what happens inside one simulated run, for its run folder and report. */
-import type { Descriptions } from '../../../nodes/kernel/protocol.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Descriptions } from '../../contract/system.ts';
+import type { Json } from '../../base/json.ts';
 import type { MessageRecord } from '../../contract/messageRecord.ts';
 import type { NodeLog, NodeState, SimTrace } from '../../contract/trace.ts';
 import type { Scheduler } from './scheduler.ts';

@@ -2,13 +2,15 @@
  * A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. The same campaign and seed give
  * the same trial in any process, on any machine.
  */
-import type { Guarantee, NodeModel, OptionValues, System } from '../../../nodes/kernel/model.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues, System } from '../../contract/system.ts';
+import { createPrng, type Prng } from '../../base/prng.ts';
 import { nodeBudget } from '../../checkers/budget.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
-import { checkRun } from '../../run/checkRun.ts';
+import { checkRun } from '../../results/checkRun.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { Results } from '../../contract/results.ts';
 import { Runner } from '../../run/runner.ts';
@@ -80,7 +82,7 @@ const recoveryMs = 60_000;
 const quietAfterMs = 5_000;
 
 /** Everything that a seed determines. */
-export interface Plan {
+export interface TrialPlan {
   readonly profile: SimProfile;
   readonly config: RunConfig;
   readonly personality: Personality;
@@ -100,7 +102,7 @@ export function profileOf(campaign: Campaign<System>, seed: number): SimProfile 
   return campaign.profile ?? rotated;
 }
 
-export function planTrial(campaign: Campaign<System>, seed: number): Plan {
+export function planTrial(campaign: Campaign<System>, seed: number): TrialPlan {
   const profile = profileOf(campaign, seed);
   const prng = streamOf(seed, profile);
   const parameters = profile.generate(prng.fork('character'));
@@ -182,7 +184,7 @@ export function runTrial(campaign: Campaign, seed: number): Trial {
   return trialOf(campaign, plan, simulatePlan(campaign, plan));
 }
 
-export function trialOf(campaign: Campaign<System>, plan: Plan, simulated: Simulated): Trial {
+export function trialOf(campaign: Campaign<System>, plan: TrialPlan, simulated: Simulated): Trial {
   const { history, hash, probes, failure, abandoned } = simulated;
   const shared = {
     seed: plan.config.seed,
@@ -202,7 +204,7 @@ export function trialOf(campaign: Campaign<System>, plan: Plan, simulated: Simul
   return { ...shared, ...verdict, ...(isUnknown && { unknown: abandoned, vacuous: false }) };
 }
 
-export function simulatePlan(campaign: Campaign, plan: Plan, trace?: Trace): Simulated {
+export function simulatePlan(campaign: Campaign, plan: TrialPlan, trace?: Trace): Simulated {
   const { model, flaw } = campaign;
   const { options, bug, nodes, latency } = plan.config;
   const clients = { profile: apiProfileOf(model, options), ...(latency === undefined && { timings }) };
@@ -216,7 +218,7 @@ export function simulatePlan(campaign: Campaign, plan: Plan, trace?: Trace): Sim
 
 export function runSetupOf(
   model: System,
-  { config, workload, personality, prng }: Plan,
+  { config, workload, personality, prng }: TrialPlan,
   clients: Pick<RunnerOptions, 'profile' | 'timings' | 'leader'>,
 ): RunSetup {
   const settlingMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
@@ -226,7 +228,7 @@ export function runSetupOf(
 
 export function checkPlan(
   { model }: Campaign<System>,
-  { config, workload }: Plan,
+  { config, workload }: TrialPlan,
   history: readonly Op[],
 ): Results {
   const claim = model.claim(config.options);

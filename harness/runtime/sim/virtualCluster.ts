@@ -1,8 +1,8 @@
 /** The interface that a simulation needs from a cluster, and the fault actions that all simulated clusters share. */
-import { assertNever } from '../../../nodes/kernel/assert.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import { assertNever } from '../../base/assert.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import type { ClusterAction, Damage, WireOutcome } from '../../contract/runtime.ts';
 import { sampleUs, type Latency } from './latency.ts';
 import type { SimNetwork } from './network.ts';

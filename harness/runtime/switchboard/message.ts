@@ -2,9 +2,9 @@
  * Parses and formats Maelstrom messages: JSON lines of the form `{src, dest, body}`. Lines between nodes are
  * forwarded unchanged.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
-import { exactText, mayBeRounded, parseExactly } from '../../contract/exactJson.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { isObject, type Json, type JsonObject } from '../../base/json.ts';
+import { exactText, mayBeRounded, parseExactly } from '../../text/exactJson.ts';
 
 export interface Message {
   readonly dest: string;

@@ -1,7 +1,7 @@
 /** Connects a process's stdin and stdout to the switchboard, one message per line. */
 import type { Readable, Writable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 import { lineReader, lineWriter } from '../process/supervisor/control.ts';
 import type { Switchboard } from './switchboard.ts';
 

@@ -5,9 +5,9 @@
  *
  * Protocol errors are counted, with the first example of each, and do not stop the node.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
+import type { JsonObject } from '../../base/json.ts';
 import type { Legs, NetworkLatency } from '../../contract/latency.ts';
 import type { LinkRule } from '../../contract/runtime.ts';
 import { sampleUs } from '../../latency/sample.ts';

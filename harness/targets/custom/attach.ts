@@ -1,6 +1,6 @@
 /** Connects to a cluster that is already running. Ordeal does not start or stop any of its nodes. */
 import { randomBytes } from 'node:crypto';
-import { nodeId, nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, nodeNumber, type NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { ClusterClient, type RoleClient } from '../database/clusterClient.ts';

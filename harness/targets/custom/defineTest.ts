@@ -1,6 +1,6 @@
 /** `defineTest` and the types of a user-defined test. The library exports this file, so it imports only types. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
+import type { Json } from '../../base/json.ts';
 import type { Checker } from '../../checkers/checker.ts';
 import type { Connector, NodeAddress, Operations } from '../../contract/clientDefinition.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';

@@ -2,7 +2,7 @@
  * Prefixes the keys of all operations. An already running cluster still holds data from earlier runs, which a checker
  * would report as values that were never written. The history records the unprefixed keys.
  */
-import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 
 type Operation = (connection: unknown, action: JsonObject, node: unknown) => Promise<unknown>;
 

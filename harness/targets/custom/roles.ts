@@ -1,6 +1,6 @@
 /** Turns the `nodes` of a user's test into roles, each of which is started like a database. */
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { choose } from '../../contract/choice.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { systemOf } from '../database/asSystem.ts';
 import type { Database } from '../database/database.ts';

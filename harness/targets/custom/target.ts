@@ -1,6 +1,6 @@
 /** `--system FILE`: a user's test or system definition. Both run as a database does, with the user's code guarded. */
 import { resolve } from 'node:path';
-import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
+import { guaranteeNamed } from '../../verdict/guaranteeNamed.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
 import type { Database } from '../database/database.ts';

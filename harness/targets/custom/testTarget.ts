@@ -1,8 +1,8 @@
 /** A test from `defineTest` as a system under test. */
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { OptionSpec } from '../../../nodes/kernel/model.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
+import type { OptionSpec } from '../../contract/system.ts';
 import { workloads } from '../../../workloads/index.ts';
-import { choose } from '../../contract/choice.ts';
+import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { runLimits, type RunSettings } from '../../contract/runOptions.ts';
 import { faultNamed, faults as builtInFaults } from '../../faults/index.ts';

@@ -1,5 +1,5 @@
 /** Checks the shape of a user's test or system definition, which may come from untyped JavaScript. */
-import { closest } from '../../../nodes/kernel/options.ts';
+import { closest } from '../../base/closest.ts';
 import { actionFields } from '../../contract/action.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { Database } from '../database/database.ts';

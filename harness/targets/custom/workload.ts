@@ -1,16 +1,17 @@
 /** The workload and the checkers of a user's test. */
-import { guarantees, type Claim, type Guarantee } from '../../../nodes/kernel/model.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { guarantees, type Guarantee } from '../../contract/guarantee.ts';
+import type { Claim } from '../../contract/claim.ts';
+import type { Prng } from '../../base/prng.ts';
+import type { Json } from '../../base/json.ts';
 import { finalReads, onKeys } from '../../../workloads/singleKey.ts';
 import type { Checker } from '../../checkers/checker.ts';
 import { linearizable } from '../../checkers/linearizable/linearizable.ts';
 import { sequential } from '../../checkers/sequential/sequential.ts';
 import { copyAsJson } from '../../client/userResults.ts';
-import { choose, unknownName } from '../../contract/choice.ts';
+import { choose, unknownName } from '../../text/choice.ts';
 import type { Operation } from '../../contract/event.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import { guaranteeNamed } from '../../contract/guaranteeNamed.ts';
+import { guaranteeNamed } from '../../verdict/guaranteeNamed.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 import { fromState, type Invocation } from '../../generator/index.ts';
 import { exhausted } from '../../generator/leaves.ts';

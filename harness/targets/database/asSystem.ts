@@ -1,6 +1,6 @@
 /** Adapts a database definition to the `System` that plans and verdicts use. Pure. */
-import type { FaultKind, System } from '../../../nodes/kernel/model.ts';
-import { OptionsError } from '../../../nodes/kernel/options.ts';
+import type { FaultKind, System } from '../../contract/system.ts';
+import { OptionsError } from '../../contract/options.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import type { Database } from './database.ts';
 

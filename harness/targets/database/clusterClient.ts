@@ -1,6 +1,6 @@
 /** The client of a whole cluster: it routes each request to the definition that serves the node. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { ClientDefinition, NodeAddress } from '../../contract/clientDefinition.ts';
 import { Interrupted } from '../../contract/exit.ts';

@@ -2,7 +2,9 @@
  * The definition of a database under test: how to start its servers, when the cluster is ready, how clients
  * talk to it and what it guarantees. It is a plain object, so a user's definition needs no imports.
  */
-import type { Claim, FaultKind, Guarantee, OptionSpec, OptionValues } from '../../../nodes/kernel/model.ts';
+import type { Claim } from '../../contract/claim.ts';
+import type { FaultKind, OptionSpec, OptionValues } from '../../contract/system.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Operations as ClientOperations, Status } from '../../contract/clientDefinition.ts';
 
 export interface Database<Connection = unknown> {

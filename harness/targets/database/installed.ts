@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { installCommand } from '../../runtime/platform.ts';
 import type { ServerProgram } from './database.ts';

@@ -3,7 +3,7 @@
  * Linux. Partitions are not possible.
  */
 import { createServer } from 'node:net';
-import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeNumber, type NodeId } from '../../base/ids.ts';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { loopbackAddress, loopbackAliasCommand } from '../../runtime/platform.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';

@@ -1,8 +1,8 @@
 /** The roles of a cluster, and the node objects that are passed to their definitions. */
 import { join } from 'node:path';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { choose } from '../../contract/choice.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { choose } from '../../text/choice.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Job, JobEnd } from '../../runtime/process/job.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';

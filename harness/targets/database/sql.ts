@@ -2,8 +2,8 @@
  * The operations for relational databases. Each action is one transaction on a key-value table, written as an
  * application would write it.
  */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
+import type { Json } from '../../base/json.ts';
 import type { DatabaseNode, Operations } from './database.ts';
 import { NotApplied, Rejected } from '../../contract/definiteErrors.ts';
 

@@ -1,7 +1,7 @@
 /** Starts the servers of a database or of a user's test, role by role, and waits until the cluster has formed. */
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeNumber, type NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { messageOf, ProgramError } from '../../contract/exit.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';

@@ -1,5 +1,5 @@
 /** `--system redis`: a real database. Users' definitions and tests build on this, in ../custom. */
-import type { FaultKind } from '../../../nodes/kernel/model.ts';
+import type { FaultKind } from '../../contract/system.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';

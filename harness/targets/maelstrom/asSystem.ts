@@ -1,6 +1,6 @@
 /** Adapts a Maelstrom workload to the `System` and API profile that plans and verdicts use. Pure. */
-import type { System } from '../../../nodes/kernel/model.ts';
-import type { JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { System } from '../../contract/system.ts';
+import type { JsonObject } from '../../base/json.ts';
 import { transactionOptions } from '../../../workloads/transactions.ts';
 import { operationsProfile } from '../../client/profiles/operations.ts';
 import type { ActionKind } from '../../contract/action.ts';

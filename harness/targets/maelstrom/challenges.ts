@@ -2,7 +2,7 @@
  * The Gossip Glomers challenges by Fly.io and Kyle Kingsbury (https://fly.io/dist-sys), as run options and
  * thresholds.
  */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { implies } from '../../verdict/levels.ts';
 

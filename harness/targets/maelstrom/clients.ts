@@ -2,10 +2,11 @@
  * Maelstrom clients, without I/O. They convert requests to messages and responses to outcomes. As in Maelstrom, each
  * client is bound to one node, has at most one pending request, and numbers its `msg_id` from 1.
  */
-import { errorKinds } from '../../../nodes/kernel/errors.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { fieldsOf, type JsonObject, type WireRequest } from '../../../nodes/kernel/wire.ts';
-import { exactText } from '../../contract/exactJson.ts';
+import { errorKinds } from '../../contract/errors.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { fieldsOf, type JsonObject } from '../../base/json.ts';
+import type { WireRequest } from '../../contract/wire.ts';
+import { exactText } from '../../text/exactJson.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { ClientResponse, ClientRequest } from '../../runtime/switchboard/message.ts';
 import type { Dialect, MessageTemplate } from './dialects.ts';

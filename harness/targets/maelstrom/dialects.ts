@@ -2,10 +2,10 @@
  * Maelstrom's workloads. Each specifies the Ordeal workload to run, the guarantee to check, and how actions translate
  * to messages. Message types and fields follow Maelstrom's documentation.
  */
-import type { Claim } from '../../../nodes/kernel/model.ts';
-import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { Claim } from '../../contract/claim.ts';
+import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import type { ActionKind } from '../../contract/action.ts';
-import { plainText } from '../../contract/exactJson.ts';
+import { plainText } from '../../text/exactJson.ts';
 import { canonicalText } from '../../runtime/switchboard/services/requests.ts';
 
 /** The message format for one action. The response type is the request type plus `_ok`. */

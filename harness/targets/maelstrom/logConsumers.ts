@@ -3,8 +3,8 @@
  * To match Maelstrom, requests also include the logs most recently polled on the same node. Only the operation's own
  * log is recorded in the history. Pure.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { fieldsOf, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
 import { jsonOf, moved, offsetOf, pageOf } from '../../specs/offsets.ts';
 
 /** The end position of the last poll of a log. Some programs crash on an offset that the node has not reached. */

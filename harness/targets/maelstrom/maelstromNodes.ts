@@ -1,6 +1,7 @@
 /** The wiring and the client for Maelstrom nodes. Both go through the supervisor's switchboard. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { JsonObject, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { JsonObject } from '../../base/json.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { LinkSetting } from '../../runtime/process/links/mesh.ts';

@@ -1,8 +1,8 @@
 /** Resolves the settings of a Maelstrom run: flags override the challenge, which overrides the program's defaults. Pure. */
-import { guarantees } from '../../../nodes/kernel/model.ts';
-import { choose } from '../../contract/choice.ts';
+import { guarantees } from '../../contract/guarantee.ts';
+import { choose } from '../../text/choice.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
-import { runDefaults } from '../../run/repro.ts';
+import { runDefaults } from '../../results/repro.ts';
 import { challenges, type Challenge } from './challenges.ts';
 import { dialects, type Dialect } from './dialects.ts';
 import { topologies, type Topology } from './topology.ts';

@@ -1,10 +1,10 @@
 /** Starts the nodes of a program that speaks Maelstrom's protocol. */
 import { dirname, resolve } from 'node:path';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { messageOf, ProgramError } from '../../contract/exit.ts';
 import { networkNamed } from '../../latency/networks.ts';
-import { runPaths } from '../../run/runFolder.ts';
+import { runPaths } from '../../store/runFolder.ts';
 import { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import { build, runsOf } from '../submission/build.ts';

@@ -1,6 +1,6 @@
 /** A submission.json with `"transport": "maelstrom"`. */
 import { dirname } from 'node:path';
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../base/json.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { parseHandwritten } from '../submission/handwrittenJson.ts';

@@ -1,7 +1,7 @@
 /** `--maelstrom PROGRAM -- ARGS`, or a submission with `"transport": "maelstrom"`: a program written for Maelstrom. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import type { MaelstromProgram } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Results } from '../../contract/results.ts';
@@ -11,7 +11,7 @@ import type { Run } from '../../contract/runtime.ts';
 import { faultsOf, survivedBy } from '../../faults/index.ts';
 import { failureCause } from '../../run/preflight/failureCause.ts';
 import { Survivors } from '../../run/preflight/survivors.ts';
-import { missedThresholds, parseThreshold, trafficOf } from '../../run/traffic.ts';
+import { missedThresholds, parseThreshold, trafficOf } from '../../results/traffic.ts';
 import { isFile } from '../submission/manifestFile.ts';
 import type { Preflight, RunPlan, SystemUnderTest } from '../systemUnderTest.ts';
 import { profileOf, systemOf } from './asSystem.ts';

@@ -1,5 +1,5 @@
 /** Maelstrom's topologies. Pure. */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../base/ids.ts';
 
 type Neighbours = Readonly<Record<string, readonly NodeId[]>>;
 

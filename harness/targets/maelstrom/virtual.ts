@@ -1,12 +1,12 @@
 /** A Maelstrom program in virtual time. The switchboard, its services and the client are those of a real run. */
 import { dirname, isAbsolute } from 'node:path';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../nodes/kernel/prng.ts';
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type {
   GuestProcess,
-  Transport,
+  GuestTransport,
   TransportParts,
   VirtualProgram,
 } from '../../runtime/guest/transport.ts';
@@ -36,7 +36,7 @@ export function virtualMaelstrom(options: VirtualOptions): VirtualProgram {
   };
 }
 
-class StdioTransport implements Transport {
+class StdioTransport implements GuestTransport {
   readonly network: SimNetwork;
   readonly readiness = 'respond to init';
   private readonly parts: TransportParts;

@@ -2,9 +2,9 @@
  * Reads the environment variables of the course's leader–follower program as settings for `ordeal node`. All problems are
  * reported together.
  */
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

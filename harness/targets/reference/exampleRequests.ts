@@ -1,6 +1,7 @@
 /** Example curl and grpcurl commands for a reference node. */
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { grpcService, rpcPath, rpcs, transportOf, type Rpc } from '../../../nodes/kernel/transport.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { grpcService, rpcPath, rpcs, transportOf, type Rpc } from '../../contract/transport.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 
 /** An example message for each gRPC method. Values are JSON strings. */

@@ -1,12 +1,12 @@
 /** Starts a reference cluster in a temporary folder and attaches a console to it, for `ordeal cluster`. */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import { processProgram } from '../../build/processes.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
-import { ClusterConsole } from '../../runtime/process/console.ts';
+import { ClusterConsole } from './console.ts';
 import { startCluster, type ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { referenceProgram } from './program.ts';

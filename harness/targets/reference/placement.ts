@@ -1,6 +1,6 @@
 /** Determines the id, port and peers of a manually started node, from flags and environment variables. */
 import { frontModels } from '../../../nodes/index.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { courseSettings, type Environment } from './courseEnvironment.ts';
 

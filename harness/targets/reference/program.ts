@@ -4,7 +4,8 @@
  */
 import { dirname } from 'node:path';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { rosterOf, processConfigOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf } from '../../contract/roster.ts';
+import { processConfigOf } from '../../../nodes/kernel/processConfig.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { ProgramOf } from '../../runtime/process/program.ts';
 

@@ -5,7 +5,7 @@ import { JournalCorrupt } from '../../../nodes/host/journalFormat.ts';
 import { PortInUse, startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import { makeFolder } from '../../run/makeFolder.ts';
+import { makeFolder } from '../../store/makeFolder.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 
 export interface StandaloneNode extends Omit<Parameters<typeof startNode<Protocol>>[0], 'disk' | 'onFatal'> {

@@ -1,6 +1,6 @@
 /** `--model raft`: one of the reference implementations in nodes/. */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import { processProgram } from '../../build/processes.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import { UsageError } from '../../contract/exit.ts';

@@ -1,5 +1,5 @@
 /** Loads and validates a client adapter, and derives the API profile that clients use with it. */
-import { closest } from '../../../nodes/kernel/options.ts';
+import { closest } from '../../base/closest.ts';
 import { serviceOf } from '../../client/profile.ts';
 import { operationsProfile } from '../../client/profiles/operations.ts';
 import { actionFields, type ActionKind } from '../../contract/action.ts';

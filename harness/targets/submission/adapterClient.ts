@@ -1,5 +1,5 @@
 /** Wraps an adapter as a client, and builds the node objects that are passed to it. */
-import { fieldsOf, type Json } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import { NotApplied } from '../../contract/definiteErrors.ts';

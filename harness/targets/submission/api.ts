@@ -3,9 +3,11 @@
  * named profile, field by field; `null` removes an operation or a field. With `proto` there is no base
  * profile, and protoProblems.ts checks the mapping against the file. Pure.
  */
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { closest, defaultOptions } from '../../../nodes/kernel/options.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { closest } from '../../base/closest.ts';
+import { defaultOptions } from '../../contract/options.ts';
+import type { Json } from '../../base/json.ts';
 import { apiProfileOf, namedProfiles } from '../../client/profiles/index.ts';
 import type { ApiOverrides, Manifest, OperationOverride } from '../../contract/submission.ts';
 import { actionFields, type ActionKind } from '../../contract/action.ts';

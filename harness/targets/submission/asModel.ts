@@ -3,15 +3,11 @@
  * the faults that work on a black-box program. Plans, verdicts and repro commands then need no special case.
  * Pure.
  */
-import type {
-  Claim,
-  FaultKind,
-  Guarantee,
-  NodeModel,
-  OptionSpec,
-  OptionValues,
-} from '../../../nodes/kernel/model.ts';
-import { checkOptions } from '../../../nodes/kernel/options.ts';
+import type { Claim } from '../../contract/claim.ts';
+import type { FaultKind, OptionSpec, OptionValues } from '../../contract/system.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { checkOptions } from '../../contract/options.ts';
 import { faultsOf } from '../../faults/index.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import { effectiveProfile } from './api.ts';

@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Interrupted } from '../../contract/exit.ts';
 import type { Submission } from '../../contract/submission.ts';
-import { shellCommand } from '../../contract/shellQuote.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 import type { Job, JobEnd, RunJob } from '../../runtime/process/job.ts';
 import { describeExit, NotStarted } from '../../runtime/process/readiness.ts';
 import { within } from '../../runtime/process/supervisor/processGroup.ts';

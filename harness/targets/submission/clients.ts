@@ -1,7 +1,7 @@
 /** Creates the clients of a running submission, and waits until its cluster can serve them. */
 import { resolve } from 'node:path';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { OptionValues } from '../../contract/system.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Submission } from '../../contract/submission.ts';

@@ -2,16 +2,16 @@
  * Explains why a submission that started cannot be checked: its API does not match the requests, or it never
  * responds.
  */
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
-import { transportOf } from '../../../nodes/kernel/transport.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { rosterOf } from '../../contract/roster.ts';
+import { transportOf } from '../../contract/transport.ts';
 import { serviceOf } from '../../client/profile.ts';
 import type { Action } from '../../contract/action.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import type { Run } from '../../contract/runtime.ts';
-import { failureWarnings } from '../../run/failureWarnings.ts';
+import { failureWarnings } from '../../results/failureWarnings.ts';
 import { exitIn, failureCause } from '../../run/preflight/failureCause.ts';
 import { Preflight as ApiCheck } from '../../run/preflight/preflight.ts';
 import { apiProblem } from '../../run/preflight/problem.ts';
@@ -19,7 +19,7 @@ import { routesIn } from '../../run/preflight/routes.ts';
 import type { SilenceKind } from '../../run/preflight/silence.ts';
 import { unreadBody } from '../../run/preflight/unreadBody.ts';
 import { keyNotSent, neverFound, valuesIn, valuesInText } from '../../run/preflight/unreadValues.ts';
-import type { RunPaths } from '../../run/runFolder.ts';
+import type { RunPaths } from '../../store/runFolder.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { RunningCluster } from '../systemUnderTest.ts';
 import type { Preflight, RunPlan } from '../systemUnderTest.ts';

@@ -3,7 +3,7 @@
  * parse, so that problems with the content can be reported in the same pass.
  */
 import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../base/json.ts';
 
 export interface HandwrittenJson {
   /** Undefined if the text cannot be parsed. */

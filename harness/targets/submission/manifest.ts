@@ -3,9 +3,11 @@
  * typo, a suggestion.
  */
 import { resolve } from 'node:path';
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { checkOptions, closest, OptionsError } from '../../../nodes/kernel/options.ts';
-import { isObject, type Json, type JsonObject } from '../../../nodes/kernel/wire.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { checkOptions, OptionsError } from '../../contract/options.ts';
+import { closest } from '../../base/closest.ts';
+import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { markVariable, nodeVariable } from '../../runtime/process/supervisor/marked.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';

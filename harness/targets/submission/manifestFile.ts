@@ -1,11 +1,11 @@
 /** Finds submission.json, even if its name has different capitalization or it is one folder down. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { closest } from '../../../nodes/kernel/options.ts';
-import { isObject, type Json } from '../../../nodes/kernel/wire.ts';
-import { textOf } from '../../contract/encoding.ts';
+import { closest } from '../../base/closest.ts';
+import { isObject, type Json } from '../../base/json.ts';
+import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 
 export const manifestName = 'submission.json';
 

@@ -1,8 +1,8 @@
 /** Chooses a submission's network. This happens outside the namespaces, before the manifest is validated. */
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../base/json.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { orElse } from '../../contract/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { linkedNetwork } from '../networks.ts';
 import { parseHandwritten } from './handwrittenJson.ts';

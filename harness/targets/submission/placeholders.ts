@@ -2,8 +2,8 @@
  * Placeholders in a submission's commands, environment and input. Peer ports and URLs point to the node's own link
  * proxies, so an unmodified program can be partitioned. Pure.
  */
-import { closest } from '../../../nodes/kernel/options.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import { closest } from '../../base/closest.ts';
+import type { OptionValues } from '../../contract/system.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 

@@ -3,8 +3,8 @@
  * methods and fields must exist and have suitable types.
  */
 import protobuf, { type Field, type Method, type Type } from 'protobufjs';
-import { closest } from '../../../nodes/kernel/options.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { closest } from '../../base/closest.ts';
+import type { Json } from '../../base/json.ts';
 import { toWire } from '../../client/profile.ts';
 import type { Action, ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';

@@ -1,8 +1,8 @@
 /** Reads a program's source code and output. Both are used only for hints, so read errors are ignored. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { orElse } from '../../contract/orElse.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { orElse } from '../../base/orElse.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
 
 const isSource = /\.(py|js|mjs|cjs|ts|go|java|kt|rs|c|cc|cpp|cs|rb|php|ex|scala)$/;

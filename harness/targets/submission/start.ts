@@ -1,8 +1,8 @@
 /** Starts a submission: builds it, gives every node a working copy, and fills in the placeholders. */
 import { mkdirSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
 import { prepareFaketime } from '../../runtime/process/faketime.ts';
 import { uniqueAddress, type FixedAddresses } from '../../runtime/netns/fixedAddresses.ts';
 import { LinkedNetwork } from '../../runtime/netns/linkedNetwork.ts';

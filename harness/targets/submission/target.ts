@@ -1,8 +1,9 @@
 /** `--submission DIR`: a user's program, which takes the place of the reference model that it names. */
 import { modelNamed } from '../../../nodes/index.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { rosterOf } from '../../../nodes/kernel/roster.ts';
+import { nodeId } from '../../base/ids.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import { rosterOf } from '../../contract/roster.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { NetworkKind, RunConfig } from '../../contract/config.ts';

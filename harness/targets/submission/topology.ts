@@ -1,6 +1,6 @@
 /** The layout that a program expects: hard-coded ports and hosts, and the order in which its processes start. Pure. */
 import { isIPv4 } from 'node:net';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
 import type { Manifest, StartGroup } from '../../contract/submission.ts';
 import type { FixedAddress } from '../../runtime/netns/fixedAddresses.ts';
 import { nodesDefault, proxiesOf } from './asModel.ts';

@@ -1,5 +1,5 @@
 /** A submission in virtual time: its nodes get the commands of a real run, and talk HTTP over the simulated network. */
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../base/ids.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { HttpTransport } from '../../runtime/guest/httpTransport.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';

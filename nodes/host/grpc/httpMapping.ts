@@ -2,9 +2,12 @@
  * Maps gRPC calls to a model's HTTP API, and its responses to kv.proto messages. A node thus has a single API and a
  * single set of checks for both transports.
  */
-import { routeOf, type ApiName, type NodeModel } from '../../kernel/model.ts';
-import type { Rpc } from '../../kernel/transport.ts';
-import { errorResponse, type Json, type WireResponse } from '../../kernel/wire.ts';
+import { routeOf } from '../../../harness/contract/routing.ts';
+import type { NodeModel } from '../../kernel/model.ts';
+import type { ApiName } from '../../../harness/contract/system.ts';
+import type { Rpc } from '../../../harness/contract/transport.ts';
+import { errorResponse, type WireResponse } from '../../../harness/contract/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import type { Incoming } from '../clientApi.ts';
 import { boundsProblem } from '../jsonBounds.ts';
 import { messageOf, type Fields } from './messages.ts';

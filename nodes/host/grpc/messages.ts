@@ -3,7 +3,7 @@
  * strings. A micro-operation such as `["add", "k1", 2, 0]` becomes its kind, its key, and its arguments as JSON
  * strings. Empty fields are treated as absent.
  */
-import type { Json } from '../../kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 /** Keyed by the field names in kv.proto. */
 export type Fields = Readonly<Record<string, Json>>;

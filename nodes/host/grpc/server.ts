@@ -9,8 +9,8 @@ import {
   type ServerUnaryCall,
 } from '@grpc/grpc-js';
 import type { NodeModel } from '../../kernel/model.ts';
-import { rpcs, type Rpc } from '../../kernel/transport.ts';
-import { errorResponse, type WireResponse } from '../../kernel/wire.ts';
+import { rpcs, type Rpc } from '../../../harness/contract/transport.ts';
+import { errorResponse, type WireResponse } from '../../../harness/contract/wire.ts';
 import type { Incoming } from '../clientApi.ts';
 import type { Handle } from '../http.ts';
 import { bodyBytesMax } from '../http.ts';

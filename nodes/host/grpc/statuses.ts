@@ -2,8 +2,9 @@
  * Maps error responses to and from gRPC statuses. The kernel's error code is sent in the `code` trailer, because a
  * status alone does not show whether the call took effect, and gRPC libraries generate some statuses themselves.
  */
-import { errorKinds, type ErrorName } from '../../kernel/errors.ts';
-import type { Json, WireResponse } from '../../kernel/wire.ts';
+import { errorKinds, type ErrorName } from '../../../harness/contract/errors.ts';
+import type { Json } from '../../../harness/base/json.ts';
+import type { WireResponse } from '../../../harness/contract/wire.ts';
 
 export const statuses = {
   OK: 0,

@@ -5,7 +5,7 @@
  * time, and results may depend only on the file (see functions.ts and text.ts).
  */
 import type { Database as Connection, SqlJs, SqlJsValue as SqlValue } from 'sql.js/dist/sql-wasm-inline.js';
-import { assert } from '../../kernel/assert.ts';
+import { assert } from '../../../harness/base/assert.ts';
 
 export type { Connection, SqlValue };
 

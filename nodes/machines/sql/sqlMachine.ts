@@ -6,9 +6,9 @@
  * Results may depend only on the database file, so that they are the same after a restart or a snapshot. Unordered
  * rows and floating point are allowed: the same code on the same file gives the same result.
  */
-import { assert } from '../../kernel/assert.ts';
-import type { ErrorName } from '../../kernel/errors.ts';
-import type { Json } from '../../kernel/wire.ts';
+import { assert } from '../../../harness/base/assert.ts';
+import type { ErrorName } from '../../../harness/contract/errors.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import type { MachineResult, SqlRows, StateMachine } from '../machine.ts';
 import { DatabaseFile, type Connection, type SqlValue } from './databases.ts';
 import { rowidProblem } from './rowids.ts';

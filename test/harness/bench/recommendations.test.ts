@@ -7,7 +7,7 @@ import type {
   Times,
 } from '../../../harness/contract/bench.ts';
 import type { Validity } from '../../../harness/contract/verdict.ts';
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 
 interface Traits {
   readonly nodes?: number;

@@ -4,7 +4,7 @@ import { nameOfAnomaly } from '../../../harness/contract/anomalyNames.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import { specNamed } from '../../../harness/specs/index.ts';
 import { checkerOf, objectCheckers } from '../../../harness/verdict/levels.ts';
-import { guarantees } from '../../../nodes/kernel/model.ts';
+import { guarantees } from '../../../harness/contract/guarantee.ts';
 import { parseDrawing } from './notation.ts';
 
 /** The kinds of all anomalies that any checker or level finds in a drawn history. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describeOperation } from '../../../harness/checkers/describe.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 function described(f: string, value: Json, key: string): string {
   return describeOperation({

@@ -3,7 +3,7 @@ import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { expectations, expectedEvent, type Expected } from '../../../harness/checkers/expectations.ts';
 import type { Op, OpType } from '../../../harness/contract/event.ts';
 import { History } from '../../../harness/history/columns/history.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 
 /** The verdict for a write with this completion and this expected outcome. */
 function verdictOf(end: { type: OpType; error?: string } | null, outcome: Expected['outcome']) {

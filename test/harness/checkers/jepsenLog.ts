@@ -1,6 +1,6 @@
 /** Test-only parsers for two recorded formats: logs of Jepsen's etcd test, and Porcupine's kv logs. */
 import type { Op } from '../../../harness/contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 type Event = Pick<Op, 'process' | 'type' | 'f' | 'value'> & { readonly key?: string };
 

@@ -14,8 +14,8 @@
  * a comment.
  */
 import type { Op } from '../../../harness/contract/event.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 export interface DrawnHistory {
   readonly spec: string;

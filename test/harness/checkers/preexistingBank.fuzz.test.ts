@@ -7,7 +7,7 @@ import { History } from '../../../harness/history/columns/history.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { bank, overdraftBank } from '../../../harness/specs/bank.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { isLinearizable } from './bruteForce.ts';
 import { partitionsOf, type Call } from './calls.ts';
 import { agreesOn } from './fuzz.ts';

@@ -11,7 +11,7 @@ import type { OwnerLockState } from '../../../harness/specs/ownerLock.ts';
 import type { Input, SequentialSpec } from '../../../harness/specs/spec.ts';
 import type { UnorderedQueueState } from '../../../harness/specs/unorderedQueue.ts';
 import type { VersionedState } from '../../../harness/specs/versionedRegister.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 /** Returns a random non-negative integer less than `below`. */
 export type Draw = (below: number) => number;

@@ -1,5 +1,5 @@
 /** The levels that match reads to writes and explain their violations, strongest first. */
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 
 export const valueLevels = [
   'sequential',

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ClientOperation, ClientResult } from '../../../harness/client/client.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import {
   aborted,
   Bench,

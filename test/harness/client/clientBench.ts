@@ -3,10 +3,11 @@ import assert from 'node:assert/strict';
 import { Client, type ClientOperation, type ClientResult } from '../../../harness/client/client.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Sessions } from '../../../nodes/kernel/model.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import type { Sessions } from '../../../harness/contract/claim.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
+import type { Json } from '../../../harness/base/json.ts';
+import type { WireRequest } from '../../../harness/contract/wire.ts';
 
 export const nodes = [1, 2, 3].map(nodeId);
 export const [n1, n2, n3] = nodes as [NodeId, NodeId, NodeId];

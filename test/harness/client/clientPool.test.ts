@@ -6,10 +6,10 @@ import type { Op } from '../../../harness/contract/event.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import type { Workload } from '../../../harness/generator/workload.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Sessions } from '../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import type { Sessions } from '../../../harness/contract/claim.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
+import type { WireRequest } from '../../../harness/contract/wire.ts';
 
 const nodes = [1, 2, 3].map(nodeId);
 const converges = { intervalMs: 100, deadlineMs: 1000 };

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { ClientOperation } from '../../../harness/client/client.ts';
 import { keysMax } from '../../../harness/client/contexts.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import {
   response,
   Bench,

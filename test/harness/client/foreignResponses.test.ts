@@ -4,7 +4,7 @@ import { profiles } from '../../../harness/client/profiles/index.ts';
 import { crdtProfile } from '../../../harness/client/profiles/crdt.ts';
 import type { Action } from '../../../harness/contract/action.ts';
 import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 const { operations } = profiles['key-value'];
 const profile: ApiProfile = {

@@ -1,9 +1,9 @@
 /** Node choice under membership changes. The client's tests cover the rest. */
 import assert from 'node:assert/strict';
 import { NodeChoice } from '../../../harness/client/nodeChoice.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Sessions } from '../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import type { Sessions } from '../../../harness/contract/claim.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 
 const [n1, n2, n3, n4] = [1, 2, 3, 4].map(nodeId) as [NodeId, NodeId, NodeId, NodeId];
 

@@ -5,8 +5,8 @@ import { operationsProfile } from '../../../harness/client/profiles/operations.t
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { sqlProfile } from '../../../harness/client/profiles/sql.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
-import { errorKinds } from '../../../nodes/kernel/errors.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { errorKinds } from '../../../harness/contract/errors.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import type { Action, ActionKind } from '../../../harness/contract/action.ts';
 import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { contextsIn, malformed, resultOf, serviceOf, toWire } from '../../../harness/client/profile.ts';
 import { apiProfileOf, profiles } from '../../../harness/client/profiles/index.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { models } from '../../../nodes/index.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 import type { Action } from '../../../harness/contract/action.ts';

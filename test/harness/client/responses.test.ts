@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { attemptOutcome, type AttemptOutcome } from '../../../harness/client/outcome.ts';
 import type { Action } from '../../../harness/contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../../harness/contract/apiProfile.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 const read: Action = { kind: 'read', key: 'k1' };
 const write: Action = { kind: 'write', key: 'k1', value: 1 };

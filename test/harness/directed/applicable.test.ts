@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../../nodes/kernel/options.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { defaultOptions } from '../../../harness/contract/options.ts';
 import { testsFor } from '../../../harness/directed/applicable.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
 import { modelOf, offeredBy, profileOf } from '../../../harness/targets/submission/asModel.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { stepsIn } from '../../../harness/directed/directedTest.ts';
 import { directedTests, type DirectedTest } from '../../../harness/directed/index.ts';
 import { sawWritten } from '../../../harness/grading/trials/outcome.ts';

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
-import { plantableBugs } from '../../../nodes/kernel/roster.ts';
+import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
 import { passingSeeds, play, type Played, type PlayOptions } from './simulated.ts';
 

@@ -1,8 +1,10 @@
 /** Directed tests on reference models, in virtual time. */
-import { defaultOptions } from '../../../nodes/kernel/options.ts';
-import type { Guarantee, NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { defaultOptions } from '../../../harness/contract/options.ts';
+import type { Guarantee } from '../../../harness/contract/guarantee.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { clientProfileOf } from '../../../harness/client/profiles/index.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
@@ -16,7 +18,7 @@ import {
   type DirectedTest,
 } from '../../../harness/directed/index.ts';
 import { neededOptions } from '../../../harness/directed/applicable.ts';
-import { checkRun } from '../../../harness/run/checkRun.ts';
+import { checkRun } from '../../../harness/results/checkRun.ts';
 import { quietPersonality } from '../../../harness/runtime/sim/personality.ts';
 import { simulate } from '../../../harness/runtime/sim/simulation.ts';
 import { implies } from '../../../harness/verdict/levels.ts';

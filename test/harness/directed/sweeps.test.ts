@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { modelNamed } from '../../../nodes/index.ts';
-import { isDefinite } from '../../../nodes/kernel/errors.ts';
+import { isDefinite } from '../../../harness/contract/errors.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { fieldsOf } from '../../../nodes/kernel/wire.ts';
+import { fieldsOf } from '../../../harness/base/json.ts';
 import type { BreakpointHit } from '../../../harness/contract/breakpoint.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Sweep } from '../../../harness/directed/directedTest.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import { planRun, type Plan } from '../../../harness/engine/plan.ts';
 import type { ApiOverrides } from '../../../harness/contract/submission.ts';
-import { runDefaults } from '../../../harness/run/repro.ts';
+import { runDefaults } from '../../../harness/results/repro.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 import { submissionTarget } from '../../../harness/targets/submission/target.ts';
 

@@ -7,9 +7,9 @@ import { planRun } from '../../../harness/engine/plan.ts';
 import { readSchedule } from '../../../harness/engine/scheduleFile.ts';
 import { campaignOf, simReproLine } from '../../../harness/engine/sim/campaign.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
-import { reproLine, runDefaults } from '../../../harness/run/repro.ts';
+import { reproLine, runDefaults } from '../../../harness/results/repro.ts';
 import { planTrial } from '../../../harness/runtime/sim/trial.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 
 const nodes = [1, 2, 3].map(nodeId);

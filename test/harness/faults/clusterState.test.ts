@@ -10,7 +10,7 @@ import {
 } from '../../../harness/faults/clusterState.ts';
 import type { DownMode, FaultEffect } from '../../../harness/faults/fault.ts';
 import { openLink, type LinkRule } from '../../../harness/contract/runtime.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
 import { n1, n2, n3, nodes, ToyCluster } from './toyCluster.ts';
 
 const arbitraryEffect: fc.Arbitrary<FaultEffect> = fc

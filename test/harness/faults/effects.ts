@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import type { ClusterView, Fault, FaultEffect } from '../../../harness/faults/fault.ts';
 import { faultNamed } from '../../../harness/faults/index.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 
 export function cluster(size: number, leader: number | null = 1): ClusterView {

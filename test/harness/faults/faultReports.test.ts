@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { faultReports, faultWarnings } from '../../../harness/faults/faultReports.ts';
 import type { Op } from '../../../harness/contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 /** `[ms, f, value]` of the nemesis, or `[ms]` for an invocation of a client. */
 function history(...events: [number, string?, Json?][]): Op[] {

@@ -4,7 +4,7 @@ import { unionOf } from '../../../harness/faults/clusterState.ts';
 import { drifted, nextDriftMs } from '../../../harness/faults/clock.ts';
 import { MalformedEntry } from '../../../harness/faults/fault.ts';
 import { faultNamed, faults, faultsDefault } from '../../../harness/faults/index.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import { cluster, fault, effectOf, islands } from './effects.ts';
 

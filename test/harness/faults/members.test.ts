@@ -9,8 +9,8 @@ import {
 } from '../../../harness/faults/fault.ts';
 import { membership } from '../../../harness/faults/membership.ts';
 import { rejoinEmpty } from '../../../harness/faults/rejoinEmpty.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 
 const nodes = [1, 2, 3, 4, 5].map(nodeId);

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { membership } from '../../../harness/faults/membership.ts';
 import { rejoinEmpty } from '../../../harness/faults/rejoinEmpty.ts';
 import { MembershipTracker, type MemberStatus } from '../../../harness/faults/membershipTracker.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 
 const [n1, n2, n3, n4] = [1, 2, 3, 4].map(nodeId) as [NodeId, NodeId, NodeId, NodeId];
 const three = [n1, n2, n3];

@@ -7,8 +7,8 @@ import type { FaultEffect } from '../../../harness/faults/fault.ts';
 import { faults } from '../../../harness/faults/index.ts';
 import { Nemesis, type NemesisStep } from '../../../harness/faults/nemesis.ts';
 import { generateSchedule } from '../../../harness/faults/schedule.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { entry, n1, n2, n3, nodes, settle, ToyCluster } from './toyCluster.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 

@@ -4,7 +4,7 @@ import { faultReports, faultWarnings } from '../../../harness/faults/faultReport
 import type { NemesisEvent, Op } from '../../../harness/contract/event.ts';
 import { Nemesis } from '../../../harness/faults/nemesis.ts';
 import type { ClusterAction } from '../../../harness/contract/runtime.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
 import { entry, n1, n2, nodes as five } from './toyCluster.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 

@@ -1,7 +1,7 @@
 /** The nemesis under membership changes: the nodes that it creates and discards, its requests and its events. */
 import assert from 'node:assert/strict';
 import { Nemesis, type NemesisStep } from '../../../harness/faults/nemesis.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import { entry, n1, n2, n3, n4, n5, nodes } from './toyCluster.ts';
 
 describe('the nemesis with membership changes', () => {

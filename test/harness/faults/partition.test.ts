@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { ClusterView } from '../../../harness/faults/fault.ts';
 import { cutOf, shapes, shapesFor, type Shape } from '../../../harness/faults/shapes.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { cluster, fault, effectOf, islands } from './effects.ts';
 
 describe('a partition', () => {

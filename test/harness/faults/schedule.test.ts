@@ -7,8 +7,8 @@ import {
   withoutLeader,
   type ScheduleOptions,
 } from '../../../harness/faults/schedule.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 
 const nodes = [1, 2, 3, 4, 5].map(nodeId);
 const defaults: ScheduleOptions = {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { ClusterState } from '../../../harness/faults/clusterState.ts';
 import type { Nemesis, NemesisStep } from '../../../harness/faults/nemesis.ts';
 import { openLink, type ClusterAction, type LinkRule } from '../../../harness/contract/runtime.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import type { NemesisEvent } from '../../../harness/contract/event.ts';
 

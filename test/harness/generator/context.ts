@@ -7,7 +7,7 @@ import {
 } from '../../../harness/generator/generator.ts';
 import { list, repeat } from '../../../harness/generator/index.ts';
 import type { Op } from '../../../harness/contract/event.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 
 export function contextOf(
   given: { threads?: number; free?: readonly number[]; timeMs?: number; seed?: number } = {},

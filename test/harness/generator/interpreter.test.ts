@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import type { Generator, Invocation } from '../../../harness/generator/generator.ts';
 import { concat, fromFunction, limit, list, stagger } from '../../../harness/generator/index.ts';
 import { GeneratorError, Interpreter, type Dispatch } from '../../../harness/generator/interpreter.ts';
-import { AssertionFailed } from '../../../nodes/kernel/assert.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { AssertionFailed } from '../../../harness/base/assert.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { always, never, numbered } from './context.ts';
 import { simulateGenerator } from './simulate.ts';
 

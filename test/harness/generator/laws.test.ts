@@ -15,7 +15,7 @@ import {
   untilOk,
 } from '../../../harness/generator/index.ts';
 import { operationsOf } from '../../../harness/contract/event.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { simulateGenerator, type Simulated } from './simulate.ts';
 
 const leaf: fc.Arbitrary<Generator> = fc.oneof(

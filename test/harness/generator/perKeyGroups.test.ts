@@ -10,7 +10,7 @@ import {
   type Generator,
   type KeyGroups,
 } from '../../../harness/generator/index.ts';
-import { AssertionFailed } from '../../../nodes/kernel/assert.ts';
+import { AssertionFailed } from '../../../harness/base/assert.ts';
 import { always, contextOf, event, never, numbered, rest, summaryOf } from './context.ts';
 import { simulateGenerator, type Simulated } from './simulate.ts';
 

@@ -3,7 +3,7 @@ import type { Generator } from '../../../harness/generator/generator.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { Interpreter, type Completion, type Dispatch } from '../../../harness/generator/interpreter.ts';
 import { exhausted } from '../../../harness/generator/index.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 
 /** How an operation ends, and after how long. */
 export type Outcome = { readonly afterMs: number } & Partial<Completion>;

@@ -5,7 +5,7 @@ import { check } from '../../../harness/verdict/check.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import type { EventInput, HistoryInput } from '../../../harness/history/eventInput.ts';
 import { MalformedHistory, type Op } from '../../../harness/contract/event.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 
 const drawn = (drawing: string): readonly Op[] => parseDrawing(drawing).history;

@@ -9,7 +9,7 @@ import { readJsonl } from '../../../harness/history/formats/jsonl.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { HistoryFileError, HistoryWriter } from '../../../harness/history/historyWriter.ts';
 import { fromFunction, limit } from '../../../harness/generator/index.ts';
-import { AssertionFailed } from '../../../nodes/kernel/assert.ts';
+import { AssertionFailed } from '../../../harness/base/assert.ts';
 import { eventually } from '../../eventually.ts';
 import { simulateGenerator } from '../generator/simulate.ts';
 

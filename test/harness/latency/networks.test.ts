@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { legsBetween, networkNamed } from '../../../harness/latency/networks.ts';
 import { oneWayMs, regions } from '../../../harness/latency/regions.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 
 const [n1, n2, n3, n4] = [nodeId(1), nodeId(2), nodeId(3), nodeId(4)];
 

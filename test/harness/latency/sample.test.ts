@@ -4,7 +4,7 @@ import type { Distribution } from '../../../harness/contract/latency.ts';
 import { sampleUs } from '../../../harness/latency/sample.ts';
 import { exp, ln } from '../../../harness/latency/elementary.ts';
 import { networkNamed } from '../../../harness/latency/networks.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 
 const seeded = createPrng(0);
 

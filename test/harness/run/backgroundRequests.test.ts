@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { BackgroundRequests } from '../../../harness/run/backgroundRequests.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 
 const request = { method: 'GET', path: '/' } as const;
 

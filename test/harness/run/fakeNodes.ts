@@ -1,7 +1,7 @@
 /** Fake nodes that record background requests. The test supplies the responses. */
 import { BackgroundRequests } from '../../../harness/run/backgroundRequests.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
+import type { WireRequest } from '../../../harness/contract/wire.ts';
 
 export class FakeNodes {
   readonly sent: { readonly node: NodeId; readonly request: WireRequest }[] = [];

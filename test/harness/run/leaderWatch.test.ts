@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { LatencyWindow } from '../../../harness/client/latencyWindow.ts';
 import { LeaderWatch } from '../../../harness/run/leaderWatch.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { FakeNodes } from './fakeNodes.ts';
 
 const nodes = [1, 2, 3].map(nodeId);

@@ -4,8 +4,8 @@ import { MemberChanges } from '../../../harness/run/memberChanges.ts';
 import type { NemesisStep } from '../../../harness/faults/nemesis.ts';
 import type { DueChange, MemberStatus } from '../../../harness/faults/membershipTracker.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { membership } from '../../../nodes/raft/http.ts';
 import { FakeNodes } from './fakeNodes.ts';
 

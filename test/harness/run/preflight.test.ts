@@ -10,8 +10,9 @@ import type { Command, Run, WireOutcome } from '../../../harness/contract/runtim
 import { Preflight } from '../../../harness/run/preflight/preflight.ts';
 import { apiProblem } from '../../../harness/run/preflight/problem.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import type { Json } from '../../../harness/base/json.ts';
+import type { WireRequest } from '../../../harness/contract/wire.ts';
 
 type Responder = (request: WireRequest, node: NodeId, atMs: number) => WireOutcome;
 

@@ -4,8 +4,8 @@ import { serviceOf } from '../../../harness/client/profile.ts';
 import { crdtProfile } from '../../../harness/client/profiles/crdt.ts';
 import { probeOf, Recovery } from '../../../harness/run/recovery.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { FakeNodes } from './fakeNodes.ts';
 
 const [n1, n2] = [nodeId(1), nodeId(2)];

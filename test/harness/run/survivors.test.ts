@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Report, Run } from '../../../harness/contract/runtime.ts';
 import { Survivors } from '../../../harness/run/preflight/survivors.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 
 const nodes = [1, 2].map(nodeId);
 const exit = (number: number): Report => ({

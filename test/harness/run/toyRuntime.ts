@@ -13,9 +13,10 @@ import {
   type Run,
   type WireOutcome,
 } from '../../../harness/contract/runtime.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
-import { errorResponse, type Json, type WireResponse, type WireRequest } from '../../../nodes/kernel/wire.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
+import { errorResponse, type WireResponse, type WireRequest } from '../../../harness/contract/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 export interface ToyOptions {
   readonly nodes: number;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { unreadBody } from '../../../harness/run/preflight/unreadBody.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 describe('a body that the program does not read', () => {
   const ok = (f: string, value: Json): Op => ({

@@ -9,7 +9,7 @@ import {
   valuesInText,
   type Values,
 } from '../../../harness/run/preflight/unreadValues.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 const manifest = { name: 'x', model: 'raft', run: ['x'] };
 const op = (type: Op['type'], f: string, value: Json): Op => ({

@@ -5,7 +5,7 @@ import { History } from '../../../harness/history/columns/history.ts';
 import { defineSpec } from '../../../harness/specs/define.ts';
 import { determinised } from '../../../harness/specs/nondeterministic.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import type { Verdict } from '../../../harness/contract/verdict.ts';
 

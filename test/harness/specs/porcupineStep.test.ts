@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { defineSpec, type SpecDefinition } from '../../../harness/specs/define.ts';
 import { check } from '../../../harness/verdict/check.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 /** The result for a put of `written` followed by a get of `read`. */
 function result(

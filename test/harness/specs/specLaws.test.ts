@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { nameOfValue } from '../../../harness/specs/describe.ts';
 import type { Output, SequentialSpec } from '../../../harness/specs/spec.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { behaviours, drawFrom } from '../checkers/randomHistory.ts';
 
 describe('every sequential spec', () => {

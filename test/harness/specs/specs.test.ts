@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { specNamed, specs } from '../../../harness/specs/index.ts';
 import { describeOperation } from '../../../harness/specs/describe.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 /** Whether a spec allows these steps in sequence. Each is an operation name, its input and its output. */
 function allows(

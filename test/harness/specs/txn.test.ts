@@ -9,7 +9,7 @@ import {
   rwRegister,
   type Store,
 } from '../../../harness/specs/txn.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 /** Whether the spec allows these completed transactions in sequence. */
 function allows(spec: SequentialSpec<Store>, ...transactions: readonly Json[]): boolean {

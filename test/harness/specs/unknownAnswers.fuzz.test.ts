@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { History } from '../../../harness/history/columns/history.ts';
 import { determinised } from '../../../harness/specs/index.ts';
 import type { Input, Output } from '../../../harness/specs/spec.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { isLinearizable } from '../checkers/bruteForce.ts';
 import { partitionsOf } from '../checkers/calls.ts';
 import { agreesOn } from '../checkers/fuzz.ts';

@@ -8,7 +8,7 @@ import { type Op } from '../../../harness/contract/event.ts';
 import { specs } from '../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';
 import { defineSpec } from '../../../harness/specs/define.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 
 const drawn = (drawing: string): readonly Op[] => parseDrawing(drawing).history;

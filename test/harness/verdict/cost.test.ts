@@ -6,7 +6,7 @@ import { registerHistory } from '../../../harness/bench/self/checkers/registerHi
 import { untimedTransactions } from '../../../harness/bench/self/checkers/untimedTransactions.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import { check } from '../../../harness/verdict/check.ts';
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 
 /** The nodes that it takes to prove a level. */
 function cost({ events }: History, spec: string, guarantee: Guarantee): number {

@@ -13,7 +13,7 @@ import { counterBounds, setFull } from '../../../harness/checkers/objects/index.
 import { History } from '../../../harness/history/columns/history.ts';
 import { specNamed, specs } from '../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';
-import { guarantees } from '../../../nodes/kernel/model.ts';
+import { guarantees } from '../../../harness/contract/guarantee.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import { rowsOfEvents } from '../checkers/subHistory.ts';
 import { parseTransactions } from '../checkers/transactions/drawing.ts';

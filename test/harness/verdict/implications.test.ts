@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { implies, strongest } from '../../../harness/verdict/levels.ts';
-import { guarantees } from '../../../nodes/kernel/model.ts';
+import { guarantees } from '../../../harness/contract/guarantee.ts';
 
 describe('the lattice of guarantees', () => {
   it('is a partial order: antisymmetric and transitive', () => {

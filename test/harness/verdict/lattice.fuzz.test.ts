@@ -5,7 +5,7 @@ import { checkerOf, implies } from '../../../harness/verdict/levels.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { specNamed } from '../../../harness/specs/index.ts';
-import { guarantees, type Guarantee } from '../../../nodes/kernel/model.ts';
+import { guarantees, type Guarantee } from '../../../harness/contract/guarantee.ts';
 import { sessionHistories } from '../checkers/causal/randomSessions.ts';
 import { agreesOn } from '../checkers/fuzz.ts';
 import { behaviours, correctHistory, drawFrom, corrupted } from '../checkers/randomHistory.ts';

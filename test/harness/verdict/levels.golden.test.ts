@@ -5,7 +5,7 @@ import { unlimited } from '../../../harness/checkers/budget.ts';
 import { checkerOf, implies } from '../../../harness/verdict/levels.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import { specNamed } from '../../../harness/specs/index.ts';
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import { valueLevels } from '../checkers/valueLevels.ts';
 import type { Verdict } from '../../../harness/contract/verdict.ts';

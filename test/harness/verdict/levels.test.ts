@@ -3,18 +3,15 @@ import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
 import { checkerOf, defaultLevels, implies, objectCheckers } from '../../../harness/verdict/levels.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import { workloadsOf } from '../../../harness/engine/workloadSupport.ts';
-import { claimCheckers } from '../../../harness/run/claimCheckers.ts';
+import { claimCheckers } from '../../../harness/results/claimCheckers.ts';
 import { specNamed, specs } from '../../../harness/specs/index.ts';
 import { casRegister } from '../../../harness/specs/register.ts';
 import { models } from '../../../nodes/index.ts';
-import {
-  guarantees,
-  type Guarantee,
-  type NodeModel,
-  type OptionValues,
-} from '../../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../../nodes/kernel/options.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { guarantees, type Guarantee } from '../../../harness/contract/guarantee.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { defaultOptions } from '../../../harness/contract/options.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 /** All combinations of the choice options. Other options keep their defaults. */
 function optionValues({ options }: NodeModel): OptionValues[] {

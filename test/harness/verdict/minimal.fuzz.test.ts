@@ -11,7 +11,7 @@ import { partitionsOf } from '../checkers/calls.ts';
 import { withMinimal } from '../../../harness/verdict/minimal.ts';
 import { sourcesIn } from '../../../harness/verdict/minimalSources.ts';
 import { History } from '../../../harness/history/columns/history.ts';
-import { guarantees } from '../../../nodes/kernel/model.ts';
+import { guarantees } from '../../../harness/contract/guarantee.ts';
 import { isLinearizable } from '../checkers/bruteForce.ts';
 import { agreesOn } from '../checkers/fuzz.ts';
 import { columnsOf, menus, tapes } from '../checkers/objects/randomObjects.ts';

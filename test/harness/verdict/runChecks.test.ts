@@ -3,7 +3,7 @@ import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
 import { runChecks, type Effort, type CheckOutcome } from '../../../harness/verdict/runChecks.ts';
 import { historyOf } from '../../../harness/history/eventInput.ts';
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 import type { Anomaly, Validity, Verdict } from '../../../harness/contract/verdict.ts';
 
 const proof: Anomaly = { kind: 'wrong', ops: [0], explanation: 'the first operation is wrong' };

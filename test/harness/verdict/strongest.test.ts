@@ -5,7 +5,7 @@ import type { Budget, Checker } from '../../../harness/checkers/checker.ts';
 import { findStrongest, type LevelsFound } from '../../../harness/verdict/strongest.ts';
 import { historyOf } from '../../../harness/history/eventInput.ts';
 import { implies, strongest } from '../../../harness/verdict/levels.ts';
-import { guarantees, type Guarantee } from '../../../nodes/kernel/model.ts';
+import { guarantees, type Guarantee } from '../../../harness/contract/guarantee.ts';
 import type { Validity, Verdict } from '../../../harness/contract/verdict.ts';
 
 const read = { process: 0, f: 'read' };

@@ -5,7 +5,7 @@ import { toWireResponse } from '../../../nodes/causal/http.ts';
 import type { Request, Response } from '../../../nodes/causal/messages.ts';
 import { causal } from '../../../nodes/causal/model.ts';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 const api = new ClientApi(causal);
 

@@ -4,7 +4,7 @@ import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../../harness/runtime/sim/trial.ts';
 import { causal } from '../../../nodes/causal/model.ts';
 import { models } from '../../../nodes/index.ts';
-import { defaultOptions } from '../../../nodes/kernel/options.ts';
+import { defaultOptions } from '../../../harness/contract/options.ts';
 
 describe('the causal model', () => {
   it('claims causal convergence for both sticky and roaming sessions', () => {

@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import type { Write } from '../../../nodes/causal/messages.ts';
 import { isLater } from '../../../nodes/causal/rules.ts';
 import { textOfVector, vectorOf } from '../../../nodes/causal/vector.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
 import { nodes, Stepper } from './stepper.ts';
 
 type Act =

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import type { CausalProtocol } from '../../../nodes/causal/messages.ts';
 import { causal } from '../../../nodes/causal/model.ts';
 import { vectorOf } from '../../../nodes/causal/vector.ts';
-import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { NodeId, RequestId } from '../../../harness/base/ids.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { ModelStepper, n1, n2, n3, type Setup } from '../stepper.ts';
 
 export { n1, n2, n3 };

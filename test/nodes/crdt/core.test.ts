@@ -6,7 +6,7 @@ import { dataTypes, type State } from '../../../nodes/crdt/dataTypes.ts';
 import { invariants } from '../../../nodes/crdt/invariants.ts';
 import type { Status } from '../../../nodes/crdt/messages.ts';
 import { crdt } from '../../../nodes/crdt/model.ts';
-import { nodeId, requestId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, requestId, type NodeId } from '../../../harness/base/ids.ts';
 import { all, Cores, n1, n2, n3 } from './cores.ts';
 
 const add = (amount: number): Operation => ({ kind: 'increment', amount });

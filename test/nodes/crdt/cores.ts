@@ -12,11 +12,11 @@ import type {
 import { onResponse, carried, toWireResponse } from '../../../nodes/crdt/http.ts';
 import { crdt } from '../../../nodes/crdt/model.ts';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
-import { nodeId, requestId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, requestId, type NodeId } from '../../../harness/base/ids.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import type { Effects, NodeEvent, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
-import type { WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireRequest } from '../../../harness/contract/wire.ts';
 
 const api = new ClientApi(crdt);
 

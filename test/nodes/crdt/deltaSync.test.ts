@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { type AnyType, dataTypes, type State } from '../../../nodes/crdt/dataTypes.ts';
 import { invariants } from '../../../nodes/crdt/invariants.ts';
 import type { Entries, Message } from '../../../nodes/crdt/messages.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
 import { all, Cores, n1, n2, n3, type Envelope } from './cores.ts';
 import { operationsOf } from './replicas.ts';
 

@@ -9,7 +9,7 @@ import type { Message, Request, Response } from '../../../nodes/crdt/messages.ts
 import { crdt } from '../../../nodes/crdt/model.ts';
 import { dataTypes } from '../../../nodes/crdt/dataTypes.ts';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 const api = new ClientApi(crdt);
 

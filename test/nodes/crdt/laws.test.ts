@@ -8,7 +8,7 @@ import { type AnyType, dataTypeNamed, dataTypes, type State } from '../../../nod
 import type { Dotted } from '../../../nodes/crdt/dotted.ts';
 import type { LwwState } from '../../../nodes/crdt/lwwRegister.ts';
 import type { BoundedCounterState } from '../../../nodes/crdt/boundedCounter.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { movesOf, play, type Played } from './replicas.ts';
 
 type Law = (type: AnyType, played: Played) => void;

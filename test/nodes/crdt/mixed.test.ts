@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { CrdtProtocol } from '../../../nodes/crdt/messages.ts';
 import { crdt } from '../../../nodes/crdt/model.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import { eventually } from '../../eventually.ts';
 import { MemoryDisk } from '../host/memoryDisk.ts';
 import { CourseCounter } from './courseNode.ts';

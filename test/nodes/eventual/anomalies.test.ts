@@ -5,7 +5,8 @@
 import assert from 'node:assert/strict';
 import { runTrial, type Campaign } from '../../../harness/runtime/sim/trial.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
-import type { Guarantee, NodeModel } from '../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../harness/contract/guarantee.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 
 const model = eventual as unknown as NodeModel;

@@ -10,11 +10,11 @@ import type {
   Response,
 } from '../../../nodes/eventual/messages.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
-import { nodeId, requestId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, requestId, type NodeId } from '../../../harness/base/ids.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import type { Effects, NodeEvent, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 const all = [1, 2, 3].map(nodeId);
 const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];

@@ -7,7 +7,7 @@ import { entriesMax, type Clock } from '../../../nodes/eventual/clock.ts';
 import { onResponse, carried, syncBody, toWireResponse } from '../../../nodes/eventual/http.ts';
 import type { Entries, Request, Response } from '../../../nodes/eventual/messages.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 const api = new ClientApi(eventual);
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import type { EventualProtocol } from '../../../nodes/eventual/messages.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import { eventually } from '../../eventually.ts';
 import { MemoryDisk } from '../host/memoryDisk.ts';
 import { CourseNode } from './courseNode.ts';

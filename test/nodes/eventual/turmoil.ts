@@ -14,11 +14,13 @@ import { Scheduler } from '../../../harness/runtime/sim/scheduler.ts';
 import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/runtime.ts';
 import { textOfClock, type Clock } from '../../../nodes/eventual/clock.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../../nodes/kernel/model.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import { covers, joined } from '../../../nodes/kernel/vector.ts';
-import type { Json, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
+import type { WireRequest } from '../../../harness/contract/wire.ts';
 
 const model = eventual as unknown as NodeModel;
 const nodes: readonly NodeId[] = [1, 2, 3].map(nodeId);

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Carrier } from '../../../nodes/host/carrier.ts';
-import type { WireResponse, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../../harness/contract/wire.ts';
 import { eventually } from '../../eventually.ts';
 
 const sync: WireRequest = { method: 'POST', path: '/sync?from=1', body: { é: 1 } };

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Exchange } from '../../../nodes/host/exchange.ts';
 import { startNode } from '../../../nodes/host/node.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { eventually } from '../../eventually.ts';
 import { createLawProbe, type LawProtocol } from './lawModel.ts';

@@ -1,8 +1,8 @@
 /** The event loop when it must stop: after a failure of the core or the disk, and at the end of an incarnation. */
 import assert from 'node:assert/strict';
 import { Host, type HostJournal } from '../../../nodes/host/host.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { createLawProbe, type LawProtocol, type LawRequest, type LawStep } from './lawModel.ts';
 
 /** A journal whose syncs the test completes. */

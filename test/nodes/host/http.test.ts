@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { Agent, request as httpRequest, type IncomingHttpHeaders } from 'node:http';
 import { connect } from 'node:net';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import type { NodeModel, Route } from '../../../nodes/kernel/model.ts';
 import { eventually } from '../../eventually.ts';
 import { createLawProbe, type LawProtocol } from './lawModel.ts';

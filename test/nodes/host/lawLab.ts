@@ -4,9 +4,9 @@
  * virtual time can take part too.
  */
 import assert from 'node:assert/strict';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { WireResponse, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../../harness/contract/wire.ts';
 import { createLawProbe, type LawProbe, type LawProtocol, type LawRequest } from './lawModel.ts';
 
 /** Starts a cluster of nodes n1 … n`nodes` that know each other. */

@@ -2,12 +2,12 @@
  * A minimal model for testing the five host laws. Each request specifies the effects to produce, and an external
  * probe records every step.
  */
-import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId, RequestId } from '../../../harness/base/ids.ts';
 import type { CoreInit, NodeModel, Route } from '../../../nodes/kernel/model.ts';
 import { Outbox } from '../../../nodes/kernel/outbox.ts';
 import type { Effects, NodeEvent, Now, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
 import { text, typed } from '../../../nodes/kernel/schemas.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 export type LawRequest =
   /** Persists the value, and responds with all values. */

@@ -2,7 +2,7 @@
  * Host laws 4 and 5: what the network and a crash may lose, and what must survive, including for carried messages.
  */
 import assert from 'node:assert/strict';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import { call, append, send, type Lab, type LawCluster, n1, n2, quietMs, read, until } from './lawLab.ts';
 import type { LawRequest } from './lawModel.ts';
 

@@ -4,7 +4,7 @@ import { createServer, type Server, type ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../../../harness/runtime/process/freePort.ts';
 import { Peers } from '../../../nodes/host/peers.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import { eventually } from '../../eventually.ts';
 
 const n1 = nodeId(1);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { compileSchemas } from '../../../nodes/host/compile.ts';
 import { problemsOf } from '../../../nodes/host/problems.ts';
 import type { JsonSchema } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 
 const tuple = (...items: JsonSchema[]): JsonSchema => ({
   type: 'array',

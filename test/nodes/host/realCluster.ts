@@ -12,9 +12,9 @@ import { freePort } from '../../../harness/runtime/process/freePort.ts';
 import { folderDisk, type Disk } from '../../../nodes/host/disk.ts';
 import { durableLength } from '../../../nodes/host/journal.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
-import { nodeId, nodeNumber, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, nodeNumber, type NodeId } from '../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { WireResponse, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../../harness/contract/wire.ts';
 import type { LawProtocol } from './lawModel.ts';
 import type { LawFixture, LawCluster } from './lawLab.ts';
 

@@ -1,6 +1,6 @@
 /** The outbox returns each effect of a step exactly once. */
 import assert from 'node:assert/strict';
-import { nodeId, requestId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, requestId } from '../../../harness/base/ids.ts';
 import { Outbox } from '../../../nodes/kernel/outbox.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
 

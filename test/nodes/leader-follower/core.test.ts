@@ -1,6 +1,6 @@
 /** The protocol, step by step. */
 import assert from 'node:assert/strict';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
 import { n1, n2, n3, n4, n5, Stepper } from './stepper.ts';
 
 const failover = { failover: 'highest-log' } as const;

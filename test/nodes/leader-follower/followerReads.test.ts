@@ -1,6 +1,6 @@
 /** Follower reads through a proxy, using a read index from the leader or from a majority. */
 import assert from 'node:assert/strict';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
 import type { Message } from '../../../nodes/leader-follower/messages.ts';
 import { n1, n2, n3, Stepper, type Envelope } from './stepper.ts';
 

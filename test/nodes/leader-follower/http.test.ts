@@ -1,7 +1,7 @@
 /** The client API: request mapping and response format. */
 import assert from 'node:assert/strict';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import type { Request, Response } from '../../../nodes/leader-follower/messages.ts';
 import { leaderFollower } from '../../../nodes/leader-follower/model.ts';
 import { n1, n3 } from './stepper.ts';

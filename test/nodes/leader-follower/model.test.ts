@@ -1,6 +1,6 @@
 /** The model's claims for each set of options. */
 import assert from 'node:assert/strict';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { majority, highestReachedBy } from '../../../nodes/kernel/quorum.ts';
 import { copiesOf } from '../../../nodes/leader-follower/confirmations.ts';
 import { logGuarantees } from '../../../nodes/log/model.ts';

@@ -1,6 +1,6 @@
 /** Manually stepped leader-follower nodes, with shorthands for requests and logs. */
-import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
+import type { NodeId, RequestId } from '../../../harness/base/ids.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
 import type { LeaderFollowerProtocol } from '../../../nodes/leader-follower/messages.ts';
 import { leaderFollower } from '../../../nodes/leader-follower/model.ts';
 import { ModelStepper } from '../stepper.ts';

@@ -1,6 +1,6 @@
 /** How a restart may change a log. The tests of each model cover the other safety properties. */
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import { Log, type LogView, type Term } from '../../../nodes/log/log.ts';
 import { durableLog } from '../../../nodes/log/safety.ts';
 

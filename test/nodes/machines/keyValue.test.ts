@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { jsonEquals, KeyValueMachine, type Operation } from '../../../nodes/machines/keyValue.ts';
 import type { MicroOperation } from '../../../nodes/machines/machine.ts';
 

@@ -4,10 +4,11 @@ import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { planTrial, simulatePlan, checkPlan } from '../../../harness/runtime/sim/trial.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import { models } from '../../../nodes/index.ts';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
-import { rosterOf, processConfigOf } from '../../../nodes/kernel/roster.ts';
+import { rosterOf } from '../../../harness/contract/roster.ts';
+import { processConfigOf } from '../../../nodes/kernel/processConfig.ts';
 import { eventually } from '../../eventually.ts';
 import { MemoryDisk } from '../host/memoryDisk.ts';
 

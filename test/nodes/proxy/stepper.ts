@@ -1,10 +1,10 @@
 /** One in-memory proxy, in front of three fake nodes whose responses the test controls. */
 import assert from 'node:assert/strict';
-import { nodeId, requestId, type NodeId, type RequestId } from '../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { nodeId, requestId, type NodeId, type RequestId } from '../../../harness/base/ids.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import type { NodeEvent, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
-import type { WireResponse, WireRequest } from '../../../nodes/kernel/wire.ts';
+import type { WireResponse, WireRequest } from '../../../harness/contract/wire.ts';
 import type { Message, ProxyProtocol, Request, Timer } from '../../../nodes/proxy/messages.ts';
 import { proxy } from '../../../nodes/proxy/model.ts';
 

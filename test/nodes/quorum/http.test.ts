@@ -1,7 +1,7 @@
 /** The client API: request mapping, response format and validation. */
 import assert from 'node:assert/strict';
 import { ClientApi } from '../../../nodes/host/clientApi.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { toWireResponse } from '../../../nodes/quorum/http.ts';
 import type { Request, Response } from '../../../nodes/quorum/messages.ts';
 import { quorum } from '../../../nodes/quorum/model.ts';

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { planRun } from '../../../harness/engine/plan.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
-import { reproLine } from '../../../harness/run/repro.ts';
+import { reproLine } from '../../../harness/results/repro.ts';
 import { models } from '../../../nodes/index.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { defaultOptions, OptionsError } from '../../../nodes/kernel/options.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { defaultOptions, OptionsError } from '../../../harness/contract/options.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { quorum } from '../../../nodes/quorum/model.ts';
 import { n1 } from './stepper.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';

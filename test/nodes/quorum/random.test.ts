@@ -3,9 +3,9 @@
  * no request gets two responses or stays pending, and all replicas converge.
  */
 import assert from 'node:assert/strict';
-import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId, RequestId } from '../../../harness/base/ids.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import { Stepper } from './stepper.ts';
 
 const keys = ['x', 'y', 'z'];

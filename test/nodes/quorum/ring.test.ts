@@ -1,6 +1,6 @@
 /** Consistent hashing: every key has replicas, all nodes agree on them, and few keys move when a node joins. */
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import { hash32 } from '../../../nodes/kernel/hash.ts';
 import { Ring } from '../../../nodes/quorum/ring.ts';
 

@@ -1,8 +1,8 @@
 /** Manually stepped quorum nodes, with shorthands for requests and versions. */
 import assert from 'node:assert/strict';
-import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import type { NodeId, RequestId } from '../../../harness/base/ids.ts';
+import type { OptionValues } from '../../../harness/contract/system.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import type { Level, QuorumProtocol, Timestamp, Version } from '../../../nodes/quorum/messages.ts';
 import { quorum } from '../../../nodes/quorum/model.ts';
 import { newest } from '../../../nodes/quorum/timestamps.ts';

@@ -1,6 +1,6 @@
 /** Membership changes (chapter 4) and leadership transfer (§3.10). */
 import assert from 'node:assert/strict';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
 import type { Entry } from '../../../nodes/raft/messages.ts';
 import { n1, n2, n3, n4, ofType, Stepper, to } from './stepper.ts';
 

@@ -1,5 +1,5 @@
 /** Formats Raft's messages, responses and states for scenario scripts. `6/3` is the entry at index 6 of term 3. */
-import { assertNever } from '../../../nodes/kernel/assert.ts';
+import { assertNever } from '../../../harness/base/assert.ts';
 import type { LogView } from '../../../nodes/log/log.ts';
 import type { MachineResult } from '../../../nodes/machines/machine.ts';
 import { describeEntry } from '../../../nodes/raft/describe.ts';

@@ -1,9 +1,9 @@
 /** The client API: request mapping and response format. */
 import assert from 'node:assert/strict';
 import { Ajv } from 'ajv';
-import { errorKinds, isDefinite } from '../../../nodes/kernel/errors.ts';
-import { routeOf } from '../../../nodes/kernel/model.ts';
-import type { Json } from '../../../nodes/kernel/wire.ts';
+import { errorKinds, isDefinite } from '../../../harness/contract/errors.ts';
+import { routeOf } from '../../../harness/contract/routing.ts';
+import type { Json } from '../../../harness/base/json.ts';
 import { toWireResponse } from '../../../nodes/raft/http.ts';
 import type { Request, Response } from '../../../nodes/raft/messages.ts';
 import { raft } from '../../../nodes/raft/model.ts';

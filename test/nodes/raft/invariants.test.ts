@@ -1,6 +1,6 @@
 /** Feeds every invariant statuses that it must reject, and statuses that it must accept. */
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 import { Log, type LogView } from '../../../nodes/log/log.ts';
 import type { Entry, Status } from '../../../nodes/raft/messages.ts';
 import { raft } from '../../../nodes/raft/model.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { nodeId, type NodeId } from '../../../nodes/kernel/ids.ts';
+import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import { changedMembers, Membership } from '../../../nodes/raft/membership.ts';
 import type { Entry } from '../../../nodes/raft/messages.ts';
 import { majority } from '../../../nodes/kernel/quorum.ts';

@@ -1,7 +1,7 @@
 /** The model's claims. */
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { logGuarantees } from '../../../nodes/log/model.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 import { n1 } from './stepper.ts';

@@ -3,8 +3,8 @@
  * messages. No invariant is violated, no request gets two responses, and the cluster recovers and converges.
  */
 import assert from 'node:assert/strict';
-import type { NodeId } from '../../../nodes/kernel/ids.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import { n4, Stepper } from './stepper.ts';
 
 type Act = (cluster: Stepper, prng: Prng, down: Set<NodeId>) => void;

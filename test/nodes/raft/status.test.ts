@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { isSameStatus } from '../../../nodes/raft/core.ts';
 import type { Status } from '../../../nodes/raft/messages.ts';
 import { raft } from '../../../nodes/raft/model.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
-import { nodeId } from '../../../nodes/kernel/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
 
 describe('the status of a Raft node', () => {
   it('is the same object until one of its fields changes', () => {

@@ -1,6 +1,6 @@
 /** Manually stepped Raft nodes, with shorthands for requests and roles. */
 import assert from 'node:assert/strict';
-import type { NodeId, RequestId } from '../../../nodes/kernel/ids.ts';
+import type { NodeId, RequestId } from '../../../harness/base/ids.ts';
 import type { Operation } from '../../../nodes/machines/index.ts';
 import type { RaftProtocol, Role } from '../../../nodes/raft/messages.ts';
 import { raft } from '../../../nodes/raft/model.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { SubjectResults } from '../../../harness/contract/bench.ts';
-import { createPrng } from '../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
 import { spreadLabels } from '../../../reports/bench/chart.tsx';
 import { metrics, describeLinearizability, shadeOf, shades } from '../../../reports/bench/metrics.ts';
 import { share } from '../../../reports/data/format.ts';

@@ -11,19 +11,19 @@ import type {
   Measured,
   Percentiles,
   Staleness,
-  Subject,
+  BenchSubject,
   SubjectResults,
   Times,
 } from '../../../harness/contract/bench.ts';
 import { recommend } from '../../../harness/bench/recommendations.ts';
-import type { Guarantee } from '../../../nodes/kernel/model.ts';
-import { createPrng, type Prng } from '../../../nodes/kernel/prng.ts';
+import type { Guarantee } from '../../../harness/contract/guarantee.ts';
+import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 
 const sample = 2000;
 
 /** A subject as this model sees it: the number of responses that each phase waits for. */
 interface Shape {
-  readonly subject: Subject;
+  readonly subject: BenchSubject;
   readonly claim: readonly Guarantee[];
   readonly readPhases: readonly number[];
   readonly writePhases: readonly number[];

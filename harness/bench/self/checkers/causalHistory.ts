@@ -5,7 +5,7 @@
  * the log is the arbitration order that causal convergence (CCv) requires. A session's own write can hide a write
  * that arrives later but precedes it in the log. This sometimes violates PRAM, which is the price of convergence.
  */
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../base/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
 import { nullId } from '../../../history/columns/interner.ts';
 import { takeTurns } from './clients.ts';

@@ -1,5 +1,5 @@
 /** The timed part of most cases: checking one history. */
-import type { Guarantee } from '../../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../contract/guarantee.ts';
 import { deadlineBudget } from '../../../checkers/budget.ts';
 import { runChecks } from '../../../verdict/runChecks.ts';
 import { checkPlanOf } from '../../../verdict/checkPlan.ts';

@@ -2,7 +2,7 @@
  * Clients that take turns at random: each invokes an operation, the operation takes effect at one instant, and then
  * the response arrives. The histories are therefore concurrent, and correct by construction.
  */
-import type { Prng } from '../../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../../base/prng.ts';
 import { invokeType, okType } from '../../../history/columns/events.ts';
 import type { History, HistoryBuilder } from '../../../history/columns/history.ts';
 import { noName } from '../../../history/columns/interner.ts';

@@ -1,5 +1,5 @@
 /** Generates histories of a correct unique-id generator. */
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../base/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
 import { nullId } from '../../../history/columns/interner.ts';
 import { takeTurns } from './clients.ts';

@@ -3,7 +3,7 @@
  * in Elle's generator, a few keys are active at a time, and a key is retired after a fixed number of appends, so
  * lists stay short however long the history is.
  */
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../base/prng.ts';
 import { invokeType, okType } from '../../../history/columns/events.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
 import { record, takeTurns, transactionId } from './clients.ts';

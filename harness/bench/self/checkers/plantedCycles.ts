@@ -2,7 +2,7 @@
  * Small sets of list-append transactions that are not strict serializable, each with one cycle of a known kind. The
  * kinds are Adya's, as named by Elle (Kingsbury & Alvaro 2020, §4).
  */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 
 type Key = 'x' | 'y';
 /** A micro-operation, as in a response. */

@@ -1,7 +1,7 @@
 /**
  * Generates linearizable register histories: every operation takes effect on one shared state at a single instant.
  */
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../base/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
 import { falseId, nullId } from '../../../history/columns/interner.ts';
 import { takeTurns, type Call } from './clients.ts';

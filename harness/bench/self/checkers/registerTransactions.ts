@@ -2,7 +2,7 @@
  * Generates histories of register transactions in which half of the writes are blind. The store is strict
  * serializable: each transaction takes effect at one instant.
  */
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../base/prng.ts';
 import { HistoryBuilder, type History } from '../../../history/columns/history.ts';
 import { firstNotBelow } from '../../../history/columns/sorted.ts';
 import { takeTurns, transactionId } from './clients.ts';

@@ -2,7 +2,7 @@
  * Serial transactions that only read or only write (Cobra's BlindW), stored as research tools do: one session after
  * another, so the order of the history says nothing about time.
  */
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../base/prng.ts';
 import { History } from '../../../history/columns/history.ts';
 
 const sessionCount = 20;

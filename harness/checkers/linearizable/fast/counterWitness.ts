@@ -1,6 +1,6 @@
 /** Builds the proofs and messages for a non-linearizable counter with unit increments. */
 import { okOutcome } from '../../../history/columns/operations.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import { firstWhere } from '../../../history/columns/sorted.ts';
 import { describeOutcome, listed, describeOperation } from '../../describe.ts';
 import { explainKnown } from '../../explain.ts';

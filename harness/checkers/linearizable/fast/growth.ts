@@ -7,7 +7,7 @@
  * element that was never read ranks after all reads. Each distinct read result is examined once, so the cost is
  * linear in their total size.
  */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import { nullId } from '../../../history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../../../history/columns/operations.ts';
 import { none, scratchOf, type Scratch } from './scratch.ts';

@@ -1,6 +1,6 @@
 /** Builds the proofs and messages for a non-linearizable grow-only set or append-only list. */
 import { explainUnwritten } from '../../explain.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import { describeOperation } from '../../describe.ts';
 import { describeValueId } from './facts.ts';
 import type { ReadResult, Growth, Inversion, InvalidResult } from './growth.ts';

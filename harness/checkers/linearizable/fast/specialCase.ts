@@ -2,7 +2,7 @@
  * The interface of a special case: a class of histories for which linearizability, hard in general, can be decided
  * directly. The checker tries each special case before it searches.
  */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import type { History } from '../../../history/columns/history.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 

@@ -8,7 +8,7 @@
  * conflict. Such keys are then decided one by one. The sweep distinguishes values that the spec treats as equal
  * (`emptyIsAbsent`), which is stricter than necessary and therefore safe.
  */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import type { History } from '../../../history/columns/history.ts';
 import { never, okOutcome, type Operations } from '../../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';

@@ -10,7 +10,7 @@ import { replayOf } from './replay.ts';
 import { Solver } from './solver.ts';
 import { TotalOrder } from './totalOrder.ts';
 
-export type Outcome =
+export type SearchOutcome =
   /** A valid order. Each transaction appears once, or twice if it begins and commits at different points. */
   | { readonly sequence: Int32Array }
   /** No order exists, because of these transactions. */
@@ -40,7 +40,7 @@ const promises: readonly PromisedOrder[] = [false, true].flatMap((isSnapshot) =>
  * constrained. The searches for the promise and for all stronger ones therefore take turns, so the total time is
  * within a small factor of the fastest.
  */
-export function searchOrder(footprints: Footprints, promise: PromisedOrder, budget: Budget): Outcome {
+export function searchOrder(footprints: Footprints, promise: PromisedOrder, budget: Budget): SearchOutcome {
   const turnNodes = Math.max(turnNodesMin, turnNodesPerTransaction * footprints.count);
   let attempts = promises
     .filter((each) => implies(each, promise))
@@ -69,7 +69,7 @@ class Attempt {
     this.promise = promise;
   }
 
-  resume(budget: Budget): Outcome {
+  resume(budget: Budget): SearchOutcome {
     const { footprints, promise } = this;
     if (this.started === undefined) {
       const all = pointsOf(footprints, promise);
@@ -79,7 +79,7 @@ class Attempt {
     const { points, order } = this.started;
     const transactionsAt = (subset: Int32Array): Int32Array =>
       subset.map((point) => points.txn[point] ?? moment).filter((txn) => txn !== moment);
-    const refutedBy = (subset: Iterable<number>): Outcome => ({
+    const refutedBy = (subset: Iterable<number>): SearchOutcome => ({
       refutedBy: [...new Set(transactionsAt(Int32Array.from(subset)))],
     });
     if (order.cycle) return refutedBy(order.cycle);

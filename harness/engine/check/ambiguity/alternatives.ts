@@ -6,7 +6,7 @@ import { inEnglish } from '../../../history/inEnglish.ts';
 import { overridden, type Mapping } from '../../../history/tables/mapping.ts';
 import { typeOf } from '../../../history/tables/statuses.ts';
 import { isRun, possibleErrors, possibleKeys } from '../../../history/tables/unmapped.ts';
-import { shellQuote } from '../../../contract/shellQuote.ts';
+import { shellQuote } from '../../../text/shellQuote.ts';
 import { checkInputOf, isInitialUnspecified, type CheckInput } from '../input.ts';
 import { readRecording, tableOf } from '../recording.ts';
 import { distinct } from '../shapes.ts';

@@ -2,7 +2,7 @@
  * Detects statuses recorded with too much certainty: `fail` after a timeout, or `ok` with a response that may be an
  * error.
  */
-import { isObject, type Json } from '../../../../nodes/kernel/wire.ts';
+import { isObject, type Json } from '../../../base/json.ts';
 import { failType, infoType, okType } from '../../../history/columns/events.ts';
 import { History } from '../../../history/columns/history.ts';
 import { falseId, nullId, trueId } from '../../../history/columns/interner.ts';

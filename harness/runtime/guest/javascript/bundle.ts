@@ -7,7 +7,7 @@ import { Script } from 'node:vm';
 import * as esbuild from 'esbuild';
 import type { BuildFailure, Loader, Plugin, PluginBuild } from 'esbuild';
 import { ProgramError } from '../../../contract/exit.ts';
-import { orElse } from '../../../contract/orElse.ts';
+import { orElse } from '../../../base/orElse.ts';
 import { Unsupported } from '../machine.ts';
 import { isSimulated } from './modules.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the script in the commands that people use to start a JavaScript or TypeScript program. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { orElse } from '../../../contract/orElse.ts';
+import { orElse } from '../../../base/orElse.ts';
 import { Unsupported, type Launch } from '../machine.ts';
 
 const runners = /^(node|nodejs|tsx|ts-node|ts-node-esm)$/;

@@ -1,6 +1,6 @@
 /** `node:crypto` with seeded random numbers. Hashes are the real ones. */
 import { createHash, createHmac, getHashes, hash, timingSafeEqual } from 'node:crypto';
-import type { Prng } from '../../../../nodes/kernel/prng.ts';
+import type { Prng } from '../../../base/prng.ts';
 import type { Machine } from '../machine.ts';
 
 export function createCrypto(machine: Machine, prng: Prng): Record<string, unknown> {

@@ -6,8 +6,8 @@
  *   node i ──POST /peer──▶ split; each message gets its own delay ──POST /peer──▶ node j
  *          ◀───receipt────   (messages in j's response return to i the same way)
  */
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../../base/ids.ts';
+import type { Prng } from '../../../base/prng.ts';
 import type { NetworkLatency } from '../../../contract/latency.ts';
 import type { LinkRule } from '../../../contract/runtime.ts';
 import type { MessageGate } from '../../messageGate.ts';

@@ -3,8 +3,8 @@
  *
  *   link n1 → n2  =  requests from n1 to n2  +  n1's responses to requests from n2
  */
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import type { Prng } from '../../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../../base/ids.ts';
+import type { Prng } from '../../../base/prng.ts';
 import type { Leg, Legs } from '../../../contract/latency.ts';
 import { openLink, type LinkRule } from '../../../contract/runtime.ts';
 import { sampleUs } from '../../../latency/sample.ts';

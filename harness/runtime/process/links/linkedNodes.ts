@@ -1,5 +1,5 @@
 /** The wiring for nodes that reach each other through the supervisor's link proxies. */
-import { nodeNumber, type NodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeNumber, type NodeId } from '../../../base/ids.ts';
 import type { Breakpoint, ObservedMessage } from '../../../contract/breakpoint.ts';
 import type { NodePlace } from '../program.ts';
 import type { SupervisorClient } from '../supervisorClient.ts';

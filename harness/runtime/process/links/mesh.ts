@@ -2,8 +2,8 @@
  * A directed link and a listening proxy for every ordered pair of nodes. The mesh grows when nodes are added. Its
  * ports never change, so a restarted node can reach its peers at the same addresses.
  */
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import { createPrng, type Prng } from '../../../../nodes/kernel/prng.ts';
+import type { NodeId } from '../../../base/ids.ts';
+import { createPrng, type Prng } from '../../../base/prng.ts';
 import type { NetworkLatency } from '../../../contract/latency.ts';
 import type { LinkRule } from '../../../contract/runtime.ts';
 import { legsBetween } from '../../../latency/networks.ts';

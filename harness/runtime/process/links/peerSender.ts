@@ -2,7 +2,7 @@
  * Delivers messages to a reference node with `POST /peer`, as its peer would (nodes/host/hostApi.ts). Messages that
  * are due together share a request. Later messages use another connection instead of waiting for the response.
  */
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../base/ids.ts';
 import { PeerConnection } from '../../../../nodes/host/peerConnection.ts';
 
 const limits = {

@@ -3,7 +3,7 @@
  * from this file, so messages are not validated.
  */
 import type { Writable } from 'node:stream';
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../base/ids.ts';
 import type { Breakpoint, ObservedMessage } from '../../../contract/breakpoint.ts';
 import type { Limits } from './limits.ts';
 import type { ClientResponse, ClientRequest } from '../../switchboard/message.ts';

@@ -1,5 +1,5 @@
 /** `lin-kv`: a linearizable key-value store. */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import { canonicalText, step } from './requests.ts';
 import type { MakeService } from './service.ts';
 

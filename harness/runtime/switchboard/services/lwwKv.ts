@@ -1,5 +1,5 @@
 /** `lww-kv`: a last-write-wins store. Each request goes to a random replica, which may have missed some writes. */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import { canonicalText, step } from './requests.ts';
 import type { MakeService } from './service.ts';
 

@@ -2,7 +2,7 @@
  * The `read`, `write` and `cas` requests that all stores share. Keys and values are any JSON, compared
  * structurally and ignoring field order.
  */
-import { isObject, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { isObject, type Json, type JsonObject } from '../../../base/json.ts';
 import { errorBody } from './service.ts';
 
 export interface Step {

@@ -2,7 +2,7 @@
  * `seq-kv`: a sequentially consistent store. A client may read a past state, but never a state older than one it has
  * already seen. Updates apply to the latest state.
  */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import { canonicalText, step } from './requests.ts';
 import type { MakeService } from './service.ts';
 

@@ -1,7 +1,7 @@
 /** A Maelstrom service: a state machine without I/O. */
-import type { Prng } from '../../../../nodes/kernel/prng.ts';
-import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
-import { errorKind, type ErrorName } from '../../../../nodes/kernel/errors.ts';
+import type { Prng } from '../../../base/prng.ts';
+import type { JsonObject } from '../../../base/json.ts';
+import { errorKind, type ErrorName } from '../../../contract/errors.ts';
 
 export interface Service {
   /** Returns the response body, without `in_reply_to`. */

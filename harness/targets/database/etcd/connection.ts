@@ -1,5 +1,5 @@
 /** A connection to one node's JSON gateway. It never retries. */
-import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../../base/json.ts';
 import { HttpClient } from '../../../runtime/process/httpClient.ts';
 import type { Endpoint } from '../../../runtime/process/nodeClient.ts';
 import type { DatabaseNode } from '../database.ts';

@@ -6,7 +6,7 @@
  * that does not exist.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../../base/json.ts';
 import type { DatabaseNode } from '../database.ts';
 import { NotApplied } from '../../../contract/definiteErrors.ts';
 import { post, close, connect, type Connection } from './connection.ts';

@@ -1,5 +1,5 @@
 /** Each action is one transaction, or a read followed by a transaction that fails if a key changed in between. */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import type { Operations } from '../database.ts';
 import { Rejected } from '../../../contract/definiteErrors.ts';
 import type { Connection } from './connection.ts';

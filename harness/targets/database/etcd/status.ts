@@ -1,5 +1,5 @@
 /** A node's view of the cluster. */
-import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
+import type { JsonObject } from '../../../base/json.ts';
 import type { Status } from '../database.ts';
 import { post, type Connection } from './connection.ts';
 import { readKeys } from './store.ts';

@@ -2,8 +2,8 @@
  * Atomic reads and conditional updates of several keys. Values are stored as JSON. The gateway encodes keys
  * and values in base64, and 64-bit numbers as strings.
  */
-import type { OptionValues } from '../../../../nodes/kernel/model.ts';
-import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
+import type { OptionValues } from '../../../contract/system.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../../base/json.ts';
 import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import { post, type Connection } from './connection.ts';
 

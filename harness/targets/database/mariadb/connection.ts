@@ -1,6 +1,6 @@
 /** A connection to MariaDB that separates definite failures from unknown outcomes. */
 import type { Connection as Client, RowDataPacket } from 'mysql2/promise';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import type { DatabaseNode } from '../database.ts';
 import { Rejected } from '../../../contract/definiteErrors.ts';
 import type { SqlConnection } from '../sql.ts';

@@ -1,5 +1,6 @@
 /** MariaDB: one server. */
-import type { Guarantee, OptionValues } from '../../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../contract/guarantee.ts';
+import type { OptionValues } from '../../../contract/system.ts';
 import type { Database } from '../database.ts';
 import { compareVersions, versionOf } from '../installed.ts';
 import { operations, expectedGuarantees } from '../sql.ts';

@@ -1,6 +1,6 @@
 /** A connection to PostgreSQL that separates definite failures from unknown outcomes. */
 import type { Client, QueryResult } from 'pg';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import type { DatabaseNode, Status } from '../database.ts';
 import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import type { SqlConnection } from '../sql.ts';

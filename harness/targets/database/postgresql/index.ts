@@ -1,5 +1,6 @@
 /** PostgreSQL: one server, or a primary with a standby. */
-import type { Guarantee, OptionValues } from '../../../../nodes/kernel/model.ts';
+import type { Guarantee } from '../../../contract/guarantee.ts';
+import type { OptionValues } from '../../../contract/system.ts';
 import type { Database } from '../database.ts';
 import { operations, expectedGuarantees } from '../sql.ts';
 import { Connection, status } from './connection.ts';

@@ -1,7 +1,7 @@
 /** Initializes, configures and starts a PostgreSQL server, as a primary or a standby. */
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellQuote } from '../../../contract/shellQuote.ts';
+import { shellQuote } from '../../../text/shellQuote.ts';
 import { dropRoot } from '../dropRoot.ts';
 import type { DatabaseNode } from '../database.ts';
 

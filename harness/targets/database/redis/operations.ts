@@ -1,6 +1,6 @@
 /** Each action is one atomic command, script or transaction. Values are stored as JSON. */
 import type { ChainableCommander } from 'ioredis';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../base/json.ts';
 import type { DatabaseNode, Operations } from '../database.ts';
 import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import type { Connection } from './connection.ts';

@@ -1,7 +1,7 @@
 /** Configures and starts a Redis server and its Sentinel. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellQuote } from '../../../contract/shellQuote.ts';
+import { shellQuote } from '../../../text/shellQuote.ts';
 import type { DatabaseNode } from '../database.ts';
 
 export const port = 6379;

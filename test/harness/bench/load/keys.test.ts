@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Arrivals } from '../../../../harness/bench/load/arrivals.ts';
 import { Keys } from '../../../../harness/bench/load/keys.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 describe('the keys of a load', () => {
   it('follow a Zipf distribution with exponent 0.99, or a uniform one', () => {

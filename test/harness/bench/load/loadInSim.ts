@@ -4,10 +4,10 @@ import type { LoadPlan, Probe, TimedOperation } from '../../../../harness/bench/
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
 import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { simulate, type Simulated } from '../../../../harness/runtime/sim/simulation.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../../../nodes/kernel/options.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import type { OptionValues } from '../../../../harness/contract/system.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { models } from '../../../../nodes/index.ts';
 
 export interface LoadResult extends Omit<Simulated, 'probes'> {

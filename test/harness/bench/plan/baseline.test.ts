@@ -4,7 +4,7 @@ import { newSince, checkComparable, regressionsSince } from '../../../../harness
 import type { LoadRunResults, Staleness } from '../../../../harness/contract/bench.ts';
 import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
 import { percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { load, measured, results, subject, times } from './measured.ts';
 
 function run(block: number, ms: number): LoadRunResults {

@@ -7,7 +7,7 @@ import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHi
 import { percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
 import { baselineFor, readBaseline } from '../../../../harness/bench/plan/baselineFile.ts';
 import { planBench } from '../../../../harness/bench/plan/plan.ts';
-import type { BenchResults, Subject } from '../../../../harness/contract/bench.ts';
+import type { BenchResults, BenchSubject } from '../../../../harness/contract/bench.ts';
 import { load, measured, results, times } from './measured.ts';
 
 describe('a baseline file', () => {
@@ -17,7 +17,7 @@ describe('a baseline file', () => {
 
   const plan = (...sweep: readonly string[]) =>
     planBench({ sim: true, latency: 'lan', set: [], sweep, seed: 1 });
-  const resultsFor = (subjects: readonly Subject[]): BenchResults => {
+  const resultsFor = (subjects: readonly BenchSubject[]): BenchResults => {
     const latencies = new LatencyHistogram();
     for (let ms = 1; ms <= 100; ms++) latencies.record(ms);
     const all = { ...times({}), response: percentilesOf(latencies) };

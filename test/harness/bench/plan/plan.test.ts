@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { BenchConfig } from '../../../../harness/bench/config.ts';
 import { planBench, systemOf, type BenchPlan } from '../../../../harness/bench/plan/plan.ts';
 import { loadTarget } from '../../../../harness/bench/plan/targets.ts';
-import { choose } from '../../../../harness/contract/choice.ts';
+import { choose } from '../../../../harness/text/choice.ts';
 import { databases } from '../../../../harness/targets/database/index.ts';
 import { databaseTarget } from '../../../../harness/targets/database/target.ts';
 

@@ -13,9 +13,9 @@ import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { simulate } from '../../../../harness/runtime/sim/simulation.ts';
 import { models } from '../../../../nodes/index.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import { defaultOptions } from '../../../../nodes/kernel/options.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 const defaults = { n: 3, nodes: 3, timestamps: 'logical', readRepair: 'off' } as const;
 const near = (found: number, expected: number, by = 0.01): void =>

@@ -4,7 +4,7 @@ import { predict } from '../../../../harness/bench/staleness/predict.ts';
 import { stalenessOf } from '../../../../harness/bench/staleness/results.ts';
 import { VersionsBehind } from '../../../../harness/bench/staleness/versions.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 const none = new VersionsBehind();
 const probed = (...fresh: readonly number[]) =>

@@ -4,7 +4,7 @@ import type { Legs } from '../../../../harness/contract/latency.ts';
 import { sampleUs } from '../../../../harness/latency/sample.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { wars, type Quorums } from '../../../../harness/bench/staleness/wars.ts';
-import { createPrng, type Prng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng, type Prng } from '../../../../harness/base/prng.ts';
 
 function legsOf(network: string): Legs {
   const legs = networkNamed(network).between['anywhere']?.['anywhere'];

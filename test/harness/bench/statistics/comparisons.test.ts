@@ -4,7 +4,7 @@ import { comparisonsOf, type Compared } from '../../../../harness/bench/statisti
 import { holm } from '../../../../harness/bench/statistics/holm.ts';
 import { median } from '../../../../harness/bench/statistics/median.ts';
 import { signFlips } from '../../../../harness/bench/statistics/signFlips.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 /** By enumeration: the share of flips whose sum is at least as far from zero. */
 function plainSignFlips(differences: readonly number[]): number {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
 import { percentilesAt, percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 function histogramOf(latenciesMs: Iterable<number>): LatencyHistogram {
   const histogram = new LatencyHistogram();

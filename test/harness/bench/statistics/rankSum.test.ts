@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { rankSum } from '../../../../harness/bench/statistics/rankSum.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 /** By brute force: enumerates every split of the values, and recomputes the ranks for each. */
 function bySplitting(a: readonly number[], b: readonly number[]): number {

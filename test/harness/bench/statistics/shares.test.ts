@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { isotonic } from '../../../../harness/bench/statistics/isotonic.ts';
 import { wilson } from '../../../../harness/bench/statistics/wilson.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 describe('the Wilson interval', () => {
   it('matches Newcombe’s table (Statistics in Medicine 1998, method 3)', () => {

@@ -5,7 +5,7 @@
  */
 import type { Op } from '../../../../harness/contract/event.ts';
 import { operationsOf } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 export interface Access {
   readonly session: number;

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { drawFrom, type Draw } from '../randomHistory.ts';
 
 export interface SessionShape {

@@ -5,7 +5,7 @@ import { linearizable } from '../../../../harness/checkers/linearizable/lineariz
 import type { Op, OpType } from '../../../../harness/contract/event.ts';
 import { kv } from '../../../../harness/specs/kv.ts';
 import { register } from '../../../../harness/specs/register.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { behaviours, correctHistory, type Draw } from '../randomHistory.ts';
 
 /** Builds a history event by event. */

@@ -7,7 +7,7 @@ import { operationsOf, type Op, type Operation } from '../../../../harness/contr
 import type { Linearization } from '../../../../harness/contract/linearization.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { behaviours, correctHistory, drawFrom, corrupted } from '../randomHistory.ts';
 
 const endOf = ({ completion }: Operation): number =>

@@ -1,7 +1,7 @@
 /** Brute-force definitions of the list levels. Practical for a handful of operations. */
 import type { ListLevel } from '../../../../harness/checkers/lists/listLevel.ts';
 import type { Operation } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 interface Access {
   readonly session: number;

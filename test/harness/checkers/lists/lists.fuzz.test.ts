@@ -8,7 +8,7 @@ import { listLevel, type ListLevel } from '../../../../harness/checkers/lists/li
 import { History } from '../../../../harness/history/columns/history.ts';
 import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
 import { append } from '../../../../harness/specs/kv.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { agreesOn } from '../fuzz.ts';
 import { drawFrom, type Draw } from '../randomHistory.ts';
 import { holds } from './bruteForce.ts';

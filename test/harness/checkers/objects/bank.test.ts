@@ -3,7 +3,7 @@ import { nodeBudget } from '../../../../harness/checkers/budget.ts';
 import { bank } from '../../../../harness/checkers/objects/bank.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 type Step = readonly [f: string, value: Json, type: 'ok' | 'fail' | 'info', answered?: Json];
 

@@ -6,7 +6,7 @@ import type { Op } from '../../../../harness/contract/event.ts';
 import type { Validity } from '../../../../harness/contract/verdict.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { specNamed } from '../../../../harness/specs/index.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 
 const register = specNamed('register') ?? assert.fail();
 

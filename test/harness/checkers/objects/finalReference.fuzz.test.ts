@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { convergence, noLostWrites } from '../../../../harness/checkers/objects/index.ts';
 import { ResponseNames } from '../../../../harness/checkers/objects/responseNames.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { menuOf, type Menu } from './randomObjects.ts';
 import { amountsOf, kindsIn, onKey, siblingsMenu, agreesWithReference } from './compared.ts';
 import { elementsOf, keysOf, type OpRecord } from './opRecords.ts';

@@ -1,6 +1,6 @@
 /** Reference implementations of the final-state checkers: convergence, lost writes and unreadable keys. */
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { elementsOf, isSiblings, same, valuesOf, type OpRecord } from './opRecords.ts';
 
 /** The successful reads of a key that started after its last update. */

@@ -12,7 +12,7 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { specNamed, specs } from '../../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { agreesOn } from '../fuzz.ts';
 import { checkersOf } from './checkersOf.ts';
 import { columnsOf, menus, tapes } from './randomObjects.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { logOffsets, noLostWrites } from '../../../../harness/checkers/objects/index.ts';
 import type { Verdict } from '../../../../harness/contract/verdict.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { commitsMenu, kindsIn, onKey, agreesWithReference, type Sample } from './compared.ts';
 import { elementsOf, keysOf, same, type OpRecord } from './opRecords.ts';
 import { menuOf } from './randomObjects.ts';

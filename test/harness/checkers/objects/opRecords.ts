@@ -1,6 +1,6 @@
 /** A flat representation of operations, for the reference implementations of the object checkers. */
 import { operationsOf, type Op, type Operation } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 /** An invocation merged with its completion. */
 export interface OpRecord {

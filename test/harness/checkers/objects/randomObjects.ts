@@ -7,8 +7,8 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { specNamed } from '../../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../../../harness/base/ids.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { drawFrom, type Draw } from '../randomHistory.ts';
 
 /** Generators for the inputs and outputs of an object. */

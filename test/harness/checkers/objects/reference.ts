@@ -4,7 +4,7 @@
  * only decided verdicts are compared.
  */
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { elementsOf, isSiblings, same, valuesOf, type OpRecord } from './opRecords.ts';
 import { hasSilentNodeRef, lastPerNodeRef } from './finalReference.ts';
 

@@ -3,8 +3,8 @@ import { settledNs } from '../../../../harness/checkers/objects/settled.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { register } from '../../../../harness/specs/register.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 /** The convergence time after a write, a heal at time 100, and these reads: [node, value, response time]. */
 function settled(reads: readonly (readonly [number, Json, number])[], healed = true): number | null {

@@ -5,7 +5,7 @@ import { sequential } from '../../../../harness/checkers/sequential/sequential.t
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { counter } from '../../../../harness/specs/counter.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 const processes = 10;
 const keys = 5;

@@ -6,7 +6,7 @@ import type { History } from '../../../../harness/history/columns/history.ts';
 import { falseId } from '../../../../harness/history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../../../harness/history/columns/operations.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 /**
  * A register operation: the ids of the values that it read and wrote, and its interval. An open one ends at Infinity.

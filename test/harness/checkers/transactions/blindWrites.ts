@@ -3,7 +3,7 @@
  * values that were really written at another time.
  */
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import type { Draw } from '../randomHistory.ts';
 import type { Micro } from './databases.ts';
 

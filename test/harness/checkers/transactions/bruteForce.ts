@@ -3,7 +3,7 @@
  * key. Practical for about five transactions. `everyOrder.ts` covers the levels that guarantee a total order.
  */
 import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import type { Micro } from './databases.ts';
 
 export interface Txn {

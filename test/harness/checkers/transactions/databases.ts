@@ -3,7 +3,7 @@
  * corrupt their histories.
  */
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import type { Draw } from '../randomHistory.ts';
 
 export type Micro = readonly [f: string, key: string, value: Json];

@@ -11,7 +11,7 @@
  * and explanation of an anomaly that violates strict serializability, in order.
  */
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 export interface DrawnTransactions {
   readonly spec: string;

@@ -2,7 +2,7 @@
  * A brute-force oracle for the visibility levels: the axioms of Biswas & Enea (OOPSLA 2019), checked literally for
  * every commit order. Practical for about six transactions.
  */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { sessionPrecedence, type Txn } from './bruteForce.ts';
 
 /** A read of `key` by `reader`. `writer` is undefined for the initial value. */

@@ -3,7 +3,7 @@
  * state after some commit, and include all appends that are visible to the reader. Practical for about six
  * transactions.
  */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { isSame, sessionPrecedence, type Txn } from './bruteForce.ts';
 
 export interface Visibility {

@@ -2,7 +2,7 @@
  * A brute-force oracle for the levels that guarantee a total order: simulates a store under every interleaving of
  * begins and commits. Practical for about six transactions.
  */
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { isSame, written, type Precedence, type Txn } from './bruteForce.ts';
 
 type Store = Readonly<Record<string, Json>>;

@@ -15,7 +15,7 @@ import { append } from '../../../../harness/specs/kv.ts';
 import { register } from '../../../../harness/specs/register.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 import { listAppend, longForkStore, rwRegister } from '../../../../harness/specs/txn.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { parseTransactions } from './drawing.ts';
 import type { Verdict } from '../../../../harness/contract/verdict.ts';
 

@@ -8,7 +8,7 @@ import { inferSpecs } from '../../../../harness/engine/check/inferSpec.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { historyFormats } from '../../../../harness/history/formats/index.ts';
 import { specs } from '../../../../harness/specs/index.ts';
-import { guarantees } from '../../../../nodes/kernel/model.ts';
+import { guarantees } from '../../../../harness/contract/guarantee.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { parseDrawing } from '../../checkers/notation.ts';
 import { check, fileIn } from './inProcess.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import { createRunFolder, type RunPaths } from '../../../../harness/run/runFolder.ts';
+import { createRunFolder, type RunPaths } from '../../../../harness/store/runFolder.ts';
 import type { Problem, Results } from '../../../../harness/contract/results.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { syntheticRun } from '../../../reports/syntheticRun.ts';

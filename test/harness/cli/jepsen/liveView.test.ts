@@ -10,7 +10,7 @@ import { LiveView, type LiveStream } from '../../../../harness/cli/jepsen/liveVi
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { RunView } from '../../../../harness/contract/runView.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import { syntheticRun } from '../../../reports/syntheticRun.ts';
 
 const { config } = syntheticRun({ seed: 42, operations: 0, seconds: 30, faults: true, staleRead: false });

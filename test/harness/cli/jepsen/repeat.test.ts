@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { addRunFlags, settingsIn } from '../../../../harness/cli/jepsen/flags.ts';
 import { planRun } from '../../../../harness/engine/plan.ts';
 import { workloadsOf } from '../../../../harness/engine/workloadSupport.ts';
-import { reproLine } from '../../../../harness/run/repro.ts';
+import { reproLine } from '../../../../harness/results/repro.ts';
 import { models } from '../../../../nodes/index.ts';
 import { referenceTarget } from '../../../../harness/targets/reference/target.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';

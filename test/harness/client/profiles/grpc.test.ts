@@ -7,11 +7,13 @@ import { replyOf, requestOf } from '../../../../nodes/host/grpc/httpMapping.ts';
 import { httpResponseOf } from '../../../../nodes/host/grpc/statuses.ts';
 import { loadService } from '../../../../nodes/host/kvProto.ts';
 import { models } from '../../../../nodes/index.ts';
-import { errorKinds } from '../../../../nodes/kernel/errors.ts';
-import type { NodeModel, OptionValues } from '../../../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../../../nodes/kernel/options.ts';
-import { rpcPath, rpcs, type Rpc } from '../../../../nodes/kernel/transport.ts';
-import type { Json, WireResponse } from '../../../../nodes/kernel/wire.ts';
+import { errorKinds } from '../../../../harness/contract/errors.ts';
+import type { NodeModel } from '../../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../../harness/contract/system.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
+import { rpcPath, rpcs, type Rpc } from '../../../../harness/contract/transport.ts';
+import type { Json } from '../../../../harness/base/json.ts';
+import type { WireResponse } from '../../../../harness/contract/wire.ts';
 import type { Action, ActionKind } from '../../../../harness/contract/action.ts';
 import type { ApiProfile } from '../../../../harness/contract/apiProfile.ts';
 

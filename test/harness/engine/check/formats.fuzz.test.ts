@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 import { behaviours, correctHistory, drawFrom, corrupted, type Draw } from '../../checkers/randomHistory.ts';

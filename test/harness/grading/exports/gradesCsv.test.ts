@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { textOf } from '../../../../harness/contract/encoding.ts';
+import { textOf } from '../../../../harness/text/encoding.ts';
 import { gradesCsv } from '../../../../harness/grading/exports/gradesCsv.ts';
 import { matchRoster, readRoster } from '../../../../harness/grading/exports/roster.ts';
 import { itemGrade, submissionGrade } from './grades.ts';

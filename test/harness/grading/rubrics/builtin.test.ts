@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { models } from '../../../../nodes/index.ts';
-import { guarantees } from '../../../../nodes/kernel/model.ts';
+import { guarantees } from '../../../../harness/contract/guarantee.ts';
 import { directedTests } from '../../../../harness/directed/index.ts';
 import { faults } from '../../../../harness/faults/index.ts';
 import { readRubric } from '../../../../harness/grading/rubrics/readRubric.ts';

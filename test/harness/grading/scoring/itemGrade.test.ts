@@ -3,7 +3,7 @@ import {
   textIn,
   type Policy,
   type RubricItem,
-  type Trial,
+  type GradedTrial,
   type TrialOutcome,
 } from '../../../../harness/contract/grading.ts';
 import { failedPrerequisite, gradeOfItem, isDecided } from '../../../../harness/grading/scoring/itemGrade.ts';
@@ -14,7 +14,7 @@ const item = (policy?: Policy): RubricItem => ({
   points: 10,
   ...(policy !== undefined && { policy }),
 });
-const trialsOf = (...outcomes: readonly TrialOutcome[]): readonly Trial[] =>
+const trialsOf = (...outcomes: readonly TrialOutcome[]): readonly GradedTrial[] =>
   outcomes.map((outcome, at) => ({ name: `${at}`, outcome, why: outcome, repeat: '', seconds: 1 }));
 const graded = (policy: Policy, ...outcomes: readonly TrialOutcome[]): string => {
   const { points, status, why } = gradeOfItem(item(policy), trialsOf(...outcomes), outcomes.length);

@@ -2,13 +2,18 @@ import assert from 'node:assert/strict';
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Trial, TrialOutcome } from '../../../../harness/contract/grading.ts';
+import type { GradedTrial, TrialOutcome } from '../../../../harness/contract/grading.ts';
 import { Journal } from '../../../../harness/grading/trials/journal.ts';
 
 describe('the grading journal', () => {
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-journal-'));
   const file = join(folder, 'journal.jsonl');
-  const keep = (journal: Journal, key: string, outcome: TrialOutcome, more: Partial<Trial> = {}): void => {
+  const keep = (
+    journal: Journal,
+    key: string,
+    outcome: TrialOutcome,
+    more: Partial<GradedTrial> = {},
+  ): void => {
     const trial = { name: 't', outcome, repeat: '', seconds: 1, ...more };
     journal.append({ key, submission: 's', item: 'i', trial });
   };

@@ -11,8 +11,8 @@ import {
   openOutcome,
 } from '../../../../harness/history/columns/operations.ts';
 import { MalformedHistory, operationsOf, type Op, type OpType } from '../../../../harness/contract/event.ts';
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../../../harness/base/ids.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 
 /** Events in arbitrary order, often with extreme process numbers. */

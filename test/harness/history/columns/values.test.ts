@@ -11,7 +11,7 @@ import {
   Values,
 } from '../../../../harness/history/columns/interner.ts';
 import { Numbers } from '../../../../harness/history/columns/numbers.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 
 /** Few leaves, so that equal values are common. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { sourceOf } from './source.ts';
 import { read, assertRejected } from './readingEdn.ts';
 

@@ -5,7 +5,7 @@ import { History, HistoryBuilder } from '../../../../harness/history/columns/his
 import { CanonicalJson, unrecognised } from '../../../../harness/history/formats/canonicalJson.ts';
 import { JsonlScanner } from '../../../../harness/history/formats/jsonlScanner.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 import { fastOutcome, plain } from './readingJsonl.ts';
 import { renumbered, slowOutcome } from './slowJsonl.ts';

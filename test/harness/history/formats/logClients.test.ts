@@ -11,7 +11,7 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import { edn } from '../../../../harness/history/formats/edn.ts';
 import { readHistoryFile, type CompleteRead } from '../../../../harness/history/formats/index.ts';
 import { asLogs } from '../../../../harness/history/formats/logClients.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 import { drawFrom, type Draw } from '../../checkers/randomHistory.ts';
 

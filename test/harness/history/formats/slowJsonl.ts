@@ -5,7 +5,7 @@ import { parseEvent } from '../../../../harness/history/eventText.ts';
 import { normalizeEvent } from '../../../../harness/history/formats/jsonEvent.ts';
 import { HistoryFileError } from '../../../../harness/history/historyWriter.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../../../harness/base/json.ts';
 
 /** The result of reading a file: its events and warnings, or the rejected line and the start of the reason. */
 export type Outcome =

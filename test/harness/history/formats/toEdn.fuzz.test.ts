@@ -4,8 +4,8 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import { toEdn } from '../../../../harness/history/formats/toEdn.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../../../harness/base/ids.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { agreesOn } from '../../checkers/fuzz.ts';
 import { sourceOf } from './source.ts';
 

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { openLink } from '../../../../harness/contract/runtime.ts';
 import { DirectNetwork } from '../../../../harness/runtime/netns/directNetwork.ts';
-import { nodeId, nodeNumber, type NodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId, nodeNumber, type NodeId } from '../../../../harness/base/ids.ts';
 import { eventually } from '../../../eventually.ts';
 import { diallingNode } from './diallingNode.ts';
 

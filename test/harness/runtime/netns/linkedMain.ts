@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
 import { startCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { LinkedNetwork } from '../../../../harness/runtime/netns/linkedNetwork.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import { openLink } from '../../../../harness/contract/runtime.ts';
 import { diallingNode } from './diallingNode.ts';
 

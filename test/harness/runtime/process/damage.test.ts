@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { damageJournal, damaged, unsyncedBytes } from '../../../../harness/runtime/process/damage.ts';
 import { folderDisk } from '../../../../nodes/host/disk.ts';
 import { Journal, journalFile, syncedFile } from '../../../../nodes/host/journal.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 const owner = { model: 'law', node: 'n1' };
 const damages = ['cut', 'tear', 'flip'] as const;

@@ -3,7 +3,7 @@
  * supervisor runs, `ready` once the nodes are ready, and `paused` once the second node is paused.
  */
 import { startCluster, ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 
 const [folder = '', toy = ''] = process.argv.slice(2);
 const open = ProcessCluster.open.bind(ProcessCluster);

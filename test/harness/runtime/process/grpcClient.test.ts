@@ -15,8 +15,8 @@ import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts
 import { overGrpc } from '../../../../harness/client/profiles/grpc.ts';
 import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
 import { loadService } from '../../../../nodes/host/kvProto.ts';
-import { rpcPath } from '../../../../nodes/kernel/transport.ts';
-import type { WireRequest } from '../../../../nodes/kernel/wire.ts';
+import { rpcPath } from '../../../../harness/contract/transport.ts';
+import type { WireRequest } from '../../../../harness/contract/wire.ts';
 import type { Endpoint } from '../../../../harness/runtime/process/nodeClient.ts';
 
 const { Read, Write } = loadService();

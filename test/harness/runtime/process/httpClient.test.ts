@@ -5,7 +5,7 @@ import { resultOf, toWire } from '../../../../harness/client/profile.ts';
 import type { ApiProfile } from '../../../../harness/contract/apiProfile.ts';
 import { freePort, listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
 import { HttpClient } from '../../../../harness/runtime/process/httpClient.ts';
-import type { WireRequest } from '../../../../nodes/kernel/wire.ts';
+import type { WireRequest } from '../../../../harness/contract/wire.ts';
 import { eventually } from '../../../eventually.ts';
 import type { Endpoint } from '../../../../harness/runtime/process/nodeClient.ts';
 

@@ -5,7 +5,7 @@ import { freePort } from '../../../../harness/runtime/process/freePort.ts';
 import type { JobEnd } from '../../../../harness/runtime/process/job.ts';
 import { ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { HarnessError } from '../../../../harness/contract/exit.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import { eventually } from '../../../eventually.ts';
 import { isAlive, toyFolder, type ToyFolder } from './toyNode.ts';
 

@@ -8,8 +8,8 @@ import type { Legs, NetworkLatency } from '../../../../harness/contract/latency.
 import { startCluster, type ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { referenceProgram } from '../../../../harness/targets/reference/program.ts';
 import { models } from '../../../../nodes/index.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import { defaultOptions } from '../../../../nodes/kernel/options.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
 
 const writeMs = 300;
 const otherMs = 10;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { linkProbes, linkWarnings } from '../../../../harness/runtime/process/linkReport.ts';
 import type { LinkTraffic } from '../../../../harness/runtime/process/links/link.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 
 const quiet: LinkTraffic = {
   from: nodeId(1),

@@ -10,8 +10,8 @@ import { startCluster, type ProcessCluster } from '../../../../harness/runtime/p
 import { referenceProgram } from '../../../../harness/targets/reference/program.ts';
 import type { ClusterAction } from '../../../../harness/contract/runtime.ts';
 import { models } from '../../../../nodes/index.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import { defaultOptions } from '../../../../nodes/kernel/options.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
 
 const n1 = nodeId(1);
 const keys = Array.from({ length: 20 }, (_, at) => `k${at}`);

@@ -12,7 +12,7 @@ import { missingForFaketime, prepareFaketime } from '../../../../harness/runtime
 import { NodeClock } from '../../../../harness/runtime/process/nodeClock.ts';
 import { startCluster, type ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import type { NodeProgram } from '../../../../harness/runtime/process/program.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import type { ClusterAction } from '../../../../harness/contract/runtime.ts';
 import { needs } from '../../../programs.ts';
 

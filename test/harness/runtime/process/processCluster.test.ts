@@ -18,7 +18,7 @@ import {
 } from '../../../../harness/runtime/process/processCluster.ts';
 import { HarnessError } from '../../../../harness/contract/exit.ts';
 import { openLink } from '../../../../harness/contract/runtime.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import { eventually } from '../../../eventually.ts';
 import { isAlive, processesOf, stateOf, toyFolder, type ToyFolder } from './toyNode.ts';
 

@@ -10,7 +10,7 @@ import {
 import { HarnessError } from '../../../../harness/contract/exit.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Command, Report, Run } from '../../../../harness/contract/runtime.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 
 const node = nodeId(1);
 const op: Op = { index: 0, timeNs: 0, process: 0, type: 'invoke', f: 'read', value: null };

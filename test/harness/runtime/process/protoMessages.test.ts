@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { protoMethods } from '../../../../harness/runtime/process/grpcMethods.ts';
 import { ProtoError, readProto } from '../../../../harness/runtime/process/protoFile.ts';
 import { EncodingError } from '../../../../harness/runtime/process/protoMessages.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('a custom .proto', () => {

@@ -12,7 +12,7 @@ import {
   hasListener,
   type NeverReady,
 } from '../../../../harness/runtime/process/readiness.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 
 const host = '127.0.0.1';
 

@@ -5,7 +5,7 @@ import { isLinux } from '../../../../harness/runtime/platform.ts';
 import { listeningPorts } from '../../../../harness/runtime/process/portProblem.ts';
 import { startHint, type StartEvidence } from '../../../../harness/runtime/process/startHint.ts';
 import { spawnHint } from '../../../../harness/runtime/process/spawnHint.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import { needs } from '../../../programs.ts';
 
 const place = { node: nodeId(1), number: 1, host: '127.0.0.1', port: 5001, dataDirectory: '/', peers: [] };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { startCluster, type ProcessCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { HarnessError } from '../../../../harness/contract/exit.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import { eventually } from '../../../eventually.ts';
 import {
   childrenOf,

@@ -3,7 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { Bubblewrap } from '../../../../harness/runtime/sandbox/bubblewrap.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import { processesWith } from '../../../e2e/processes.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { eventually } from '../../../eventually.ts';

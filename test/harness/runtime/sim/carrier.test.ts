@@ -4,9 +4,9 @@ import { SimCluster } from '../../../../harness/runtime/sim/cluster.ts';
 import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
 import { openLink, type LinkRule } from '../../../../harness/contract/runtime.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { createLawProbe, type LawStatus } from '../../../nodes/host/lawModel.ts';
 
 const n1 = nodeId(1);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { SimDisk } from '../../../../harness/runtime/sim/disk.ts';
 
 type Act = { act: 'append'; record: number } | { act: 'compact' | 'sync-begins' | 'sync-ends' | 'crash' };

@@ -1,6 +1,6 @@
 /** The simulated host as a fixture for the host law tests. Virtual time passes only when a test advances it. */
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { type ClusterObserver, SimCluster } from '../../../../harness/runtime/sim/cluster.ts';
 import type { HostFlaw } from '../../../../harness/runtime/sim/flaws.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { sampleUs, type Latency } from '../../../../harness/runtime/sim/latency.ts';
 import { SimNetwork, type NetworkConditions } from '../../../../harness/runtime/sim/network.ts';
 import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';

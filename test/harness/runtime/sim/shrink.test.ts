@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
-import { record, shrinkSeed, type Subject } from '../../../../harness/engine/sim/serve.ts';
+import { record, shrinkSeed, type SimSubject } from '../../../../harness/engine/sim/serve.ts';
 import { recordSeed } from '../../../../harness/runtime/sim/scenario.ts';
 import { simulatePlan } from '../../../../harness/runtime/sim/trial.ts';
 import { workloads } from '../../../../workloads/index.ts';
 
-function subjectOf(options: Partial<CampaignOptions>): Subject & { attempts: number } {
+function subjectOf(options: Partial<CampaignOptions>): SimSubject & { attempts: number } {
   const campaign = campaignOf({ set: [], timeLimit: 3, ...options });
   const subject: ReturnType<typeof subjectOf> = {
     campaign,
@@ -16,7 +16,7 @@ function subjectOf(options: Partial<CampaignOptions>): Subject & { attempts: num
   return subject;
 }
 
-async function scenarioOf(subject: Subject, seed: number) {
+async function scenarioOf(subject: SimSubject, seed: number) {
   const recorded = recordSeed(subject.campaign, seed);
   const original = await subject.simulate(recorded.plan);
   return { original, scenario: recorded.scenarioOf(original.history) };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import type { HostFlaw } from '../../../../harness/runtime/sim/flaws.ts';
 import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { simulate, StuckRun, type Simulated } from '../../../../harness/runtime/sim/simulation.ts';

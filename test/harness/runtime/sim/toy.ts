@@ -5,11 +5,11 @@
  */
 import { Outbox } from '../../../../nodes/kernel/outbox.ts';
 import type { CoreInit, NodeModel } from '../../../../nodes/kernel/model.ts';
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import type { NodeId } from '../../../../harness/base/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import type { Effects, NodeEvent, Protocol, ProtocolCore } from '../../../../nodes/kernel/protocol.ts';
-import type { Prng } from '../../../../nodes/kernel/prng.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Prng } from '../../../../harness/base/prng.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import type { Op, OpType, Process } from '../../../../harness/contract/event.ts';
 import type { ClusterAction, Command, Report, Run } from '../../../../harness/contract/runtime.ts';
 import { openLink } from '../../../../harness/contract/runtime.ts';

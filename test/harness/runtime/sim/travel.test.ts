@@ -8,9 +8,9 @@ import { SimNetwork } from '../../../../harness/runtime/sim/network.ts';
 import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
 import { models } from '../../../../nodes/index.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import { defaultOptions } from '../../../../nodes/kernel/options.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { campaignOf, simReproLine, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { simProfiles } from '../../../../harness/runtime/sim/profiles.ts';

@@ -8,8 +8,8 @@ import { openLink } from '../../../../harness/contract/runtime.ts';
 import { RealTime } from '../../../../harness/runtime/process/links/realTime.ts';
 import { Journal } from '../../../../harness/runtime/switchboard/journal.ts';
 import { Switchboard } from '../../../../harness/runtime/switchboard/switchboard.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 
 describe('the message journal', () => {
   let folder = '';

@@ -6,9 +6,9 @@ import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { register } from '../../../../harness/specs/register.ts';
 import { checkerOf } from '../../../../harness/verdict/levels.ts';
-import type { Guarantee } from '../../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
-import type { Json, JsonObject } from '../../../../nodes/kernel/wire.ts';
+import type { Guarantee } from '../../../../harness/contract/guarantee.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
+import type { Json, JsonObject } from '../../../../harness/base/json.ts';
 
 const newService = (name: string, seed = 1): Service => {
   const make = services[name];

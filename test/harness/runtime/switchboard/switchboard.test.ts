@@ -3,9 +3,9 @@ import { openLink } from '../../../../harness/contract/runtime.ts';
 import { RealTime } from '../../../../harness/runtime/process/links/realTime.ts';
 import type { ClientResponse } from '../../../../harness/runtime/switchboard/message.ts';
 import { Switchboard } from '../../../../harness/runtime/switchboard/switchboard.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
-import type { JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
+import type { JsonObject } from '../../../../harness/base/json.ts';
 import { eventually } from '../../../eventually.ts';
 
 interface Received {

@@ -9,7 +9,7 @@ import { execute } from '../../../../harness/engine/execute.ts';
 import { planRun, type Plan } from '../../../../harness/engine/plan.ts';
 import { resultsOf } from '../../../../harness/engine/results.ts';
 import { defineTest, NotApplied, type HistoryCheck } from '../../../../harness/index.ts';
-import { createRunFolder } from '../../../../harness/run/runFolder.ts';
+import { createRunFolder } from '../../../../harness/store/runFolder.ts';
 import { definitionOf } from '../../../../harness/targets/custom/load.ts';
 import { loadedTarget } from '../../../../harness/targets/custom/target.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';

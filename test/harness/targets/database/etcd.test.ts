@@ -6,7 +6,7 @@ import type { DatabaseNode } from '../../../../harness/targets/database/database
 import { UserClient } from '../../../../harness/client/userClient.ts';
 import type { Connection } from '../../../../harness/targets/database/etcd/connection.ts';
 import { etcd } from '../../../../harness/targets/database/etcd/index.ts';
-import { fieldsOf, type Json, type JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../../../harness/base/json.ts';
 import { eventually } from '../../../eventually.ts';
 
 const encoded = (text: string): string => Buffer.from(text).toString('base64');

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import type { DatabaseNode } from '../../../../harness/targets/database/database.ts';
 import { NotApplied, Rejected } from '../../../../harness/contract/definiteErrors.ts';
 import { operations, type SqlConnection } from '../../../../harness/targets/database/sql.ts';

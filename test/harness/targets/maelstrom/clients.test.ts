@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import type { Json, JsonObject } from '../../../../nodes/kernel/wire.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import type { Json, JsonObject } from '../../../../harness/base/json.ts';
 import { MaelstromClients, type Call } from '../../../../harness/targets/maelstrom/clients.ts';
 import { dialects } from '../../../../harness/targets/maelstrom/dialects.ts';
 

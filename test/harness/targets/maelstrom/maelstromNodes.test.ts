@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { fieldsOf, type Json } from '../../../../nodes/kernel/wire.ts';
+import { fieldsOf, type Json } from '../../../../harness/base/json.ts';
 import { attemptOutcome, type AttemptOutcome } from '../../../../harness/client/outcome.ts';
 import { toWire } from '../../../../harness/client/profile.ts';
 import type { Action } from '../../../../harness/contract/action.ts';

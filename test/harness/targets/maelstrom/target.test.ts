@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import type { Results } from '../../../../harness/contract/results.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import { planTest } from '../../../../harness/engine/planTest.ts';
-import { reproLine } from '../../../../harness/run/repro.ts';
+import { reproLine } from '../../../../harness/results/repro.ts';
 import { challenges } from '../../../../harness/targets/maelstrom/challenges.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { contextOf } from '../../generator/context.ts';

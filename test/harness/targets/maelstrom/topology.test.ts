@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { neighboursIn, topologies } from '../../../../harness/targets/maelstrom/topology.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 
 const nodes = (count: number): readonly ReturnType<typeof nodeId>[] =>
   Array.from({ length: count }, (_, at) => nodeId(at + 1));

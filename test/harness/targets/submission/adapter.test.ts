@@ -12,7 +12,7 @@ import { adapterClient, adapterNode } from '../../../../harness/targets/submissi
 import { readSubmission, withRules } from '../../../../harness/targets/submission/manifest.ts';
 import { adapterFile, requireGradable } from '../../../../harness/targets/submission/trust.ts';
 import { models } from '../../../../nodes/index.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 /** A node whose gRPC method /Store/Get always has this outcome. */

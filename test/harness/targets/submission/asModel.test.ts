@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { survivedBy } from '../../../../harness/faults/index.ts';
-import { reproLine } from '../../../../harness/run/repro.ts';
+import { reproLine } from '../../../../harness/results/repro.ts';
 import { attemptOutcome } from '../../../../harness/client/outcome.ts';
 import { serviceOf, toWire } from '../../../../harness/client/profile.ts';
 import {
@@ -10,8 +10,9 @@ import {
   submissionWarnings,
 } from '../../../../harness/targets/submission/asModel.ts';
 import { models } from '../../../../nodes/index.ts';
-import type { NodeModel, OptionValues } from '../../../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../../../nodes/kernel/options.ts';
+import type { NodeModel } from '../../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../../harness/contract/system.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
 import { apiProblems, effectiveProfile } from '../../../../harness/targets/submission/api.ts';
 import { counter } from '../../../../workloads/counter.ts';

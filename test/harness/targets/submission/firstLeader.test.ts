@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
 import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
 import { awaitFirstLeader } from '../../../../harness/targets/submission/firstLeader.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 const response = (status: number, body: Json): WireOutcome => ({ kind: 'answer', status, body });
 

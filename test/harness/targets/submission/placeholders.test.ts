@@ -4,7 +4,7 @@ import {
   hasPeerPlaceholder,
   type ClusterPlace,
 } from '../../../../harness/targets/submission/placeholders.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 
 const urlOf = (number: number): string => `http://127.0.0.1:${7000 + number}`;
 const placeOf = (number: number): ClusterPlace => ({

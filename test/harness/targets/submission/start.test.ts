@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { programOf } from '../../../../harness/targets/submission/start.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
 
 describe('the commands of a submission', () => {

@@ -8,7 +8,7 @@ import {
   startWaves,
   topologyProblems,
 } from '../../../../harness/targets/submission/topology.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 
 const base: Manifest = { name: 'x', model: 'raft', run: ['x'] };
 const proxy = { run: ['proxy'] };

@@ -5,11 +5,12 @@ import { statuses } from '../../../../nodes/host/grpc/statuses.ts';
 import { loadService, type Message } from '../../../../nodes/host/kvProto.ts';
 import { startNode, type RunningNode } from '../../../../nodes/host/node.ts';
 import { models } from '../../../../nodes/index.ts';
-import { nodeId } from '../../../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../../../nodes/kernel/model.ts';
-import { defaultOptions } from '../../../../nodes/kernel/options.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import type { NodeModel } from '../../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../../harness/contract/system.ts';
+import { defaultOptions } from '../../../../harness/contract/options.ts';
 import type { Protocol } from '../../../../nodes/kernel/protocol.ts';
-import { type Rpc } from '../../../../nodes/kernel/transport.ts';
+import { type Rpc } from '../../../../harness/contract/transport.ts';
 import { eventually } from '../../../eventually.ts';
 import { MemoryDisk } from '../memoryDisk.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { fieldsOf, messageOf, NotJson, type Fields } from '../../../../nodes/host/grpc/messages.ts';
 import { loadService } from '../../../../nodes/host/kvProto.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 
 const { Write, Txn, Leader, Read } = loadService();
 const viaBytes = (method: typeof Write, fields: Fields): Fields =>

@@ -4,7 +4,7 @@ import { Metadata } from '@grpc/grpc-js';
 import { statuses } from '../../../../nodes/host/grpc/statuses.ts';
 import { loadService, type Message } from '../../../../nodes/host/kvProto.ts';
 import { models } from '../../../../nodes/index.ts';
-import { rpcs, type Rpc } from '../../../../nodes/kernel/transport.ts';
+import { rpcs, type Rpc } from '../../../../harness/contract/transport.ts';
 import { call, calledNodes, named } from './calledNodes.ts';
 
 describe('a node over gRPC', () => {

@@ -6,8 +6,8 @@ import {
   statuses,
   type StatusName,
 } from '../../../../nodes/host/grpc/statuses.ts';
-import { errorKinds, isDefinite } from '../../../../nodes/kernel/errors.ts';
-import { errorResponse } from '../../../../nodes/kernel/wire.ts';
+import { errorKinds, isDefinite } from '../../../../harness/contract/errors.ts';
+import { errorResponse } from '../../../../harness/contract/wire.ts';
 
 const names = Object.keys(statuses) as StatusName[];
 

@@ -11,7 +11,7 @@ import {
   type SqlState,
   type SqlStatement,
 } from '../../../../nodes/machines/sql/sqlMachine.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import { statement, request } from './requests.ts';
 
 /** The rows of the last statement, or the error message. */

@@ -1,6 +1,6 @@
 /** The type of a bug scenario, and steps that several scenarios share. */
 import assert from 'node:assert/strict';
-import type { OptionValues } from '../../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../../harness/contract/system.ts';
 import type { Entry, Message } from '../../../../nodes/raft/messages.ts';
 import { n1, n2, ofType, type Stepper } from '../stepper.ts';
 

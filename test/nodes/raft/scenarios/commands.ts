@@ -14,9 +14,9 @@
  *   status [n1], log n1         what the nodes released last
  */
 import assert from 'node:assert/strict';
-import type { NodeId } from '../../../../nodes/kernel/ids.ts';
-import type { OptionValues } from '../../../../nodes/kernel/model.ts';
-import type { Json } from '../../../../nodes/kernel/wire.ts';
+import type { NodeId } from '../../../../harness/base/ids.ts';
+import type { OptionValues } from '../../../../harness/contract/system.ts';
+import type { Json } from '../../../../harness/base/json.ts';
 import type { Operation, Query } from '../../../../nodes/machines/keyValue.ts';
 import type { Serial } from '../../../../nodes/machines/sessions.ts';
 import { describeEntry } from '../../../../nodes/raft/describe.ts';

@@ -3,9 +3,10 @@
  * script delivers it, drops it or advances time. Invariants are checked throughout.
  */
 import assert from 'node:assert/strict';
-import { nodeId, type NodeId } from '../../../../nodes/kernel/ids.ts';
-import type { NodeModel, OptionValues } from '../../../../nodes/kernel/model.ts';
-import { createPrng } from '../../../../nodes/kernel/prng.ts';
+import { nodeId, type NodeId } from '../../../../harness/base/ids.ts';
+import type { NodeModel } from '../../../../nodes/kernel/model.ts';
+import type { OptionValues } from '../../../../harness/contract/system.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
 import { describeMessage, describeResponse } from '../describe.ts';
 import type { Message, Request, Response, Status } from '../../../../nodes/raft/messages.ts';
 import { raft } from '../../../../nodes/raft/model.ts';

@@ -9,7 +9,7 @@ import { append } from '../../../../../harness/specs/kv.ts';
 import { queue } from '../../../../../harness/specs/queue.ts';
 import type { Cell } from '../../../../../harness/specs/register.ts';
 import { set } from '../../../../../harness/specs/set.ts';
-import type { Json } from '../../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../../harness/base/json.ts';
 import { agreesOn } from '../../fuzz.ts';
 import { corrupted, type Draw } from '../../randomHistory.ts';
 import { historiesOf, matchesReference, type Behaviour } from './histories.ts';

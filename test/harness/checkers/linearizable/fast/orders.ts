@@ -7,7 +7,7 @@ import { falseId } from '../../../../../harness/history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../../../../../harness/history/columns/operations.ts';
 import type { Part } from '../../../../../harness/checkers/linearizable/fast/specialCase.ts';
 import type { Input, Output, SequentialSpec } from '../../../../../harness/specs/spec.ts';
-import type { Json } from '../../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../../harness/base/json.ts';
 
 /** The whole history as one part. */
 export function wholeOf(history: History, spec: SequentialSpec, initial?: Json): Part {

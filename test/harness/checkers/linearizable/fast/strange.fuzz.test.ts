@@ -13,7 +13,7 @@ import { queue } from '../../../../../harness/specs/queue.ts';
 import { casRegister, register } from '../../../../../harness/specs/register.ts';
 import { set } from '../../../../../harness/specs/set.ts';
 import type { SequentialSpec } from '../../../../../harness/specs/spec.ts';
-import type { Json } from '../../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../../harness/base/json.ts';
 import { agreesOn } from '../../fuzz.ts';
 import { isAllowed, wholeOf } from './orders.ts';
 

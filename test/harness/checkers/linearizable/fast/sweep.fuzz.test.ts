@@ -9,7 +9,7 @@ import { History } from '../../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../../harness/contract/event.ts';
 import { kv } from '../../../../../harness/specs/kv.ts';
 import { casRegister, register, type Cell } from '../../../../../harness/specs/register.ts';
-import type { Json } from '../../../../../nodes/kernel/wire.ts';
+import type { Json } from '../../../../../harness/base/json.ts';
 import { agreesOn } from '../../fuzz.ts';
 import { correctHistory, drawFrom, corrupted, type Draw } from '../../randomHistory.ts';
 import type { Behaviour } from './histories.ts';

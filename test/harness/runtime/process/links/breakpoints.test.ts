@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
-import { createPrng } from '../../../../../nodes/kernel/prng.ts';
+import { createPrng } from '../../../../../harness/base/prng.ts';
 import type { Boundary, ObservedMessage } from '../../../../../harness/contract/breakpoint.ts';
 import { MessageGate } from '../../../../../harness/runtime/messageGate.ts';
 import { DirectedLink } from '../../../../../harness/runtime/process/links/link.ts';

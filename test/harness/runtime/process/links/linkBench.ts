@@ -1,6 +1,6 @@
 /** An in-process mesh of two toy nodes: raw clients at one end, a recording server at the other. */
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { nodeId } from '../../../../../nodes/kernel/ids.ts';
+import { nodeId } from '../../../../../harness/base/ids.ts';
 import { listenOnFreePort } from '../../../../../harness/runtime/process/freePort.ts';
 import type { LinkTraffic } from '../../../../../harness/runtime/process/links/link.ts';
 import { requestParser } from '../../../../../harness/runtime/process/links/frameParser.ts';

@@ -1,0 +1,36 @@
+/** What a system promises its clients. */
+import type { Guarantee } from './guarantee.ts';
+
+/** The guarantees that a model gives clients under given options, and the parameters needed to check them. */
+export interface Claim {
+  readonly guarantees: readonly Guarantee[];
+  /** A one-sentence justification, shown in reports. */
+  readonly because: string;
+  /** How clients must choose nodes for the claim to hold. Default: `roaming`. */
+  readonly sessions?: Sessions;
+  /** How soon replicas converge after writes stop. Absent if reads return the same result at every node. */
+  readonly converges?: ConvergenceTiming;
+  /** A node's responses always reflect the writes that it has acknowledged, whatever the state of other nodes. */
+  readonly showsOwn?: true;
+  /**
+   * Concurrent writes are kept as siblings. A write replaces the values that its client had seen, as identified by
+   * the context that the client passes back.
+   */
+  readonly siblings?: true;
+}
+
+/**
+ * At the end of a run, all nodes are read repeatedly until they agree. Responses that differ and stay unchanged for
+ * five intervals count as divergence. If they are still changing after `deadlineMs`, the result is unknown.
+ */
+export interface ConvergenceTiming {
+  /** How often replicas exchange state. */
+  readonly intervalMs: number;
+  readonly deadlineMs: number;
+}
+
+/**
+ * How client processes choose nodes. `roaming`: each operation goes to any node. `one-node`: one node serves all
+ * operations of a process. `reads-at-one-node`: one node serves all its reads, and writes go to any node.
+ */
+export type Sessions = 'roaming' | 'one-node' | 'reads-at-one-node';

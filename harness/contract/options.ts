@@ -1,0 +1,122 @@
+/** Parses and validates model options (`--set reads=follower`), and fills in defaults. */
+import { closest } from '../base/closest.ts';
+import type { OptionSpec, OptionValues, System } from './system.ts';
+
+/** All problems with the given options, one sentence each. */
+export class OptionsError extends Error {
+  override name = 'OptionsError';
+  readonly problems: readonly string[];
+
+  constructor(problems: readonly string[]) {
+    super(problems.join('\n'));
+    this.problems = problems;
+  }
+}
+
+type ModelWithOptions = Pick<System, 'name' | 'options'>;
+
+export function defaultOptions(model: Pick<ModelWithOptions, 'options'>): OptionValues {
+  return Object.fromEntries(model.options.map((option) => [option.name, option.default]));
+}
+
+/** A choice between `on` and `off` is a boolean, and any other choice is the union of its values. */
+type TypedValue<Spec> = Spec extends { readonly choices: readonly (infer Choice)[] }
+  ? [Choice] extends ['on' | 'off']
+    ? boolean
+    : Choice
+  : number;
+
+/** The options as a core reads them, derived from specs that are declared `as const`. */
+export type TypedOptions<Specs extends readonly OptionSpec[]> = {
+  readonly [Spec in Specs[number] as Spec['name']]: TypedValue<Spec>;
+};
+
+/** Returns a function that converts validated values to their types and fills in the defaults. */
+export function optionsParser<Specs extends readonly OptionSpec[]>(
+  specs: Specs,
+): (given: OptionValues) => TypedOptions<Specs> {
+  return (given) =>
+    Object.fromEntries(
+      specs.map((spec) => [spec.name, typedValue(spec, given[spec.name] ?? spec.default)]),
+    ) as TypedOptions<Specs>;
+}
+
+function typedValue(spec: OptionSpec, value: string | number): string | number | boolean {
+  if (spec.type === 'number') return Number(value);
+  return spec.choices.every((choice) => choice === 'on' || choice === 'off') ? value === 'on' : value;
+}
+
+/** Parses `name=value` pairs and fills in defaults. Throws an `OptionsError` that lists all problems. */
+export function parseOptions(model: ModelWithOptions, pairs: readonly string[]): OptionValues {
+  const given: Record<string, string> = {};
+  const problems: string[] = [];
+  for (const pair of pairs) {
+    const at = pair.indexOf('=');
+    const name = pair.slice(0, at);
+    if (at <= 0) problems.push(`"${pair}" is not of the form name=value`);
+    else if (Object.hasOwn(given, name)) problems.push(`option "${name}" is given twice`);
+    else given[name] = pair.slice(at + 1);
+  }
+  return checkOptions(model, given, problems);
+}
+
+/**
+ * Validates values given as JSON or text, and fills in defaults. Throws an `OptionsError` that lists all problems,
+ * starting with those in `known`.
+ */
+export function checkOptions(
+  model: ModelWithOptions,
+  given: Readonly<Record<string, unknown>>,
+  known: readonly string[] = [],
+): OptionValues {
+  const problems = [...known];
+  const values: Record<string, string | number> = { ...defaultOptions(model) };
+  for (const [name, text] of Object.entries(given)) {
+    const option = model.options.find((candidate) => candidate.name === name);
+    if (option === undefined) {
+      problems.push(unknownOption(model, name));
+      continue;
+    }
+    const value = valueOf(option, text);
+    if (value === null)
+      problems.push(`option "${name}" must be ${expected(option)}, not ${JSON.stringify(text)}`);
+    else values[name] = value;
+  }
+  if (problems.length > 0) throw new OptionsError(problems);
+  return values;
+}
+
+function valueOf(option: OptionSpec, given: unknown): string | number | null {
+  if (option.type === 'choice') {
+    return typeof given === 'string' && option.choices.includes(given) ? given : null;
+  }
+  const value = numberOf(option.unit === 'ms' ? inMs(given) : given);
+  if (value === null) return null;
+  return value >= option.min && value <= option.max ? value : null;
+}
+
+/** Accepts only numbers and non-blank strings, because Number('') is 0 and Number(true) is 1. */
+function numberOf(given: unknown): number | null {
+  const isText = typeof given === 'string' && given.trim() !== '';
+  return typeof given === 'number' || isText ? Number(given) : null;
+}
+
+/** "5s" → 5000. */
+function inMs(given: unknown): unknown {
+  const [, amount, unit] = typeof given === 'string' ? (/^\s*([\d.]+)(ms|s)\s*$/.exec(given) ?? []) : [];
+  return amount === undefined ? given : Number(amount) * (unit === 's' ? 1000 : 1);
+}
+
+function expected(option: OptionSpec): string {
+  return option.type === 'choice'
+    ? `one of ${option.choices.join(', ')}`
+    : `a number from ${option.min} to ${option.max}${option.unit === 'ms' ? ' (ms, or with a unit: 5s)' : ''}`;
+}
+
+function unknownOption(model: ModelWithOptions, name: string): string {
+  const names = model.options.map((option) => option.name);
+  if (names.length === 0) return `model ${model.name} has no options, but "${name}" was given`;
+  const suggestion = closest(name, names);
+  const hint = suggestion === null ? `it has ${names.join(', ')}` : `did you mean "${suggestion}"?`;
+  return `model ${model.name} has no option "${name}"; ${hint}`;
+}

@@ -1,0 +1,124 @@
+/** The description of a system under test, which every kind of target provides. */
+import type { NodeId } from '../base/ids.ts';
+import type { Claim } from './claim.ts';
+import type { WireRequest } from './wire.ts';
+
+/** An option of a model (`--set name=value`). Values are strings on the command line and typed after parsing. */
+export type OptionSpec = {
+  readonly name: string;
+  readonly meaning: string;
+  /** Alternative values that a simulation may try, for more coverage. None of them changes the claim. */
+  readonly vary?: readonly (string | number)[];
+  /** Persisted data depends on this option, so a node refuses to restart with a different value. */
+  readonly isKept?: true;
+} & (
+  | { readonly type: 'choice'; readonly choices: readonly string[]; readonly default: string }
+  | {
+      readonly type: 'number';
+      readonly min: number;
+      readonly max: number;
+      readonly default: number;
+      /** Durations also accept a unit, as in "5s" or "500ms". */
+      readonly unit?: 'ms';
+    }
+);
+export type OptionValues = Readonly<Record<string, string | number>>;
+
+/** A planted bug, enabled with `--bug NAME`. */
+export interface BugSpec {
+  readonly name: string;
+  /** A one-sentence description. */
+  readonly mistake: string;
+  /** A clause that says which invariants or checkers fail, and under which faults. */
+  readonly revealedBy: string;
+  /** Options needed to trigger the bug, if the defaults do not. */
+  readonly options?: OptionValues;
+  /** The cluster size needed to trigger the bug, if it is harmless in larger clusters. */
+  readonly nodes?: number;
+}
+
+/** Membership requests to the leader. They are idempotent, and return 200 once the change is complete. */
+export interface MembershipRequests {
+  /** Adds a running node that belongs to no cluster yet. */
+  add(node: NodeId): WireRequest;
+  remove(node: NodeId): WireRequest;
+}
+
+export const apiNames = ['key-value', 'sql', 'quorum', 'crdt', 'operations'] as const;
+/** The client APIs of the models. Each defines a set of routes and bodies. */
+export type ApiName = (typeof apiNames)[number];
+
+/**
+ * Fault classes that a system may tolerate: partitions; links that delay, drop or duplicate messages; crashes
+ * followed by a restart on the same data; process pauses; wall-clock skew; power loss that damages unsynced data; and
+ * membership changes.
+ */
+export type FaultKind = 'partitions' | 'poor-links' | 'crashes' | 'pauses' | 'clocks' | 'disks' | 'members';
+
+/** Processes in front of the nodes, such as proxies. If present, clients connect only to these. */
+export interface Front<Model extends System = System> {
+  readonly model: Model;
+  /** The number of front processes and their options, given the backing model's options. Null if there are none. */
+  of(options: OptionValues): { readonly count: number; readonly options: OptionValues } | null;
+}
+
+/** The fields used for routing. */
+export interface RouteAddress {
+  readonly method: 'GET' | 'POST';
+  readonly path: string;
+}
+
+/** A system under test, as seen by plans, runs and verdicts: a model, an external program or a database. */
+export interface System {
+  readonly name: string;
+  readonly summary: string;
+  readonly nodesDefault: number;
+  /** The client API: the name of a built-in API profile (harness/client/profiles). */
+  readonly api: ApiName;
+  /**
+   * The workloads that it is designed for, default first. It also runs any other workload that its API supports and
+   * that tests part of its claim.
+   */
+  readonly workloads: readonly string[];
+  /** Workloads excluded from that rule, mapped to the reason. */
+  readonly unsuited?: Readonly<Record<string, string>>;
+  /** The faults that it claims to survive with these options. */
+  survives(options: OptionValues): readonly FaultKind[];
+  /** The names of the faults that a user's test defines. It must survive them too. */
+  readonly customFaults?: readonly string[];
+  /** The faults to inject when none are named, if it chooses them itself. */
+  readonly faultsDefault?: readonly string[];
+  /** Whether a request with a `Request-Id` may be sent again without taking effect twice. */
+  readonly deduplicates: boolean | ((options: OptionValues) => boolean);
+  readonly options: readonly OptionSpec[];
+  readonly bugs: readonly BugSpec[];
+  readonly routes: readonly RouteAddress[];
+  /** The routes that apply under these options; the others reject requests. Absent if all routes apply. */
+  servedRoutes?(options: OptionValues): readonly RouteAddress[];
+  /** The client API under these options. Default: `api`. */
+  servedApi?(options: OptionValues): ApiName;
+  /** Option defaults for a workload that needs its own (a set, a counter). Explicit options take precedence. */
+  defaultsFor?(workload: string): OptionValues;
+  /** Resolves options that depend on the cluster size. Throws `OptionsError` if they are invalid for that size. */
+  sized?(options: OptionValues, nodes: number): OptionValues;
+  claim(options: OptionValues): Claim;
+  /** Set by the registry, because models do not depend on each other. */
+  readonly front?: Front;
+  /** Requests that change the membership of a running cluster. Absent if unsupported. */
+  readonly membership?: MembershipRequests;
+  /** In external programs that follow this model, the first node is the leader, even if no node reports it. */
+  readonly firstLeads?: true;
+  /** There is never a leader, so faults that target the leader target any node instead. */
+  readonly leaderless?: true;
+  /** The number of the first node, if not 1. Some programs identify that node by its name. */
+  readonly firstNumber?: number;
+  readonly describe?: Descriptions;
+}
+
+/**
+ * Short labels for diagrams. These functions also receive proxy messages and statuses, and return undefined for them.
+ */
+export interface Descriptions {
+  message?(message: unknown): string | undefined;
+  status(status: unknown): string | undefined;
+}

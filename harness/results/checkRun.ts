@@ -1,0 +1,149 @@
+/**
+ * Computes a run's results from its history: the verdict on its claim, plus metrics and warnings. The verdict depends
+ * on the history alone.
+ */
+import { guarantees, type Guarantee } from '../contract/guarantee.ts';
+import type { Claim } from '../contract/claim.ts';
+import type { Budget } from '../checkers/checker.ts';
+import { outcomesOf } from '../checkers/stats.ts';
+import type { RunConfig } from '../contract/config.ts';
+import type { Op } from '../contract/event.ts';
+import type { FaultReport, Results } from '../contract/results.ts';
+import { describeTarget } from '../contract/target.ts';
+import type { Validity, Verdict } from '../contract/verdict.ts';
+import { faultWarnings } from '../faults/faultReports.ts';
+import { survivedBy } from '../faults/index.ts';
+import { History } from '../history/columns/history.ts';
+import { specOfWorkload } from '../generator/workload.ts';
+import { runChecks } from '../verdict/runChecks.ts';
+import { claimCheckers } from './claimCheckers.ts';
+import { claimPlan, requiringFaults, type CheckedWorkload } from './claimPlan.ts';
+import { metricsOf, isUnchanged } from './headlines.ts';
+import { reproLine, type ModelDefaults } from './repro.ts';
+import { roamingWarnings } from '../run/sessions.ts';
+
+export interface CheckRunInput {
+  readonly history: readonly Op[];
+  readonly config: RunConfig;
+  readonly claim: Claim;
+  readonly workload: CheckedWorkload;
+  /** Shared by all checkers. */
+  readonly budget: Budget;
+  /**
+   * Compute only the verdict and one small counterexample. After a violation, do not look for other levels that held.
+   */
+  readonly isBrief?: boolean;
+  /** The report for each fault, by name. */
+  readonly faults: Readonly<Record<string, FaultReport>>;
+  readonly probes?: Readonly<Record<string, number>>;
+  /** Warnings collected during the run. */
+  readonly warnings?: readonly string[];
+  /** Lets the reproduce command omit default values. */
+  readonly model?: ModelDefaults;
+}
+
+export function checkRun(input: CheckRunInput): Results {
+  const { config, claim, workload, budget, isBrief = false } = input;
+  const history = History.of(input.history);
+  const claimed = claimPlan(workload, claim, config.guarantee);
+  // Simulations report no faults per seed, because fault coverage is required of the whole campaign.
+  const plan = Object.keys(input.faults).length > 0 ? requiringFaults(claimed, history) : claimed;
+  const { valid, levels, checkers, deciding } = runChecks(history, plan, {
+    budget,
+    ...(isBrief
+      ? { strongest: 'never', measured: 'never', minimisedMax: 1 }
+      : { strongest: 'extra', measured: 'always' }),
+  });
+  // A violation stands even if no fault could be injected.
+  const { nothing } = valid === false ? claimed : plan;
+  const { held, violated, undecided, strongestHeld, impliedBy } = levels;
+  return {
+    valid,
+    reasons: [
+      ...(nothing === undefined ? [] : [nothing]),
+      ...deciding.flatMap((name) => reasonOf(name, checkers.get(name))),
+    ],
+    model: config.model,
+    ...describeTarget(config).resultFields,
+    workload: config.workload,
+    seed: config.seed,
+    guarantee: {
+      claimed: claim.guarantees,
+      claimHeld: claimHeld(claim, config.guarantee, { valid, held, violated }),
+      judged: plan.levels,
+      instead: claimCheckers(workload, claim, config.guarantee).instead,
+      held,
+      violated,
+      undecided,
+      // Listing levels would flatter a system that never accepted a write.
+      strongestHeld: isUnchanged(history, plan.observers) ? [] : strongestHeld,
+      impliedBy: Object.fromEntries(impliedBy),
+    },
+    checkers: Object.fromEntries(checkers),
+    operations: outcomesOf(history),
+    figures: metricsOf({ history, spec: specOfWorkload(workload), held, checkers }),
+    faults: input.faults,
+    probes: input.probes ?? {},
+    warnings: [
+      ...new Set([
+        ...(input.warnings ?? []),
+        ...roamingWarnings(claim, config.guarantee),
+        ...unclaimedFaultWarnings(input),
+        ...faultWarnings(input.history, input.faults, input.model?.leaderless),
+      ]),
+    ],
+    repro: reproLine(config, input.model),
+  };
+}
+
+/** A description of each of the run's checkers, by name. */
+export function meaningsOf({
+  config,
+  claim,
+  workload,
+}: Pick<CheckRunInput, 'config' | 'claim' | 'workload'>): Readonly<Record<string, string>> {
+  const { measures, always } = claimPlan(workload, claim, config.guarantee);
+  const ofLevels = guarantees.flatMap((level) => workload.checker(level) ?? []);
+  return Object.fromEntries(
+    [...measures, ...ofLevels, ...always].map(({ name, meaning }) => [name, meaning]),
+  );
+}
+
+/** Warns about selected faults that the model does not claim to survive. Violations under them are expected. */
+function unclaimedFaultWarnings({ config, model }: CheckRunInput): string[] {
+  const survived = model === undefined ? config.faults : survivedBy(model, config.options);
+  return config.faults
+    .filter((fault) => !survived.includes(fault))
+    .map((fault) => `with these options, ${config.model} does not claim to survive ${fault} faults`);
+}
+
+function reasonOf(name: string, verdict: Verdict | undefined): string[] {
+  if (verdict === undefined || verdict.valid === true) return [];
+  const { anomalies, reason } = verdict;
+  const [first] = anomalies;
+  const more = anomalies.length > 1 ? ` (and ${anomalies.length - 1} more)` : '';
+  return [`${name}: ${first ? first.explanation + more : (reason ?? 'unknown, with no reason given')}`];
+}
+
+/**
+ * Whether the whole claim held. If a single level was requested, this is known only if the claimed levels were
+ * decided too, and clients met the claim's session requirements.
+ */
+export function claimHeld(
+  claim: Pick<Claim, 'guarantees' | 'sessions'>,
+  requested: Guarantee | null,
+  {
+    valid,
+    held,
+    violated,
+  }: { readonly valid: Validity } & Readonly<Record<'held' | 'violated', readonly Guarantee[]>>,
+): Validity | null {
+  const { guarantees: claimed } = claim;
+  if (claimed.length === 0) return null;
+  if (requested === null) return valid;
+  if (roamingWarnings(claim, requested).length > 0) return null;
+  if (claimed.some((level) => violated.includes(level))) return false;
+  // If the level held but the verdict is not true, an object check failed or is unknown. The claim covers those too.
+  const isComplete = valid === true || !held.includes(requested);
+  return isComplete && claimed.every((level) => held.includes(level)) ? true : null;
+}

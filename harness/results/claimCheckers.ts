@@ -1,0 +1,83 @@
+/**
+ * Selects the checkers for a claim. Each claimed level uses the workload's checker for that level. If there is none
+ * (a lock history cannot test a regular register), it uses the strongest implied levels that the workload can check,
+ * plus the checks that the claim entails for the workload's objects.
+ */
+import type { Claim } from '../contract/claim.ts';
+import { type Guarantee, guarantees } from '../contract/guarantee.ts';
+import type { Checker } from '../checkers/checker.ts';
+import { implies, strongest } from '../verdict/levels.ts';
+import type { Workload } from '../generator/workload.ts';
+
+export interface ClaimCheckers {
+  readonly levels: readonly Guarantee[];
+  /** Additional checkers that also affect the verdict. */
+  readonly entailed: readonly Checker[];
+  /** For each claimed level without its own checker, the names of the checkers used instead. */
+  readonly instead: Readonly<Partial<Record<Guarantee, readonly string[]>>>;
+}
+
+type CheckedWorkload = Pick<Workload, 'checker' | 'always' | 'entails' | 'standIns'>;
+type Claimed = Pick<Claim, 'guarantees' | 'converges' | 'showsOwn' | 'siblings'>;
+
+/** The checkers for a claim, or only for the requested level if there is one. */
+export function claimCheckers(
+  workload: CheckedWorkload,
+  claim: Claimed,
+  requested: Guarantee | null,
+): ClaimCheckers {
+  const wanted = requested === null ? claim.guarantees : [requested];
+  const entailed = entailedBy(workload, wanted, claim);
+  if (requested !== null) return { levels: [requested], entailed, instead: {} };
+  // A single-copy system that serves everything from its leader converges trivially, so no history can test that.
+  const canCheck = (level: Guarantee): boolean =>
+    workload.checker(level) !== null && (level !== 'convergence' || claim.converges !== undefined);
+  const checkedAs = new Map<Guarantee, readonly Guarantee[]>(
+    wanted.map((level) => {
+      if (workload.checker(level) !== null) return [level, [level]] as const;
+      return [
+        level,
+        strongest(
+          (workload.standIns ?? guarantees).filter((weaker) => implies(level, weaker) && canCheck(weaker)),
+        ),
+      ] as const;
+    }),
+  );
+  const levels = [...new Set([...checkedAs.values()].flat())];
+  // If nothing else covers the claim, fall back to the checks that hold for every model.
+  const always = levels.length + entailed.length === 0 ? workload.always : [];
+  const instead = [...checkedAs].flatMap(([level, weaker]) => {
+    if (workload.checker(level) !== null) return [];
+    const others = [...entailedBy(workload, [level], claim), ...always].map(({ name }) => name);
+    return [[level, [...new Set([...weaker, ...others])]] as const];
+  });
+  const isUncheckable = levels.length + entailed.length + always.length === 0;
+  return {
+    // If no part of the claim can be checked, its verdict is unknown.
+    levels: isUncheckable ? claim.guarantees : levels,
+    entailed,
+    instead: Object.fromEntries(instead),
+  };
+}
+
+/** Whether there is a claim and this workload can check no part of it. */
+export function cannotCheckClaim(workload: CheckedWorkload, claim: Claimed): boolean {
+  const { levels, entailed } = claimCheckers(workload, claim, null);
+  const hasNoChecker = levels.length > 0 && levels.every((level) => workload.checker(level) === null);
+  return hasNoChecker && entailed.length + workload.always.length === 0;
+}
+
+function entailedBy(
+  { entails = {} }: CheckedWorkload,
+  levels: readonly Guarantee[],
+  { showsOwn, siblings }: Claimed,
+): readonly Checker[] {
+  const isImplied = (weaker: Guarantee): boolean => levels.some((level) => implies(level, weaker));
+  // `showsOwn` and `siblings` apply only to claims that imply convergence.
+  const own = showsOwn === true && isImplied('convergence') ? (entails.own ?? []) : [];
+  const ofSiblings = siblings === true && isImplied('convergence') ? (entails.siblings ?? []) : [];
+  const ofLevels = guarantees.filter(isImplied).flatMap((level) => entails[level] ?? []);
+  // A level may entail a stricter form of a weaker level's checker. `guarantees` lists stronger levels first.
+  const strictest = ofLevels.filter(({ name }, at) => ofLevels.findIndex((one) => one.name === name) === at);
+  return [...own, ...ofSiblings, ...strictest];
+}

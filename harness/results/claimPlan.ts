@@ -1,0 +1,73 @@
+/** Builds the check plan for a run's history, from its claim or from a level that overrides the claim. */
+import type { Claim } from '../contract/claim.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
+import { guarantees } from '../contract/guarantee.ts';
+import type { Checker } from '../checkers/checker.ts';
+import { expectations } from '../checkers/expectations.ts';
+import { forSingleCopy, unlessUnread } from '../checkers/objects/index.ts';
+import { stats } from '../checkers/stats.ts';
+import type { Op } from '../contract/event.ts';
+import { whyNoneInjected } from '../faults/faultReports.ts';
+import { specOfWorkload, type Workload } from '../generator/workload.ts';
+import { nemesisProcess } from '../history/columns/events.ts';
+import type { History } from '../history/columns/history.ts';
+import { implies, measuresOf } from '../verdict/levels.ts';
+import type { CheckPlan } from '../verdict/checkPlan.ts';
+import { claimCheckers } from './claimCheckers.ts';
+
+export type CheckedWorkload = Pick<
+  Workload,
+  'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'spec' | 'custom'
+>;
+
+/** `requested` is the level to check instead of the claim. */
+export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Guarantee | null): CheckPlan {
+  const { levels, entailed } = claimCheckers(workload, claim, requested);
+  const spec = specOfWorkload(workload);
+  // A single-copy history cannot show that replicas agree, so convergence is checked only if it is named explicitly.
+  const isUncheckable = (level: Guarantee): boolean =>
+    level === 'convergence' &&
+    claim.converges === undefined &&
+    requested !== level &&
+    !claim.guarantees.includes(level);
+  // Claiming a level claims all that it implies. If that includes no lost writes, require reads that show it, where
+  // possible.
+  const asClaimed = (level: Guarantee, checker: Checker | null): Checker | null =>
+    checker && spec && implies(level, 'no-lost-writes') && workload.checker('no-lost-writes')
+      ? unlessUnread(checker, spec)
+      : checker;
+  const isLossExtra = !levels.includes('no-lost-writes') && levels.some((level) => implies(level, 'regular'));
+  return {
+    levels,
+    checkerOf: (level) => {
+      const checker = isUncheckable(level) ? null : asClaimed(level, workload.checker(level));
+      return checker && level === 'no-lost-writes' && isLossExtra ? forSingleCopy(checker) : checker;
+    },
+    whyNot: () => whyNot(workload),
+    always: [stats, ...workload.always, ...entailed],
+    measures: spec ? measuresOf({ spec }) : [],
+    observers: spec?.observers ?? [],
+    ...(claim.guarantees.length === 0 &&
+      requested === null &&
+      workload.custom === undefined &&
+      !workload.always.includes(expectations) && { nothing: 'no guarantee is claimed, so none was checked' }),
+  };
+}
+
+/** A run that could inject none of its faults has not tested what it was meant to, so it is unknown at best. */
+export function requiringFaults(plan: CheckPlan, history: History): CheckPlan {
+  const events: Op[] = [];
+  for (let index = 0; index <= history.lastNemesisEvent; index++)
+    if (history.events.process[index] === nemesisProcess) events.push(history.op(index));
+  const nothing = plan.nothing ?? whyNoneInjected(events);
+  return nothing === undefined ? plan : { ...plan, nothing };
+}
+
+function whyNot({ name, checker }: CheckedWorkload): string {
+  const checkable = guarantees.filter((level) => checker(level) !== null);
+  const instead =
+    checkable.length > 0
+      ? `; use --guarantee to choose one that the workload supports: ${checkable.join(', ')}`
+      : '';
+  return `the workload ${name} has no checker for this guarantee${instead}`;
+}

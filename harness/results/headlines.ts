@@ -1,0 +1,117 @@
+/** The headline metrics of a run: convergence time, lost writes and stale reads. */
+import type { Guarantee } from '../contract/guarantee.ts';
+import { idsOf } from '../checkers/objects/rows.ts';
+import { settledNs } from '../checkers/objects/settled.ts';
+import { type Unread, unreadKeys, unreadReason } from '../checkers/objects/unreadKeys.ts';
+import { nemesisProcess } from '../history/columns/events.ts';
+import type { History } from '../history/columns/history.ts';
+import { okOutcome } from '../history/columns/operations.ts';
+import type { MetricName, RunMetrics } from '../contract/results.ts';
+import type { SequentialSpec } from '../specs/spec.ts';
+import type { Verdict } from '../contract/verdict.ts';
+
+/** The checkers that count acknowledged writes that were lost. `set-full` also counts elements that were only read. */
+const lossCheckers = ['no-lost-writes', 'total-queue'];
+
+interface MetricInputs {
+  readonly history: History;
+  readonly spec: SequentialSpec | undefined;
+  readonly held: readonly Guarantee[];
+  readonly checkers: ReadonlyMap<string, Verdict>;
+}
+
+/**
+ * Convergence time is measured only if convergence was checked: other runs read each key once at the end, so few keys
+ * are read at two nodes. Each missing metric comes with a reason. O(n log n) in operations.
+ */
+export function metricsOf(inputs: MetricInputs): RunMetrics {
+  const { history, spec, checkers } = inputs;
+  const isConverged = checkers.get('convergence')?.valid === true;
+  const settled = spec === undefined || !isConverged ? null : settledNs(history, spec);
+  const metrics = {
+    convergedMs: settled === null ? null : Math.round(settled / 1e6),
+    lost: isUnchanged(history, spec?.observers) ? null : lostIn(inputs),
+    staleReads: staleIn(checkers.get('staleness')),
+  };
+  const names = Object.keys(reasons) as MetricName[];
+  const whyNot = names.flatMap((name) =>
+    metrics[name] === null ? [[name, reasons[name](inputs)] as const] : [],
+  );
+  return { ...metrics, whyNot: Object.fromEntries(whyNot) };
+}
+
+/** Whether only reads succeeded. Every guarantee then holds vacuously. */
+export function isUnchanged(history: History, observers: readonly string[] = []): boolean {
+  const { operations } = history;
+  const reads = idsOf(history, observers);
+  return !operations.outcome.some((each, row) => each === okOutcome && !reads.has(operations.f[row] ?? 0));
+}
+
+/** Why each metric is missing. */
+const reasons: Readonly<Record<MetricName, (inputs: MetricInputs) => string>> = {
+  convergedMs: ({ history, checkers }) => {
+    const verdict = checkers.get('convergence');
+    if (verdict === undefined) return 'this run does not check convergence';
+    if (verdict.valid === false) return 'the replicas did not converge';
+    if (verdict.valid === 'unknown') return reasonOf(verdict);
+    return history.events.process.includes(nemesisProcess)
+      ? 'no key was read at two nodes after the last write and the last fault'
+      : 'no faults were injected';
+  },
+  lost: ({ history, spec, checkers }) => {
+    if (isUnchanged(history, spec?.observers)) return 'no write succeeded';
+    const unknown = lossCheckers
+      .flatMap((name) => checkers.get(name) ?? [])
+      .find(({ valid }) => valid === 'unknown');
+    if (unknown) return reasonOf(unknown);
+    const unread = unreadIn(history, spec);
+    if (unread.keys.length > 0) return unreadReason(unread);
+    return hasFinalRead(history, spec?.observers)
+      ? 'this workload does not count lost writes'
+      : 'nothing was read after the last fault';
+  },
+  staleReads: ({ spec, checkers }) => {
+    const verdict = checkers.get('staleness');
+    if (verdict !== undefined) return reasonOf(verdict);
+    return spec?.accesses ? 'not measured' : 'measured only for registers';
+  },
+};
+
+function reasonOf({ reason = 'the check gave no verdict' }: Verdict): string {
+  return reason;
+}
+
+function lostIn({ history, spec, held, checkers }: MetricInputs): number | null {
+  const counts = lossCheckers.flatMap((name) => {
+    const verdict = checkers.get(name);
+    const lost = verdict?.stats['lost'];
+    return verdict === undefined || verdict.valid === 'unknown' || lost === undefined ? [] : [lost];
+  });
+  if (counts.length > 0) return Math.max(...counts);
+  const isSeen = hasFinalRead(history, spec?.observers) && unreadIn(history, spec).keys.length === 0;
+  return held.includes('no-lost-writes') && isSeen ? 0 : null;
+}
+
+function unreadIn(history: History, spec: SequentialSpec | undefined): Unread {
+  return spec === undefined ? { keys: [], isAnyRead: false } : unreadKeys(history, spec);
+}
+
+/** Whether a read succeeded after the last fault. An interrupted run has no final reads, so it cannot count lost writes. */
+function hasFinalRead(history: History, observers: readonly string[] = []): boolean {
+  const { operations, lastNemesisEvent } = history;
+  const reads = idsOf(history, observers);
+  return (
+    reads.size === 0 ||
+    operations.outcome.some(
+      (each, row) =>
+        each === okOutcome &&
+        reads.has(operations.f[row] ?? 0) &&
+        (operations.start[row] ?? 0) > lastNemesisEvent,
+    )
+  );
+}
+
+function staleIn(verdict: Verdict | undefined): RunMetrics['staleReads'] {
+  const { staleReads: stale, reads } = verdict?.stats ?? {};
+  return verdict?.valid !== true || stale === undefined || reads === undefined ? null : { stale, reads };
+}

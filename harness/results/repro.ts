@@ -1,0 +1,93 @@
+/** Builds the command that reproduces a run. Flags with default values are omitted. */
+import type { System } from '../contract/system.ts';
+import { defaultOptions } from '../contract/options.ts';
+import type { RunConfig } from '../contract/config.ts';
+import { shellQuote } from '../text/shellQuote.ts';
+import { describeTarget } from '../contract/target.ts';
+import { faultsDefault, survivedBy } from '../faults/index.ts';
+
+/** Run defaults that apply to every model. */
+export const runDefaults = {
+  concurrency: 10,
+  /** Operations per second: enough to catch a brief anomaly, and few enough to check quickly. */
+  rate: 500,
+  timeLimitSeconds: 30,
+  faultIntervalSeconds: 5,
+} as const;
+
+/** The properties of a model that determine a run's defaults. */
+export type ModelDefaults = Pick<
+  System,
+  | 'nodesDefault'
+  | 'workloads'
+  | 'options'
+  | 'sized'
+  | 'survives'
+  | 'defaultsFor'
+  | 'leaderless'
+  | 'customFaults'
+  | 'faultsDefault'
+>;
+
+/** Such as `npm run jepsen -- --model raft --seed 42`. Without `defaults`, every model-dependent flag is included. */
+export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
+  // A directed test has its own operations and faults.
+  const unlessDirected = (...flags: readonly string[]): readonly string[] =>
+    config.test === undefined ? flags : [];
+  const target = describeTarget(config);
+  const namesWorkload = target.flags.some(([name]) => name === 'workload');
+  const flagOrDefault: typeof flag = (name, value, defaultValue) =>
+    flag(name, value, target.hasOwnDefaults ? null : defaultValue);
+  const flags = [
+    ...target.flags.map(([name, value]) => flag(name, value)),
+    flag('test', config.test ?? null),
+    ...unlessDirected(namesWorkload ? '' : flag('workload', config.workload, defaults?.workloads[0])),
+    flagOrDefault('nodes', config.nodes, defaults?.nodesDefault),
+    ...unlessDirected(
+      flagOrDefault('concurrency', config.concurrency, runDefaults.concurrency),
+      flagOrDefault('rate', config.rate ?? 0, runDefaults.rate),
+      flagOrDefault('time-limit', config.timeLimitSeconds, runDefaults.timeLimitSeconds),
+    ),
+    flag('network', config.network, target.defaultNetwork),
+    config.sandbox === true ? '--sandbox' : '',
+    flag('latency', config.latency ?? null),
+    ...unlessDirected(...faultFlags(config, defaults, flagOrDefault)),
+    ...optionFlags(config, defaults),
+    flag('guarantee', config.guarantee),
+    flag('bug', config.bug),
+    ...unlessDirected(flag('seed', config.seed)),
+    ...(target.args.length === 0 ? [] : ['--', ...target.args.map(shellQuote)]),
+  ];
+  return ['npm run jepsen --', ...flags.filter((text) => text !== '')].join(' ');
+}
+
+/** Faults are either loaded from a file or generated. */
+function faultFlags(
+  { scheduleFile, faults, faultIntervalSeconds, options }: RunConfig,
+  model: ModelDefaults | undefined,
+  flagOrDefault: typeof flag,
+): string[] {
+  if (scheduleFile !== undefined) return [flag('schedule', scheduleFile)];
+  const survived = model === undefined ? faultsDefault : survivedBy(model, options);
+  const defaultFaults = model?.faultsDefault ?? faultsDefault.filter((fault) => survived.includes(fault));
+  return [
+    flagOrDefault('faults', faults.join(',') || 'none', defaultFaults.join(',')),
+    flag('fault-interval', faultIntervalSeconds, runDefaults.faultIntervalSeconds),
+  ];
+}
+
+function flag(
+  name: string,
+  value: string | number | null,
+  defaultValue: string | number | null = null,
+): string {
+  return value === defaultValue ? '' : `--${name} ${shellQuote(String(value))}`;
+}
+
+function optionFlags({ options, nodes, workload }: RunConfig, model: ModelDefaults | undefined): string[] {
+  const defaults = model === undefined ? {} : { ...defaultOptions(model), ...model.defaultsFor?.(workload) };
+  const sizedDefaults = model?.sized?.(defaults, nodes) ?? defaults;
+  return Object.entries(options)
+    .filter(([name, value]) => sizedDefaults[name] !== value)
+    .map(([name, value]) => `--set ${shellQuote(`${name}=${value}`)}`);
+}
