@@ -4,7 +4,7 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { projectFile } from '../build/projectFile.ts';
-import { messageOf } from '../contract/exit.ts';
+import { Interrupted, messageOf, UsageError } from '../contract/exit.ts';
 
 const context = new AsyncLocalStorage<string>();
 /** Keyed by message, so that a repeated error is reported once. */
@@ -14,6 +14,54 @@ const errorsMax = 5;
 /** Runs a user's code. `origin` names it in warnings, such as `connect on n2`. */
 export function runAsUser<T>(origin: string, code: () => T): T {
   return context.run(origin, code);
+}
+
+/** A user's hook missed its deadline. The message names the hook. */
+export class HookOverdue extends UsageError {}
+
+export interface HookLimits {
+  readonly deadlineMs: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/**
+ * Runs a user's hook, such as `prepare on n2`, and waits for it. A hook cannot be cancelled, so one that is given up on
+ * keeps running, and its outcome is ignored.
+ *
+ * @throws HookOverdue if it has not settled after `deadlineMs`.
+ * @throws Interrupted as soon as `signal` aborts.
+ */
+export async function callHook<T>(
+  origin: string,
+  hook: () => T | PromiseLike<T>,
+  { deadlineMs, signal }: HookLimits,
+): Promise<T> {
+  const interrupted = (): Error => new Interrupted(`interrupted while waiting for your ${origin}`);
+  if (signal?.aborted === true) throw interrupted();
+  let giveUp = (_: Error): void => undefined;
+  const givenUp = new Promise<never>((_, reject) => (giveUp = reject));
+  const onAbort = (): void => giveUp(interrupted());
+  const cancel = afterRunningFor(deadlineMs, () =>
+    giveUp(new HookOverdue(`your ${origin} did not finish within ${Math.round(deadlineMs / 100) / 10} s`)),
+  );
+  signal?.addEventListener('abort', onAbort);
+  try {
+    return await Promise.race([givenUp, runAsUser(origin, hook)]);
+  } finally {
+    cancel();
+    signal?.removeEventListener('abort', onAbort);
+  }
+}
+
+/** A timeout in short steps, so that time in which the process was suspended or stalled counts as one step. */
+function afterRunningFor(ms: number, callback: () => void): () => void {
+  const stepMs = 250;
+  let timer: NodeJS.Timeout;
+  const wait = (leftMs: number): void => {
+    timer = setTimeout(leftMs > stepMs ? () => wait(leftMs - stepMs) : callback, Math.min(leftMs, stepMs));
+  };
+  wait(ms);
+  return () => clearTimeout(timer);
 }
 
 /**
