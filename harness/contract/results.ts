@@ -86,11 +86,37 @@ export interface InternalFailure {
   readonly explanation: string;
 }
 
+/**
+ * The kinds of evidence that a pass can lack.
+ * - `no-fault`: faults were requested, and none was injected.
+ * - `no-success`: a kind of operation never succeeded.
+ * - `no-final`: the final operations did not succeed.
+ * - `no-write`: no write succeeded after the faults were healed.
+ * - `no-response`: a node never responded.
+ * - `no-restart`: a node could not be started again.
+ */
+export type GapCode = 'no-fault' | 'no-success' | 'no-final' | 'no-write' | 'no-response' | 'no-restart';
+
+/** Evidence that a pass requires, and that the history lacks. */
+export interface Gap {
+  readonly code: GapCode;
+  /** What is missing and why, in one English sentence. */
+  readonly text: string;
+  /** The kinds of operation concerned. */
+  readonly operations?: readonly string[];
+  readonly faults?: readonly string[];
+  readonly nodes?: readonly string[];
+  /** The error that the node or the fault reported. */
+  readonly error?: string;
+}
+
 export interface Results {
   /** Whether the system met its claim, or the level given with --guarantee. */
   readonly valid: Validity;
   /** Why `valid` is not true, one sentence each. */
   readonly reasons: readonly string[];
+  /** The evidence that is missing for a pass. With any gap, `valid` is not true. Absent in older results. */
+  readonly gaps?: readonly Gap[];
   /** Set only if the program under test could not be checked. */
   readonly problem?: Problem;
   readonly internalFailure?: InternalFailure;

@@ -97,7 +97,7 @@ const noTargets = 'its targets did not exist';
 const reasonsMax = 3;
 
 /** The fault injection attempt that an event records. It failed if it had no target or all its actions failed. */
-function attemptOf({
+export function attemptOf({
   process,
   f,
   value,

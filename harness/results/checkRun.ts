@@ -33,6 +33,8 @@ export interface CheckRunInput {
    * Compute only the verdict and one small counterexample. After a violation, do not look for other levels that held.
    */
   readonly isBrief?: boolean;
+  /** The run is one seed of many. Faults are then required of the whole campaign, not of this run. */
+  readonly inCampaign?: true;
   /** The report for each fault, by name. */
   readonly faults: Readonly<Record<string, FaultReport>>;
   readonly probes?: Readonly<Record<string, number>>;
@@ -46,8 +48,7 @@ export function checkRun(input: CheckRunInput): Results {
   const { config, claim, workload, budget, isBrief = false } = input;
   const history = History.of(input.history);
   const claimed = claimPlan(workload, claim, config.guarantee);
-  // Simulations report no faults per seed, because fault coverage is required of the whole campaign.
-  const plan = Object.keys(input.faults).length > 0 ? requiringFaults(claimed, history) : claimed;
+  const plan = input.inCampaign ? claimed : requiringFaults(claimed, history);
   const { valid, levels, checkers, deciding } = runChecks(history, plan, {
     budget,
     ...(isBrief

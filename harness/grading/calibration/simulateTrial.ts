@@ -38,6 +38,7 @@ export async function simulateTrial(
   });
   const results = checkRun({
     ...{ history, config, workload, model, claim: model.claim(options), isBrief: true, faults: {} },
+    inCampaign: true,
     budget: nodeBudget(searchStepsMax),
   });
   const outcome =

@@ -233,7 +233,17 @@ export function checkPlan(
 ): Results {
   const claim = model.claim(config.options);
   const budget = nodeBudget(searchNodesMax);
-  return checkRun({ history, config, claim, workload, budget, isBrief: true, faults: {}, model });
+  return checkRun({
+    history,
+    config,
+    claim,
+    workload,
+    budget,
+    isBrief: true,
+    inCampaign: true,
+    faults: {},
+    model,
+  });
 }
 
 function verdictOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'unknown' | 'vacuous'> {

@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import type { Json } from '../../../../harness/base/json.ts';
+import type { Op } from '../../../../harness/contract/event.ts';
+import { injectedFaults } from '../../../../harness/results/evidence/faults.ts';
+
+function injectedBy(...events: readonly (readonly [f: string, value: Json])[]): string[] {
+  const history = events.map(([f, value], index): Op => ({
+    index,
+    timeNs: index,
+    process: 'nemesis',
+    type: 'info',
+    f,
+    value,
+  }));
+  return [...injectedFaults(history)];
+}
+
+describe('injected faults', () => {
+  it('include a power loss that found nothing unsynced', () => {
+    assert.deepEqual(injectedBy(['start-disk', { changed: false }]), ['disk']);
+  });
+
+  it('exclude a fault without a target, and one whose actions all failed', () => {
+    assert.deepEqual(
+      injectedBy(
+        ['unavailable-kill', { why: 'there is no leader' }],
+        ['start-pause', { changed: false, problems: ['pause: no such process'] }],
+        ['start-partition', { changed: true }],
+      ),
+      ['partition'],
+    );
+  });
+});
