@@ -5,7 +5,6 @@ import { serviceOf } from '../client/profile.ts';
 import type { ActionKind, Service } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import { orElse } from '../base/orElse.ts';
-import { survivedBy } from '../faults/index.ts';
 import { implies } from '../verdict/levels.ts';
 import { faultsIn, nodesMinDefault, sendsDuplicates, stepsIn, type DirectedTest } from './directedTest.ts';
 import { directedTests } from './index.ts';
@@ -16,6 +15,8 @@ export interface ProgramTraits {
   readonly options: OptionValues;
   readonly nodes: number;
   readonly profile: ApiProfile;
+  /** The faults that it claims to survive and that can be injected into it. */
+  readonly faults: readonly string[];
   /** Optional operations that the program is known to support. */
   readonly offered?: readonly ActionKind[];
 }
@@ -41,7 +42,7 @@ export function testsFor(program: ProgramTraits): readonly DirectedTest[] {
 /** Why a test does not apply to a program, the most basic reason first; empty if it applies. */
 export function mismatches(
   test: DirectedTest,
-  { model, options, nodes, profile, offered = offeredDefault }: ProgramTraits,
+  { model, options, nodes, profile, faults, offered = offeredDefault }: ProgramTraits,
 ): readonly Mismatch[] {
   const { models, level = 'none', nodesMin = nodesMinDefault } = test;
   if (!models.includes(model.name)) return [{ kind: 'model' }];
@@ -52,7 +53,6 @@ export function mismatches(
       : (Object.keys(profile.operations) as ActionKind[]);
   const service = serviceOf(profile);
   const known = new Set([...standard, ...offered].filter((kind) => service.supports(kind)));
-  const survived = survivedBy(model, options);
   const { deduplicates } = model;
   const isRepeatable = typeof deduplicates === 'function' ? deduplicates(options) : deduplicates;
   const needed = neededOptions(test, model);
@@ -70,7 +70,7 @@ export function mismatches(
   // Sweeps observe the links, which a program that cannot be partitioned does not use.
   const hasSweep = test.steps.some((step) => 'sweep' in step);
   for (const name of new Set([...faultsIn(test), ...(hasSweep ? ['partition'] : [])]))
-    if (!survived.includes(name)) found.push({ kind: 'fault', name });
+    if (!faults.includes(name)) found.push({ kind: 'fault', name });
   if (sendsDuplicates(test) && !isRepeatable) found.push({ kind: 'deduplication' });
   return found;
 }

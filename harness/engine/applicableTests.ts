@@ -2,10 +2,11 @@
 import type { ActionKind } from '../contract/action.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
-import { faultsIn } from '../directed/index.ts';
 import { testsFor } from '../directed/applicable.ts';
 import { openTarget } from '../targets/index.ts';
 import { planRun } from './plan.ts';
+import { processRuntime } from '../runtime/process/abilities.ts';
+import { applicableFaults } from './faultChoice.ts';
 
 /**
  * Selects tests by the system's claim, options, operations and size. Tests that use a fault that the system does not
@@ -16,10 +17,8 @@ export async function applicableTests(settings: RunSettings): Promise<readonly s
   const { model, profile, config } = planRun(target);
   const { options, nodes } = config;
   const offered = target.offered ?? (Object.keys(profile.operations) as ActionKind[]);
-  const possible = target.survivedFaults(options);
-  const tests = testsFor({ model, options, nodes, profile, offered }).filter((test) =>
-    faultsIn(test).every((fault) => possible.includes(fault)),
-  );
+  const faults = applicableFaults(target, options, processRuntime);
+  const tests = testsFor({ model, options, nodes, profile, faults, offered });
   if (tests.length === 0)
     throw new UsageError(`no directed test applies to ${model.name}: omit --test to run random operations`);
   return tests.map(({ name }) => name);

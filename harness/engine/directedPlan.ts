@@ -10,6 +10,9 @@ import { optionName } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { implies } from '../verdict/levels.ts';
 import { planRun, type Plan } from './plan.ts';
+import { requireInjectable } from './faultChoice.ts';
+import { processRuntime } from '../runtime/process/abilities.ts';
+import { describeTarget } from '../contract/target.ts';
 
 /** Far longer than any test takes. It only stops a test that hangs. */
 const timeLimitSeconds = 120;
@@ -44,7 +47,7 @@ export function planDirected<Model extends System>(
   if (nodes < nodesMin)
     throw new UsageError(`the directed test ${name} needs ${nodesMin} nodes, not ${nodes}`);
   const faults = faultsIn(test);
-  target.validateFaults(faults, { hasProxies: false, isScripted: true });
+  requireInjectable(faults, target, processRuntime, describeTarget(config).name);
   const claimed = model.claim(config.options).guarantees;
   const isClaimed = level === undefined || claimed.some((one) => implies(one, level));
   const guarantee = settings.guarantee === undefined && isClaimed ? null : config.guarantee;

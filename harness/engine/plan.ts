@@ -4,14 +4,11 @@ import type { NodeId } from '../base/ids.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { createPrng } from '../base/prng.ts';
 import { rosterOf } from '../contract/roster.ts';
-import { choose } from '../text/choice.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
 import { runLimits, type RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import { customFault } from '../faults/custom.ts';
-import { faults as allFaults, faultsDefault } from '../faults/index.ts';
 import { generateSchedule, withoutLeader } from '../faults/schedule.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
@@ -19,6 +16,10 @@ import { optionsForWorkload, sizedFor } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { readSchedule } from './scheduleFile.ts';
 import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
+import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
+import { processRuntime } from '../runtime/process/abilities.ts';
+import type { RuntimeAbilities } from '../contract/injection.ts';
+import { describeTarget } from '../contract/target.ts';
 
 export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly target: SystemUnderTest<Model>;
@@ -28,6 +29,7 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
 export function planRun<Model extends System>(
   target: SystemUnderTest<Model>,
   settings: RunSettings = target.settings,
+  runtime: RuntimeAbilities = processRuntime,
 ): Plan<Model> {
   const { model } = target;
   const {
@@ -53,9 +55,10 @@ export function planRun<Model extends System>(
   const scripted = scriptedSchedule(settings, members, model);
   const faults =
     scripted === null
-      ? chooseFaults(settings.faults, target.survivedFaults(options), model)
+      ? chooseFaults(settings.faults, applicableFaults(target, options, runtime), model)
       : [...new Set(scripted.map(({ fault }) => fault))];
-  target.validateFaults(faults, { hasProxies: fronts.length > 0, isScripted: scripted !== null });
+  requireInjectable(faults, target, runtime, describeTarget({ model: model.name, ...identity }).name);
+  if (scripted === null || !target.access.isHosted) requireMembership(faults, model, fronts.length > 0);
   const generate = (): readonly ScheduleEntry[] => {
     const entries = generateSchedule(createPrng(seed).fork('schedule'), {
       ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
@@ -79,7 +82,7 @@ export function planRun<Model extends System>(
     faults,
     faultIntervalSeconds,
     seed,
-    network: target.network,
+    network: runtime.networkOf(target),
     ...(settings.sandbox === true && { sandbox: true }),
     ...(settings.latency !== undefined && { latency: networkNamed(settings.latency).name }),
     options,
@@ -112,18 +115,4 @@ function scriptedSchedule(
   if (schedule === undefined) return null;
   if (faults !== undefined) throw new UsageError('--faults and --schedule cannot be used together');
   return readSchedule(schedule, nodes, customFaults);
-}
-
-/** Faults that the system does not claim to survive are injected only if they are named. */
-function chooseFaults(
-  text: string | undefined,
-  survived: readonly string[],
-  model: System,
-): readonly string[] {
-  const known = [...allFaults, ...(model.customFaults ?? []).map(customFault)];
-  if (text === undefined)
-    return model.faultsDefault ?? faultsDefault.filter((fault) => survived.includes(fault));
-  if (text === 'none') return [];
-  if (text === 'all') return known.map(({ name }) => name).filter((name) => survived.includes(name));
-  return [...new Set(text.split(',').map((name) => choose('fault', known, name.trim()).name))];
 }

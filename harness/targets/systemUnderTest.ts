@@ -21,6 +21,7 @@ import type { RunJob } from '../runtime/process/job.ts';
 import type { NodeClient } from '../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../runtime/process/processCluster.ts';
 import type { DrivenCluster } from '../runtime/process/processDriver.ts';
+import type { NodeAccess } from '../contract/injection.ts';
 
 /** Validation methods throw UsageError. */
 export interface SystemUnderTest<Model extends System = System> {
@@ -30,7 +31,10 @@ export interface SystemUnderTest<Model extends System = System> {
   readonly baseModel: System;
   /** The user's settings, with this system's defaults filled in. */
   readonly settings: RunSettings;
+  /** The network of its real processes. */
   readonly network: NetworkKind;
+  /** A runtime decides from this which faults it can inject. */
+  readonly access: NodeAccess;
   /** Set if `model` is the system's actual implementation, so that it can also run in the simulator. */
   readonly isSimulatable?: true;
   /**
@@ -44,9 +48,6 @@ export interface SystemUnderTest<Model extends System = System> {
 
   /** The system's client API. */
   profile(options: OptionValues): ApiProfile;
-  /** The faults that the system claims to survive and that this machine can inject. */
-  survivedFaults(options: OptionValues): readonly string[];
-  validateFaults(faults: readonly string[], context: FaultContext): void;
   /** For a system that provides its own workload or checkers. `builtIn` selects the workload in the default way. */
   workloadFor?(requested: string | undefined, builtIn: () => Workload): Workload;
   /** The cluster size, if the options determine it. */
@@ -79,13 +80,6 @@ export interface SystemUnderTest<Model extends System = System> {
 }
 
 export type TargetFields = Partial<Pick<RunConfig, 'bug' | 'submission' | 'system' | 'maelstrom'>>;
-
-export interface FaultContext {
-  /** Whether clients connect to proxies in front of the nodes. */
-  readonly hasProxies: boolean;
-  /** Whether the faults come from a schedule file or a directed test, rather than from the seed. */
-  readonly isScripted: boolean;
-}
 
 /** Everything about a run that is decided before it starts. */
 export interface RunPlan<Model extends System = System> {

@@ -129,7 +129,11 @@ const grading: Catalog = [
     '{a} cannot be injected into {b}: <c>. Available faults: {d}',
     'no se puede inyectar {a} en {b}: <c>. Fallos disponibles: {d}',
   ],
-  ['only reference models support such faults', 'solo los modelos de referencia admiten esos fallos'],
+  [
+    'Ordeal cannot tell which data its nodes have synced',
+    'Ordeal no puede saber qué datos han sincronizado sus nodos',
+  ],
+  ['shifting its clocks needs {a}', 'desplazar sus relojes requiere {a}'],
   [
     'its command has no peer placeholder ({a}), so the links between its nodes cannot be controlled. Use --network netns instead',
     'su comando no recibe los otros nodos ({a}), así que no se pueden controlar los enlaces entre ellos. Usa --network netns',

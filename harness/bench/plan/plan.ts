@@ -15,6 +15,8 @@ import { shortlistSize } from './shortlist.ts';
 import { subjectsOf, type SubjectSelection } from './subjects.ts';
 import { parseSweeps } from './sweep.ts';
 import { defaultModel, targetsOf, type NamedTarget } from './targets.ts';
+import { applicableFaults } from '../../engine/faultChoice.ts';
+import { processRuntime } from '../../runtime/process/abilities.ts';
 
 export interface BenchPlan extends SubjectSelection {
   readonly config: BenchConfig;
@@ -154,7 +156,7 @@ export function systemOf(
   const workload = workloadOf(target);
   // A user's test may request partitions, which are not possible on the loopback interface.
   const faults = target.model.faultsDefault?.filter((fault) =>
-    target.survivedFaults(optionsForWorkload(target.model, set, workload)).includes(fault),
+    applicableFaults(target, optionsForWorkload(target.model, set, workload), processRuntime).includes(fault),
   );
   const plan = planRun(
     open({

@@ -1,11 +1,12 @@
 /** Measures availability during failures on real processes. Each failure runs on a new cluster, under load. */
 import type { FailureResults, LoadResults } from '../../contract/bench.ts';
-import { orElse } from '../../base/orElse.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
 import { runLoad } from './runLoad.ts';
 import { withFreshCluster, type Workspace } from './freshCluster.ts';
 import { hasOwnClient, type BenchSystem } from '../system.ts';
+import { isInjectable } from '../../engine/faultChoice.ts';
+import { processRuntime } from '../../runtime/process/abilities.ts';
 
 type Failure = FailureResults['failure'];
 
@@ -28,7 +29,7 @@ const timeoutMs = 1000;
 export async function failuresOf(system: BenchSystem, settings: FailureSettings): Promise<FailureResults[]> {
   const { load, seed, signal, failures = possibleFailures(system) } = settings;
   const results: FailureResults[] = [];
-  for (const failure of failures.filter((one) => isInjectable(system, one))) {
+  for (const failure of failures.filter((one) => canInject(system, one))) {
     const failureMs = failure === 'leader-killed' && hasOwnClient(system) ? failoverOutageMs : outageMs;
     const observer = new Availability();
     const plan = {
@@ -51,10 +52,6 @@ export async function failuresOf(system: BenchSystem, settings: FailureSettings)
 }
 
 /** Nodes that connect directly cannot be partitioned, and nodes of an external cluster cannot be killed. */
-function isInjectable({ target }: BenchSystem, failure: Failure): boolean {
-  const fault = failure === 'minority-cut' ? 'partition' : 'kill';
-  return orElse(() => {
-    target.validateFaults([fault], { hasProxies: false, isScripted: true });
-    return true;
-  }, false);
+function canInject({ target }: BenchSystem, failure: Failure): boolean {
+  return isInjectable(failure === 'minority-cut' ? 'partition' : 'kill', target, processRuntime);
 }

@@ -13,7 +13,7 @@ import { directedTests } from '../../directed/index.ts';
 import { faults, faultsDefault, survivedBy } from '../../faults/index.ts';
 import { specs } from '../../specs/index.ts';
 import { checkerOf } from '../../verdict/levels.ts';
-import { systemOf } from '../../targets/database/asSystem.ts';
+import { accessOf, systemOf } from '../../targets/database/asSystem.ts';
 import type { Database } from '../../targets/database/database.ts';
 import { databases } from '../../targets/database/index.ts';
 import { challenges } from '../../targets/maelstrom/challenges.ts';
@@ -24,6 +24,8 @@ import { metricNames } from '../../results/traffic.ts';
 import { choose } from '../../text/choice.ts';
 import { spelled } from '../spelling.ts';
 import { workloadLines, workloadsOf, workloadTable } from '../../engine/workloadSupport.ts';
+import { applicableFaults } from '../../engine/faultChoice.ts';
+import { processRuntime } from '../../runtime/process/abilities.ts';
 
 function describeOption(option: OptionSpec): string {
   const values = option.type === 'choice' ? option.choices.join('|') : `${option.min}..${option.max}`;
@@ -45,13 +47,18 @@ function describeModel(model: NodeModel): string[] {
 }
 
 function describeDatabase(database: Database): string[] {
-  const system = systemOf(database, 'netns');
+  const system = systemOf(database);
   const options = defaultOptions(system);
   const { guarantees: claimed, because } = system.claim(options);
+  const injectable = applicableFaults(
+    { model: system, access: accessOf(database), network: 'netns' },
+    options,
+    processRuntime,
+  );
   return [
     `  ${system.name}: ${system.summary}`,
     `    claims ${claimed.join(', ') || 'nothing'}: ${because}`,
-    `    faults ${survivedBy(system, options).join(', ')}; workloads ${namesOf(workloadsOf(system)).join(', ')}; ${system.nodesDefault} nodes`,
+    `    faults ${injectable.join(', ')}; workloads ${namesOf(workloadsOf(system)).join(', ')}; ${system.nodesDefault} nodes`,
     ...(system.options.length === 0 ? [] : ['    options']),
     ...system.options.map((option) => `      ${describeOption(option)}`),
   ];
@@ -124,7 +131,7 @@ function asJson(): unknown {
   });
   const plain = ({ name, meaning }: { name: string; meaning: string }): unknown => ({ name, meaning });
   const database = (definition: Database): unknown => {
-    const system = systemOf(definition, 'netns');
+    const system = systemOf(definition);
     const { name, summary, options } = system;
     return { name, summary, options, workloads: namesOf(workloadsOf(system)) };
   };

@@ -1,13 +1,13 @@
 /** Turns options that select a user's program into a campaign. The program is not loaded here. */
 import type { System } from '../../contract/system.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { faultsOf, survivedBy } from '../../faults/index.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import type { Campaign } from '../../runtime/sim/trial.ts';
 import { openTarget } from '../../targets/index.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import { planRun } from '../plan.ts';
 import { campaignFrom, settingsOf, type CampaignOptions } from './campaign.ts';
+import { simRuntime } from '../../runtime/sim/abilities.ts';
 
 export interface ProgramCampaign {
   readonly campaign: Campaign<System>;
@@ -20,16 +20,7 @@ export async function openProgram(options: CampaignOptions): Promise<ProgramCamp
   const target = await openTarget(settingsOf(options));
   const program = await target.virtual?.();
   if (program === undefined) throw new UsageError(`${target.model.name} cannot be simulated`);
-  const plan = planRun({
-    ...target,
-    // Unlike a real run, simulation needs no libfaketime, and no help from the program to simulate a power loss.
-    survivedFaults: (values) => survivedBy(target.model, values),
-    validateFaults(faults) {
-      const unsupported = faults.filter((fault) => faultsOf('members').includes(fault));
-      if (unsupported.length > 0)
-        throw new UsageError(`only reference models support ${unsupported.join(', ')}`);
-    },
-  });
+  const plan = planRun(target, target.settings, simRuntime);
   const { config } = plan;
   const { submission, maelstrom } = config;
   const { nodes, faults } = target.settings;

@@ -16,6 +16,7 @@ import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
 import { planItem } from '../trials/planItem.ts';
 import { optionPairs } from '../trials/plan.ts';
 import type { TrialOptions } from '../trials/trialOptions.ts';
+import { survivedBy } from '../../faults/index.ts';
 
 export interface KnownProgram {
   /** Null for a correct program. */
@@ -98,7 +99,7 @@ function itemsFor(
   const options = sizedFor(model, { ...defaultOptions(model), ...given }, nodes);
   const profile = clientProfileOf(model, options);
   const offered = Object.keys(profile.operations) as ActionKind[];
-  const program = { model, options, nodes, profile, offered };
+  const program = { model, options, nodes, profile, offered, faults: survivedBy(model, options) };
   if (rubric === rubrics[model.name]) return adaptRubric(rubric, program).rubric.items;
   return rubric.items
     .map((item) => supportedTests(item, program))

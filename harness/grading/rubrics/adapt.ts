@@ -12,9 +12,11 @@ import type { Manifest } from '../../contract/submission.ts';
 import { mismatches, testsFor, type ProgramTraits } from '../../directed/applicable.ts';
 import { sizedFor } from '../../targets/modelOptions.ts';
 import { adapterProfile } from '../../targets/submission/adapter.ts';
-import { modelOf, offeredBy, profileOf } from '../../targets/submission/asModel.ts';
+import { accessOf, modelOf, offeredBy, profileOf } from '../../targets/submission/asModel.ts';
 import { baseModelOf } from '../../targets/submission/target.ts';
 import { filterTests } from './omissions.ts';
+import { faultsOf } from '../../faults/index.ts';
+import { processRuntime } from '../../runtime/process/abilities.ts';
 
 export interface AdaptedRubric {
   readonly rubric: Rubric;
@@ -41,12 +43,19 @@ export function declaredProgram(
   adapter?: Adapter<unknown>,
 ): ProgramTraits {
   const base = baseModelOf(manifest);
-  const model = modelOf(manifest, base, network);
+  const model = modelOf(manifest, base);
   const { nodesDefault: nodes } = model;
   const options = sizedFor(model, defaultOptions(model), nodes);
   const declared = profileOf(manifest, base, options);
   const profile = adapter === undefined ? declared : adapterProfile(adapter, declared);
-  return { model, options, nodes, profile, offered: offeredBy(manifest) };
+  // A package that is missing on this machine withholds an item, but must not remove it from the rubric.
+  const placement = { access: accessOf(manifest), network };
+  const faults = faultsOf(
+    ...model
+      .survives(options)
+      .filter((kind) => processRuntime.whyNotInjectable(kind, placement) === undefined),
+  );
+  return { model, options, nodes, profile, faults, offered: offeredBy(manifest) };
 }
 
 /** Optional features that some built-in rubric items test. */

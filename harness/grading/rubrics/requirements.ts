@@ -11,7 +11,7 @@ import type { Manifest } from '../../contract/submission.ts';
 import { nodesMinDefault, sendsDuplicates } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { mismatches, type Mismatch, type ProgramTraits } from '../../directed/applicable.ts';
-import { faultsDefault, survivedBy } from '../../faults/index.ts';
+import { faultsDefault } from '../../faults/index.ts';
 import { implies } from '../../verdict/levels.ts';
 import { declaredProgram } from './adapt.ts';
 import { filterTests, type FilteredItem } from './omissions.ts';
@@ -62,8 +62,8 @@ function allowedOptions(
 
 type Claims = ReturnType<typeof claimsOf>;
 
-function claimsOf({ model, options }: ProgramTraits) {
-  const faults = survivedBy(model, options).filter((fault) => faultsDefault.includes(fault));
+function claimsOf({ model, options, faults: applicable }: ProgramTraits) {
+  const faults = applicable.filter((fault) => faultsDefault.includes(fault));
   return { guarantees: model.claim(options).guarantees, faults };
 }
 

@@ -44,7 +44,7 @@ const withoutClient = { connect: () => Promise.resolve(null), operations: {} };
 
 function databaseRole(name: string, { system, count, set = {} }: DatabaseRole): DeclaredRole {
   const database = choose('database', databases, system);
-  const model = systemOf(database, 'netns');
+  const model = systemOf(database);
   const settings = Object.entries(set).map((pair) => pair.join('='));
   const options = optionsForWorkload(model, settings, database.workloads[0] ?? '');
   const required = database.nodesWith?.(options);

@@ -5,7 +5,7 @@ import { workloads } from '../../../workloads/index.ts';
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { runLimits, type RunSettings } from '../../contract/runOptions.ts';
-import { faultNamed, faults as builtInFaults } from '../../faults/index.ts';
+import { faults as builtInFaults } from '../../faults/index.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { RoleClient } from '../database/clusterClient.ts';
 import type { Database } from '../database/database.ts';
@@ -52,12 +52,6 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
       withCheckers(
         workload ? choose(`${name} workload`, [workload], requested ?? workload.name) : builtIn(),
         checkers,
-      ),
-    survivedFaults: (options) => [...base.survivedFaults(options), ...customFaults],
-    validateFaults: (faults, context) =>
-      base.validateFaults(
-        faults.filter((fault) => faultNamed(fault)),
-        context,
       ),
     validateSize: (nodes) => validateSize(roles, nodes),
     adaptSchedule: (schedule, nodes) =>

@@ -1,16 +1,12 @@
 /** `--system redis`: a real database. Users' definitions and tests build on this, in ../custom. */
-import type { FaultKind } from '../../contract/system.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
-import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
-import { faultNamed } from '../../faults/index.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
-import { requireFaketime, injectableSurvivedFaults } from '../clocks.ts';
 import { databaseNetwork } from '../networks.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
-import { systemOf, whyImmune } from './asSystem.ts';
+import { accessOf, systemOf } from './asSystem.ts';
 import type { Database } from './database.ts';
 import { installProblem, versionOf } from './installed.ts';
 import { startRoles } from './start.ts';
@@ -38,16 +34,15 @@ export function databaseTarget(database: Database, given: string, settings: RunS
   if (install !== null) throw new UsageError(`${database.name} is not installed: ${install}`);
   const timings = timingsOf(database);
   const network = databaseNetwork(settings);
-  const model = systemOf(database, network);
+  const model = systemOf(database);
   return {
     model,
     baseModel: model,
     settings,
     network,
+    access: accessOf(database),
     startupMs: Math.max(timings.performTimeoutMs, timings.finalReadsTimeoutMs),
     profile: (options) => apiProfileOf(model, options),
-    survivedFaults: (options) => injectableSurvivedFaults(model, options),
-    validateFaults: (faults) => validateFaults(database, faults, network),
     requiredNodes: (options) => database.nodesWith?.(options),
     claimFor: (options, workload) => database.claim(options, workload),
     defaultGuarantee: (options, workload) => database.judged?.(workload, options) ?? null,
@@ -87,13 +82,4 @@ function loopbackWarning(): string {
   const why = whyNoNamespaces();
   const unavailable = why === null ? '' : `, which is unavailable here: ${why}`;
   return `nodes ran on the loopback interface, so no partitions were injected. Partitions need --network netns${unavailable}`;
-}
-
-function validateFaults(database: Database, faults: readonly string[], network: NetworkKind): void {
-  const problems = faults.flatMap((name) => {
-    const why = whyImmune(database, network, faultNamed(name)?.kind as FaultKind);
-    return why === undefined ? [] : [`${name} cannot be injected into ${database.name}: ${why}`];
-  });
-  if (problems.length > 0) throw new UsageError(problems.join('; '));
-  requireFaketime(faults, database.name);
 }

@@ -8,7 +8,6 @@ import type { Results } from '../../contract/results.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import type { Run } from '../../contract/runtime.ts';
-import { faultsOf, survivedBy } from '../../faults/index.ts';
 import { failureCause } from '../../run/preflight/failureCause.ts';
 import { Survivors } from '../../run/preflight/survivors.ts';
 import { missedThresholds, parseThreshold, trafficOf } from '../../results/traffic.ts';
@@ -70,9 +69,11 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
     baseModel: model,
     settings,
     network: 'links',
+    access: {
+      peers: 'given',
+      immune: { clocks: 'the clocks of a Maelstrom program can be shifted only by sim' },
+    },
     profile: () => profileOf(dialect),
-    survivedFaults: (options) => survivedBy(model, options),
-    validateFaults,
     ...(alwaysDrops && { adaptSchedule: (schedule) => schedule.map(withDropMode) }),
     describe: () => ({
       maelstrom: {
@@ -146,12 +147,6 @@ function exitCheck(run: Run, { model, config }: RunPlan, program: string, dialec
 /** Maelstrom's partitions never hold messages, so only programs that retry survive them. */
 function withDropMode(entry: ScheduleEntry): ScheduleEntry {
   return entry.fault === 'partition' ? { ...entry, params: { ...entry.params, mode: 'drop' } } : entry;
-}
-
-function validateFaults(faults: readonly string[]): void {
-  const unsupported = faults.filter((name) => faultsOf('clocks', 'disks', 'members').includes(name));
-  if (unsupported.length > 0)
-    throw new UsageError(`${unsupported.join(', ')} cannot be injected into a program written for Maelstrom`);
 }
 
 function rejectConflicts(flag: 'maelstrom' | 'bin' | 'submission', settings: RunSettings): void {

@@ -3,9 +3,7 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { processProgram } from '../../build/processes.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
-import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
-import { faultsOf, survivedBy } from '../../faults/index.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import { startCluster } from '../../runtime/process/processCluster.ts';
 import { nodeLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
@@ -21,17 +19,10 @@ export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeMode
     baseModel: model,
     settings,
     network: linkedNetwork(settings),
+    access: { isHosted: true, peers: 'given' },
     isSimulatable: true,
     toleratesDuplicates: true,
     profile: (options) => clientProfileOf(model, options),
-    survivedFaults: (options) => survivedBy(model, options),
-    validateFaults(faults, { hasProxies, isScripted }) {
-      // Otherwise a run that was meant to change the membership would pass without any fault.
-      const changing = faults.filter((name) => faultsOf('members').includes(name));
-      if (isScripted || changing.length === 0 || (model.membership !== undefined && !hasProxies)) return;
-      const where = model.membership === undefined ? `in ${model.name}` : 'behind proxies';
-      throw new UsageError(`${changing.join(', ')} cannot be injected: membership is fixed ${where}`);
-    },
     describe: (options) => ({ bug: chosenBug(model, options, settings.bug) }),
     async start(config, { folder, signal }) {
       const cluster = await startCluster({

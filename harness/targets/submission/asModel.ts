@@ -1,12 +1,10 @@
 /**
- * Presents a submission as a `NodeModel`: the claims and options of the model it names, its own defaults, and
- * the faults that work on a black-box program. Plans, verdicts and repro commands then need no special case.
- * Pure.
+ * Presents a submission as a `System`: the claims and options of the model it names, with its own defaults. Plans,
+ * verdicts and repro commands then need no special case. Pure.
  */
 import type { Claim } from '../../contract/claim.ts';
-import type { FaultKind, OptionSpec, OptionValues } from '../../contract/system.ts';
+import type { FaultKind, OptionSpec, OptionValues, System } from '../../contract/system.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
-import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { checkOptions } from '../../contract/options.ts';
 import { faultsOf } from '../../faults/index.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
@@ -16,12 +14,14 @@ import type { NetworkKind } from '../../contract/config.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { NodeAccess } from '../../contract/injection.ts';
+import { processRuntime } from '../../runtime/process/abilities.ts';
 
 /** The default cluster size. */
 export const nodesDefault = 3;
 
-/** Disk and membership faults need cooperation that only reference nodes provide. */
-const processFaults: readonly FaultKind[] = ['crashes', 'pauses', 'clocks'];
+/** `durable` promises only that data survives a crash of the process, and manifests cannot describe membership changes. */
+const unclaimedFaults: readonly FaultKind[] = ['disks', 'members'];
 const linkFaults: readonly FaultKind[] = ['partitions', 'poor-links'];
 
 /**
@@ -35,31 +35,24 @@ const exerciseDefaults: Readonly<Record<string, string | number>> = {
   antiEntropyInterval: 0,
 };
 
-/** The faults that can be injected at all. */
-export function possibleFaults(manifest: Manifest, network: NetworkKind): readonly string[] {
-  return faultsOf(...possibleKinds(manifest, network));
+export function accessOf(manifest: Manifest): NodeAccess {
+  if (hasPeerPlaceholder(Object.values(templatesOf(manifest)).flat())) return { peers: 'given' };
+  return { peers: manifest.ports === undefined ? 'unknown' : 'fixed' };
 }
 
-function possibleKinds(manifest: Manifest, network: NetworkKind): readonly FaultKind[] {
-  return isPartitionable(manifest, network) ? [...linkFaults, ...processFaults] : processFaults;
-}
-
-/**
- * Whether traffic between nodes goes through links, either because nodes are given the links' addresses or because
- * their fixed ports are redirected.
- */
+/** Whether the traffic between its real processes goes through links. */
 export function isPartitionable(manifest: Manifest, network: NetworkKind): boolean {
-  const isRedirected = network === 'netns' && manifest.ports !== undefined;
-  return isRedirected || hasPeerPlaceholder(Object.values(templatesOf(manifest)).flat());
+  return processRuntime.whyNotInjectable('partitions', { access: accessOf(manifest), network }) === undefined;
 }
 
 /** Builds a submission's model. `base` is the reference model named in the manifest. */
-export function modelOf(manifest: Manifest, base: NodeModel, network: NetworkKind = 'links'): NodeModel {
+export function modelOf(manifest: Manifest, base: System): System {
+  // Built-in proxies and membership changes exist only in reference nodes.
+  const { front: _front, membership: _membership, ...inherited } = base;
   const given = declaredOptions(manifest, base);
-  const possible = possibleKinds(manifest, network);
   const isDurable = manifest.durable !== false;
   return {
-    ...withoutReferenceFields(base),
+    ...inherited,
     ...(manifest.proxy && {
       front: { model: base, of: () => ({ count: proxiesOf(manifest), options: {} }) },
     }),
@@ -71,7 +64,7 @@ export function modelOf(manifest: Manifest, base: NodeModel, network: NetworkKin
     survives: (options) =>
       base
         .survives(options)
-        .filter((kind) => possible.includes(kind) && (isDurable || kind !== 'crashes'))
+        .filter((kind) => !unclaimedFaults.includes(kind) && (isDurable || kind !== 'crashes'))
         .filter((kind) => kind !== 'clocks' || !mayOrderByClock(manifest, base)),
     defaultsFor: (workload) => {
       const needed = Object.entries(base.defaultsFor?.(workload) ?? {});
@@ -81,12 +74,12 @@ export function modelOf(manifest: Manifest, base: NodeModel, network: NetworkKin
 }
 
 /** Assume wall-clock timestamps, which clock faults break, unless the `timestamps` option is set. */
-function mayOrderByClock({ options = {} }: Manifest, base: NodeModel): boolean {
+function mayOrderByClock({ options = {} }: Manifest, base: System): boolean {
   return base.options.some(({ name }) => name === 'timestamps') && options['timestamps'] === undefined;
 }
 
 /** Siblings are claimed only if writes carry a context; without one, a write cannot resolve them. */
-function claimOf(manifest: Manifest, base: NodeModel, options: OptionValues): Claim {
+function claimOf(manifest: Manifest, base: System, options: OptionValues): Claim {
   const { siblings, ...claim } = manifest.proxy ? claimBehindProxy(base, options) : base.claim(options);
   const { contexts = {}, operations } = profileOf(manifest, base, options);
   const keyContexts = Object.keys(contexts).filter((name) => contexts[name]?.scope === 'key');
@@ -110,7 +103,7 @@ const sessionlessGuarantees: ReadonlySet<Guarantee> = new Set([
  * The claim behind a proxy. Clients cannot stay on one node, so guarantees that need sticky sessions are
  * dropped.
  */
-function claimBehindProxy(base: NodeModel, options: OptionValues): Claim {
+function claimBehindProxy(base: System, options: OptionValues): Claim {
   const hasProxyOption = base.options.some(({ name }) => name === 'proxy');
   const { showsOwn, sessions, ...claim } = base.claim({ ...options, ...(hasProxyOption && { proxy: 'on' }) });
   const needsStickySessions = showsOwn === true || (sessions ?? 'roaming') !== 'roaming';
@@ -123,16 +116,8 @@ export function proxiesOf({ proxy }: Manifest): number {
   return proxy === undefined ? 0 : (proxy.count ?? 1);
 }
 
-/** Features of reference nodes only: built-in proxies and membership changes. */
-const referenceOnlyFields: readonly string[] = ['front', 'membership'] satisfies (keyof NodeModel)[];
-
-function withoutReferenceFields(base: NodeModel): NodeModel {
-  const parts = Object.entries(base).filter(([part]) => !referenceOnlyFields.includes(part));
-  return Object.fromEntries(parts) as unknown as NodeModel;
-}
-
 /** The API profile. A g-counter gets no decrements, because not every program rejects them. */
-export function profileOf(manifest: Manifest, base: NodeModel, options: OptionValues): ApiProfile {
+export function profileOf(manifest: Manifest, base: System, options: OptionValues): ApiProfile {
   const profile = effectiveProfile(manifest, clientProfileOf(base, options));
   return options['type'] === 'g-counter' ? { ...profile, onlyGrows: true } : profile;
 }
@@ -173,7 +158,7 @@ export function submissionWarnings(
   ];
 }
 
-function declaredOptions(manifest: Manifest, base: NodeModel): OptionValues {
+function declaredOptions(manifest: Manifest, base: System): OptionValues {
   const isOption = ([name]: [string, unknown]): boolean => base.options.some((spec) => spec.name === name);
   const defaults = Object.fromEntries(Object.entries(exerciseDefaults).filter(isOption));
   const durable = manifest.durable === false && isOption(['durable', null]) ? { durable: 'off' } : {};

@@ -2,29 +2,22 @@
 import { modelNamed } from '../../../nodes/index.ts';
 import { nodeId } from '../../base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { OptionValues } from '../../contract/system.ts';
+import type { OptionValues, System } from '../../contract/system.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
-import type { NetworkKind, RunConfig } from '../../contract/config.ts';
+import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { clientTimings, timingsDefault } from '../../run/runnerOptions.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
-import { movesClocks, requireFaketime, injectableSurvivedFaults } from '../clocks.ts';
+import { movesClocks } from '../clocks.ts';
 import { asProgramError } from '../database/start.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { adapterProfile, loadAdapter } from './adapter.ts';
-import {
-  isPartitionable,
-  modelOf,
-  offeredBy,
-  possibleFaults,
-  profileOf,
-  submissionWarnings,
-} from './asModel.ts';
+import { isPartitionable, modelOf, offeredBy, accessOf, profileOf, submissionWarnings } from './asModel.ts';
 import { awaitCluster, connectTo } from './clients.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf } from './network.ts';
@@ -36,7 +29,7 @@ import { adapterFile, requireSandboxable } from './trust.ts';
 export async function openSubmissionTarget(
   submission: Submission,
   settings: RunSettings = {},
-): Promise<SystemUnderTest<NodeModel>> {
+): Promise<SystemUnderTest> {
   if (settings.sandbox === true) requireSandboxable(submission);
   const file = adapterFile(submission);
   return submissionTarget(submission, settings, file === undefined ? undefined : await loadAdapter(file));
@@ -50,14 +43,14 @@ export function submissionTarget(
   submission: Submission,
   settings: RunSettings = {},
   adapter?: Adapter<unknown>,
-): SystemUnderTest<NodeModel> {
+): SystemUnderTest {
   if (settings.model !== undefined) throw new UsageError('--submission and --model cannot be used together');
   if (settings.bug !== undefined)
     throw new UsageError('--bug applies only to reference models, not to a submission');
   const { manifest } = submission;
   const network = networkOf(manifest, settings);
   const baseModel = baseModelOf(manifest);
-  const model = modelOf(manifest, baseModel, network);
+  const model = modelOf(manifest, baseModel);
   const startupMs = readyMsOf(manifest);
   const profile = (options: OptionValues): ApiProfile => {
     const declared = profileOf(manifest, baseModel, options);
@@ -68,11 +61,10 @@ export function submissionTarget(
     baseModel,
     settings,
     network,
+    access: accessOf(manifest),
     startupMs,
     offered: offeredBy(manifest),
     profile,
-    survivedFaults: (options) => injectableSurvivedFaults(model, options),
-    validateFaults: (faults) => validateFaults(manifest, faults, network),
     validateSize(nodes) {
       if (manifest.ports === undefined || nodes === model.nodesDefault) return;
       throw new UsageError(
@@ -100,7 +92,7 @@ export function submissionTarget(
 interface Program {
   readonly submission: Submission;
   readonly adapter: Adapter<unknown> | undefined;
-  readonly model: NodeModel;
+  readonly model: System;
   readonly profile: ApiProfile;
 }
 
@@ -147,17 +139,4 @@ export function baseModelOf({ model: name }: Pick<Manifest, 'model'>): NodeModel
   const model = modelNamed(name);
   if (model === undefined) throw new UsageError(`unknown model '${name}'`);
   return model;
-}
-
-function validateFaults(manifest: Manifest, faults: readonly string[], network: NetworkKind): void {
-  const possible = possibleFaults(manifest, network);
-  const unsupported = faults.filter((fault) => !possible.includes(fault));
-  if (unsupported.length === 0) return requireFaketime(faults, manifest.name);
-  const why = isPartitionable(manifest, network)
-    ? 'only reference models support such faults'
-    : 'its command has no peer placeholder ({peerPorts}, {peerUrls}, {peers}), so the links between its nodes cannot be controlled' +
-      (manifest.ports === undefined ? '' : '. Use --network netns instead');
-  throw new UsageError(
-    `${unsupported.join(', ')} cannot be injected into ${manifest.name}: ${why}. Available faults: ${possible.join(', ')}`,
-  );
 }

@@ -1,22 +1,13 @@
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
-import type { OptionValues } from '../../../harness/contract/system.ts';
-import { defaultOptions } from '../../../harness/contract/options.ts';
 import { testsFor } from '../../../harness/directed/applicable.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
-import { modelOf, offeredBy, profileOf } from '../../../harness/targets/submission/asModel.ts';
+import { declaredProgram } from '../../../harness/grading/rubrics/adapt.ts';
 
 /** The names of the tests that apply to a program with these manifest fields. */
 function namesFor(fields: Partial<Manifest> & Pick<Manifest, 'model'>): readonly string[] {
   const manifest: Manifest = { name: 'team', run: ['node', 'a.js', '{peers}'], ...fields };
-  const base = models.find(({ name }) => name === manifest.model);
-  assert(base !== undefined);
-  const model = modelOf(manifest, base);
-  const nodes = model.nodesDefault;
-  const defaults = defaultOptions(model);
-  const options: OptionValues = model.sized?.(defaults, nodes) ?? defaults;
-  const profile = profileOf(manifest, base, options);
-  return testsFor({ model, options, nodes, profile, offered: offeredBy(manifest) }).map(({ name }) => name);
+  return testsFor(declaredProgram(manifest, 'links')).map(({ name }) => name);
 }
 
 describe('the tests that a program has to pass', () => {

@@ -29,7 +29,7 @@ describe('a Redis write that waits for replicas', () => {
   });
 
   it('cannot wait for more replicas than the cluster has', () => {
-    const system = systemOf(databaseOf('redis') as Database, 'netns');
+    const system = systemOf(databaseOf('redis') as Database);
     const sized = (wait: number): unknown => system.sized?.({ wait, minReplicas: 0 }, 3);
     assert.deepEqual(sized(2), { wait: 2, minReplicas: 0 });
     assert.throws(() => sized(3), /need 3 replicas besides the primary: use --nodes 4 or more/);

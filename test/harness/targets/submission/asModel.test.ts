@@ -1,17 +1,16 @@
 import assert from 'node:assert/strict';
-import { survivedBy } from '../../../../harness/faults/index.ts';
 import { reproLine } from '../../../../harness/results/repro.ts';
 import { attemptOutcome } from '../../../../harness/client/outcome.ts';
 import { serviceOf, toWire } from '../../../../harness/client/profile.ts';
 import {
   modelOf,
-  possibleFaults,
+  accessOf,
   profileOf,
   submissionWarnings,
 } from '../../../../harness/targets/submission/asModel.ts';
 import { models } from '../../../../nodes/index.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
-import type { OptionValues } from '../../../../harness/contract/system.ts';
+import type { OptionValues, System } from '../../../../harness/contract/system.ts';
 import { defaultOptions } from '../../../../harness/contract/options.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
 import { apiProblems, effectiveProfile } from '../../../../harness/targets/submission/api.ts';
@@ -19,6 +18,8 @@ import { counter } from '../../../../workloads/counter.ts';
 import { simulateGenerator } from '../../generator/simulate.ts';
 import type { ApiProfile } from '../../../../harness/contract/apiProfile.ts';
 import type { ApiOverrides, Manifest } from '../../../../harness/contract/submission.ts';
+import { applicableFaults, isInjectable } from '../../../../harness/engine/faultChoice.ts';
+import { processRuntime } from '../../../../harness/runtime/process/abilities.ts';
 
 function named(name: string): NodeModel {
   const model = models.find((each) => each.name === name);
@@ -31,9 +32,9 @@ const manifestOf = (model: string, more: Partial<Manifest> = {}): Manifest => ({
   run: ['./node', '{port}', '{peerPorts}'],
   ...more,
 });
-const submitted = (model: string, more: Partial<Manifest> = {}): NodeModel =>
+const submitted = (model: string, more: Partial<Manifest> = {}): System =>
   modelOf(manifestOf(model, more), named(model));
-const optionsOf = (model: NodeModel): OptionValues => defaultOptions(model);
+const optionsOf = (model: System): OptionValues => defaultOptions(model);
 
 describe('a submission as a model', () => {
   it('has the defaults of the exercise, unless its manifest overrides them', () => {
@@ -88,10 +89,13 @@ describe('a submission as a model', () => {
   it('gets only the faults that can be injected and that it claims to survive', () => {
     const survives = (more: Partial<Manifest>, model = 'eventual'): readonly string[] => {
       const it = submitted(model, more);
-      return survivedBy(it, optionsOf(it));
+      const target = { model: it, access: accessOf(manifestOf(model, more)), network: 'links' } as const;
+      return applicableFaults(target, optionsOf(it), processRuntime);
     };
     assert.ok(['partition', 'kill', 'pause'].every((fault) => survives({}).includes(fault)));
-    assert.ok(!possibleFaults(manifestOf('eventual'), 'links').includes('disk'));
+    assert.ok(
+      !isInjectable('disk', { access: accessOf(manifestOf('eventual')), network: 'links' }, processRuntime),
+    );
     assert.ok(survives({}).includes('clock'));
     assert.ok(!survives({}, 'quorum').includes('clock'), 'wall-clock timestamps are the default');
     assert.ok(survives({ options: { timestamps: 'logical' } }, 'quorum').includes('clock'));

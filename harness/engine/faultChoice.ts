@@ -1,0 +1,78 @@
+/** Chooses a run's faults from those that the target survives and the runtime can inject. */
+import { UsageError } from '../contract/exit.ts';
+import type { Placement, RuntimeAbilities } from '../contract/injection.ts';
+import type { OptionValues, System } from '../contract/system.ts';
+import { customFault } from '../faults/custom.ts';
+import { faultNamed, faults as builtInFaults, faultsDefault, survivedBy } from '../faults/index.ts';
+import { choose } from '../text/choice.ts';
+
+/** The part of a `SystemUnderTest` that faults depend on. */
+export interface FaultTarget extends Placement {
+  readonly model: System;
+}
+
+/** The faults that the target claims to survive and that the runtime can inject on this machine. */
+export function applicableFaults(
+  target: FaultTarget,
+  options: OptionValues,
+  runtime: RuntimeAbilities,
+): readonly string[] {
+  return survivedBy(target.model, options).filter((fault) => isInjectable(fault, target, runtime));
+}
+
+export function isInjectable(fault: string, target: Placement, runtime: RuntimeAbilities): boolean {
+  return whyNotInjectable(fault, target, runtime) === undefined;
+}
+
+/** A user's own faults bring their code, so every runtime that runs the test can inject them. */
+function whyNotInjectable(fault: string, target: Placement, runtime: RuntimeAbilities): string | undefined {
+  const kind = faultNamed(fault)?.kind;
+  return kind && (runtime.whyNotInjectable(kind, target) ?? runtime.whyNotHere(kind, target));
+}
+
+/** Resolves `--faults`. Faults that the system does not claim to survive are injected only if they are named. */
+export function chooseFaults(
+  text: string | undefined,
+  applicable: readonly string[],
+  model: System,
+): readonly string[] {
+  const known = [...builtInFaults, ...(model.customFaults ?? []).map(customFault)];
+  if (text === undefined)
+    return model.faultsDefault ?? faultsDefault.filter((fault) => applicable.includes(fault));
+  if (text === 'none') return [];
+  if (text === 'all') return known.map(({ name }) => name).filter((name) => applicable.includes(name));
+  return [...new Set(text.split(',').map((name) => choose('fault', known, name.trim()).name))];
+}
+
+/** Throws UsageError. `name` is how the user knows the target. */
+export function requireInjectable(
+  faults: readonly string[],
+  target: FaultTarget,
+  runtime: RuntimeAbilities,
+  name: string,
+): void {
+  const byReason = new Map<string, readonly string[]>();
+  for (const fault of faults) {
+    const why = whyNotInjectable(fault, target, runtime);
+    if (why !== undefined) byReason.set(why, [...(byReason.get(why) ?? []), fault]);
+  }
+  if (byReason.size === 0) return;
+  const problems = [...byReason].map(
+    ([why, some]) => `${some.join(', ')} cannot be injected into ${name}: ${why}`,
+  );
+  const { customFaults = [], membership } = target.model;
+  const available = builtInFaults
+    .filter((fault) => isInjectable(fault.name, target, runtime) && (fault.kind !== 'members' || membership))
+    .map((fault) => fault.name);
+  throw new UsageError(
+    `${problems.join('; ')}. Available faults: ${[...available, ...customFaults].join(', ') || 'none'}`,
+  );
+}
+
+/** Otherwise a run that was meant to change the membership would have no fault at all. Throws UsageError. */
+export function requireMembership(faults: readonly string[], model: System, hasProxies: boolean): void {
+  const changing = faults.filter((fault) => faultNamed(fault)?.kind === 'members');
+  if (changing.length === 0 || (model.membership !== undefined && !hasProxies)) return;
+  const where = model.membership === undefined ? `in ${model.name}` : 'behind proxies';
+  throw new UsageError(`${changing.join(', ')} cannot be injected: membership is fixed ${where}`);
+}
