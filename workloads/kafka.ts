@@ -31,6 +31,7 @@ export const kafka: Workload = {
       operationsMax,
     }),
   finalGenerator: finalPolls,
+  mayWrite: ({ f }) => f === 'send',
   action: ({ f, key, value }) => {
     assert(key !== undefined, 'an operation of this workload has a key');
     if (f === 'send') return { kind: 'send', key, message: value };

@@ -13,6 +13,7 @@ export const leader: Workload = {
   generator: ({ nodes }) =>
     fromFunction(({ prng }) => ({ f: 'leader', value: null, node: nodeId(1 + prng.int(0, nodes)) })),
   finalGenerator: everyNode,
+  mayWrite: () => false,
   action: () => ({ kind: 'leader' }),
   completed: (_invocation, result) => result,
   // No consistency level covers terms. One leader per term is required of every system that has them.

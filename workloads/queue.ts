@@ -28,6 +28,7 @@ export const queue: Workload = {
       operationsMax,
     }),
   finalGenerator: drainAll,
+  mayWrite: ({ f }) => f === 'enqueue',
   action: ({ f, key, value }) => {
     assert(key !== undefined, 'an operation of this workload has a key');
     return f === 'dequeue' ? { kind: 'dequeue', key } : { kind: 'enqueue', key, value };

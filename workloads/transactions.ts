@@ -43,6 +43,7 @@ export function transactionWorkload(
     spec: spec.name,
     generator: ({ options }) => transactions(step, { ...defaults, ...options }),
     finalGenerator: readAllKeys,
+    mayWrite: ({ value }) => (value as readonly Micro[]).some(([f]) => f !== 'r'),
     keysOf: ({ value }) => [...new Set((value as readonly Micro[]).map(([, key]) => key))],
     action: ({ value }) => ({ kind: 'txn', txn: value as readonly Json[] }),
     completed: (_invocation, result) => result,

@@ -10,7 +10,7 @@ import type { Json } from '../base/json.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { Client, type ClientResult } from './client.ts';
 import type { RunConfig } from '../contract/config.ts';
-import { stagger, type Generator } from '../generator/index.ts';
+import { exhausted, stagger, type Generator } from '../generator/index.ts';
 import { Interpreter, type Dispatch } from '../generator/interpreter.ts';
 import { LatencyWindow } from './latencyWindow.ts';
 import { serviceOf } from './profile.ts';
@@ -54,6 +54,8 @@ interface Thread {
   endsSession: boolean;
 }
 
+const resumedIntervalMs = 25;
+
 export class ClientPool {
   readonly probes: Record<string, number> = {};
   /** The latest request that has a request id, and so can be replayed. */
@@ -72,11 +74,18 @@ export class ClientPool {
   /** Keys touched by multi-key operations. */
   private readonly extraKeys = new Set<string>();
   private nodes: readonly NodeId[];
+  /** The workload's generator, as it was when another took over. */
+  private suspended: Generator | undefined;
+  /** Receives the clients' events. */
+  private record: (op: Op) => void;
+  /** The number of events that took an index but were kept out of the history. */
+  private diverted = 0;
 
   constructor(options: ClientPoolOptions) {
     const { config, workload, prng } = options;
     this.options = options;
     this.nodes = options.nodes;
+    this.record = options.record;
     this.observers = specOfWorkload(workload)?.observers ?? [];
     this.service = serviceOf(options.profile);
     const generator = workload.generator(this.workloadOptions);
@@ -141,7 +150,20 @@ export class ClientPool {
 
   /** Switches to another generator. */
   play(generator: Generator): void {
-    this.interpreter.swap(generator);
+    const previous = this.interpreter.swap(generator);
+    this.suspended ??= previous;
+  }
+
+  /**
+   * Continues the workload where it stopped, at a modest rate. From now on the clients' events go to `handle` instead
+   * of the history.
+   */
+  resumeUnrecorded(handle: (op: Op) => void): void {
+    this.record = (op) => {
+      this.diverted++;
+      handle(op);
+    };
+    this.play(stagger(resumedIntervalMs, this.suspended ?? this.interpreter.swap(exhausted)));
   }
 
   /** Switches to the final reads. */
@@ -152,7 +174,7 @@ export class ClientPool {
       key,
       crashes: interpreter.crashes(key),
     }));
-    interpreter.swap(workload.finalGenerator(this.workloadOptions, keys));
+    this.play(workload.finalGenerator(this.workloadOptions, keys));
     if (converges === undefined || sessions === 'roaming') return;
     // The final reads visit every node, so sessions that are bound to one node must end.
     interpreter.renewProcesses();
@@ -160,7 +182,8 @@ export class ClientPool {
   }
 
   recordNemesis(event: NemesisEvent, nowNs: number): void {
-    this.options.record(this.interpreter.nemesis(event, nowNs));
+    const op = this.interpreter.nemesis(event, nowNs);
+    this.options.record({ ...op, index: op.index - this.diverted });
   }
 
   view(nowNs: number): Pick<RunView, 'operations' | 'latencyMs'> {
@@ -215,7 +238,7 @@ export class ClientPool {
     thread.hasChanged = false;
     for (const key of this.options.workload.keysOf?.(invocation) ?? []) this.extraKeys.add(key);
     const { index, timeNs, process, type, f, key, value } = op;
-    this.options.record(
+    this.record(
       key === undefined
         ? { index, timeNs, process, type, f, value, node }
         : { index, timeNs, process, type, f, key, value, node },
@@ -260,7 +283,7 @@ export class ClientPool {
 
   private complete(thread: Thread, dispatch: Dispatch, result: ClientResult, nowNs: number): void {
     const { invocation } = dispatch;
-    const { workload, record } = this.options;
+    const { workload } = this.options;
     const { type, node } = result;
     const mustEndSession = thread.endsSession;
     thread.endsSession = false;
@@ -279,9 +302,11 @@ export class ClientPool {
             node,
             endsSession: mustEndSession || result.endsSession === true,
           };
-    this.counts[type]++;
-    if (type === 'ok') this.latencies.add((nowNs - thread.sinceNs) / 1e6, nowNs);
-    record(this.interpreter.complete(dispatch.thread, completion, nowNs));
+    if (this.record === this.options.record) {
+      this.counts[type]++;
+      if (type === 'ok') this.latencies.add((nowNs - thread.sinceNs) / 1e6, nowNs);
+    }
+    this.record(this.interpreter.complete(dispatch.thread, completion, nowNs));
     if (invocation.endsSession === true || mustEndSession || type === 'info') thread.client.endSession();
   }
 

@@ -86,3 +86,9 @@ export interface NemesisEvent {
   readonly f: string;
   readonly value: { readonly [name: string]: Json };
 }
+
+/** The nemesis event that tells whether a write succeeded after the final reads (harness/run/recoveryWrite.ts). */
+export const recoveryWriteEvent = 'recovery-write';
+
+/** Nemesis events that only report a finding. They change nothing in the cluster, so reads before them stay final. */
+export const findingEvents: readonly string[] = [recoveryWriteEvent];

@@ -178,10 +178,12 @@ export class Interpreter {
     });
   }
 
-  /** Switches to another generator (main phase → final reads). Operations in flight complete normally. */
-  swap(generator: Generator): void {
+  /** Switches to another generator (main phase → final reads). Operations in flight complete normally. Returns the previous one. */
+  swap(generator: Generator): Generator {
+    const previous = this.generator;
     this.generator = generator;
     this.waiting = null;
+    return previous;
   }
 
   /** Replaces the process on every thread. No operation may be in flight. */

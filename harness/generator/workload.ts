@@ -73,6 +73,8 @@ export interface Workload {
    * The value of the `ok` completion (such as the value read, or the completed txn), from the last action's result.
    */
   completed(invocation: Invocation, result: Json, results?: readonly Json[]): Json;
+  /** False for an operation that can succeed without writing anything, although its spec does not list it as a read. */
+  readonly mayWrite?: (invocation: Invocation) => boolean;
   /** The keys of an operation that has no single `key`, such as a transaction. */
   keysOf?(invocation: Invocation): readonly string[];
   /** The checker for a level, or null if this workload cannot check it. */

@@ -5,9 +5,12 @@
  *   warm-up → faults → heal → recovery → final reads → done
  *   └── the main generator ──┘    └ no new operations; the open ones end ┘
  *
+ * The phase of the final reads also collects any evidence that is still missing (followUps.ts).
+ *
  * A missing report cannot hang it, because attempts, action batches and phases all have deadlines. It is
  * deterministic: the same reports produce the same commands.
  */
+import type { NodeId } from '../base/ids.ts';
 import type { ConvergenceTiming } from '../contract/claim.ts';
 import { createPrng } from '../base/prng.ts';
 import { rosterOf } from '../contract/roster.ts';
@@ -16,19 +19,22 @@ import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
 import type { RunConfig } from '../contract/config.ts';
-import type { NemesisEvent } from '../contract/event.ts';
+import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, Report, Run } from '../contract/runtime.ts';
+import { exitWarning } from '../faults/faultReports.ts';
 import { faultyPhase } from '../faults/schedule.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
 import type { Director, Next } from './director.ts';
+import { FollowUps } from './followUps.ts';
 import { probeOf, Recovery } from './recovery.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { sessionsFor, settlingFor } from './sessions.ts';
 import { type TimerName, RuntimePort } from './runtimePort.ts';
 
 export class Runner implements Run {
+  private readonly options: RunnerOptions;
   private readonly config: RunConfig;
   private readonly timings: RunTimings;
   /** How long replicas get to converge, if convergence is checked. */
@@ -44,6 +50,8 @@ export class Runner implements Run {
   /** Requests outside the history. */
   private readonly requests: BackgroundRequests;
   private readonly warnings: string[] = [];
+  private readonly history: Op[] = [];
+  private followUps: FollowUps | undefined;
   private phase: Phase = 'warm-up';
   private interrupted = false;
   private recoveryOverdue = false;
@@ -58,6 +66,7 @@ export class Runner implements Run {
     const send = port.send.bind(port);
     const requests = new BackgroundRequests(send);
     const claim = model.claim?.(config.options);
+    this.options = options;
     this.config = config;
     this.timings = { ...timingsDefault, ...options.timings };
     this.settling = settlingFor(claim, config.guarantee);
@@ -81,6 +90,7 @@ export class Runner implements Run {
       prng: createPrng(config.seed).fork('run'),
       record: (op) => {
         port.record(op);
+        this.history.push(op);
         // A directed test picks the node for each request, so its acknowledgements do not reveal the leader.
         if (this.director === undefined) this.faults.leaderWatch.observe(op);
         else this.director.handle(op);
@@ -157,7 +167,7 @@ export class Runner implements Run {
       case 'damaged':
         return this.faults.onDamaged(report.node, report.what);
       case 'exited':
-        return this.faults.onExited(report.node, report.why);
+        return this.onExited(report.node, report.why);
       case 'breakpoint-set':
       case 'message':
         return this.director?.onBreakpoint(report);
@@ -166,6 +176,11 @@ export class Runner implements Run {
         if (this.isMainPhase) return this.heal();
         return this.phase === 'heal' ? this.faults.awaitMembers(0) : this.finish();
     }
+  }
+
+  private onExited(node: NodeId, why: string): void {
+    if (this.followUps?.onExited(node, why) === true) this.warnings.push(exitWarning(node, why));
+    else this.faults.onExited(node, why);
   }
 
   private start(): void {
@@ -209,7 +224,7 @@ export class Runner implements Run {
       const { endNs, before } = this.finalReads;
       if (port.nowNs < endNs && this.clients.succeeded > before) return port.timers.set('phase', endNs);
       this.warnings.push('the final reads timed out');
-      this.finish();
+      this.startFollowUps();
     }
   }
 
@@ -222,7 +237,9 @@ export class Runner implements Run {
           this.heal(),
         );
       case 'final-reads':
-        return this.scheduleNext(this.clients.dispatch(this.port.nowNs), () => this.finish());
+        if (this.followUps !== undefined)
+          return this.scheduleNext(this.followUps.dispatch(this.port.nowNs), () => this.finish());
+        return this.scheduleNext(this.clients.dispatch(this.port.nowNs), () => this.startFollowUps());
       case 'recovery':
         if (this.clients.busy > 0 || !(this.recovery.recovered || this.recoveryOverdue)) return;
         return this.startFinalReads();
@@ -260,7 +277,7 @@ export class Runner implements Run {
     const { port, clients } = this;
     for (const event of this.recovery.events) clients.recordNemesis(event, port.nowNs);
     if (this.recoveryOverdue && clients.succeeded === 0) return this.finish();
-    if (this.director?.readsAll === true && this.settling === undefined) return this.finish();
+    if (this.director?.readsAll === true && this.settling === undefined) return this.startFollowUps();
     if (this.proxies !== undefined) clients.recordNemesis(this.proxies, port.nowNs);
     this.phase = 'final-reads';
     const responseMs = this.timings.finalReadsTimeoutMs;
@@ -268,6 +285,16 @@ export class Runner implements Run {
     this.finalReads = { endNs, before: clients.succeeded };
     port.timers.set('phase', port.inMs(responseMs));
     clients.startFinalReads();
+    this.advance();
+  }
+
+  private startFollowUps(): void {
+    const { port, clients, timings, history, faults } = this;
+    const { workload } = this.options;
+    const isAllDown = faults.nodes.every((node) => faults.down.includes(node));
+    this.phase = 'final-reads';
+    port.timers.set('phase', null);
+    this.followUps = new FollowUps({ port, clients, workload, timings, history, isAllDown });
     this.advance();
   }
 

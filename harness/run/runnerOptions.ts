@@ -59,6 +59,11 @@ export const timingsDefault: RunTimings = {
   finalReadsTimeoutMs: 10_000,
 };
 
+/** How long a write may take to succeed after the final reads. It leaves time for several slow elections. */
+export function recoveryWriteMs({ recoveryTimeoutMs, finalReadsTimeoutMs }: RunTimings): number {
+  return recoveryTimeoutMs + finalReadsTimeoutMs;
+}
+
 /** The clients' timings for a system that may take `timeoutMs` to respond. */
 export function clientTimings(
   timeoutMs = timingsDefault.attemptTimeoutMs,

@@ -7,7 +7,7 @@
  * the history (`readAs`), not to a checker.
  */
 import type { NodeId } from '../../base/ids.ts';
-import type { Op, Operation } from '../../contract/event.ts';
+import { findingEvents, type Op, type Operation } from '../../contract/event.ts';
 import { Errors } from './errors.ts';
 import { EventColumns } from './eventColumns.ts';
 import { nemesisProcess, opTypes, defaultReading, type Events, type Reading } from './events.ts';
@@ -44,11 +44,14 @@ export class History {
   }
 
   /**
-   * The index of the last nemesis event, normally the final heal, or `noEvent` (-1) if there is none. O(events) the
-   * first time.
+   * The index of the last nemesis event, normally the final heal, or `noEvent` (-1) if there is none. Events that
+   * only report a finding do not count. O(events) the first time.
    */
   get lastNemesisEvent(): number {
-    return (this.healedAt ??= this.events.process.lastIndexOf(nemesisProcess));
+    const { process: codes, f, fNames } = this.events;
+    return (this.healedAt ??= codes.findLastIndex(
+      (code, index) => code === nemesisProcess && !findingEvents.includes(fNames.get(f[index] ?? 0)),
+    ));
   }
 
   /** The event at an index, as an object. */

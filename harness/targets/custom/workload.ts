@@ -56,6 +56,7 @@ export function customWorkload(test: CustomTest, name: string): Workload {
     generator: (options) => onKeys(work, options),
     finalGenerator: (options, keys) =>
       final ? finalReads(keys, options, { f: final.f, value: () => final.value }) : exhausted,
+    mayWrite: ({ f }) => f !== final?.f || Object.keys(test.operations).length === 1,
     action: ({ f, key = '', value }) => ({ kind: 'call', f, key, value }),
     completed: (_, result) => result,
     checker: (level) => (spec ? checkerFor(spec, level) : null),

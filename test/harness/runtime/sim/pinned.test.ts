@@ -8,8 +8,8 @@ import { Tally } from '../../../../harness/runtime/sim/summary.ts';
 import { runTrial } from '../../../../harness/runtime/sim/trial.ts';
 
 const pinned = {
-  raft: '8beae9a05c665cea',
-  'leader-follower': '5a4193465a38d6c3',
+  raft: 'eb9d80c716f244a2',
+  'leader-follower': '25e8f89262427327',
   quorum: 'd198f6a81f1a1613',
   eventual: '7c484a0f3c9f728b',
   crdt: '54f6cb2e1da84310',
