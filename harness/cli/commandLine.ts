@@ -8,6 +8,7 @@ import { legible } from '../../reports/data/text.ts';
 import { exitCodes, HarnessError, Interrupted, ProgramError, UsageError, stackOf } from '../contract/exit.ts';
 import { correctedLine } from './forgottenDashes.ts';
 import { release } from '../build/release.ts';
+import { hasWatchedHooks } from '../runtime/watch/processWatch.ts';
 import { spelled } from './spelling.ts';
 
 /**
@@ -115,6 +116,13 @@ export function runCommandLine(commands: Commands): void {
     .catch((error: unknown) => {
       process.exitCode = report(error);
     })
-    // A file that `check --spec` loaded may hold timers or sockets. That command writes synchronously, so nothing is lost.
-    .then(() => name === 'check' && setTimeout(() => process.exit()).unref());
+    .then(() => hasWatchedHooks() && exitWhenFlushed());
+}
+
+/** A user's file may hold timers or sockets, which would keep a finished command alive. */
+function exitWhenFlushed(): void {
+  const flushed = [process.stdout, process.stderr]
+    .filter((stream) => stream.writableLength > 0)
+    .map((stream) => new Promise((resolve) => stream.write('', resolve)));
+  void Promise.all(flushed).then(() => setTimeout(() => process.exit()).unref());
 }

@@ -17,6 +17,9 @@ export class UsageError extends Error {
   override name = 'UsageError';
 }
 
+/** A user's hook missed its deadline. The message names the hook. */
+export class HookOverdue extends UsageError {}
+
 /**
  * The harness could not run, for example because a port is in use or a node never became ready. The message gives the
  * cause and a remedy. Exit 255.

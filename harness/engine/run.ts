@@ -1,7 +1,7 @@
 /** One run in this process, from settings to verdict: plan, execute, check, write the run folder. */
 import { en } from '../../reports/story/en.ts';
 import { explainRun } from '../../reports/story/explanation.ts';
-import { HarnessError, ProgramError } from '../contract/exit.ts';
+import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import { createRunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
@@ -19,7 +19,7 @@ export interface RunContext extends Omit<StartContext, 'folder'> {
 /** With `network: 'netns'`, this process must already be inside its namespaces. */
 export async function run(settings: RunSettings, context: RunContext): Promise<RunResult> {
   const { onProgress, launcher, signal, runOnHost } = context;
-  const plan = await planTest(settings);
+  const plan = await unlessAborted(planTest(settings), signal);
   const { config } = plan;
   const folder = createRunFolder(config, {
     ...(settings.out && { out: settings.out }),
@@ -49,6 +49,16 @@ export async function run(settings: RunSettings, context: RunContext): Promise<R
     );
   if (execution && written.status === 'rejected') throw written.reason;
   return result;
+}
+
+/** Planning loads the user's file, which may wait for a long time. */
+function unlessAborted<T>(planning: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const abort = (): void => reject(new Interrupted('the run was aborted before it started'));
+    if (signal.aborted) abort();
+    signal.addEventListener('abort', abort, { once: true });
+    void planning.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+  });
 }
 
 function startFailure(error: unknown): RunFailure {

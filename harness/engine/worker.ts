@@ -1,14 +1,14 @@
 /**
  * Runs a test in a worker process. Every run gets one: checking blocks the event loop for up to a minute, which would stall the
- * caller and distort the timing of concurrent runs, and only a new process can enter namespaces. The worker exits when its
- * IPC channel closes, so nothing outlives a caller that is killed.
+ * caller and distort the timing of concurrent runs, and only a new process can enter namespaces. The worker dies with its
+ * parent, even while it is blocked, so nothing outlives a caller that is killed.
  */
 import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { HarnessError, Interrupted } from '../contract/exit.ts';
+import { HarnessError, HookOverdue, Interrupted } from '../contract/exit.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
-import { deserializeError, type FromWorker, type ToWorker } from './workerProtocol.ts';
+import { deserializeError, overdueDescriptor, type FromWorker, type ToWorker } from './workerProtocol.ts';
 
 export interface WorkerOptions {
   readonly signal?: AbortSignal | undefined;
@@ -38,12 +38,17 @@ export async function runInWorker(settings: RunSettings, options: WorkerOptions 
   isolation?.serve(worker);
   // A message to a worker that has died is dropped; its exit is reported below.
   const send = (message: ToWorker): void => void worker.send(message, () => undefined);
-  const kill = (): void => void worker.kill('SIGKILL');
+  const kill = (): void => killGroupOf(worker);
   let killTimer: NodeJS.Timeout | undefined;
   const abort = (): void => {
     send({ kind: 'abort' });
     if (killAfterMs !== undefined) killTimer ??= setTimeout(kill, killAfterMs);
   };
+
+  let overdue = '';
+  worker.stdio[overdueDescriptor]?.on('data', (text: Buffer) => (overdue += String(text)));
+  // Processes that a user's hooks started would otherwise stay, and could hold the caller's stdout open.
+  worker.once('exit', kill);
 
   let result: RunResult | undefined;
   let failure: { readonly error: unknown } | undefined;
@@ -51,8 +56,6 @@ export async function runInWorker(settings: RunSettings, options: WorkerOptions 
     if (message.kind === 'result') result = message.result;
     if (message.kind === 'error') failure ??= { error: deserializeError(message.error) };
     if (message.kind !== 'progress' || failure !== undefined) return;
-    // A worker that is busy checking would not notice that its parent has exited.
-    if (message.progress.kind === 'checking') process.once('exit', kill);
     try {
       onProgress?.(message.progress);
     } catch (error) {
@@ -67,13 +70,23 @@ export async function runInWorker(settings: RunSettings, options: WorkerOptions 
     const exit = await new Promise<string>((resolve, reject) => {
       worker.once('error', reject).once('close', (code, name) => resolve(name ?? `exit code ${code}`));
     });
+    if (overdue !== '') throw new HookOverdue(overdue.trimEnd());
     if (failure !== undefined) throw failure.error;
     if (result !== undefined) return result;
     throw new HarnessError(`the run was killed externally (${exit}), and all its processes were stopped`);
   } finally {
     clearTimeout(killTimer);
     signal?.removeEventListener('abort', abort);
-    process.off('exit', kill);
+  }
+}
+
+/** The supervisor has a group of its own. It kills the nodes when the worker is gone. */
+function killGroupOf(worker: ChildProcess): void {
+  try {
+    if (worker.pid !== undefined) process.kill(-worker.pid, 'SIGKILL');
+  } catch {
+    // The group is empty, or the platform has no groups.
+    worker.kill('SIGKILL');
   }
 }
 
@@ -90,7 +103,7 @@ async function spawnWorker({ env, isolation }: WorkerOptions): Promise<ChildProc
     // Leave the terminal's process group, so that the caller controls how Ctrl-C is handled.
     detached: true,
     // The engine prints nothing, but a user's system definition may.
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc', 'pipe'],
     env: { ...process.env, ...env },
   });
 }

@@ -1,14 +1,21 @@
 /** The worker process: executes the one run that it is sent, reports back, and exits. See worker.ts. */
-import { exitCodes, UsageError } from '../contract/exit.ts';
+import { HookOverdue, UsageError } from '../contract/exit.ts';
 import type { RunProgress, RunResult } from '../contract/runOptions.ts';
 import { runOnHost, serveHostJobs } from '../runtime/netns/hostJobs.ts';
 import { isolatedCommand } from '../runtime/netns/isolation.ts';
 import { whyNoNamespaces, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { systemPath } from '../runtime/netns/systemPath.ts';
 import { noteUncaught } from '../runtime/userCode.ts';
+import { dieWithParent, exitWithGroup, reportToParent } from '../runtime/watch/processWatch.ts';
 import { needsHostNetwork, networkFor } from '../targets/index.ts';
 import { runInWorker } from './worker.ts';
-import { serializeError, type FromWorker, type RunRequest, type ToWorker } from './workerProtocol.ts';
+import {
+  overdueDescriptor,
+  serializeError,
+  type FromWorker,
+  type RunRequest,
+  type ToWorker,
+} from './workerProtocol.ts';
 
 const stop = new AbortController();
 
@@ -29,6 +36,8 @@ async function serve({ settings: given, launcher, isIsolated }: RunRequest): Pro
   try {
     return await runInWorker(settings, { ...context, isolation, env: { PATH: systemPath() } });
   } catch (error) {
+    // Loading the file again would only miss the deadline again.
+    if (error instanceof HookOverdue) throw error;
     if (!(error instanceof UsageError && (await needsHostNetwork(given)))) throw error;
     return (await import('./run.ts')).run({ ...given, network: 'loopback' }, context);
   }
@@ -47,6 +56,8 @@ function fail(error: unknown): void {
   finish({ kind: 'error', error: serializeError(error) });
 }
 
+reportToParent(overdueDescriptor);
+dieWithParent(process.ppid);
 process.on('message', (message: ToWorker) => {
   if (message.kind === 'abort') stop.abort();
   if (message.kind === 'run') serve(message).then((result) => finish({ kind: 'result', result }), fail);
@@ -55,5 +66,5 @@ process.on('uncaughtException', (error) => noteUncaught(error) || fail(error));
 // A batch scheduler or service manager signals every process, not only our parent.
 for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => stop.abort());
 // The supervisor then kills the nodes. The parent may have died while this program was loading.
-process.on('disconnect', () => process.exit(exitCodes.interrupted));
-if (!process.connected) process.exit(exitCodes.interrupted);
+process.on('disconnect', exitWithGroup);
+if (!process.connected) exitWithGroup();

@@ -2,6 +2,7 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { jobFlags } from '../build/processes.ts';
 import { HarnessError } from '../contract/exit.ts';
+import { dieWithParent } from '../runtime/watch/processWatch.ts';
 import { deserializeError, serializeError, type SerializedError } from './workerProtocol.ts';
 
 export interface PoolWork<Task, Result> {
@@ -27,7 +28,10 @@ export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Pro
   if (signal.aborted) return;
   const workers = new Set<ChildProcess>();
   const start = (): ReturnType<typeof connectTo<Task, Result>> => {
-    const worker = fork(program, { execArgv: [...jobFlags], stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
+    const worker = fork(program, [String(process.pid)], {
+      execArgv: [...jobFlags],
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    });
     workers.add(worker.on('close', () => workers.delete(worker)));
     return connectTo(worker);
   };
@@ -50,7 +54,7 @@ export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Pro
     for (const worker of workers) worker.kill('SIGKILL');
   };
   signal.addEventListener('abort', kill);
-  // A worker notices that its parent is gone only between tasks.
+  // A worker would take a moment to notice that its parent is gone.
   process.on('exit', kill);
   try {
     await Promise.all(Array.from({ length: work.workers }, feed));
@@ -80,8 +84,10 @@ function connectTo<Task, Result>(worker: ChildProcess): (task: Task) => Promise<
     });
 }
 
-/** The worker's side. Only the IPC channel keeps the process alive, so it exits when its parent does. */
+/** The worker's side. It dies with its parent, even in the middle of a task. */
 export function serveTasks<Task, Result>(handle: (task: Task) => Promise<Result>): void {
+  // `process.ppid` would be wrong if the parent died while this program was loading.
+  dieWithParent(Number(process.argv[2] ?? process.ppid));
   const respond = (response: Response<Result>): unknown => process.send?.(response, () => undefined);
   process.on('message', ({ task }: { readonly task: Task }) => {
     handle(task).then(

@@ -1,7 +1,10 @@
 /** The messages between a worker and the process that started it, sent over Node's IPC channel. */
-import { HarnessError, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
+import { HarnessError, HookOverdue, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
+
+/** The worker's file descriptor for reporting a hook that blocks it, which IPC could not deliver. */
+export const overdueDescriptor = 4;
 
 export interface RunRequest {
   readonly kind: 'run';
@@ -43,6 +46,7 @@ export function deserializeError({ name, message, problem, ...details }: Seriali
 
 /** Most specific first. */
 const publicErrors: Readonly<Record<string, new (message: string) => Error>> = {
+  HookOverdue,
   UsageError,
   Interrupted,
   HarnessError,

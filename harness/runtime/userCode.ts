@@ -1,23 +1,86 @@
 /**
- * Distinguishes errors in a user's code from bugs in the harness. Users' clients run in the harness's process, and
- * their drivers can throw from sockets and timers long after the call that created them has returned.
+ * Runs a user's code under a name and a deadline, and distinguishes its errors from bugs in the harness. Users' clients
+ * run in the harness's process, and their drivers can throw or block in sockets and timers long after the call that
+ * created them has returned.
  */
-import { AsyncLocalStorage } from 'node:async_hooks';
-import { projectFile } from '../build/projectFile.ts';
-import { Interrupted, messageOf, UsageError } from '../contract/exit.ts';
+import { AsyncLocalStorage, createHook } from 'node:async_hooks';
+import { HookOverdue, Interrupted, messageOf } from '../contract/exit.ts';
+import { afterRunningFor, deadlineOr, deadlinesMs, inSeconds } from './watch/deadlines.ts';
+import { noteProgress, switchToHook, watchHook } from './watch/processWatch.ts';
+import { userPlaceIn } from './watch/userPlace.ts';
 
-const context = new AsyncLocalStorage<string>();
+export { HookOverdue };
+
+interface Hook {
+  readonly origin: string;
+  readonly number: number;
+  readonly blockingMs: number;
+}
+
+const context = new AsyncLocalStorage<Hook>();
+/** Keyed by origin. */
+const hooks = new Map<string, Hook>();
+let blockingMsMin: number = deadlinesMs.blocking;
 /** Keyed by message, so that a repeated error is reported once. */
 const errors = new Map<string, string>();
 const errorsMax = 5;
 
-/** Runs a user's code. `origin` names it in warnings, such as `connect on n2`. */
-export function runAsUser<T>(origin: string, code: () => T): T {
-  return context.run(origin, code);
+/** Raises the time for which any hook may block the event loop. */
+export function allowBlockingFor(ms: number): void {
+  if (ms > blockingMsMin) blockingMsMin = ms;
 }
 
-/** A user's hook missed its deadline. The message names the hook. */
-export class HookOverdue extends UsageError {}
+/**
+ * Runs a user's code. `origin` names it in messages, such as `connect on n2`. If the code, or a callback that it
+ * schedules, blocks the event loop for too long, the process ends with an error that names it. `allowedMs` can
+ * lengthen that deadline.
+ */
+export function runAsUser<T>(origin: string, code: () => T, allowedMs = 0): T {
+  const hook = hookFor(origin, Math.max(allowedMs, blockingMsMin));
+  noteProgress();
+  const outer = switchToHook(hook.number);
+  try {
+    return context.run(hook, code);
+  } finally {
+    switchToHook(outer);
+  }
+}
+
+/** Gives a synchronous function the deadline of `runAsUser`, at a cost of a few nanoseconds per call. */
+export function withDeadline<Args extends unknown[], T>(
+  origin: string,
+  code: (...args: Args) => T,
+  allowedMs = 0,
+): (...args: Args) => T {
+  const { number } = hookFor(origin, Math.max(allowedMs, blockingMsMin));
+  return (...args) => {
+    noteProgress();
+    const outer = switchToHook(number);
+    try {
+      return code(...args);
+    } finally {
+      switchToHook(outer);
+    }
+  };
+}
+
+function hookFor(origin: string, blockingMs: number): Hook {
+  const known = hooks.get(origin);
+  if (known !== undefined && known.blockingMs >= blockingMs) return known;
+  const hook = { origin, blockingMs, number: watchHook(origin, deadlineOr(blockingMs)) };
+  if (hooks.size === 0) followCallbacks();
+  hooks.set(origin, hook);
+  return hook;
+}
+
+/** Attributes each callback, such as the code after an `await`, to the hook that scheduled it. */
+function followCallbacks(): void {
+  const outer: number[] = [];
+  createHook({
+    before: () => void outer.push(switchToHook(context.getStore()?.number ?? 0)),
+    after: () => void switchToHook(outer.pop() ?? 0),
+  }).enable();
+}
 
 export interface HookLimits {
   readonly deadlineMs: number;
@@ -42,26 +105,15 @@ export async function callHook<T>(
   const givenUp = new Promise<never>((_, reject) => (giveUp = reject));
   const onAbort = (): void => giveUp(interrupted());
   const cancel = afterRunningFor(deadlineMs, () =>
-    giveUp(new HookOverdue(`your ${origin} did not finish within ${Math.round(deadlineMs / 100) / 10} s`)),
+    giveUp(new HookOverdue(`your ${origin} did not finish within ${inSeconds(deadlineMs)}`)),
   );
   signal?.addEventListener('abort', onAbort);
   try {
-    return await Promise.race([givenUp, runAsUser(origin, hook)]);
+    return await Promise.race([givenUp, runAsUser(origin, hook, deadlineMs)]);
   } finally {
     cancel();
     signal?.removeEventListener('abort', onAbort);
   }
-}
-
-/** A timeout in short steps, so that time in which the process was suspended or stalled counts as one step. */
-function afterRunningFor(ms: number, callback: () => void): () => void {
-  const stepMs = 250;
-  let timer: NodeJS.Timeout;
-  const wait = (leftMs: number): void => {
-    timer = setTimeout(leftMs > stepMs ? () => wait(leftMs - stepMs) : callback, Math.min(leftMs, stepMs));
-  };
-  wait(ms);
-  return () => clearTimeout(timer);
 }
 
 /**
@@ -69,7 +121,7 @@ function afterRunningFor(ms: number, callback: () => void): () => void {
  * run can continue.
  */
 export function noteUncaught(error: unknown): boolean {
-  const origin = context.getStore();
+  const origin = context.getStore()?.origin;
   if (origin === undefined) return false;
   noteUserError(
     `your ${origin} caused an uncaught error in the background (is an 'error' listener missing?)`,
@@ -94,10 +146,5 @@ export function takeUserErrors(): readonly string[] {
 /** The error message, followed by the innermost stack frame in the user's own files. */
 export function describeUserError(error: unknown): string {
   const stack = String((error as Partial<Error> | null | undefined)?.stack);
-  const frames = stack.matchAll(/^ +at (?:.*? \(|async )?(?:file:\/\/)?(\/.*:\d+):\d+\)?$/gm);
-  const ours = ['harness', 'nodes', 'workloads', 'dist'].map((name) => projectFile(`${name}/`));
-  const isUsers = (place: string): boolean =>
-    !['/node_modules/', ...ours].some((part) => place.includes(part));
-  const place = [...frames].map(([, found = '']) => found).find(isUsers);
-  return place === undefined ? messageOf(error) : `${messageOf(error)} (at ${place})`;
+  return `${messageOf(error)}${userPlaceIn(stack)}`;
 }

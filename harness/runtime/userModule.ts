@@ -4,24 +4,31 @@ import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { libraryFile } from '../build/library.ts';
 import { projectFile } from '../build/projectFile.ts';
-import { UsageError } from '../contract/exit.ts';
-import { describeUserError, runAsUser } from './userCode.ts';
+import { HookOverdue, UsageError } from '../contract/exit.ts';
+import { callHook, describeUserError } from './userCode.ts';
+import { deadlineAdvice, deadlineOr, deadlinesMs } from './watch/deadlines.ts';
 
 type Importer = (file: string, library: string) => Promise<unknown>;
 
 /**
  * Returns the default export, or all exports if there is none. This executes the file in this process, with the same
- * privileges. Throws UsageError if the file is missing, does not compile, or throws.
+ * privileges. Throws UsageError if the file is missing, does not compile, throws, or misses its deadline.
  */
 export async function importUserModule(file: string): Promise<unknown> {
   if (!existsSync(file)) throw new UsageError(`${file} does not exist`);
   const loader = projectFile('harness/build/importFile.cjs');
   const { importFile } = createRequire(loader)(loader) as { readonly importFile: Importer };
   const library = await libraryFile();
+  const limits = { deadlineMs: deadlineOr(deadlinesMs.load) };
   try {
+    const exports = await callHook(`file ${file}`, () => importFile(resolve(file), library), limits);
     // Unwrap twice, because a module compiled to CommonJS has its default export inside `module.exports`.
-    return defaultOf(defaultOf(await runAsUser(`file ${file}`, () => importFile(resolve(file), library))));
+    return defaultOf(defaultOf(exports));
   } catch (error) {
+    if (error instanceof HookOverdue)
+      throw new HookOverdue(
+        `${error.message}. Look for a top-level await that never settles. ${deadlineAdvice}`,
+      );
     throw new UsageError(`${file} cannot be loaded: ${describeUserError(error)}`);
   }
 }

@@ -98,7 +98,7 @@ async function withSpecFile(flags: Flags): Promise<Flags> {
   const { spec = '', ...others } = flags;
   if (!/[./]/.test(spec)) return flags;
   const { loadSpecFile } = await import('../../engine/check/specFile.ts');
-  return { ...others, ownChecks: await loadSpecFile(spec) };
+  return { ...others, ownChecks: await loadSpecFile(spec, flags.budget) };
 }
 
 /** An option whose placeholder shows its choices, which keeps its line in the help short. */

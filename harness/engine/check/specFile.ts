@@ -9,15 +9,19 @@ import { UsageError } from '../../contract/exit.ts';
 import { specOfWorkload, type Workload } from '../../generator/workload.ts';
 import { claimPlan, requiringFaults } from '../../results/claimPlan.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
+import { testWithDeadlines } from '../../targets/custom/deadlines.ts';
 import type { TestDefinition } from '../../targets/custom/defineTest.ts';
 import { definitionOf, fileAt } from '../../targets/custom/load.ts';
 import { checkersOf, claimOf, customWorkload, withCheckers } from '../../targets/custom/workload.ts';
-import type { CustomChecks } from './options.ts';
+import { defaultBudgetSeconds, type CustomChecks } from './options.ts';
 
 /** Executes the file. Throws UsageError. */
-export async function loadSpecFile(path: string): Promise<CustomChecks> {
+export async function loadSpecFile(
+  path: string,
+  budgetSeconds: number = defaultBudgetSeconds,
+): Promise<CustomChecks> {
   const file = fileAt(path);
-  const { test, name } = testIn(await importUserModule(file), file);
+  const { test, name } = testIn(await importUserModule(file), file, 1000 * budgetSeconds);
   const custom = test.workload === undefined ? customWorkload(test, name) : undefined;
   const claim = claimOf(test, custom);
   return (config, history, guarantee) => {
@@ -30,7 +34,11 @@ export async function loadSpecFile(path: string): Promise<CustomChecks> {
 }
 
 /** Wraps a bare spec in an otherwise empty test. */
-function testIn(exported: unknown, file: string): { readonly test: TestDefinition; readonly name: string } {
+function testIn(
+  exported: unknown,
+  file: string,
+  budgetMs: number,
+): { readonly test: TestDefinition; readonly name: string } {
   const fields = Object(exported) as Readonly<Record<string, unknown>>;
   // A module without a default export may have a single named one.
   const [only, other] = Object.values(fields);
@@ -38,8 +46,9 @@ function testIn(exported: unknown, file: string): { readonly test: TestDefinitio
     (one) => 'step' in one,
   );
   const [name = ''] = basename(file).split('.');
-  if (spec !== undefined) return { test: { spec, operations: {} } as unknown as TestDefinition, name };
-  const loaded = 'nodes' in fields ? definitionOf(fields, file) : undefined;
+  if (spec !== undefined)
+    return { test: testWithDeadlines({ spec, operations: {} } as unknown as TestDefinition), name };
+  const loaded = 'nodes' in fields ? definitionOf(fields, file, budgetMs) : undefined;
   if (loaded !== undefined && 'test' in loaded) return loaded;
   throw new UsageError(`--spec ${file} must export a test or a spec as its default export`);
 }

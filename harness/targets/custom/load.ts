@@ -4,6 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
 import type { Database } from '../database/database.ts';
+import { systemWithDeadlines, testWithDeadlines } from './deadlines.ts';
 import type { TestDefinition } from './defineTest.ts';
 import { validateSystem, validateTest } from './validate.ts';
 
@@ -24,8 +25,8 @@ export async function loadDefinition(path: string): Promise<Loaded> {
   return definitionOf(await importUserModule(file), file);
 }
 
-/** Validates the export of `file`. Throws UsageError. */
-export function definitionOf(exported: unknown, file: string): Loaded {
+/** Validates the export of `file`. `checkBudgetMs` limits its checkers. Throws UsageError. */
+export function definitionOf(exported: unknown, file: string, checkBudgetMs?: number): Loaded {
   const fields = (typeof exported === 'object' ? (exported ?? {}) : {}) as Readonly<Record<string, unknown>>;
   const isSystem = fields['nodes'] === undefined || fields['command'] !== undefined;
   const { problems, warnings } = isSystem ? validateSystem(fields) : validateTest(fields);
@@ -42,9 +43,9 @@ export function definitionOf(exported: unknown, file: string): Loaded {
       programs: [],
       ...fields,
     } as unknown as Database;
-    return { system, warnings };
+    return { system: systemWithDeadlines(system), warnings };
   }
-  const test = fields as unknown as TestDefinition;
+  const test = testWithDeadlines(fields as unknown as TestDefinition, checkBudgetMs);
   const folder = dirname(resolve(file));
   const [stem] = basename(file).split('.');
   return { test, name: test.name ?? (stem && stem !== 'index' ? stem : basename(folder)), folder, warnings };

@@ -1,0 +1,124 @@
+/** A user's hook that misses its deadline ends the command and is named. Slow or suspended hooks are left alone. */
+import assert from 'node:assert/strict';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { verify } from '../../harness/engine/verify.ts';
+import { startCommand, type CommandResult, type RunningCommand } from '../command.ts';
+import { eventually } from '../eventually.ts';
+import { temporaryFolder } from './folder.ts';
+import { writeHookedTest } from './hookedTest.ts';
+import { processesWith } from './processes.ts';
+
+describe('the deadlines of hooks', () => {
+  const folder = temporaryFolder();
+  const start = (args: readonly string[], seconds = 2): RunningCommand =>
+    startCommand(args, { ...process.env, ORDEAL_HOOK_SECONDS: String(seconds) });
+  const jepsen = async (change: string, ...flags: string[]): Promise<CommandResult> => {
+    const file = await writeHookedTest(folder(), change);
+    const brief = ['--time-limit', '1', '--rate', '20', '--concurrency', '2', '--seed', '1'];
+    return start(['jepsen', '--system', file, ...brief, '--out', join(folder(), 'runs'), ...flags]).ended;
+  };
+  const check = async (change: string, seconds?: number): Promise<RunningCommand> => {
+    const history = join(folder(), 'history.jsonl');
+    const events = [1, 2, 3, 4].flatMap((value) => [
+      { process: 0, type: 'invoke', f: 'next', key: 'k', value: null },
+      { process: 0, type: 'ok', f: 'next', key: 'k', value },
+    ]);
+    writeFileSync(history, events.map((event) => `${JSON.stringify(event)}\n`).join(''));
+    return start(['check', history, '--spec', await writeHookedTest(folder(), change)], seconds);
+  };
+  const assertNamed = async ({ code, stderr }: CommandResult, message: RegExp): Promise<void> => {
+    assert.equal(code, 254, stderr);
+    assert.match(stderr, message);
+    assert.doesNotMatch(stderr, /debugger|Killed/);
+    await eventually('the exit of every process', () => processesWith(folder()).length === 0);
+  };
+
+  it('names an operation that blocks after an await, with its line', async () => {
+    const change = 'test.operations.next = async (...args) => { await next(...args); for (;;); }';
+    await assertNamed(
+      await jepsen(change),
+      /error: your operation next on n1 did not return within 2 s \(at .*hooked\.mjs:7\)/,
+    );
+  });
+
+  it('names a generator that loops, also outside namespaces', async () => {
+    await assertNamed(
+      await jepsen('test.generate = () => spin()', '--network', 'loopback'),
+      /your generate did/,
+    );
+  });
+
+  it('names a checker of a run', async () => {
+    await assertNamed(
+      await jepsen('test.checkers = { slow: () => spin() }'),
+      /your checker slow did not return/,
+    );
+  });
+
+  it('rejects `verify` with the name of the hook', async () => {
+    const file = await writeHookedTest(folder(), 'test.connect = () => block()');
+    process.env['ORDEAL_HOOK_SECONDS'] = '2';
+    try {
+      await assert.rejects(verify(file, { timeLimit: 1, out: folder() }), {
+        name: 'UsageError',
+        message: /^your connect on n1 did not return/,
+      });
+    } finally {
+      delete process.env['ORDEAL_HOOK_SECONDS'];
+    }
+  });
+
+  it('names an operation that blocks `bench`', async () => {
+    const file = await writeHookedTest(folder(), 'test.operations.next = () => block()');
+    const { ended } = start(['bench', '--system', file, '--out', join(folder(), 'bench')]);
+    await assertNamed(await ended, /your operation next on n1 did not return/);
+  });
+
+  it('passes a run whose hooks all return', async () => {
+    const { code, stderr } = await jepsen('test.checkers = { slow: () => (block(500), []) }');
+    assert.equal(code, 0, stderr);
+  });
+
+  const misses: readonly (readonly [string, string, RegExp])[] = [
+    [
+      'a top-level await',
+      'await new Promise(() => setInterval(() => {}, 99))',
+      /your file .* did not finish/,
+    ],
+    ['a top-level loop', 'spin()', /your file .*hooked\.mjs did not return/],
+    ['a loop of awaits', 'for (;;) await null', /your file .*hooked\.mjs did not return/],
+    ["a spec's step", 'test.spec.step = () => spin()', /your spec's step did not return/],
+    [
+      'a synchronous command, which is killed,',
+      "test.checkers = { waits: () => execSync('sleep 999; true', { cwd: import.meta.dirname }) }",
+      /your checker waits did not return/,
+    ],
+  ];
+  for (const [what, change, message] of misses)
+    it(`ends \`check\` if ${what} never finishes`, async () => {
+      await assertNamed(await (await check(change)).ended, message);
+    });
+
+  it('limits each step of a spec, not their sum', async () => {
+    const { ended } = await check('test.spec.step = (...args) => (block(700), step(...args))');
+    const { code, stderr } = await ended;
+    assert.equal(code, 0, stderr);
+  });
+
+  it('does not count the time for which the process is suspended', async () => {
+    const { child, ended } = await check('test.checkers = { slow: () => (mark(), block(3400), []) }');
+    await eventually('the checker', () => existsSync(join(folder(), 'reached')));
+    child.kill('SIGSTOP');
+    // The suspension itself is the input.
+    await sleep(2800);
+    child.kill('SIGCONT');
+    const { code, stderr } = await ended;
+    assert.equal(code, 0, stderr);
+  });
+
+  it('rejects a deadline that is not a number', async () => {
+    await assertNamed(await (await check('', NaN)).ended, /ORDEAL_HOOK_SECONDS must be a number/);
+  });
+});
