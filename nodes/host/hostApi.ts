@@ -23,6 +23,7 @@ import type { MessageCheck } from './messageCheck.ts';
 export interface HostView<P extends Protocol> {
   readonly model: NodeModel<P>;
   readonly self: NodeId;
+  readonly givenId?: number | undefined;
   readonly incarnation: number;
   readonly messageCheck: MessageCheck;
   released(): P['status'] | undefined;
@@ -81,6 +82,7 @@ function isNodeName(value: unknown): value is NodeId {
 function onStatus(view: HostView<Protocol>): HttpReply {
   const body = {
     node: view.self,
+    ...(view.givenId !== undefined && { givenId: view.givenId }),
     model: view.model.name,
     incarnation: view.incarnation,
     status: (view.released() ?? null) as Json,

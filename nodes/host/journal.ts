@@ -16,6 +16,7 @@ import {
   encodeFrame,
   generationOf,
   JournalCorrupt,
+  JournalOfAnother,
   type DecodedJournal,
   type JournalHeader,
 } from './journalFormat.ts';
@@ -176,7 +177,7 @@ export class Journal<Record> {
 
 function checkOwner(owner: JournalOwner, { header }: DecodedJournal): void {
   const [found, wanted] = [nameOf(header), nameOf(owner)];
-  if (found !== wanted) throw new JournalCorrupt(`it belongs to ${found}, not to ${wanted}`);
+  if (found !== wanted) throw new JournalOfAnother(`it belongs to ${found}, not to ${wanted}`);
 }
 
 function nameOf({ model, node, options = {} }: JournalOwner): string {

@@ -43,6 +43,9 @@ export class JournalCorrupt extends Error {
   override name = 'JournalCorrupt';
 }
 
+/** The journal is intact, but another node wrote it. */
+export class JournalOfAnother extends JournalCorrupt {}
+
 export interface DecodedJournal {
   readonly header: JournalHeader;
   readonly records: readonly unknown[];
@@ -99,6 +102,12 @@ export function decodeJournal(bytes: Buffer, publishedBytes: number | undefined)
 export function generationOf(bytes: Buffer): number | undefined {
   const first = frameAt(bytes, 0)?.frame;
   return first?.tag === 'h' ? (first.payload as JournalHeader).generation : undefined;
+}
+
+/** The node in the journal's header, or undefined if the header is damaged. */
+export function writerOf(bytes: Buffer): string | undefined {
+  const first = frameAt(bytes, 0)?.frame;
+  return first?.tag === 'h' ? (first.payload as JournalHeader).node : undefined;
 }
 
 function headerOf(frame: Frame): JournalHeader {

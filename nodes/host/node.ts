@@ -22,6 +22,8 @@ import { Peers, type ReceiveBatch } from './peers.ts';
 export interface NodeSettings<P extends Protocol> {
   readonly model: NodeModel<P>;
   readonly self: NodeId;
+  /** The `--id` of a manually started node. Its peers read it from `GET /status`, to tell whether ids start at 0. */
+  readonly givenId?: number;
   /** 0 selects any free port. */
   readonly port: number;
   /** The address of each other node. */
@@ -190,13 +192,14 @@ function batchReceiverOf<P extends Protocol>(
 }
 
 function viewOf<P extends Protocol>(
-  { model, self }: NodeSettings<P>,
+  { model, self, givenId }: NodeSettings<P>,
   { host, peers, carrier, journal, clock, incarnation, tornBytes }: RunningNode<P>,
   messageCheck: MessageCheck,
 ): HostView<P> {
   return {
     model,
     self,
+    givenId,
     incarnation,
     messageCheck,
     released: () => host.released,

@@ -5,7 +5,8 @@ import { frontModels, models } from '../../../nodes/index.ts';
 import { nodeId } from '../../base/ids.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
 import { exampleRequests } from '../../targets/reference/exampleRequests.ts';
-import { placeNode, type Placement, type PlacementOptions } from '../../targets/reference/placement.ts';
+import { placeAmongPeers } from '../../targets/reference/peerNames.ts';
+import type { Placement, PlacementOptions } from '../../targets/reference/placement.ts';
 import { runStandaloneNode } from '../../targets/reference/standaloneNode.ts';
 import { wholeNumber } from '../flagValues.ts';
 import { addModelFlags } from '../modelFlags.ts';
@@ -28,7 +29,7 @@ Examples:
 
 Use one terminal per node, or npm run cluster to start them all.
 
-A crdt node. Its ids may start at 0, which is detected from --id 0 or from the order of the ports:
+A crdt node. Its ids may start at 0, which is detected from its journal, its peers or the order of the ports:
   npm run node -- --model crdt --id 0 --port 5001 --num-nodes 3 --peers 5002,5003
 
 A proxy for three nodes that run with --set proxy=on:
@@ -46,6 +47,11 @@ export function nodeCommand(): Command {
     .option('--write-quorum <n>', 'same as --set w=<n>', wholeNumber(1, 1000))
     .optionsGroup('Node:')
     .option('--id <number>', 'node id, starting at 1', wholeNumber(0, 1000))
+    .option(
+      '--first-id <0|1>',
+      "the cluster's lowest id; 0 only for crdt (default: detected)",
+      wholeNumber(0, 1),
+    )
     .option('--port <port>', 'port to listen on, at 127.0.0.1', wholeNumber(0, 65535))
     .option('--peers <ports>', 'comma-separated ports of the other nodes, in id order', portList)
     .option('--num-nodes <n>', 'cluster size; must equal the number of peers plus one', wholeNumber(1, 1000))
@@ -57,8 +63,8 @@ export function nodeCommand(): Command {
 
 async function runForeground(flags: NodeFlags): Promise<void> {
   requirePosix('running a node');
-  const placement = placeNode(flags, process.env);
-  const { id, port, peers, data, set } = placement;
+  const placement = await placeAmongPeers(flags, process.env);
+  const { id, givenId, port, peers, data, set } = placement;
   const { model, bug, ...chosen } = chosenModel({ ...flags, set }, [...models, ...frontModels]);
   const options = sizedFor(model, chosen.options, Object.keys(peers).length + 1);
   const self = nodeId(id);
@@ -67,7 +73,19 @@ async function runForeground(flags: NodeFlags): Promise<void> {
     process.stdout.write(introduction(`${self} of ${model.name}`, node, placement, folder, requests));
   };
   await untilSignal((stopped) =>
-    runStandaloneNode({ model, self, port, peers, options, seed: flags.seed, bug, data, stopped, onStarted }),
+    runStandaloneNode({
+      model,
+      self,
+      givenId,
+      port,
+      peers,
+      options,
+      seed: flags.seed,
+      bug,
+      data,
+      stopped,
+      onStarted,
+    }),
   );
 }
 

@@ -9,6 +9,7 @@ export interface PlacementOptions {
   readonly model?: string;
   readonly set: readonly string[];
   readonly id?: number;
+  readonly firstId?: number;
   readonly port?: number;
   readonly peers?: readonly number[];
   readonly data?: string;
@@ -22,6 +23,8 @@ export interface Placement {
   readonly set: readonly string[];
   /** Starts at 1, as in the node's name. */
   readonly id: number;
+  /** The id as the user gave it. */
+  readonly givenId: number;
   readonly port: number;
   readonly peers: Readonly<Record<NodeId, string>>;
   readonly data?: string;
@@ -29,11 +32,23 @@ export interface Placement {
   readonly note?: string;
 }
 
+/** What shows whether a cluster's ids start at 0, apart from the flags. */
+export interface IdEvidence {
+  /** The node that wrote the journal in the data folder. */
+  readonly journalNode?: string | undefined;
+  /** The ids that the peers were given, in the order of `--peers`; undefined for a peer that did not say. */
+  readonly peerIds?: readonly (number | undefined)[];
+}
+
 /** The model that can be configured through environment variables. */
 const modelWithEnvironment = 'leader-follower';
 
 /** Flags take precedence over the environment. Throws UsageError. */
-export function placeNode({ set, ...flags }: PlacementOptions, environment: Environment): Placement {
+export function placeNode(
+  { set, ...flags }: PlacementOptions,
+  environment: Environment,
+  evidence: IdEvidence = {},
+): Placement {
   const fromEnv =
     flags.model === modelWithEnvironment
       ? courseSettings(environment, flags.peers !== undefined)
@@ -42,7 +57,7 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
   const port = flags.port ?? fromEnv.port;
   if (given === undefined) throw new UsageError('--id is missing: give this node a number, starting at 1');
   if (port === undefined) throw new UsageError('--port is missing: give the port to listen on');
-  const isZeroBased = hasZeroBasedIds({ ...flags, id: given, port });
+  const isZeroBased = hasZeroBasedIds({ ...flags, id: given, port }, evidence);
   const id = isZeroBased ? given + 1 : given;
   const peers =
     flags.peers === undefined ? (fromEnv.peers ?? {}) : peersOf({ ...flags, id, port, peers: flags.peers });
@@ -56,6 +71,7 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
   return {
     set: [...set, ...quorumsOf(flags), ...fromEnv.set.filter((pair) => !chosen.has(pair.split('=', 1)[0]))],
     id,
+    givenId: given,
     port,
     peers,
     ...(data !== undefined && { data }),
@@ -69,21 +85,38 @@ export function placeNode({ set, ...flags }: PlacementOptions, environment: Envi
 const zeroBasedModel = 'crdt';
 
 /**
- * Whether ids start at 0. An id above 0 is ambiguous, so it is compared with the rank of the node's port among its
- * peers' ports.
+ * Whether ids start at 0. Only the lowest and the highest id show that. For the others, the last resort is the rank of
+ * the node's port. If that is wrong, two nodes get the same name, which peerNames.ts rejects.
  */
-function hasZeroBasedIds({
-  model,
-  id,
-  port,
-  peers = [],
-}: Pick<PlacementOptions, 'model' | 'peers'> & { readonly id: number; readonly port: number }): boolean {
+function hasZeroBasedIds(
+  {
+    model,
+    id,
+    firstId,
+    port,
+    peers = [],
+  }: Pick<PlacementOptions, 'model' | 'firstId' | 'peers'> & { readonly id: number; readonly port: number },
+  { journalNode, peerIds = [] }: IdEvidence,
+): boolean {
   if (model !== zeroBasedModel) {
-    if (id > 0) return false;
-    throw new UsageError(`--id 0 is only allowed for ${zeroBasedModel}; in other models, ids start at 1`);
+    if (id > 0 && firstId !== 0) return false;
+    const flag = id === 0 ? '--id' : '--first-id';
+    throw new UsageError(`${flag} 0 is only allowed for ${zeroBasedModel}; in other models, ids start at 1`);
   }
+  if (firstId !== undefined) {
+    if (id >= firstId && id <= firstId + peers.length) return firstId === 0;
+    throw new UsageError(
+      `with --first-id ${firstId}, the ids are ${firstId} to ${firstId + peers.length}, not ${id}`,
+    );
+  }
+  if (id === 0 || id > peers.length) return id === 0;
+  if (journalNode === nodeId(id) || journalNode === nodeId(id + 1)) return journalNode !== nodeId(id);
+  if (peerIds.includes(0)) return true;
   const isInOrder = peers.every((peer, at) => at === 0 || (peers[at - 1] ?? 0) < peer);
-  return id === 0 || (isInOrder && port > 0 && peers.filter((peer) => peer < port).length === id);
+  const peersAgree = peerIds.every(
+    (peerId, at) => peerId === undefined || peerId === (at < id ? at : at + 1),
+  );
+  return isInOrder && peersAgree && port > 0 && peers.filter((peer) => peer < port).length === id;
 }
 
 /** The quorum flags as model options. */
