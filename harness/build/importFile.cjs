@@ -2,7 +2,7 @@
  * Imports a user's file. This module is never bundled, because the compiled programs are cached scripts, which cannot
  * use `import()`.
  */
-const { register } = require('node:module');
+const nodeModule = require('node:module');
 const { pathToFileURL } = require('node:url');
 
 let hasTsx = false;
@@ -21,11 +21,34 @@ exports.importFile = async (file, library) => {
     // Hooks that are registered later run first, and ours must run before those of tsx.
     [hasTsx, hasHooks] = [true, false];
   }
-  if (!hasHooks)
-    register('./importHooks.js', pathToFileURL(__filename), { data: pathToFileURL(library).href });
+  if (!hasHooks) await registerHooks(pathToFileURL(library).href);
   hasHooks = true;
   return import(pathToFileURL(file).href);
 };
+
+/**
+ * The first release of each major version in which tsx uses `registerHooks`. Ours must do the same, because those hooks
+ * run before all hooks of `register`, which Node 26 deprecates.
+ * @type {Readonly<Record<number, readonly [minor: number, patch: number]>>}
+ */
+const firstWithSyncHooks = { 22: [22, 3], 24: [11, 1], 25: [1, 0] };
+
+function usesSyncHooks() {
+  const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number);
+  const first = firstWithSyncHooks[major];
+  return first === undefined ? major > 25 : (minor - first[0] || patch - first[1]) >= 0;
+}
+
+/** @param {string} library */
+async function registerHooks(library) {
+  if (!usesSyncHooks())
+    return nodeModule.register('./importHooks.js', pathToFileURL(__filename), { data: library });
+  const { initialize, resolve, load } = await import('./importHooks.js');
+  initialize(library);
+  // The types are those of Node 20, which lacks this function.
+  const modern = /** @type {{ registerHooks(hooks: object): void }} */ (/** @type {unknown} */ (nodeModule));
+  modern.registerHooks({ resolve, load });
+}
 
 /**
  * The package installs without tsx when the registry is unreachable.

@@ -1,4 +1,7 @@
-/** Module hooks for users' files, so that they load with no set-up. See importFile.cjs. */
+/**
+ * Module hooks for users' files, so that they load with no set-up. They serve as synchronous and as asynchronous hooks.
+ * See importFile.cjs.
+ */
 import { readFileSync } from 'node:fs';
 
 const usesCommonJs = /\b(__dirname|__filename|require\(|module\.exports)/;
@@ -10,14 +13,21 @@ export function initialize(url) {
 }
 
 /** @type {import('node:module').ResolveHook} */
-export async function resolve(specifier, context, nextResolve) {
+export function resolve(specifier, context, nextResolve) {
   // Resolve to the running copy, which need not be installed in the user's project.
   if (specifier === 'ordeal') return { url: library, format: 'module', shortCircuit: true };
-  const resolved = await nextResolve(specifier, context);
+  const resolved = nextResolve(specifier, context);
+  // Synchronous hooks also see `require`, for which tsx must compile to CommonJS.
+  if ([...context.conditions].includes('require')) return resolved;
+  return 'then' in resolved ? resolved.then(withFormat) : withFormat(resolved);
+}
+
+/** @param {import('node:module').ResolveFnOutput} resolved */
+function withFormat(resolved) {
   // Without `"type": "module"` in package.json, tsx would compile TypeScript to CommonJS, which has no top-level await.
   const isOwnTypeScript = /^file:.*\.tsx?$/.test(resolved.url) && !resolved.url.includes('/node_modules/');
   const isModule = isOwnTypeScript && !usesCommonJs.test(readFileSync(new URL(resolved.url), 'utf8'));
-  return isModule ? { ...resolved, format: 'module' } : resolved;
+  return isModule ? { ...resolved, format: /** @type {const} */ ('module') } : resolved;
 }
 
 /**
