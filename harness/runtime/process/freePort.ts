@@ -70,7 +70,7 @@ export async function reservePort(port: number): Promise<boolean> {
   const lock = createServer((socket) => socket.destroy()).unref();
   reservations.set(port, lock);
   try {
-    if (isLinux) await once(lock.listen({ path: `\0ordeal-port-${port}`, exclusive: true }), 'listening');
+    if (isLinux) await once(lock.listen({ path: lockNameOf(port), exclusive: true }), 'listening');
     return true;
   } catch (error) {
     // A host that forbids such sockets can still run tests, without this protection.
@@ -78,6 +78,11 @@ export async function reservePort(port: number): Promise<boolean> {
     reservations.delete(port);
     return false;
   }
+}
+
+/** Node 20 pads a name with zeros to the full 108 bytes and later versions do not, so they agree only on a full one. */
+function lockNameOf(port: number): string {
+  return `\0ordeal-port-${port}`.padEnd(108, '\0');
 }
 
 /** Whether the port can be bound now. */
