@@ -17,7 +17,7 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       - name: Install MongoDB
         # Only mongod goes on the PATH: the environment also has its own Python and OpenSSL.

@@ -1,11 +1,15 @@
 name: Set up the runner
 description: Installs Node and the system packages, and lets the runner's user create namespaces.
+inputs:
+  node-version:
+    description: The major version of Node.
+    default: '24'
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v7
       with:
-        node-version: 20
+        node-version: ${{ inputs.node-version }}
         cache: npm
     - name: Install system packages
       shell: bash
