@@ -89,7 +89,6 @@ const mayImport: Record<string, readonly string[]> = {
   ),
   'harness/store': [...modules('base', 'contract', 'text', 'history'), 'node:'],
   'harness/directed': [
-    'nodes/kernel/model.ts',
     ...modules(
       'base',
       'contract',
@@ -264,7 +263,7 @@ function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly str
 
 /** The code that may use files, sockets, processes and clocks. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine|store|bench|build|cli))\/|^harness\/(runtime\/platform|client\/userClient|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|calibration\/simulateTrial)\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/trials)|store|bench|build|cli))\/|^harness\/(runtime\/platform|client\/userClient|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|calibration\/simulateTrial)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {

@@ -1,6 +1,5 @@
 /** Sets up a run that is driven by a directed test, and selects its checks. */
 import type { Claim } from '../contract/claim.ts';
-import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { System } from '../contract/system.ts';
 import { expectations } from '../checkers/expectations.ts';
 import type { Workload } from '../generator/workload.ts';
@@ -20,16 +19,6 @@ export function withExpectations(workload: Workload, { level }: Pick<DirectedTes
 
 /** A directed test puts no other load on the program, so timeouts can be generous. */
 const timings = { attemptTimeoutMs: 5_000, operationTimeoutMs: 5_000 };
-
-/** Removes the simulator's invariants, which inspect node state that clients cannot see. */
-export function withoutInvariants(model: NodeModel): NodeModel {
-  const { front, ...others } = model;
-  return {
-    ...others,
-    invariants: [],
-    ...(front && { front: { ...front, model: withoutInvariants(front.model) } }),
-  };
-}
 
 const noClaim: Claim = {
   guarantees: [],

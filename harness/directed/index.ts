@@ -12,7 +12,7 @@ import { sweepTests } from './tests/sweeps.ts';
 import { transactionTests } from './tests/transactions.ts';
 
 export { faultsIn, type DirectedTest } from './directedTest.ts';
-export { withoutInvariants, directedRun, withExpectations } from './directedRun.ts';
+export { directedRun, withExpectations } from './directedRun.ts';
 
 const otherKey = { key: 'another', value: 71, at: 1 } as const;
 

@@ -8,11 +8,8 @@ import { directedTests, withExpectations, faultsIn, type DirectedTest } from '..
 import { neededOptions } from '../directed/applicable.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
-import { implies } from '../verdict/levels.ts';
-import { planRun, type Plan } from './plan.ts';
-import { requireInjectable } from './faultChoice.ts';
-import { processRuntime } from '../runtime/process/abilities.ts';
-import { describeTarget } from '../contract/target.ts';
+import { planRun, type Plan, type PlanSettings } from './plan.ts';
+import type { RuntimeAbilities } from '../contract/injection.ts';
 
 /** Far longer than any test takes. It only stops a test that hangs. */
 const timeLimitSeconds = 120;
@@ -23,6 +20,7 @@ const defaultSeed = 1;
 export function planDirected<Model extends System>(
   target: SystemUnderTest<Model>,
   name: string,
+  runtime?: RuntimeAbilities,
 ): Plan<Model> {
   const { settings, baseModel } = target;
   if (name === 'all')
@@ -31,32 +29,23 @@ export function planDirected<Model extends System>(
   requireApplicable(test, baseModel.name);
   const level = test.level === 'none' ? undefined : test.level;
   const { nodesMin = nodesMinDefault } = test;
-  const plan = planRun(target, {
+  const directed: PlanSettings = {
     nodes: Math.max(nodesMin, target.model.nodesDefault),
     seed: defaultSeed,
-    ...(level !== undefined && { guarantee: level }),
     ...settings,
     workload: test.workload,
-    faults: 'none',
     set: withRequiredOptions(test, settings, baseModel),
+    // Each node has two clients of its own.
+    concurrency: '2n',
     rate: 0,
     timeLimit: timeLimitSeconds,
-  });
-  const { config, model, workload } = plan;
-  const { nodes } = config;
+    directed: { name, faults: faultsIn(test), ...(level !== undefined && { level }) },
+  };
+  const plan = planRun(target, directed, runtime);
+  const { nodes } = plan.config;
   if (nodes < nodesMin)
     throw new UsageError(`the directed test ${name} needs ${nodesMin} nodes, not ${nodes}`);
-  const faults = faultsIn(test);
-  requireInjectable(faults, target, processRuntime, describeTarget(config).name);
-  const claimed = model.claim(config.options).guarantees;
-  const isClaimed = level === undefined || claimed.some((one) => implies(one, level));
-  const guarantee = settings.guarantee === undefined && isClaimed ? null : config.guarantee;
-  return {
-    ...plan,
-    workload: withExpectations(workload, test),
-    // Each node has two clients of its own.
-    config: { ...config, test: name, faults, concurrency: 2 * nodes, guarantee },
-  };
+  return { ...plan, workload: withExpectations(plan.workload, test) };
 }
 
 function requireApplicable({ name, models }: DirectedTest, model: string): void {

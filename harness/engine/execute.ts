@@ -2,15 +2,13 @@
 import { nsPerMs, type Op } from '../contract/event.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
-import { directedRun, directedTestNamed } from '../directed/index.ts';
 import type { RunFolder } from '../store/runFolder.ts';
-import { Runner } from '../run/runner.ts';
-import { settlingFor } from '../run/sessions.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
 import { driveRun } from '../runtime/process/processDriver.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
 import { NodeOutput } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
+import { deadlineMsOf, runnerOf } from './planned.ts';
 
 export interface RunObserver {
   onRecord(op: Op): void;
@@ -35,17 +33,7 @@ export interface Execution {
   readonly linkProbes: Readonly<Record<string, number>>;
 }
 
-/** Healing, recovery and final reads have their own timeouts. A run that overruns by this much is hung. */
-const graceMs = 60_000;
 const viewIntervalMs = 100;
-
-/** How long a run may take before it counts as hung. */
-export function deadlineMsOf({ target, model, config }: Plan): number {
-  const settleMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
-  // Both healing and recovery may wait for a node to start.
-  const restartsMs = 2 * (target.startupMs ?? 0);
-  return config.timeLimitSeconds * 1000 + graceMs + settleMs + restartsMs;
-}
 
 /** Throws ProgramError if the system does not start. */
 export async function execute(
@@ -54,7 +42,7 @@ export async function execute(
   observer: RunObserver,
   context: Omit<StartContext, 'folder'>,
 ): Promise<Execution | RunFailure> {
-  const { target, config, model, workload, profile } = plan;
+  const { target, config } = plan;
   const history: Op[] = [];
   const writer = folder.openHistory();
   const writeFailed = new AbortController();
@@ -72,9 +60,7 @@ export async function execute(
   try {
     const { cluster } = system;
     const client = await system.connect();
-    const test = directedTestNamed(config.test ?? '');
-    const options = { config, workload, model, profile, ...target.runnerOptions?.(config) };
-    const run = test === undefined ? new Runner(options) : directedRun(test, options);
+    const run = runnerOf(plan);
     const preflight = target.preflight?.(run, plan, folder.paths);
     let nextViewNs = 0;
     const { interrupted, durationMs } = await driveRun({

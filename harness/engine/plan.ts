@@ -1,34 +1,64 @@
-/** Turns a system under test and its settings into a validated plan, with the fault schedule generated from the seed. */
+/**
+ * The planner: turns a system under test and its settings into a validated plan. It is the only producer of a run's
+ * configuration, for every command and both runtimes.
+ */
 import { randomInt } from 'node:crypto';
 import type { NodeId } from '../base/ids.ts';
-import type { OptionValues, System } from '../contract/system.ts';
-import { createPrng } from '../base/prng.ts';
-import { rosterOf } from '../contract/roster.ts';
+import { createPrng, type Prng } from '../base/prng.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
-import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
+import type { RuntimeAbilities } from '../contract/injection.ts';
+import { rosterOf } from '../contract/roster.ts';
 import { runLimits, type RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import { generateSchedule, withoutLeader } from '../faults/schedule.ts';
+import type { OptionValues, System } from '../contract/system.ts';
+import { describeTarget } from '../contract/target.ts';
+import { generateSchedule, withoutLeader, type ScheduleOptions } from '../faults/schedule.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
+import { processRuntime } from '../runtime/process/abilities.ts';
 import { optionsForWorkload, sizedFor } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
+import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
+import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
 import { readSchedule } from './scheduleFile.ts';
 import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
-import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
-import { processRuntime } from '../runtime/process/abilities.ts';
-import type { RuntimeAbilities } from '../contract/injection.ts';
-import { describeTarget } from '../contract/target.ts';
+import { implies } from '../verdict/levels.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
 
 export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly target: SystemUnderTest<Model>;
 }
 
+/** The user's settings, and those that only Ordeal supplies. */
+export interface PlanSettings extends RunSettings {
+  /** The schedule of an earlier plan, which is used as it is. */
+  readonly entries?: readonly ScheduleEntry[];
+  /** Replaces the default faults. Those that do not apply to the target are left out. */
+  readonly mix?: FaultMix;
+  /** The random stream of the schedule. Default: one that is derived from the seed. */
+  readonly scheduleStream?: Prng;
+  readonly directed?: Directed;
+}
+
+/** A directed test, which injects its faults itself. */
+interface Directed {
+  readonly name: string;
+  readonly faults: readonly string[];
+  /** The level that it checks. If the claim includes that level, the whole claim is checked. */
+  readonly level?: Guarantee;
+}
+
+export interface FaultMix {
+  readonly faults: readonly string[];
+  /** Rewrites the generated schedule. */
+  tune?(entries: readonly ScheduleEntry[], options: ScheduleOptions): readonly ScheduleEntry[];
+}
+
 /** Throws UsageError. */
 export function planRun<Model extends System>(
   target: SystemUnderTest<Model>,
-  settings: RunSettings = target.settings,
+  settings: PlanSettings = target.settings,
   runtime: RuntimeAbilities = processRuntime,
 ): Plan<Model> {
   const { model } = target;
@@ -48,29 +78,17 @@ export function planRun<Model extends System>(
   const identity = target.describe(options, workload.name, nodes);
   const profile = target.profile(options);
   requireSupported(target, workload, options);
-  const guarantee = settings.guarantee ?? target.defaultGuarantee?.(options, workload.name) ?? null;
-  if (guarantee === null) requireCheckable(target, workload, options);
+  const level = settings.directed?.level;
+  const requested = settings.guarantee ?? level ?? target.defaultGuarantee?.(options, workload.name) ?? null;
+  if (requested === null) requireCheckable(target, workload, options);
+  const isClaimed = level !== undefined && model.claim(options).guarantees.some((one) => implies(one, level));
+  const guarantee = isClaimed ? (settings.guarantee ?? null) : requested;
 
-  const { all: members, fronts } = rosterOf(model, options, nodes);
-  const scripted = scriptedSchedule(settings, members, model);
-  const faults =
-    scripted === null
-      ? chooseFaults(settings.faults, applicableFaults(target, options, runtime), model)
-      : [...new Set(scripted.map(({ fault }) => fault))];
-  requireInjectable(faults, target, runtime, describeTarget({ model: model.name, ...identity }).name);
-  if (scripted === null || !target.access.isHosted) requireMembership(faults, model, fronts.length > 0);
-  const generate = (): readonly ScheduleEntry[] => {
-    const entries = generateSchedule(createPrng(seed).fork('schedule'), {
-      ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
-      customFaults: model.customFaults,
-      duplicates: target.toleratesDuplicates === true,
-      exchangeMs: model.claim(options).converges?.intervalMs,
-    });
-    const isLeaderKnown = profile.leader !== undefined || model.firstLeads === true;
-    return isLeaderKnown ? entries : withoutLeader(entries);
-  };
-  const schedule = scripted ?? generate();
-
+  const { faults, schedule } = planFaults(target, settings, runtime, {
+    ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
+    name: describeTarget({ model: model.name, ...identity }).name,
+    isLeaderKnown: profile.leader !== undefined || model.firstLeads === true,
+  });
   const config: RunConfig = {
     version: 1,
     model: model.name,
@@ -89,8 +107,9 @@ export function planRun<Model extends System>(
     guarantee: guarantee === null ? null : guaranteeNamed<never>(guarantee),
     bug: null,
     ...identity,
-    schedule: target.adaptSchedule?.(schedule, nodes) ?? schedule,
+    schedule,
     ...(settings.schedule !== undefined && { scheduleFile: settings.schedule }),
+    ...(settings.directed && { test: settings.directed.name }),
   };
   const claim = target.claimFor?.(options, workload.name);
   return { target, model: claim ? { ...model, claim: () => claim } : model, workload, profile, config };
@@ -107,12 +126,65 @@ function clusterSize(target: SystemUnderTest, requested: number | undefined, opt
   return nodes;
 }
 
-function scriptedSchedule(
+/** What has been decided by the time the faults are planned. */
+interface Decided extends Pick<
+  RunConfig,
+  'options' | 'nodes' | 'seed' | 'faultIntervalSeconds' | 'timeLimitSeconds'
+> {
+  /** How the user knows the target. */
+  readonly name: string;
+  readonly isLeaderKnown: boolean;
+}
+
+function planFaults(
+  target: SystemUnderTest,
+  settings: PlanSettings,
+  runtime: RuntimeAbilities,
+  { options, nodes, seed, faultIntervalSeconds, timeLimitSeconds, name, isLeaderKnown }: Decided,
+): Pick<RunConfig, 'faults' | 'schedule'> {
+  const { model } = target;
+  const { all: members, fronts } = rosterOf(model, options, nodes);
+  const adapted = (entries: readonly ScheduleEntry[]): readonly ScheduleEntry[] =>
+    target.adaptSchedule?.(entries, nodes) ?? entries;
+
+  const loaded = loadedSchedule(settings, members, model);
+  const scripted = settings.directed ? [] : (settings.entries ?? (loaded && adapted(loaded)));
+  if (scripted !== undefined) {
+    const faults = settings.directed?.faults ?? [...new Set(scripted.map(({ fault }) => fault))];
+    requireInjectable(faults, target, runtime, name);
+    // One schedule may serve several reference models. Those with a fixed membership skip its changes.
+    if (!target.access.isHosted) requireMembership(faults, model, fronts.length > 0);
+    return { faults, schedule: scripted };
+  }
+
+  const applicable = applicableFaults(target, options, runtime);
+  const mix = settings.faults === undefined ? settings.mix : undefined;
+  const faults =
+    mix?.faults.filter((fault) => applicable.includes(fault)) ??
+    chooseFaults(settings.faults, applicable, model);
+  requireInjectable(faults, target, runtime, name);
+  requireMembership(faults, model, fronts.length > 0);
+  const scheduleOptions: ScheduleOptions = {
+    ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
+    customFaults: model.customFaults,
+    duplicates: target.toleratesDuplicates === true,
+    exchangeMs: model.claim(options).converges?.intervalMs,
+  };
+  const generated = generateSchedule(
+    settings.scheduleStream ?? createPrng(seed).fork('schedule'),
+    scheduleOptions,
+  );
+  const entries =
+    mix?.tune?.(generated, scheduleOptions).filter(({ fault }) => faults.includes(fault)) ?? generated;
+  return { faults, schedule: adapted(isLeaderKnown ? entries : withoutLeader(entries)) };
+}
+
+function loadedSchedule(
   { schedule, faults }: RunSettings,
   nodes: readonly NodeId[],
   { customFaults }: System,
-): readonly ScheduleEntry[] | null {
-  if (schedule === undefined) return null;
+): readonly ScheduleEntry[] | undefined {
+  if (schedule === undefined) return undefined;
   if (faults !== undefined) throw new UsageError('--faults and --schedule cannot be used together');
   return readSchedule(schedule, nodes, customFaults);
 }

@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { record, shrinkSeed, type SimSubject } from '../../harness/engine/sim/serve.ts';
 import { median } from '../../harness/bench/statistics/median.ts';
-import { simulatePlan } from '../../harness/runtime/sim/trial.ts';
+import { prepareCampaign, simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
 import { runCommand } from '../command.ts';
 import { applyBlock, chapters, stepPattern } from '../e2e/tutorialPage.ts';
 import { pins } from '../nodes/pinnedBugs.ts';
 import { simulate } from './runs.ts';
 import type { Outcome, Unit } from './unit.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
 
 const shrinking: Unit = {
   name: 'planted bugs shrink to a few steps',
@@ -19,10 +20,10 @@ const shrinking: Unit = {
     const shrunk: Record<'faults' | 'operations' | 'seconds', number>[] = [];
     for (const { bug, options, seed, kind } of pins.filter(({ clientsOnly }) => !clientsOnly)) {
       const campaign = campaignOf({ ...options, bug });
-      await campaign.model.prepare?.(campaign.options);
-      const subject: SimSubject = {
+      await prepareCampaign(campaign);
+      const subject: SimSubject<NodeModel> = {
         campaign,
-        simulate: (plan, trace) => simulatePlan(campaign, plan, trace),
+        simulate: simulatePlan,
       };
       const startedMs = performance.now();
       const { scenario, trial } = await record(subject, await shrinkSeed(subject, seed));

@@ -1,9 +1,10 @@
 /** Captures the messages of simulated runs, for every model across workloads, options and fault profiles. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
-import { runTrial } from '../../harness/runtime/sim/trial.ts';
+import { prepareCampaign, runTrial } from '../../harness/engine/sim/trials/trial.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { Effects, Protocol } from '../../nodes/kernel/protocol.ts';
+import { withModel } from './withModel.ts';
 
 export type Message = Readonly<Record<string, unknown>> & { readonly type: string };
 type Listener = (model: NodeModel, message: Message) => void;
@@ -72,10 +73,10 @@ export async function captureMessages(model: NodeModel, listen: Listener): Promi
   assert(chosen !== undefined, `no settings are listed for ${model.name}`);
   for (const [at, [workload, ...set]] of chosen.entries()) {
     const campaign = campaignOf({ model: model.name, workload, set, timeLimit: 1.5 });
-    await model.prepare?.(campaign.options);
+    await prepareCampaign(campaign);
     for (let turn = 0; turn < seedsPerSetting; turn++) {
       const seed = at * seedsPerSetting + turn;
-      const { kind, explanation } = runTrial({ ...campaign, model: withListener(model, listen) }, seed);
+      const { kind, explanation } = runTrial(withModel(campaign, withListener(model, listen)), seed);
       assert.equal(kind, null, explanation);
     }
   }

@@ -1,13 +1,14 @@
 /** Every planted bug is revealed by a pinned seed or a scenario, and each pinned run is clean without its bug. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
-import { runTrial, type Trial } from '../../harness/runtime/sim/trial.ts';
+import { runTrial, type Trial } from '../../harness/engine/sim/trials/trial.ts';
 import { models } from '../../nodes/index.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { pins, turmoilSeeds, unpinned, type Pin } from './pinnedBugs.ts';
 import { clientScenarios } from './raft/bugs/clients.ts';
 import { logScenarios } from './raft/bugs/log.ts';
 import { readScenarios } from './raft/bugs/reads.ts';
+import { withModel } from './withModel.ts';
 
 /** Several pins share one run without a bug. */
 const cleanRuns = new Map<string, Trial>();
@@ -22,7 +23,7 @@ function withoutBug({ options, seed }: Pin): Trial {
 function withBug({ options, bug, seed, clientsOnly }: Pin): Trial {
   const campaign = campaignOf({ ...options, bug });
   return runTrial(
-    clientsOnly ? { ...campaign, model: { ...campaign.model, invariants: [] } } : campaign,
+    clientsOnly ? withModel(campaign, { ...campaign.target.model, invariants: [] }) : campaign,
     seed,
   );
 }

@@ -7,9 +7,10 @@ import type { Json } from '../../harness/base/json.ts';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { writeRunFolder } from '../../harness/engine/sim/failureFolder.ts';
 import { record, shrinkSeed, type RecordedRun, type SimSubject } from '../../harness/engine/sim/serve.ts';
-import { simulatePlan } from '../../harness/runtime/sim/trial.ts';
+import { simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
 import { deliveriesOf, foldRepeats, horizonsOf, type Delivery } from '../../reports/messages/causalPast.ts';
 import { pageOpener } from './chromium.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
 
 function delivery(from: string, to: string, sentNs: number, timeNs: number, content: Json = null): Delivery {
   return { from, to, sentNs, timeNs, content, hasArrived: true, repeats: 0 };
@@ -84,7 +85,7 @@ describe('the report of a shrunk failure', () => {
   const open = pageOpener();
   const options = { model: 'raft', bug: 'ack-before-commit', set: [], timeLimit: 8 };
   const campaign = campaignOf(options);
-  const subject: SimSubject = { campaign, simulate: (plan, trace) => simulatePlan(campaign, plan, trace) };
+  const subject: SimSubject<NodeModel> = { campaign, simulate: simulatePlan };
   let run: RecordedRun;
   let out = '';
   before(async () => {

@@ -1,30 +1,19 @@
 /** Simulates replicas that sync every five seconds, as student programs often do. */
 import assert from 'node:assert/strict';
-import { runTrial, type Trial } from '../../harness/runtime/sim/trial.ts';
+import { runTrial, type Trial } from '../../harness/engine/sim/trials/trial.ts';
 import { eventual } from '../../nodes/eventual/model.ts';
-import { named } from './detection.ts';
+import { campaignOf } from '../../harness/engine/sim/campaign.ts';
+import { withModel } from '../nodes/withModel.ts';
 
 /** Node invariants are disabled, so bugs must be found from the client history alone. */
 const model = { ...eventual, invariants: [] };
 
 function trial(workload: string, bug: string | null, seed: number): Trial {
-  return runTrial(
-    {
-      model,
-      workload: named(workload),
-      profile: null,
-      nodes: 3,
-      concurrency: 10,
-      rate: 150,
-      timeLimitSeconds: 15,
-      faults: ['partition'],
-      faultIntervalSeconds: 5,
-      options: { syncInterval: 5000 },
-      guarantee: null,
-      bug,
-    },
-    seed,
-  );
+  const campaign = campaignOf({
+    ...{ model: 'eventual', workload, set: ['syncInterval=5000'], ...(bug !== null && { bug }) },
+    ...{ nodes: 3, concurrency: 10, rate: 150, timeLimit: 15, faults: 'partition', faultInterval: 5 },
+  });
+  return runTrial(withModel(campaign, model), seed);
 }
 
 describe('workloads on replicas that sync every five seconds', () => {

@@ -5,10 +5,9 @@ import type { BenchVerdict } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Results } from '../../contract/results.ts';
 import { worst } from '../../contract/verdict.ts';
-import { faultReports } from '../../faults/faultReports.ts';
-import { checkRun } from '../../results/checkRun.ts';
 import { claimsLinearizable, ifClaimed, verdictBy } from '../verdicts.ts';
 import type { BenchSystem } from '../system.ts';
+import { checkPlanned } from '../../engine/planned.ts';
 
 export type CheckedSystem = Pick<BenchSystem, 'model' | 'config' | 'workload'>;
 
@@ -59,22 +58,11 @@ export function worstOf(verdicts: readonly BenchVerdict[]): BenchVerdict {
 
 /** A null `level` means the run's own guarantee: the system's claim, unless the user requested a stronger one. */
 function checkAgainst(
-  { model, workload, config }: CheckedSystem,
+  system: CheckedSystem,
   level: Guarantee | null,
   history: readonly Op[],
   budget: Budget,
 ): Results {
-  const claim = model.claim(config.options);
-  const faults = faultReports(history, config);
-  const effectiveConfig = level === null ? config : { ...config, guarantee: level };
-  return checkRun({
-    history,
-    config: effectiveConfig,
-    claim,
-    workload,
-    budget,
-    faults,
-    model,
-    isBrief: true,
-  });
+  const config = level === null ? system.config : { ...system.config, guarantee: level };
+  return checkPlanned({ ...system, config }, history, { budget, isBrief: true });
 }

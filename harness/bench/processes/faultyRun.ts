@@ -2,8 +2,7 @@
 import { deadlineBudget } from '../../checkers/budget.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
-import { deadlineMsOf } from '../../engine/execute.ts';
-import { Runner } from '../../run/runner.ts';
+import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
 import { checkFaultyRun } from './checkHistory.ts';
 import { unfinishedError, withFreshCluster, type Workspace } from './freshCluster.ts';
@@ -13,11 +12,10 @@ const checkBudgetMs = 20_000;
 
 /** Uses the system's own run configuration, so `repro` reproduces the run. */
 export async function verdictOf(system: BenchSystem, workspace: Workspace): Promise<BenchVerdict> {
-  const { target, model, config, workload, profile } = system;
   const history: Op[] = [];
-  await withFreshCluster(system, workspace, config.seed, async ({ running }) => {
+  await withFreshCluster(system, workspace, system.config.seed, async ({ running }) => {
     const { interrupted } = await driveRun({
-      run: new Runner({ config, workload, model, profile, ...target.runnerOptions?.(config) }),
+      run: runnerOf(system),
       cluster: running.cluster,
       client: await running.connect(),
       record: (op) => history.push(op),

@@ -5,7 +5,7 @@ import { exitCodes } from '../../contract/exit.ts';
 import { simDefaults } from '../../engine/sim/campaign.ts';
 import { mergeShards, readShard } from '../../engine/sim/shards.ts';
 import { simBounds, simSecondsMax, simulate, type SimOptions } from '../../engine/sim/simulate.ts';
-import { simProfiles } from '../../runtime/sim/profiles.ts';
+import { simProfiles } from '../../engine/sim/trials/profiles.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
 import { addModelFlags } from '../modelFlags.ts';
 import { shardOption } from '../shard.ts';

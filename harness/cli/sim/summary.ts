@@ -25,7 +25,7 @@ export function printCampaign(result: SimResult, isJson: boolean): void {
 
 /** The verdict, the first failures, then the totals. */
 export function campaignSummary(result: SimResult): string {
-  const { seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, firstUnknown } = result;
+  const { seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, notInjected } = result;
   const lines = [
     headline(result),
     ...failures
@@ -36,7 +36,10 @@ export function campaignSummary(result: SimResult): string {
         `    ${failure.repro}`,
       ]),
     ...(failures.length > failuresShown ? [`  … and ${failures.length - failuresShown} more`] : []),
-    ...(firstUnknown === null ? [] : [`  seed ${firstUnknown.seed} has no verdict: ${firstUnknown.reason}`]),
+    ...whyUnknown(result)
+      .slice(result.valid === 'unknown' ? 1 : 0)
+      .map((why) => `  ${why}`),
+    ...(notInjected.length > 0 && failures.length === 0 ? [`  not injected: ${notInjected.join(', ')}`] : []),
   ];
   const counts = [
     plural(seeds, 'seed'),
@@ -62,8 +65,17 @@ function shrunkLines({ seed, folder, shrunk, explanation }: SimFailure): readonl
   ];
 }
 
-function headline({ valid, failures, seeds, vacuous }: SimResult): string {
-  if (valid === 'unknown') return marked(valid, 'verdict unknown');
+/** The reasons why the campaign is not a pass, apart from its failures. */
+function whyUnknown({ firstUnknown, gaps, failures }: SimResult): readonly string[] {
+  return [
+    ...(firstUnknown === null ? [] : [`seed ${firstUnknown.seed} has no verdict: ${firstUnknown.reason}`]),
+    ...(failures.length > 0 ? [] : gaps.map(({ text }) => text)),
+  ];
+}
+
+function headline(result: SimResult): string {
+  const { valid, failures, seeds, vacuous } = result;
+  if (valid === 'unknown') return marked(valid, `verdict unknown: ${whyUnknown(result)[0]}`);
   return valid
     ? marked(valid, `no violation found in ${plural(seeds - vacuous, 'seed')}`)
     : marked(valid, `${failures.length} of ${plural(seeds, 'seed')} failed`);

@@ -1,14 +1,15 @@
 /** Turns options into a campaign, and a failed trial into the command that reproduces it. */
 import type { System } from '../../contract/system.ts';
 import { flagArgs } from '../../text/flags.ts';
-import { simProfiles } from '../../runtime/sim/profiles.ts';
-import type { Campaign, Trial } from '../../runtime/sim/trial.ts';
+import { simProfiles, type SimProfile } from './trials/profiles.ts';
+import type { Campaign } from './trials/trialPlan.ts';
+import type { Trial } from './trials/trial.ts';
 import { choose } from '../../text/choice.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
-import type { RunSettings } from '../../contract/runOptions.ts';
-import { planRun, type Plan } from '../plan.ts';
+import { planRun } from '../plan.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
-import { optionName } from '../../targets/modelOptions.ts';
+import { simRuntime } from '../../runtime/sim/abilities.ts';
+import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 
 /** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
 export interface CampaignOptions {
@@ -41,38 +42,40 @@ export function selectsProgram({ submission, maelstrom }: Partial<CampaignOption
   return submission !== undefined || maelstrom !== undefined;
 }
 
-/** The campaign of a reference model. Validates the options as a real run does, and throws UsageError. */
+/** The campaign of a reference model. Throws UsageError. */
 export function campaignOf(flags: CampaignOptions): Campaign {
-  return campaignFrom(planRun(referenceTarget(settingsOf(flags))), flags);
+  return campaignFor(referenceTarget(flags), flags);
 }
 
-/** A real run with these options, with placeholders for what each seed decides. */
-export function settingsOf(flags: CampaignOptions): RunSettings {
-  return { concurrency: 1, faultInterval: 1, ...flags, network: 'links', seed: 0 };
-}
-
-export function campaignFrom<Model extends System>(
-  { model, workload, config }: Plan<Model>,
+/**
+ * Plans one run first, which validates the options and settles what must be the same in every seed. `isResizable`: seeds may
+ * vary the cluster size. Throws UsageError.
+ */
+export function campaignFor<Model extends System>(
+  target: SystemUnderTest<Model>,
   flags: CampaignOptions,
+  isResizable = true,
 ): Campaign<Model> {
-  const given = new Set(flags.set.map(optionName));
-  return {
-    model,
-    workload,
-    profile: flags.profile === undefined ? null : choose('profile', simProfiles, flags.profile),
+  const { model, config } = planRun(target, { ...target.settings, seed: 0 }, simRuntime);
+  // The target's default load suits real runs, so seeds pick their own. A challenge's rate is part of the challenge.
+  const { concurrency: _, faultInterval: __, rate, schedule, ...fixed } = target.settings;
+  const settings = {
+    ...fixed,
+    workload: config.workload,
+    ...(flags.concurrency !== undefined && { concurrency: flags.concurrency }),
+    ...(flags.faultInterval !== undefined && { faultInterval: flags.faultInterval }),
+    ...(rate !== undefined && (flags.rate ?? flags.challenge) !== undefined && { rate }),
     // The entries of a schedule may name nodes, and were validated for this cluster size.
-    nodes: flags.nodes ?? (flags.schedule === undefined ? null : config.nodes),
-    concurrency: flags.concurrency ?? null,
-    rate: flags.rate === undefined ? 'drawn' : config.rate,
-    timeLimitSeconds: config.timeLimitSeconds,
-    faults: flags.faults === undefined ? null : config.faults,
-    faultIntervalSeconds: flags.faultInterval ?? null,
-    schedule: flags.schedule === undefined ? null : config.schedule,
-    options: Object.fromEntries(Object.entries(config.options).filter(([name]) => given.has(name))),
-    ...(config.latency !== undefined && { latency: config.latency }),
-    guarantee: config.guarantee,
-    bug: config.bug,
+    ...((schedule !== undefined || !isResizable) && { nodes: config.nodes }),
+    ...(schedule !== undefined && { entries: config.schedule }),
   };
+  if (flags.profile !== undefined)
+    return { target, settings, profiles: [choose('profile', simProfiles, flags.profile)] };
+  // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
+  const isIdle = ({ name }: SimProfile): boolean =>
+    name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
+  const profiles = simProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
+  return { target, settings, profiles };
 }
 
 /** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */

@@ -8,15 +8,14 @@ import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { InternalFailure, Results } from '../../contract/results.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { shellQuote } from '../../text/shellQuote.ts';
-import { faultReports } from '../../faults/faultReports.ts';
-import { checkRun } from '../../results/checkRun.ts';
 import { createRunFolder, writeAtomically } from '../../store/runFolder.ts';
-import type { Scenario } from '../../runtime/sim/scenario.ts';
-import type { Campaign } from '../../runtime/sim/trial.ts';
+import { planScenario, type Scenario } from './trials/scenario.ts';
+import type { Campaign } from './trials/trialPlan.ts';
 import { NodeOutput } from '../nodeOutput.ts';
 import { writeResults } from '../results.ts';
 import type { CampaignOptions } from './campaign.ts';
 import type { RecordedRun } from './serve.ts';
+import { checkPlanned } from '../planned.ts';
 
 export interface ScenarioFile {
   readonly version: 1;
@@ -39,12 +38,14 @@ export function replayLine(folder: string): string {
 
 /** Returns the folder. Throws HarnessError. */
 export async function writeRunFolder(
-  { model, workload }: Campaign<System>,
+  campaign: Campaign<System>,
   options: CampaignOptions,
   run: RecordedRun,
   { out, spell }: Storage,
 ): Promise<string> {
-  const { config, history, scenario, failure, warnings } = run;
+  const { history, scenario, failure, warnings } = run;
+  const plan = planScenario(campaign, scenario);
+  const { config } = plan;
   const folder = createRunFolder(config, { ...(out !== undefined && { out }), startedAt: new Date() });
   const { paths } = folder;
   folder.writeConfig(config);
@@ -56,21 +57,10 @@ export async function writeRunFolder(
   const stored: ScenarioFile = { version: 1, options: portableOptions(options, run), scenario };
   writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
 
-  const checked = checkRun({
-    ...{ history, config, model, workload, warnings },
-    claim: model.claim(config.options),
-    budget: deadlineBudget(() => performance.now(), checkBudgetMs),
-    faults: faultReports(history, config),
-    probes: run.trial.probes,
-  });
+  const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
+  const checked = checkPlanned(plan, history, { budget, warnings, probes: run.trial.probes });
   const results = { ...withFailure(checked, failure), repro: spell(replayLine(paths.folder)) };
-  await writeResults(
-    { config, model, workload },
-    folder,
-    { history, output: writeLogs(paths.nodes, run) },
-    results,
-    run,
-  );
+  await writeResults(plan, folder, { history, output: writeLogs(paths.nodes, run) }, results, run);
   return paths.folder;
 }
 

@@ -10,7 +10,8 @@ import { ProgramSimulator } from '../../runtime/guest/simulateProgram.ts';
 import { Watchdog } from '../../runtime/guest/watchdog.ts';
 import { quietPersonality } from '../../runtime/sim/personality.ts';
 import type { RunSetup, Simulated } from '../../runtime/sim/simulation.ts';
-import { planTrial, runSetupOf, type TrialPlan } from '../../runtime/sim/trial.ts';
+import { planTrial, type TrialPlan } from './trials/trialPlan.ts';
+import { runSetupOf } from './trials/trial.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { openProgram } from './programCampaign.ts';
 import { serveCampaign } from './serve.ts';
@@ -21,17 +22,13 @@ setFlagsFromString('--heap-growing-percent=80');
 setFlagsFromString('--retain-maps-for-n-gc=0');
 
 /** Enough for every kind of operation to succeed once, even after a slow first election. */
-const firstRun = { rate: 4, timeLimitSeconds: 15, faults: [], schedule: [] } as const;
+const firstRun = { rate: 4, timeLimit: 15, entries: [] } as const;
 
 serveCampaign(async (options) => {
-  const { campaign, target, program } = await openProgram(options);
-  const { model, workload } = campaign;
+  const { campaign, program } = await openProgram(options);
   const simulator = new ProgramSimulator(program, new Watchdog());
-  const profile = target.profile(campaign.options);
-  const setupOf = (plan: TrialPlan): RunSetup =>
-    runSetupOf(model, plan, { profile, ...target.runnerOptions?.(plan.config) });
 
-  const simulate = ({ config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
+  const simulate = ({ model, config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
     simulator
       .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
       .catch((error: unknown) => {
@@ -42,13 +39,10 @@ serveCampaign(async (options) => {
       });
 
   // A program that does not start or does not understand its requests would fail every seed, for the wrong reason.
-  const plan = { ...planTrial({ ...campaign, ...firstRun }, 0), personality: quietPersonality };
-  const setup = setupOf(plan);
-  const preflight = target.preflight?.(
-    setup.run,
-    { model, workload, profile, config: plan.config },
-    runPaths('.'),
-  );
+  const settings = { ...campaign.settings, ...firstRun };
+  const plan = { ...planTrial({ ...campaign, settings }, 0), personality: quietPersonality };
+  const setup = runSetupOf(plan);
+  const preflight = campaign.target.preflight?.(setup.run, plan, runPaths('.'));
   const {
     history,
     failure,
@@ -59,7 +53,7 @@ serveCampaign(async (options) => {
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
   if (problem?.kind === 'api') throw new ProgramError(problem);
 
-  return { campaign, simulate: (each, trace) => simulate(each, { ...setupOf(each), trace }) };
+  return { campaign, simulate: (each, trace) => simulate(each, { ...runSetupOf(each), trace }) };
 });
 
 function realRunCommand(options: CampaignOptions): string {

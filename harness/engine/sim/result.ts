@@ -1,7 +1,7 @@
 /** The result of a campaign, and its verdict. */
 import type { Validity } from '../../contract/verdict.ts';
-import type { Summary } from '../../runtime/sim/summary.ts';
-import type { Trial } from '../../runtime/sim/trial.ts';
+import { validityOf, type Summary } from './trials/tally.ts';
+import type { Trial } from './trials/trial.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
 
 export interface SeedRange {
@@ -49,7 +49,6 @@ export interface SimResult extends Omit<Summary, 'failures'> {
 }
 
 export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {
-  const { seeds, unknown, vacuous, operations, hash, probes, firstUnknown } = summary;
   const failures = summary.failures.map(({ seed, profile, kind, explanation }) => ({
     seed,
     profile,
@@ -57,7 +56,5 @@ export function simResultOf(summary: Summary, seedsPerMinute: number, options: C
     explanation,
     repro: simReproLine(options, { seed, profile }),
   }));
-  // A campaign in which no seed had anything to check proves nothing.
-  const valid = failures.length > 0 ? false : unknown > 0 || vacuous === seeds ? 'unknown' : true;
-  return { valid, seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, probes, firstUnknown };
+  return { valid: validityOf(summary), ...summary, failures, seedsPerMinute };
 }

@@ -7,26 +7,20 @@ import { HarnessError, stackOf, UsageError } from '../../contract/exit.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { SimTrace } from '../../contract/trace.ts';
 import { sessionsFor } from '../../run/sessions.ts';
-import type { Constraints } from '../../runtime/sim/reductions.ts';
-import { planScenario, recordSeed, type Scenario } from '../../runtime/sim/scenario.ts';
-import { shrink, type Attempt } from '../../runtime/sim/shrink.ts';
+import type { Constraints } from './trials/reductions.ts';
+import { planScenario, recordSeed, type Scenario } from './trials/scenario.ts';
+import { shrink, type Attempt } from './trials/shrink.ts';
 import type { Simulated } from '../../runtime/sim/simulation.ts';
 import { Trace } from '../../runtime/sim/trace.ts';
-import {
-  planTrial,
-  profileOf,
-  trialOf,
-  type Campaign,
-  type TrialPlan,
-  type Trial,
-} from '../../runtime/sim/trial.ts';
+import { planTrial, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
+import { trialOf, type Trial } from './trials/trial.ts';
 import { serveTasks } from '../workerPool.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
 
 /** A reference model or a user's program, ready to run. */
-export interface SimSubject {
-  readonly campaign: Campaign<System>;
-  simulate(plan: TrialPlan, trace?: Trace): Simulated | Promise<Simulated>;
+export interface SimSubject<Model extends System = System> {
+  readonly campaign: Campaign<Model>;
+  simulate(plan: TrialPlan<Model>, trace?: Trace): Simulated | Promise<Simulated>;
 }
 
 export type Work =
@@ -51,7 +45,9 @@ export interface RecordedRun extends SimTrace {
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 const programStepCost = 10;
 
-export function serveCampaign(open: (options: CampaignOptions) => Promise<SimSubject>): void {
+export function serveCampaign<Model extends System>(
+  open: (options: CampaignOptions) => Promise<SimSubject<Model>>,
+): void {
   let opened: Promise<SimSubject> | undefined;
   serveTasks(async (task: Task): Promise<readonly Trial[] | RecordedRun> => {
     const subject = await (opened ??= open(task.options));
@@ -71,9 +67,9 @@ export function serveCampaign(open: (options: CampaignOptions) => Promise<SimSub
 async function runSeed(subject: SimSubject, seed: number): Promise<Trial> {
   const { campaign } = subject;
   const plan = planTrial(campaign, seed);
-  const trial = trialOf(campaign, plan, await subject.simulate(plan));
+  const trial = trialOf(plan, await subject.simulate(plan));
   // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
-  if (trial.kind === null || campaign.program === undefined) return trial;
+  if (trial.kind === null || campaign.target.isSimulatable) return trial;
   if ((await subject.simulate(plan)).hash === trial.hash) return trial;
   const explanation = `two runs of this seed differed, so it cannot be replayed: the program depends on something that is not simulated\nThe first run failed (${trial.kind}): ${trial.explanation}`;
   return { ...trial, kind: 'nondeterminism', explanation };
@@ -93,20 +89,20 @@ function rethrowWithRepro(
 }
 
 /** The seed must fail. */
-export async function shrinkSeed(
-  subject: SimSubject,
+export async function shrinkSeed<Model extends System>(
+  subject: SimSubject<Model>,
   seed: number,
   budget = shrinkBudget,
 ): Promise<Scenario> {
   const { campaign } = subject;
   const { plan, scenarioOf } = recordSeed(campaign, seed);
   const original = await subject.simulate(plan);
-  const wanted = signatureOf(trialOf(campaign, plan, original));
+  const wanted = signatureOf(trialOf(plan, original));
   const attempt = async (scenario: Scenario): Promise<Attempt> => {
     const candidate = planScenario(campaign, scenario);
     const simulated = await subject.simulate(candidate);
-    const hasFailed = signatureOf(trialOf(campaign, candidate, simulated)) === wanted;
-    const steps = simulated.steps * (campaign.program === undefined ? 1 : programStepCost);
+    const hasFailed = signatureOf(trialOf(candidate, simulated)) === wanted;
+    const steps = simulated.steps * (campaign.target.isSimulatable ? 1 : programStepCost);
     return { hasFailed, history: simulated.history, steps };
   };
   const scripted = scenarioOf(original.history);
@@ -121,22 +117,25 @@ function signatureOf({ kind, explanation }: Trial): string | null {
   return kind === 'crash' ? explanation.replace(/\d+/g, '') : kind;
 }
 
-function constraintsOf({ model, nodes }: Campaign<System>, { config }: TrialPlan): Constraints {
+function constraintsOf({ settings }: Campaign<System>, { model, config }: TrialPlan): Constraints {
   const { options, guarantee } = config;
   return {
     // Options such as quorum sizes were validated only for the sizes that seeds choose.
-    sizes: nodes === null ? [3] : [],
+    sizes: settings.nodes === undefined ? [3] : [],
     entrances: (size) => rosterOf(model, options, size).entrances,
     isRoaming: sessionsFor(model.claim(options), guarantee) === 'roaming',
   };
 }
 
-export async function record(subject: SimSubject, scenario: Scenario): Promise<RecordedRun> {
+export async function record<Model extends System>(
+  subject: SimSubject<Model>,
+  scenario: Scenario,
+): Promise<RecordedRun> {
   const { campaign } = subject;
   const plan = planScenario(campaign, scenario);
-  const trace = new Trace(campaign.program ? undefined : campaign.model.describe);
+  const trace = new Trace(campaign.target.isSimulatable && plan.model.describe);
   const simulated = await subject.simulate(plan, trace);
   const { history, failure, warnings = [] } = simulated;
-  const trial = trialOf(campaign, plan, simulated);
+  const trial = trialOf(plan, simulated);
   return { scenario, trial, config: plan.config, history, failure, warnings, ...trace.recorded() };
 }

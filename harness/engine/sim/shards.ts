@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
-import { Tally } from '../../runtime/sim/summary.ts';
+import { Tally } from './trials/tally.ts';
 import { simResultOf, type SeedRange, type SimResult, type SimShard } from './result.ts';
 
 type ShardResult = Required<Pick<SimResult, 'shard' | 'seedsPerMinute'>>;

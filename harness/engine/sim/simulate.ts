@@ -3,8 +3,8 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { release } from '../../build/release.ts';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
-import { Tally } from '../../runtime/sim/summary.ts';
-import type { Trial } from '../../runtime/sim/trial.ts';
+import { Tally } from './trials/tally.ts';
+import type { Trial } from './trials/trial.ts';
 import { simDefaults, type CampaignOptions } from './campaign.ts';
 import { simResultOf, type SeedRange, type SimFailure, type SimResult } from './result.ts';
 import { seedsOfShard } from './shards.ts';
@@ -82,10 +82,11 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   const tally = new Tally();
   const trials: Trial[] = [];
   const startedMs = performance.now();
+  const { name } = workers;
   const report = (): void =>
     onProgress?.({
-      model: workers.name,
-      workload: workers.campaign.workload.name,
+      model: name,
+      workload: workers.campaign.settings.workload,
       seeds: range,
       done: tally.seeds,
       failures: tally.failureCount,

@@ -4,7 +4,8 @@ import { simJobProgram } from '../../build/processes.ts';
 import { describeTarget } from '../../contract/target.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { watchdogReportIn } from '../../runtime/guest/watchdog.ts';
-import { profileOf, type Campaign, type Trial } from '../../runtime/sim/trial.ts';
+import { planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
+import type { Trial } from './trials/trial.ts';
 import { runInPool } from '../workerPool.ts';
 import { campaignOf, selectsProgram, type CampaignOptions } from './campaign.ts';
 import type { SeedRange } from './result.ts';
@@ -34,13 +35,13 @@ export class Workers {
   }
 
   get name(): string {
-    return describeTarget({ model: this.campaign.model.name, ...this.campaign.program }).name;
+    return describeTarget(planTrial(this.campaign, 0).config).name;
   }
 
   async runSeeds(range: SeedRange, jobs: number, onTrial: (trial: Trial) => void): Promise<void> {
     const { campaign, options, signal } = this;
     // A program can crash its worker, which must lose only the seed that it was running.
-    const size = campaign.program === undefined ? seedsPerBatch : 1;
+    const size = campaign.target.isSimulatable ? seedsPerBatch : 1;
     await runInPool<SeedsTask, readonly Trial[]>({
       program: await this.program(),
       workers: Math.min(jobs, Math.ceil(range.count / seedsPerBatch)),
@@ -78,7 +79,7 @@ export class Workers {
   }
 
   private program(): Promise<string> {
-    return simJobProgram(this.campaign.program === undefined ? 'simMain' : 'programMain');
+    return simJobProgram(this.campaign.target.isSimulatable ? 'simMain' : 'programMain');
   }
 }
 

@@ -29,3 +29,13 @@ export function watchInvariants(model: NodeModel, fronts: readonly NodeId[] = []
     return null;
   };
 }
+
+/** Removes the simulator's invariants, which inspect node state that clients cannot see. */
+export function withoutInvariants(model: NodeModel): NodeModel {
+  const { front, ...others } = model;
+  return {
+    ...others,
+    invariants: [],
+    ...(front && { front: { ...front, model: withoutInvariants(front.model) } }),
+  };
+}

@@ -10,8 +10,8 @@ import { clientProfileOf } from '../../../harness/client/profiles/index.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
+import { withoutInvariants } from '../../../harness/runtime/sim/invariants.ts';
 import {
-  withoutInvariants,
   directedRun,
   withExpectations,
   faultsIn,

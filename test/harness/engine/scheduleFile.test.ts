@@ -8,7 +8,7 @@ import { readSchedule } from '../../../harness/engine/scheduleFile.ts';
 import { campaignOf, simReproLine } from '../../../harness/engine/sim/campaign.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { reproLine, runDefaults } from '../../../harness/results/repro.ts';
-import { planTrial } from '../../../harness/runtime/sim/trial.ts';
+import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
 import { nodeId } from '../../../harness/base/ids.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 

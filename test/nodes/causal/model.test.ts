@@ -1,7 +1,7 @@
 /** The model's claims, and simulated clusters under faults. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
-import { runTrial } from '../../../harness/runtime/sim/trial.ts';
+import { runTrial } from '../../../harness/engine/sim/trials/trial.ts';
 import { causal } from '../../../nodes/causal/model.ts';
 import { models } from '../../../nodes/index.ts';
 import { defaultOptions } from '../../../harness/contract/options.ts';

@@ -3,32 +3,18 @@
  * one node, although they are not claimed.
  */
 import assert from 'node:assert/strict';
-import { runTrial, type Campaign } from '../../../harness/runtime/sim/trial.ts';
+import { runTrial } from '../../../harness/engine/sim/trials/trial.ts';
+import type { Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { workloadNamed } from '../../../workloads/index.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
+import { withModel } from '../withModel.ts';
 
 const model = eventual as unknown as NodeModel;
 
-function campaignOf(workload: string, more: Partial<Campaign>): Campaign {
-  const found = workloadNamed(workload);
-  assert(found !== undefined);
-  return {
-    model,
-    workload: found,
-    profile: null,
-    nodes: null,
-    concurrency: null,
-    rate: 'drawn',
-    timeLimitSeconds: 6,
-    faults: null,
-    faultIntervalSeconds: null,
-    options: {},
-    guarantee: null,
-    bug: null,
-    ...more,
-  };
+function campaignOn(workload: string, more: Partial<CampaignOptions>): Campaign {
+  return campaignOf({ model: 'eventual', workload, timeLimit: 6, set: [], ...more });
 }
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
@@ -41,7 +27,7 @@ describe('guarantees that eventual does not claim', () => {
     ['inventory', 'never-oversold', /p\d+/],
   ] as [string, Guarantee, RegExp][]) {
     it(`${guarantee} is refuted on ${workload}, within ten seeds`, () => {
-      const campaign = campaignOf(workload, { guarantee });
+      const campaign = campaignOn(workload, { guarantee });
       let explanation = 'not found';
       seeds.some((seed) => {
         const trial = runTrial(campaign, seed);
@@ -62,7 +48,7 @@ describe('guarantees that eventual does not claim', () => {
       }),
     };
     for (const sync of ['full', 'digest']) {
-      const campaign = campaignOf('session', { model: sticky, options: { sync } });
+      const campaign = withModel(campaignOn('session', { set: [`sync=${sync}`] }), sticky);
       for (const seed of seeds.slice(0, 5)) {
         const { kind, explanation } = runTrial(campaign, seed);
         assert.equal(kind, null, `seed ${seed}: ${explanation}`);

@@ -3,7 +3,8 @@
  */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
-import { runTrial, type Campaign, type Trial } from '../../../harness/runtime/sim/trial.ts';
+import { runTrial, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
+import type { Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
 
 const failover = 'failover=highest-log';
 

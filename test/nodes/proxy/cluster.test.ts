@@ -1,7 +1,8 @@
 /** Clients are still served when one proxy dies, both in the simulator and over real sockets. */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
-import { planTrial, simulatePlan, checkPlan } from '../../../harness/runtime/sim/trial.ts';
+import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { simulatePlan, checkTrial } from '../../../harness/engine/sim/trials/trial.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import { models } from '../../../nodes/index.ts';
 import type { NodeId } from '../../../harness/base/ids.ts';
@@ -30,14 +31,14 @@ describe('proxies in a cluster', () => {
         params: { nodes: [dead] },
         seed: '1',
       };
-      const plan = planTrial({ ...campaign, schedule: [kill] }, 1);
-      const { history } = simulatePlan(campaign, plan);
+      const plan = planTrial({ ...campaign, settings: { ...campaign.settings, entries: [kill] } }, 1);
+      const { history } = simulatePlan(plan);
       const meanwhile = history.filter(
         ({ type, timeNs, f }) => type === 'ok' && f !== 'read' && timeNs > 1500e6 && timeNs < 4400e6,
       );
       assert(meanwhile.length > 20, `${meanwhile.length} writes were acknowledged without ${dead}`);
       assert(meanwhile.every(({ node }) => node !== dead));
-      assert.equal(checkPlan(campaign, plan, history).valid, true);
+      assert.equal(checkTrial(plan, history).valid, true);
     }
   });
 

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
-import { runTrial, type Trial } from '../../../harness/runtime/sim/trial.ts';
+import { runTrial, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
 
 interface Anomaly {
   readonly what: string;

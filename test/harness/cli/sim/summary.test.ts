@@ -12,6 +12,8 @@ describe('the summary of a campaign', () => {
     operations: 1331,
     hash: 'a1',
     probes: {},
+    notInjected: [],
+    gaps: [],
     firstUnknown: null,
   };
   const flags = { set: [], seeds: 1, timeLimit: 8 };
@@ -29,12 +31,17 @@ describe('the summary of a campaign', () => {
     );
   });
 
+  it('names the faults that no seed injected', () => {
+    assert.match(textOf({ notInjected: ['clock', 'disk'] }), /^✓ .*\n {2}not injected: clock, disk\n/);
+  });
+
   it('counts unknown and vacuous seeds last, and only if there are any', () => {
     assert.match(
-      textOf({ seeds: 9, unknown: 1, vacuous: 2 }),
-      /^\? verdict unknown\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,
+      textOf({ seeds: 9, unknown: 1, vacuous: 2, firstUnknown: { seed: 3, reason: 'no budget' } }),
+      /^\? verdict unknown: seed 3 has no verdict: no budget\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,
     );
-    assert.match(textOf({ seeds: 9, vacuous: 9 }), /^\? verdict unknown\n/);
+    const gaps = [{ code: 'no-success', text: 'no write succeeded' }];
+    assert.match(textOf({ seeds: 9, vacuous: 9, gaps }), /^\? verdict unknown: no write succeeded\n/);
     assert.match(textOf({ seeds: 9, vacuous: 2 }), /^✓ no violation found in 7 seeds\n/);
   });
 });

@@ -1,13 +1,8 @@
 /** Random membership changes: a correct Raft passes, and one that allows two changes at once is caught. */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
-import {
-  planTrial,
-  profileOf,
-  runTrial,
-  simulatePlan,
-  type Trial,
-} from '../../../../harness/runtime/sim/trial.ts';
+import { planTrial, profileOf } from '../../../../harness/engine/sim/trials/trialPlan.ts';
+import { runTrial, simulatePlan, type Trial } from '../../../../harness/engine/sim/trials/trial.ts';
 
 const members: CampaignOptions = { model: 'raft', set: [], profile: 'members', timeLimit: 8 };
 
@@ -43,7 +38,7 @@ describe('random membership changes', () => {
     let [changes, losses] = [0, 0];
     for (const seed of [1, 2, 3]) {
       const plan = planTrial(campaign, seed);
-      const events = simulatePlan(campaign, plan).history.filter(({ process }) => process === 'nemesis');
+      const events = simulatePlan(plan).history.filter(({ process }) => process === 'nemesis');
       const changed = events.filter(({ f }) => f === 'members-changed');
       const { members: last } = changed.at(-1)?.value as { members: readonly string[] };
       assert.equal(last.length, plan.config.nodes);

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
-import { runTrial, type Trial } from '../../../../harness/runtime/sim/trial.ts';
+import { runTrial, type Trial } from '../../../../harness/engine/sim/trials/trial.ts';
 
 function trials(flags: Partial<CampaignOptions>, seeds: readonly number[]): readonly Trial[] {
   const campaign = campaignOf({ model: 'raft', set: [], timeLimit: 3, faults: 'restart-all', ...flags });

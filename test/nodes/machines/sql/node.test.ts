@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
 import { processProgram } from '../../../../harness/build/processes.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
-import { runTrial } from '../../../../harness/runtime/sim/trial.ts';
+import { runTrial } from '../../../../harness/engine/sim/trials/trial.ts';
 import { startNode, type RunningNode } from '../../../../nodes/host/node.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { OptionsError } from '../../../../harness/contract/options.ts';

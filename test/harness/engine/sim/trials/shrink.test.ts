@@ -1,17 +1,18 @@
 import assert from 'node:assert/strict';
-import { createPrng } from '../../../../harness/base/prng.ts';
-import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
-import { record, shrinkSeed, type SimSubject } from '../../../../harness/engine/sim/serve.ts';
-import { recordSeed } from '../../../../harness/runtime/sim/scenario.ts';
-import { simulatePlan } from '../../../../harness/runtime/sim/trial.ts';
-import { workloads } from '../../../../workloads/index.ts';
+import { createPrng } from '../../../../../harness/base/prng.ts';
+import { campaignOf, type CampaignOptions } from '../../../../../harness/engine/sim/campaign.ts';
+import { record, shrinkSeed, type SimSubject } from '../../../../../harness/engine/sim/serve.ts';
+import { recordSeed } from '../../../../../harness/engine/sim/trials/scenario.ts';
+import { simulatePlan } from '../../../../../harness/engine/sim/trials/trial.ts';
+import { workloads } from '../../../../../workloads/index.ts';
+import type { NodeModel } from '../../../../../nodes/kernel/model.ts';
 
-function subjectOf(options: Partial<CampaignOptions>): SimSubject & { attempts: number } {
+function subjectOf(options: Partial<CampaignOptions>): SimSubject<NodeModel> & { attempts: number } {
   const campaign = campaignOf({ set: [], timeLimit: 3, ...options });
   const subject: ReturnType<typeof subjectOf> = {
     campaign,
     attempts: 0,
-    simulate: (plan, trace) => (subject.attempts++, simulatePlan(campaign, plan, trace)),
+    simulate: (plan, trace) => (subject.attempts++, simulatePlan(plan, trace)),
   };
   return subject;
 }

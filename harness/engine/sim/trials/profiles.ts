@@ -4,14 +4,14 @@
  * through all profiles. Within a profile the seed picks the parameters, so each run stresses something specific
  * rather than a little of everything.
  */
-import type { NodeId } from '../../base/ids.ts';
-import type { Prng } from '../../base/prng.ts';
-import type { Fault } from '../../faults/fault.ts';
-import { faults } from '../../faults/index.ts';
-import { faultyPhase } from '../../faults/schedule.ts';
-import type { NetworkConditions } from './network.ts';
-import type { Personality } from './personality.ts';
-import type { ScheduleEntry } from '../../contract/schedule.ts';
+import type { NodeId } from '../../../base/ids.ts';
+import type { Prng } from '../../../base/prng.ts';
+import type { Fault } from '../../../faults/fault.ts';
+import { faults } from '../../../faults/index.ts';
+import { faultyPhase } from '../../../faults/schedule.ts';
+import type { NetworkConditions } from '../../../runtime/sim/network.ts';
+import type { Personality } from '../../../runtime/sim/personality.ts';
+import type { ScheduleEntry } from '../../../contract/schedule.ts';
 
 /** The parameters of a run that the seed picks, unless the command line sets them. */
 export interface RunParameters {

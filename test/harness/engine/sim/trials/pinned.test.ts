@@ -3,9 +3,9 @@
  * deliberately changes a protocol, a random draw or a text recorded in histories updates the hash and says why.
  */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
-import { Tally } from '../../../../harness/runtime/sim/summary.ts';
-import { runTrial } from '../../../../harness/runtime/sim/trial.ts';
+import { campaignOf } from '../../../../../harness/engine/sim/campaign.ts';
+import { Tally } from '../../../../../harness/engine/sim/trials/tally.ts';
+import { runTrial } from '../../../../../harness/engine/sim/trials/trial.ts';
 
 const pinned = {
   raft: 'eb9d80c716f244a2',

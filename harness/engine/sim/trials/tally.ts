@@ -2,8 +2,11 @@
  * Summarizes the trials of a campaign. Trials may arrive in any order and from any number of jobs: the hash is
  * computed at the end, in seed order.
  */
-import { TraceHash } from './traceHash.ts';
+import { TraceHash } from '../../../runtime/sim/traceHash.ts';
 import type { Trial } from './trial.ts';
+import type { Gap } from '../../../contract/results.ts';
+import type { Validity } from '../../../contract/verdict.ts';
+import { CampaignEvidence } from '../../../results/evidence/campaign.ts';
 
 export interface Summary {
   readonly seeds: number;
@@ -18,6 +21,10 @@ export interface Summary {
   readonly hash: string;
   /** Counts of protocol events, summed over all seeds. */
   readonly probes: Readonly<Record<string, number>>;
+  /** The faults that were asked for and that no seed injected. */
+  readonly notInjected: readonly string[];
+  /** The evidence that is missing for a pass. */
+  readonly gaps: readonly Gap[];
   /** The first seed with an unknown verdict, and the reason; null if there is none. */
   readonly firstUnknown: { readonly seed: number; readonly reason: string } | null;
 }
@@ -27,11 +34,13 @@ export class Tally {
   private readonly failures: Trial[] = [];
   private readonly unknown: Trial[] = [];
   private readonly probes = new Map<string, number>();
+  private readonly evidence = new CampaignEvidence();
   private vacuous = 0;
   private operations = 0;
 
   add(trial: Trial): void {
     this.hashes.set(trial.seed, trial.hash);
+    this.evidence.add(trial);
     this.operations += trial.operations;
     if (trial.kind !== null) this.failures.push(trial);
     else if (trial.unknown !== null) this.unknown.push(trial);
@@ -59,9 +68,16 @@ export class Tally {
       operations: this.operations,
       hash: combined(this.hashes),
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
+      notInjected: this.evidence.notInjected,
+      gaps: this.evidence.gaps,
       firstUnknown: first === undefined ? null : { seed: first.seed, reason: first.unknown ?? '' },
     };
   }
+}
+
+export function validityOf({ failures, unknown, gaps }: Summary): Validity {
+  if (failures.length > 0) return false;
+  return unknown > 0 || gaps.length > 0 ? 'unknown' : true;
 }
 
 function combined(hashes: ReadonlyMap<number, string>): string {

@@ -1,14 +1,14 @@
 /** A scenario spells out the faults and operations of one seed, so that they can be edited, stored and replayed. */
-import type { System } from '../../contract/system.ts';
-import { choose } from '../../text/choice.ts';
-import type { Op } from '../../contract/event.ts';
-import type { ScheduleEntry } from '../../contract/schedule.ts';
-import type { Invocation } from '../../generator/generator.ts';
-import { exhausted } from '../../generator/leaves.ts';
-import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
-import { quietNetwork } from './network.ts';
+import type { System } from '../../../contract/system.ts';
+import { choose } from '../../../text/choice.ts';
+import type { Op } from '../../../contract/event.ts';
+import type { ScheduleEntry } from '../../../contract/schedule.ts';
+import type { Invocation } from '../../../generator/generator.ts';
+import { exhausted } from '../../../generator/leaves.ts';
+import { recording, scripted, type ScriptedOperation } from '../../../generator/script.ts';
+import { quietNetwork } from '../../../runtime/sim/network.ts';
 import { simProfiles } from './profiles.ts';
-import { planTrial, type Campaign, type TrialPlan } from './trial.ts';
+import { planTrial, type Campaign, type TrialPlan } from './trialPlan.ts';
 
 export interface Scenario {
   /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
@@ -29,10 +29,10 @@ export interface Scenario {
 }
 
 /** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */
-export function recordSeed(
-  campaign: Campaign<System>,
+export function recordSeed<Model extends System>(
+  campaign: Campaign<Model>,
   seed: number,
-): { readonly plan: TrialPlan; readonly scenarioOf: (history: readonly Op[]) => Scenario } {
+): { readonly plan: TrialPlan<Model>; readonly scenarioOf: (history: readonly Op[]) => Scenario } {
   const plan = planTrial(campaign, seed);
   const { workload, config } = plan;
   const invocations: Invocation[] = [];
@@ -50,7 +50,7 @@ export function recordSeed(
     plan: { ...plan, workload: { ...workload, generator } },
     scenarioOf: (history) => ({
       seed,
-      profile: plan.profile.name,
+      profile: plan.simProfile.name,
       timing: 0,
       nodes: config.nodes,
       concurrency: config.concurrency,
@@ -64,18 +64,22 @@ export function recordSeed(
   };
 }
 
-export function planScenario(campaign: Campaign<System>, scenario: Scenario): TrialPlan {
+export function planScenario<Model extends System>(
+  campaign: Campaign<Model>,
+  scenario: Scenario,
+): TrialPlan<Model> {
   const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
-  const plan = planTrial(
-    {
-      ...campaign,
-      ...{ nodes, concurrency, rate, schedule },
-      profile: choose('profile', simProfiles, scenario.profile),
-      faults: [...new Set(schedule.map(({ fault }) => fault))],
-      timeLimitSeconds: scenario.timeLimitMs / 1000,
-    },
-    seed,
-  );
+  const timeLimit = scenario.timeLimitMs / 1000;
+  const settings = {
+    ...campaign.settings,
+    nodes,
+    concurrency,
+    rate: rate ?? 0,
+    timeLimit,
+    entries: schedule,
+  };
+  const profiles = [choose('profile', simProfiles, scenario.profile)];
+  const plan = planTrial({ ...campaign, settings, profiles }, seed);
   const { workload, personality, prng } = plan;
   return {
     ...plan,

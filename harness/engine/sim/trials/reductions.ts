@@ -1,7 +1,7 @@
 /** The ways to make a scenario simpler. Each yields candidates, the largest reduction first. */
-import type { NodeId } from '../../base/ids.ts';
-import type { Op } from '../../contract/event.ts';
-import type { ScriptedOperation } from '../../generator/script.ts';
+import type { NodeId } from '../../../base/ids.ts';
+import type { Op } from '../../../contract/event.ts';
+import type { ScriptedOperation } from '../../../generator/script.ts';
 import type { Scenario } from './scenario.ts';
 
 /**

@@ -5,7 +5,7 @@
  * nothing that was removed. Later rounds therefore retry each candidate with other random timings. The budget counts attempts
  * and simulated steps, never time, so the result is the same on every machine.
  */
-import type { Op } from '../../contract/event.ts';
+import type { Op } from '../../../contract/event.ts';
 import {
   directRequests,
   endEarlier,

@@ -1,18 +1,20 @@
 import assert from 'node:assert/strict';
-import { createPrng } from '../../../../harness/base/prng.ts';
-import { campaignOf, simReproLine, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
-import { networkNamed } from '../../../../harness/latency/networks.ts';
-import { simProfiles } from '../../../../harness/runtime/sim/profiles.ts';
-import { Tally } from '../../../../harness/runtime/sim/summary.ts';
+import { createPrng } from '../../../../../harness/base/prng.ts';
 import {
-  planTrial,
+  campaignOf,
+  simReproLine,
+  type CampaignOptions,
+} from '../../../../../harness/engine/sim/campaign.ts';
+import { networkNamed } from '../../../../../harness/latency/networks.ts';
+import { simProfiles } from '../../../../../harness/engine/sim/trials/profiles.ts';
+import { Tally } from '../../../../../harness/engine/sim/trials/tally.ts';
+import { planTrial, profileOf, type Campaign } from '../../../../../harness/engine/sim/trials/trialPlan.ts';
+import {
   simulatePlan,
   trialOf,
-  profileOf,
   runTrial,
-  type Campaign,
   type Trial,
-} from '../../../../harness/runtime/sim/trial.ts';
+} from '../../../../../harness/engine/sim/trials/trial.ts';
 
 const flags: CampaignOptions = { model: 'raft', set: [], timeLimit: 3 };
 const campaign = campaignOf(flags);
@@ -101,7 +103,7 @@ describe('a trial', () => {
 describe('a plan', () => {
   it('varies by seed and stays within the time limit, in every profile', () => {
     for (const profile of simProfiles) {
-      const plans = seeds.map((seed) => planTrial({ ...campaign, profile }, seed));
+      const plans = seeds.map((seed) => planTrial({ ...campaign, profiles: [profile] }, seed));
       assert(new Set(plans.map((plan) => JSON.stringify(plan.config.schedule))).size > 1, profile.name);
       for (const { config } of plans) {
         assert(config.schedule.length > 0, profile.name);
@@ -112,8 +114,8 @@ describe('a plan', () => {
   });
 
   it('has crashes that are mostly shorter than an election, and sometimes hit all nodes at once', () => {
-    const profile = simProfiles.find(({ name }) => name === 'crash') ?? null;
-    const entries = seeds.flatMap((seed) => planTrial({ ...campaign, profile }, seed).config.schedule);
+    const crashes = campaignOf({ ...flags, profile: 'crash' });
+    const entries = seeds.flatMap((seed) => planTrial(crashes, seed).config.schedule);
     const short = entries.filter(({ durationMs }) => durationMs <= 150);
     assert(short.length > entries.length / 2);
     assert(entries.some(({ params }) => params['target'] === 'all'));
@@ -220,7 +222,7 @@ describe('an abandoned run', () => {
   function abandoned(bug?: string): ReturnType<typeof trialOf> {
     const planted = campaignOf({ ...flags, ...(bug && { bug }), profile: 'partition', timeLimit: 8 });
     const plan = planTrial(planted, 2);
-    return trialOf(planted, plan, { ...simulatePlan(planted, plan), abandoned: 'too many messages' });
+    return trialOf(plan, { ...simulatePlan(plan), abandoned: 'too many messages' });
   }
 
   it('is unknown, unless its history already shows a violation', () => {

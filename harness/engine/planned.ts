@@ -1,0 +1,50 @@
+/** Builds and checks the run of a plan, in the same way for every command and both runtimes. */
+import type { Op } from '../contract/event.ts';
+import type { Results } from '../contract/results.ts';
+import { directedRun, directedTestNamed } from '../directed/index.ts';
+import { faultReports } from '../faults/faultReports.ts';
+import { checkRun, type CheckRunInput } from '../results/checkRun.ts';
+import { Runner } from '../run/runner.ts';
+import type { RunnerOptions } from '../run/runnerOptions.ts';
+import { settlingFor } from '../run/sessions.ts';
+import type { Plan } from './plan.ts';
+
+/** Healing, recovery and final reads have their own timeouts. A run that overruns by this much is hung. */
+const graceMs = 60_000;
+
+/** How long a run may take before it counts as hung. */
+export function deadlineMsOf({ target, model, config }: Plan): number {
+  const settleMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
+  // Both healing and recovery may wait for a node to start.
+  const restartsMs = 2 * (target.startupMs ?? 0);
+  return config.timeLimitSeconds * 1000 + graceMs + settleMs + restartsMs;
+}
+
+/** `clients` overrides how the target's clients behave. */
+export function runnerOf(
+  { target, config, model, workload, profile }: Plan,
+  clients: Pick<RunnerOptions, 'profile' | 'timings'> = {},
+): Runner {
+  const options = { config, workload, model, profile, ...target.runnerOptions?.(config), ...clients };
+  const test = directedTestNamed(config.test ?? '');
+  return test === undefined ? new Runner(options) : directedRun(test, options);
+}
+
+export type CheckSettings = Pick<CheckRunInput, 'budget' | 'isBrief' | 'inCampaign' | 'probes' | 'warnings'>;
+
+export function checkPlanned(
+  { config, model, workload }: Pick<Plan, 'config' | 'model' | 'workload'>,
+  history: readonly Op[],
+  settings: CheckSettings,
+): Results {
+  const claim = model.claim(config.options);
+  return checkRun({
+    history,
+    config,
+    model,
+    workload,
+    claim,
+    faults: faultReports(history, config),
+    ...settings,
+  });
+}

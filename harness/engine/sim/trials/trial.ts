@@ -1,0 +1,105 @@
+/** A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. */
+import type { NodeModel } from '../../../../nodes/kernel/model.ts';
+import { nodeBudget } from '../../../checkers/budget.ts';
+import { apiProfileOf } from '../../../client/profiles/index.ts';
+import type { Op } from '../../../contract/event.ts';
+import type { Results } from '../../../contract/results.ts';
+import { rosterOf } from '../../../contract/roster.ts';
+import { seedFaults, type SeedFaults } from '../../../results/evidence/campaign.ts';
+import type { Runner } from '../../../run/runner.ts';
+import type { RunTimings } from '../../../run/runnerOptions.ts';
+import { simulate, type RunSetup, type Simulated } from '../../../runtime/sim/simulation.ts';
+import type { Trace } from '../../../runtime/sim/trace.ts';
+import { checkPlanned, deadlineMsOf, runnerOf } from '../../planned.ts';
+import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
+
+/** The outcome of one seed. */
+export interface Trial {
+  readonly seed: number;
+  readonly profile: string;
+  /** `crash`, the name of an invariant, or the checker that found a violation; null if nothing failed. */
+  readonly kind: string | null;
+  /** A sentence or two about the violation; empty if there is none. */
+  readonly explanation: string;
+  /** Why there is no verdict; null if there is one. */
+  readonly unknown: string | null;
+  /** There was nothing to check: some kind of operation never succeeded. */
+  readonly vacuous: boolean;
+  readonly operations: number;
+  readonly hash: string;
+  readonly probes: Readonly<Record<string, number>>;
+  /** Absent if the worker crashed, and in the shards of older releases. */
+  readonly faults?: SeedFaults;
+}
+
+/** The search budget that all checkers of a run share, many times what a typical run needs. */
+const searchNodesMax = 2_000_000;
+
+/** Shorter than in real runs, since no machine is overloaded here. With `--latency`, the real timeouts apply. */
+const timings: Partial<RunTimings> = { attemptTimeoutMs: 400, operationTimeoutMs: 1200, leaderPollMs: 1000 };
+
+/** Loads what the model needs, such as SQLite. Call it before the first seed. */
+export async function prepareCampaign(campaign: Campaign): Promise<void> {
+  const { model, config } = planTrial(campaign, 0);
+  await model.prepare?.(config.options);
+}
+
+/** Runs one seed of a reference model to its verdict. */
+export function runTrial(campaign: Campaign, seed: number): Trial {
+  const plan = planTrial(campaign, seed);
+  return trialOf(plan, simulatePlan(plan));
+}
+
+export function simulatePlan(plan: SimPlan<NodeModel>, trace?: Trace): Simulated {
+  const { model, flaw, config } = plan;
+  const { options, bug, nodes, latency } = config;
+  // The simulator passes requests directly, whatever the transport.
+  const clients = { profile: apiProfileOf(model, options), ...(latency === undefined && { timings }) };
+  return simulate({
+    ...runSetupOf(plan, runnerOf(plan, clients)),
+    ...{ model, options, bug, trace },
+    ...(flaw !== undefined && { flaw }),
+    nodes: rosterOf(model, options, nodes).nodes,
+  });
+}
+
+export function runSetupOf(plan: SimPlan, run: Runner = runnerOf(plan)): RunSetup {
+  return { run, personality: plan.personality, prng: plan.prng, limitMs: deadlineMsOf(plan) };
+}
+
+export function trialOf(plan: TrialPlan, simulated: Simulated): Trial {
+  const { history, hash, probes, failure, abandoned } = simulated;
+  const shared = {
+    seed: plan.config.seed,
+    profile: plan.simProfile.name,
+    operations: history.filter(({ type }) => type === 'invoke').length,
+    hash,
+    probes: Object.fromEntries(probes),
+    faults: seedFaults(plan, history),
+  };
+  if (failure !== null) {
+    const [first, ...more] = failure.explanation.split('\n');
+    const explanation = [`${first} (at ${Math.round(failure.timeNs / 1e6)} ms)`, ...more].join('\n');
+    return { ...shared, kind: failure.kind, explanation, unknown: null, vacuous: false };
+  }
+  const verdict = verdictOf(checkTrial(plan, history));
+  // A prefix of a history can show a violation, but not the absence of one.
+  const isUnknown = abandoned !== undefined && verdict.kind === null;
+  return { ...shared, ...verdict, ...(isUnknown && { unknown: abandoned, vacuous: false }) };
+}
+
+export function checkTrial(plan: TrialPlan, history: readonly Op[]): Results {
+  return checkPlanned(plan, history, { budget: nodeBudget(searchNodesMax), isBrief: true, inCampaign: true });
+}
+
+function verdictOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'unknown' | 'vacuous'> {
+  const checkers = Object.entries(results.checkers);
+  const [violated] = checkers.filter(([, { valid }]) => valid === false);
+  const vacuous = results.checkers['stats']?.valid === 'unknown';
+  if (results.valid === false && violated !== undefined) {
+    const [kind, { anomalies }] = violated;
+    return { kind, explanation: anomalies[0]?.explanation ?? '', unknown: null, vacuous };
+  }
+  const unknown = results.valid === 'unknown' && !vacuous ? results.reasons.join('; ') : null;
+  return { kind: null, explanation: '', unknown, vacuous };
+}

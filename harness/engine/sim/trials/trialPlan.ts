@@ -1,0 +1,110 @@
+/**
+ * Plans one seed of a campaign. The seed's profile supplies the settings that the user left open, and the planner of real
+ * runs does the rest. The same campaign and seed give the same plan in any process, on any machine.
+ */
+import type { NodeModel } from '../../../../nodes/kernel/model.ts';
+import { createPrng, type Prng } from '../../../base/prng.ts';
+import type { System } from '../../../contract/system.ts';
+import { networkNamed } from '../../../latency/networks.ts';
+import { simRuntime } from '../../../runtime/sim/abilities.ts';
+import type { HostFlaw } from '../../../runtime/sim/flaws.ts';
+import type { Personality } from '../../../runtime/sim/personality.ts';
+import { optionName } from '../../../targets/modelOptions.ts';
+import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
+import { planRun, type Plan, type PlanSettings } from '../../plan.ts';
+import type { SimProfile } from './profiles.ts';
+
+/** What all seeds of a campaign share. */
+export interface Campaign<Model extends System = NodeModel> {
+  readonly target: SystemUnderTest<Model>;
+  /** Each seed picks the settings that are absent here. */
+  readonly settings: PlanSettings & { readonly workload: string };
+  /** Consecutive seeds use these in turn. */
+  readonly profiles: readonly SimProfile[];
+  readonly flaw?: HostFlaw;
+}
+
+/** A plan, and the simulated world in which it runs. */
+export interface SimPlan<Model extends System = System> extends Plan<Model> {
+  readonly personality: Personality;
+  /** The source of the latencies and timeouts. */
+  readonly prng: Prng;
+  readonly flaw?: HostFlaw;
+}
+
+/** Everything that a seed determines. */
+export interface TrialPlan<Model extends System = System> extends SimPlan<Model> {
+  readonly simProfile: SimProfile;
+  /** The faults that the user or the profile asked for, including those that do not apply to the target. */
+  readonly requestedFaults: readonly string[];
+}
+
+/** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
+const quietAfterMs = 5_000;
+
+export function profileOf({ profiles }: Campaign<System>, seed: number): SimProfile {
+  const profile = profiles[seed % profiles.length];
+  if (profile === undefined) throw new RangeError('there are no profiles');
+  return profile;
+}
+
+export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
+  const { target, settings, flaw } = campaign;
+  const simProfile = profileOf(campaign, seed);
+  const prng = createPrng(`sim/${seed}/${simProfile.name}`);
+  const { personality, faults, faultIntervalSeconds, ...drawn } = simProfile.generate(prng.fork('character'));
+  const plan = planRun(
+    target,
+    {
+      ...drawn,
+      faultInterval: faultIntervalSeconds,
+      ...settings,
+      seed,
+      set: [...randomOptions(campaign, prng.fork('options')), ...(settings.set ?? [])],
+      mix: {
+        faults,
+        tune: (entries, options) => simProfile.tune?.(entries, prng.fork('tune'), options) ?? entries,
+      },
+      scheduleStream: prng.fork('schedule'),
+    },
+    simRuntime,
+  );
+  const { latency, timeLimitSeconds } = plan.config;
+  const world = target.isSimulatable ? personality : forPrograms(personality);
+  const network = {
+    ...world.network,
+    quietFromMs: timeLimitSeconds * 1000 + quietAfterMs,
+    ...(latency !== undefined && { travel: networkNamed(latency) }),
+  };
+  const isMixed = settings.faults === undefined && settings.entries === undefined;
+  return {
+    ...plan,
+    ...(flaw !== undefined && { flaw }),
+    simProfile,
+    requestedFaults: isMixed ? faults : plan.config.faults,
+    personality: { ...world, network },
+    prng: prng.fork('world'),
+  };
+}
+
+/** Users' programs may rely on what real runs provide: no loss, duplicates or clock skew without a fault. */
+function forPrograms(personality: Personality): Personality {
+  return {
+    ...personality,
+    network: { ...personality.network, lossRatio: 0, duplicateRatio: 0 },
+    wallSkewMs: 0,
+  };
+}
+
+/** Random values, as `name=value`, for the options that a reference model allows to vary and that nothing else sets. */
+function randomOptions({ target, settings }: Campaign<System>, prng: Prng): readonly string[] {
+  if (!target.isSimulatable) return [];
+  const { model } = target;
+  const needed = Object.keys(model.defaultsFor?.(settings.workload) ?? {});
+  const fixed = new Set([...needed, ...(settings.set ?? []).map(optionName)]);
+  return model.options.flatMap(({ name, default: standard, vary }) => {
+    // Drawn even if it is fixed, so that setting one option does not change the others.
+    const value = vary && prng.pick([standard, ...vary]);
+    return value === undefined || fixed.has(name) ? [] : [`${name}=${value}`];
+  });
+}

@@ -1,0 +1,79 @@
+/**
+ * The evidence that a campaign of simulated runs needs. A single seed may be unlucky: it may have no fault, or no
+ * successful write. What a pass requires is therefore required of all seeds together.
+ */
+import type { RunConfig } from '../../contract/config.ts';
+import type { Op } from '../../contract/event.ts';
+import type { Gap } from '../../contract/results.ts';
+import { rosterOf } from '../../contract/roster.ts';
+import type { System } from '../../contract/system.ts';
+import { faultsOf } from '../../faults/index.ts';
+import { injectedFaults } from './faults.ts';
+
+/** The faults of one seed, by name. */
+export interface SeedFaults {
+  /** Those that the user or the seed's profile asked for. */
+  readonly requested: readonly string[];
+  /** Those of them that apply to the system. */
+  readonly planned: readonly string[];
+  readonly injected: readonly string[];
+}
+
+interface SeedPlan {
+  readonly model: System;
+  readonly config: RunConfig;
+  readonly requestedFaults: readonly string[];
+}
+
+/** One seed can miss a fault by chance, for example if no leader exists just then. This many seeds cannot. */
+const seedsPerFaultMin = 5;
+
+export function seedFaults({ model, config, requestedFaults }: SeedPlan, history: readonly Op[]): SeedFaults {
+  const hasLinks = rosterOf(model, config.options, config.nodes).all.length > 1;
+  const needLinks = faultsOf('partitions', 'poor-links');
+  return {
+    requested: requestedFaults,
+    planned: config.faults.filter((fault) => hasLinks || !needLinks.includes(fault)),
+    injected: [...injectedFaults(history)],
+  };
+}
+
+/** Collects the evidence of seeds, in any order and in constant space. */
+export class CampaignEvidence {
+  private readonly requested = new Set<string>();
+  /** The number of seeds that planned each fault. */
+  private readonly planned = new Map<string, number>();
+  private readonly injected = new Set<string>();
+  private hasCheckedSeed = false;
+
+  add({ vacuous, faults }: { readonly vacuous: boolean; readonly faults?: SeedFaults }): void {
+    if (!vacuous) this.hasCheckedSeed = true;
+    for (const fault of faults?.requested ?? []) this.requested.add(fault);
+    for (const fault of faults?.planned ?? []) this.planned.set(fault, (this.planned.get(fault) ?? 0) + 1);
+    for (const fault of faults?.injected ?? []) this.injected.add(fault);
+  }
+
+  /** The faults that were asked for and never injected, whether or not a pass requires them. */
+  get notInjected(): readonly string[] {
+    return [...this.requested].filter((fault) => !this.injected.has(fault)).sort();
+  }
+
+  /** What is missing for a pass. */
+  get gaps(): readonly Gap[] {
+    const text = 'in every seed, some kind of operation never succeeded';
+    return [...(this.hasCheckedSeed ? [] : [{ code: 'no-success', text } as const]), ...this.faultGaps];
+  }
+
+  private get faultGaps(): readonly Gap[] {
+    const { notInjected, planned, injected } = this;
+    const seedsMin = injected.size === 0 ? 1 : seedsPerFaultMin;
+    const missed = notInjected.filter((fault) => (planned.get(fault) ?? 0) >= seedsMin);
+    if (missed.length > 0) {
+      const text = `no seed injected ${missed.join(', ')}: the runs ended too early, or the targets did not exist. Try a longer --time-limit`;
+      return [{ code: 'no-fault', text, faults: missed }];
+    }
+    if (injected.size > 0 || notInjected.length === 0) return [];
+    const text = `no fault was injected: the system does not claim to survive ${notInjected.join(', ')}, or has too few nodes. Choose other faults with --faults`;
+    return [{ code: 'no-fault', text, faults: notInjected }];
+  }
+}

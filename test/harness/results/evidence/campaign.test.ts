@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
+import { Tally, validityOf, type Summary } from '../../../../harness/engine/sim/trials/tally.ts';
+import { runTrial } from '../../../../harness/engine/sim/trials/trial.ts';
+import { CampaignEvidence } from '../../../../harness/results/evidence/campaign.ts';
+
+function summaryOf(flags: Partial<CampaignOptions>, seeds = 5): Summary {
+  const campaign = campaignOf({ model: 'crdt', set: [], timeLimit: 3, ...flags });
+  const tally = new Tally();
+  for (let seed = 1; seed <= seeds; seed++) tally.add(runTrial(campaign, seed));
+  return tally.summary();
+}
+
+describe('a campaign', () => {
+  it('is unknown if its profile has no fault that applies, and passes if it has one', () => {
+    const idle = summaryOf({ profile: 'crash', set: ['durable=off'] }, 1);
+    assert.equal(validityOf(idle), 'unknown');
+    assert.match(idle.gaps[0]?.text ?? '', /no fault was injected: .* kill/);
+    assert.equal(validityOf(summaryOf({ profile: 'crash' }, 1)), true);
+  });
+
+  it('is unknown if its runs are too short for one of the faults', () => {
+    const flags = { faults: 'partition,pause', faultInterval: 5 };
+    const short = summaryOf({ ...flags, timeLimit: 1 });
+    assert.deepEqual([validityOf(short), short.gaps.map(({ faults }) => faults)], ['unknown', [['pause']]]);
+    const long = summaryOf({ ...flags, timeLimit: 5 });
+    assert.deepEqual([validityOf(long), long.notInjected], [true, []]);
+  });
+
+  it('names a fault that a few seeds missed, or that one node cannot have, and still passes', () => {
+    const few = summaryOf({ faults: 'partition,pause', faultInterval: 5, timeLimit: 1 }, 2);
+    assert.deepEqual([validityOf(few), few.notInjected], [true, ['pause']]);
+    const alone = summaryOf({ model: 'raft', nodes: 1, faults: 'partition,pause', timeLimit: 5 });
+    assert.deepEqual([validityOf(alone), alone.notInjected], [true, ['partition']]);
+  });
+
+  it('needs no fault if none was requested', () => {
+    assert.equal(validityOf(summaryOf({ faults: 'none' }, 1)), true);
+  });
+
+  it('needs one seed with something to check', () => {
+    const evidence = new CampaignEvidence();
+    evidence.add({ vacuous: true });
+    assert.deepEqual(
+      evidence.gaps.map(({ code }) => code),
+      ['no-success'],
+    );
+    evidence.add({ vacuous: false });
+    assert.deepEqual(evidence.gaps, []);
+  });
+});

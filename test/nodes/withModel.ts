@@ -1,0 +1,7 @@
+import type { Campaign } from '../../harness/engine/sim/trials/trialPlan.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+
+/** The same campaign on an altered model. */
+export function withModel(campaign: Campaign, model: NodeModel): Campaign {
+  return { ...campaign, target: { ...campaign.target, model } };
+}
