@@ -102,9 +102,7 @@ function heldLines(results: Results): string[] {
   const held = new Set<string>([...judged, ...Object.values(instead).flat()]);
   // A user's test may have checkers and no guarantee.
   if (held.size === 0) for (const name of decidingChecks(results, true)) if (name !== 'stats') held.add(name);
-  const partial = Object.entries(instead).flatMap(([level, checks = []]) =>
-    checks.length > 0 ? [level] : [],
-  );
+  const partial = Object.entries(instead).flatMap(([level, checks]) => (checks.length > 0 ? [level] : []));
   const scope = partial.length === 0 ? '' : ` (this workload can check ${partial.join(', ')} only in part)`;
   const isStronger = strongestHeld.some((level) => !judged.includes(level));
   return [
@@ -158,7 +156,7 @@ function faultLines({ faults }: Results): string[] {
 
 /** The limits of the verdict: a claim that failed although the selected guarantee held, and what was not checked. */
 function uncheckedLines({ guarantee: { claimed, claimHeld, instead = {} }, valid }: Results): string[] {
-  const unchecked = Object.entries(instead).flatMap(([level, checks = []]) =>
+  const unchecked = Object.entries(instead).flatMap(([level, checks]) =>
     checks.length === 0 ? [level] : [],
   );
   return [

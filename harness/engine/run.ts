@@ -29,7 +29,9 @@ export async function run(settings: RunSettings, context: RunContext): Promise<R
   onProgress({ kind: 'planned', config, folder: folder.paths.folder });
 
   const observer: RunObserver = {
-    onRecord: (op) => void (op.process === 'nemesis' && onProgress({ kind: 'fault', op })),
+    onRecord: (op) => {
+      if (op.process === 'nemesis') onProgress({ kind: 'fault', op });
+    },
     onView: (view) => onProgress({ kind: 'status', view }),
   };
   const outcome = await execute(plan, folder, observer, { signal, runOnHost }).catch(startFailure);

@@ -102,7 +102,10 @@ class Attempts {
   }
 
   private onInvocation(op: Op): void {
-    if (!this.isWrite(op)) return void this.reads++;
+    if (!this.isWrite(op)) {
+      this.reads++;
+      return;
+    }
     this.inFlight.set(op.process, op);
     this.outcomes.set(op, undefined);
   }

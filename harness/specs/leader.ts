@@ -5,6 +5,7 @@
 import { isObject, type Json } from '../base/json.ts';
 import { describeOperation, nameOfValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
+import { byText } from '../base/byText.ts';
 
 /** A leader and term reported to a client. */
 export interface LeaderObservation {
@@ -44,7 +45,7 @@ export const leader: SequentialSpec<LeaderState> = {
   step,
   nameOf: (state) =>
     [...state]
-      .sort()
+      .sort(byText)
       .map(([term, name]) => `${name} in term ${term}`)
       .join(', '),
   byKey: true,

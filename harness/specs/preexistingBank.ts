@@ -7,6 +7,7 @@ import { mayBeLess, plus } from './amounts.ts';
 import { bank, balancesOf, nameOfBalances, overdraftBank, transferOf, type BankState } from './bank.ts';
 import { describeOperation } from './describe.ts';
 import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
+import { byText } from '../base/byText.ts';
 
 export interface PreexistingBankState {
   /** The balances, known from the first read on. */
@@ -77,7 +78,7 @@ function nameOf({ known, moved, less, least }: PreexistingBankState): string {
   if (known) return nameOfBalances(known);
   const bounds = (of: BankState, word: string): string =>
     [...of]
-      .sort()
+      .sort(byText)
       .map(([account, bound]) => `; account ${account} started ${word} ${bound}`)
       .join('');
   return `unknown initial balances, changed by ${nameOfBalances(moved)}${bounds(less, 'below')}${bounds(least, 'at or above')}`;

@@ -4,7 +4,7 @@
  * the parts that a request does not know yet. Versions may increase by any amount, because some stores count writes
  * per key and others globally.
  */
-import { isObject, type Json } from '../base/json.ts';
+import { fieldsOf, isObject, type Json } from '../base/json.ts';
 import { describeOperation, nameOfValue, sameValue } from './describe.ts';
 import { casOf } from './register.ts';
 import { type Input, type Output, type SequentialSpec, isRejection } from './spec.ts';
@@ -39,7 +39,7 @@ function versionedOf(given: Json): Versioned | undefined {
 /** The version in a response, with or without a value. Null if there is none. */
 export function versionIn(response: Json): number | null {
   if (response === null || typeof response !== 'object') return null;
-  const named = Array.isArray(response) ? response : { value: null, ...response };
+  const named = Array.isArray(response) ? response : { value: null, ...fieldsOf(response) };
   return versionedOf(named)?.version ?? null;
 }
 

@@ -75,7 +75,7 @@ export function pointsOf({ steps }: Order, positions: Float64Array): Float64Arra
   const latest = new Float64Array(steps.length);
   const sharing = new Int32Array(steps.length);
   for (let at = steps.length - 1; at >= 0; at--) {
-    const { outcome, end } = steps[at]?.row as Row;
+    const { outcome, end } = (steps[at] as (typeof steps)[number]).row;
     const own = (outcome === 'info' ? positions.at(-1) : positions[end]) ?? 0;
     const next = latest[at + 1] ?? Infinity;
     latest[at] = Math.min(own, next);

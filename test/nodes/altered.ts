@@ -65,7 +65,7 @@ function alteredAt(value: Json, path: Path, put: (altered: Json) => Json): reado
 
 function withField(holder: Holder, name: string, field: Json): Json {
   if (Array.isArray(holder)) return (holder as readonly Json[]).with(Number(name), field);
-  return { ...holder, [name]: field };
+  return { ...(holder as Readonly<Record<string, Json>>), [name]: field };
 }
 
 function without(holder: Holder, name: string): Json {

@@ -5,6 +5,7 @@ import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import type { Json } from '../../harness/base/json.ts';
 import { applied, runWorkload, type Mistake } from './atomicStore.ts';
 import { detectedBy, named } from './detection.ts';
+import { byText } from '../../harness/base/byText.ts';
 
 describe('workload session', () => {
   const session = named('session');
@@ -70,7 +71,7 @@ describe('workload session', () => {
         dispatches.filter(({ process }) => process === 0).map(({ invocation }) => invocation.entry),
       );
     };
-    assert.deepEqual([...entries()].sort(), ['n1', 'n2', 'n3']);
+    assert.deepEqual([...entries()].sort(byText), ['n1', 'n2', 'n3']);
     assert.deepEqual([...entries('one-node')], [undefined]);
   });
 });
@@ -106,7 +107,7 @@ describe('workload leader', () => {
   it('queries every node', () => {
     const { dispatches, finalReads } = runWorkload(named('leader'), { nodes: 3, durationMs: 100 });
     const nodes = dispatches.map(({ invocation: { node } }) => node);
-    assert.deepEqual([...new Set(nodes)].sort(), ['n1', 'n2', 'n3']);
+    assert.deepEqual([...new Set(nodes)].sort(byText), ['n1', 'n2', 'n3']);
     assert.equal(finalReads.dispatches.length, 3);
   });
 });

@@ -16,6 +16,7 @@ import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { median } from '../statistics/median.ts';
 import { rankSum } from '../statistics/rankSum.ts';
 import { wilson } from '../statistics/wilson.ts';
+import { byText } from '../../base/byText.ts';
 
 export interface Regression {
   readonly subject: string;
@@ -77,7 +78,7 @@ function loadName({ readShare, keys }: Pick<LoadResults, 'readShare' | 'keys'>):
 
 function isSame(a: SubjectResults['subject'], b: SubjectResults['subject']): boolean {
   const key = ({ model, nodes, options }: SubjectResults['subject']): string =>
-    JSON.stringify([model, nodes, Object.entries(options).sort()]);
+    JSON.stringify([model, nodes, Object.entries(options).sort(byText)]);
   return key(a) === key(b);
 }
 

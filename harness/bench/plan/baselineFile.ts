@@ -8,6 +8,7 @@ import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { systemOf, type BenchPlan } from './plan.ts';
+import { byText } from '../../base/byText.ts';
 
 /** Throws UsageError if the file has nothing to compare with the current benchmark. */
 export function baselineFor(plan: BenchPlan, path: string, stored = readBaseline(path)): BenchResults {
@@ -52,7 +53,7 @@ function matchSubjects(plan: BenchPlan, earlier: BenchResults): BenchResults {
   const identityOf = (subject: BenchSubject): string | null => {
     try {
       const { options } = systemOf(plan, subject).config;
-      return JSON.stringify([subject.model, subject.nodes, Object.entries(options).sort()]);
+      return JSON.stringify([subject.model, subject.nodes, Object.entries(options).sort(byText)]);
     } catch (error) {
       if (error instanceof UsageError) return null;
       throw error;

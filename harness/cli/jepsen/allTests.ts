@@ -23,7 +23,9 @@ export async function runAllTests(settings: RunSettings, { json, reporter }: Out
       const runs: Checked[] = [];
       const result = await runTest({
         ...{ ...settings, test, signal: stop.signal },
-        onProgress: (progress) => void (progress.kind === 'checked' && runs.push(progress)),
+        onProgress: (progress) => {
+          if (progress.kind === 'checked') runs.push(progress);
+        },
       });
       const checked = runs.find((run) => run.result.folder === result.folder);
       if (stop.signal.aborted || checked === undefined || checked.interrupted) break;

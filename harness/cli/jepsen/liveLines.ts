@@ -137,7 +137,7 @@ function truncate(line: Line, charactersMax: number): Line {
   const kept: Span[] = [];
   let remaining = charactersMax;
   for (const span of line) {
-    const characters = [...span.text];
+    const characters = Array.from(span.text);
     if (characters.length <= remaining) {
       kept.push(span);
       remaining -= characters.length;

@@ -43,6 +43,11 @@ export class History {
     return (this.paired ??= pair(this.events, this.reading));
   }
 
+  /** Throws MalformedHistory now, rather than when the operations are first used. */
+  validate(): void {
+    this.paired ??= pair(this.events, this.reading);
+  }
+
   /**
    * The index of the last nemesis event, normally the final heal, or `noEvent` (-1) if there is none. Events that
    * only report a finding do not count. O(events) the first time.

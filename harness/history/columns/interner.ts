@@ -152,7 +152,7 @@ export class Names {
 }
 
 /** Characters that JSON.stringify may escape. */
-const escaped = /[\u0000-\u001f"\\\ud800-\udfff]/;
+const escaped = /[^ -\uffff]|["\\\ud800-\udfff]/;
 
 function escapeName(name: string): string {
   return escaped.test(name) ? JSON.stringify(name).slice(1, -1) : name;

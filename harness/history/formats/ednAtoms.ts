@@ -37,7 +37,7 @@ const namedCharacters: Readonly<Record<string, string>> = {
 
 /** Parses the token after the backslash of a character literal. Undefined if it is invalid. */
 export function characterOf(token: string): string | undefined {
-  if ([...token].length === 1) return token;
+  if (Array.from(token).length === 1) return token;
   if (Object.hasOwn(namedCharacters, token)) return namedCharacters[token];
   if (/^u[\da-fA-F]{4}$/.test(token)) return String.fromCharCode(parseInt(token.slice(1), 16));
   if (/^o[0-3]?[0-7]{1,2}$/.test(token)) return String.fromCharCode(parseInt(token.slice(1), 8));

@@ -99,7 +99,7 @@ function misspelt(event: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(event).filter(([name]) => isMisspelling(name)));
 }
 
-const lettersOf = (name: string): string => [...name.toLowerCase()].sort().join('');
+const lettersOf = (name: string): string => Array.from(name.toLowerCase()).sort().join('');
 
 function textOf(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value);

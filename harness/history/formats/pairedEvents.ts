@@ -21,7 +21,7 @@ export function pairedEvents(
   const history = invoked === undefined ? recorded : new History(invoked.events);
   const lineOfEvent = (index: number): number => lineOf(invoked?.origin[index] ?? index);
   try {
-    void history.operations;
+    history.validate();
   } catch (error) {
     if (error instanceof MalformedHistory)
       throw new HistoryFileError(file, lineOfEvent(error.index), error.message);

@@ -155,7 +155,10 @@ const bracketed = /^\[\s*\w+(?::=|==)/;
 function brackets(transactions: Transactions, rejectAt: RejectAt): (line: Line) => void {
   let session = 0;
   return ({ text, number }) => {
-    if (/^-+$/.test(text)) return void session++;
+    if (/^-+$/.test(text)) {
+      session++;
+      return;
+    }
     const reject = (found: string): never =>
       rejectAt(number, `expected transactions like [x:=1 y==2], found '${found.slice(0, 60)}'`);
     const rest = text.replace(/\[([^[\]]*)\](!?)\s*/g, (_, events: string, abort: string) => {

@@ -77,7 +77,9 @@ export class HttpTransport implements GuestTransport {
       personality.network,
       prng.fork('network'),
       () => undefined,
-      (_from, _to, fate, packet) => void (fate === 'dropped' && (packet as Packet).reset()),
+      (_from, _to, fate, packet) => {
+        if (fate === 'dropped') (packet as Packet).reset();
+      },
     );
     this.network.trace = trace;
   }

@@ -16,7 +16,7 @@ export class NamespaceShell {
 
   /** `enter` is a command prefix that creates or enters the namespace. */
   constructor(enter: readonly string[] = []) {
-    const [program = '', ...args] = [...enter, 'sh'];
+    const [program, ...args] = [...enter, 'sh'];
     this.child = spawn(program, args, {
       env: { PATH: systemPath() },
       stdio: ['pipe', 'pipe', 'inherit'],

@@ -149,19 +149,21 @@ function asChecker(name: string, check: HistoryCheck): Checker {
       const pairs = new Map([...history.pairs()].map((pair) => [pair.invocation.index, pair]));
       const violations: unknown = check([...pairs.values()].map(recordOf));
       if (!Array.isArray(violations)) throw new TypeError('a checker must return an array of violations');
-      const anomalies = (violations as ReturnType<HistoryCheck>).map((violation): Anomaly => {
-        const { message = JSON.stringify(violation), operations = [] } = violation;
-        const witnesses = operations.flatMap(({ start }) => pairs.get(start) ?? []);
-        const ops = witnesses
-          .flatMap(({ invocation, completion }) => [
-            invocation.index,
-            ...(completion ? [completion.index] : []),
-          ])
-          .sort((a, b) => a - b);
-        const [key, other] = new Set(witnesses.map(({ invocation }) => invocation.key));
-        // Shrinking could remove the very write that a user's checker looks for, so the witness is not minimized.
-        return { kind: name, explanation: message, ops, minimal: ops, ...(key && !other && { key }) };
-      });
+      const anomalies = (violations as readonly Partial<ReturnType<HistoryCheck>[number]>[]).map(
+        (violation): Anomaly => {
+          const { message = JSON.stringify(violation), operations = [] } = violation;
+          const witnesses = operations.flatMap(({ start }) => pairs.get(start) ?? []);
+          const ops = witnesses
+            .flatMap(({ invocation, completion }) => [
+              invocation.index,
+              ...(completion ? [completion.index] : []),
+            ])
+            .sort((a, b) => a - b);
+          const [key, other] = new Set(witnesses.map(({ invocation }) => invocation.key));
+          // Shrinking could remove the very write that a user's checker looks for, so the witness is not minimized.
+          return { kind: name, explanation: message, ops, minimal: ops, ...(key && !other && { key }) };
+        },
+      );
       return { valid: anomalies.length === 0, anomalies, stats: {} };
     },
   };

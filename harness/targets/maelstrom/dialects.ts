@@ -99,7 +99,7 @@ function transaction(emptyValue?: Json): MessageTemplate {
     result: 'txn',
     parse: (txn, { txn: requested = [] }) =>
       Array.isArray(txn)
-        ? (txn as readonly (readonly [string, Json, Json])[]).map(([f, key, value = null], at) => [
+        ? (txn as readonly (readonly [string, Json, Json?])[]).map(([f, key, value = null], at) => [
             f,
             (requested as readonly (readonly [string, Json])[])[at]?.[1] ?? key,
             f === 'r' && value === emptyValue ? null : value,

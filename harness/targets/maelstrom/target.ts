@@ -20,11 +20,17 @@ import { commandFor } from './scripts.ts';
 import { resolveSettings } from './settings.ts';
 import { startMaelstrom } from './start.ts';
 import type { MaelstromSubmission } from './submission.ts';
+import type { NodeAccess } from '../../contract/injection.ts';
 
 /** A restart may take as long as the first start. */
 const timings = { performTimeoutMs: 30_000, recoveryTimeoutMs: 10_000 };
 /** Maelstrom's client timeout. Some programs respond only after they have replicated. */
 const clientTimeouts = { attemptTimeoutMs: 5_000, operationTimeoutMs: 5_000 };
+
+const access: NodeAccess = {
+  peers: 'given',
+  immune: { clocks: 'the clocks of a Maelstrom program can be shifted only by sim' },
+};
 
 interface Program {
   readonly command: readonly string[];
@@ -69,10 +75,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
     baseModel: model,
     settings,
     network: 'links',
-    access: {
-      peers: 'given',
-      immune: { clocks: 'the clocks of a Maelstrom program can be shifted only by sim' },
-    },
+    access,
     profile: () => profileOf(dialect),
     ...(alwaysDrops && { adaptSchedule: (schedule) => schedule.map(withDropMode) }),
     describe: () => ({

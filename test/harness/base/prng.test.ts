@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { nodeId } from '../../../harness/base/ids.ts';
 import { corePrng, createPrng, type Prng } from '../../../harness/base/prng.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 const draws = (prng: Prng, count = 20): number[] => Array.from({ length: count }, () => prng.next());
 
@@ -82,7 +83,7 @@ describe('the PRNG', () => {
     const seen = new Set<string>();
     for (let round = 0; round < 300; round++) {
       const shuffled = prng.shuffle(items);
-      assert.deepEqual([...shuffled].sort(), items);
+      assert.deepEqual([...shuffled].sort(byText), items);
       shuffled.forEach((item, at) => seen.add(`${item}@${at}`));
     }
     assert.equal(seen.size, 16);

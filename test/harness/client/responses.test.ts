@@ -11,7 +11,7 @@ const write: Action = { kind: 'write', key: 'k1', value: 1 };
 function classify(
   action: Action,
   body: Json,
-  answers: ApiOperation['answers'] = undefined,
+  answers?: ApiOperation['answers'],
   more: Partial<ApiProfile> = {},
 ): AttemptOutcome {
   const operation = { method: 'POST', path: '/', ...(answers && { answers }) } as const;

@@ -12,6 +12,7 @@ import type { DownMode, FaultEffect } from '../../../harness/faults/fault.ts';
 import { openLink, type LinkRule } from '../../../harness/contract/runtime.ts';
 import type { NodeId } from '../../../harness/base/ids.ts';
 import { n1, n2, n3, nodes, ToyCluster } from './toyCluster.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 const arbitraryEffect: fc.Arbitrary<FaultEffect> = fc
   .record({
@@ -50,10 +51,10 @@ describe('the desired state of a cluster', () => {
       fc.property(fc.array(arbitraryEffect, { maxLength: 4 }), (effects) => {
         const state = unionOf(effects);
         const again = unionOf(effects.toReversed());
-        assert.deepEqual(new Map([...state.down].sort()), new Map([...again.down].sort()));
+        assert.deepEqual(new Map([...state.down].sort(byText)), new Map([...again.down].sort(byText)));
         assert.deepEqual([...state.paused].sort(), [...again.paused].sort());
-        assert.deepEqual(new Map([...state.clocks].sort()), new Map([...again.clocks].sort()));
-        assert.deepEqual(new Map([...state.links].sort()), new Map([...again.links].sort()));
+        assert.deepEqual(new Map([...state.clocks].sort(byText)), new Map([...again.clocks].sort(byText)));
+        assert.deepEqual(new Map([...state.links].sort(byText)), new Map([...again.links].sort(byText)));
         for (const effect of effects) {
           for (const { node } of effect.down ?? []) assert(state.down.has(node));
           for (const node of effect.paused ?? []) assert(state.paused.has(node));

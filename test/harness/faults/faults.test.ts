@@ -7,6 +7,7 @@ import { faultNamed, faults, faultsDefault } from '../../../harness/faults/index
 import { createPrng } from '../../../harness/base/prng.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import { cluster, fault, effectOf, islands } from './effects.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 describe('a fault in a hand-written schedule', () => {
   it('targets the nodes that it names, in cluster order', () => {
@@ -160,7 +161,7 @@ describe('restart-all', () => {
       assert.deepEqual(resolved, { target: 'all', nodes: view.nodes, by });
       downModes.add(by);
     }
-    assert.deepEqual([...downModes].sort(), ['kill', 'stop']);
+    assert.deepEqual([...downModes].sort(byText), ['kill', 'stop']);
   });
 });
 

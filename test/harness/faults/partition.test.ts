@@ -4,6 +4,7 @@ import { cutOf, shapes, shapesFor, type Shape } from '../../../harness/faults/sh
 import type { NodeId } from '../../../harness/base/ids.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import { cluster, fault, effectOf, islands } from './effects.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 describe('a partition', () => {
   const view = cluster(5, 2);
@@ -17,7 +18,7 @@ describe('a partition', () => {
   function sizes(shape: Shape, seed: number): number[] {
     return islands(cut(shape, seed), view.nodes)
       .map(({ length }) => length)
-      .sort();
+      .sort(byText);
   }
 
   it('every shape but the one-way cuts both directions of each pair', () => {
@@ -40,7 +41,7 @@ describe('a partition', () => {
     assert.deepEqual(
       islands(cut('minority-third', 1, cluster(7)), cluster(7).nodes)
         .map(({ length }) => length)
-        .sort(),
+        .sort(byText),
       [2, 5],
     );
   });
@@ -98,7 +99,7 @@ describe('a partition', () => {
     const modes = new Set<unknown>();
     for (let seed = 0; seed < 50; seed++)
       modes.add(fault('partition').generate(createPrng(seed), { nodes: view.nodes })['mode']);
-    assert.deepEqual([...modes].sort(), ['drop', 'hold', 'reset']);
+    assert.deepEqual([...modes].sort(byText), ['drop', 'hold', 'reset']);
     const effect = effectOf('partition', { shape: 'halves', mode: 'hold' }, view);
     assert(effect.links?.every(({ rule }) => rule.mode === 'hold'));
   });

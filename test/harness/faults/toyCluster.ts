@@ -6,6 +6,7 @@ import { openLink, type ClusterAction, type LinkRule } from '../../../harness/co
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 import type { NemesisEvent } from '../../../harness/contract/event.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 export const nodes = [1, 2, 3, 4, 5].map(nodeId);
 export const [n1, n2, n3, n4, n5] = nodes as [NodeId, NodeId, NodeId, NodeId, NodeId];
@@ -72,8 +73,8 @@ export class ToyCluster {
       [...this.paused].sort(),
       [...wanted.paused].filter((node) => !wanted.down.has(node)).sort(),
     );
-    assert.deepEqual(new Map([...this.clocks].sort()), new Map([...wanted.clocks].sort()));
-    assert.deepEqual(new Map([...this.links].sort()), new Map([...wanted.links].sort()));
+    assert.deepEqual(new Map([...this.clocks].sort(byText)), new Map([...wanted.clocks].sort(byText)));
+    assert.deepEqual(new Map([...this.links].sort(byText)), new Map([...wanted.links].sort(byText)));
   }
 }
 

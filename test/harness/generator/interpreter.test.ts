@@ -7,6 +7,7 @@ import { nodeId } from '../../../harness/base/ids.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import { always, never, numbered } from './context.ts';
 import { simulateGenerator } from './simulate.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 const interpret = (generator: Generator, concurrency = 2, seed = 1): Interpreter =>
   new Interpreter({ generator, concurrency, prng: createPrng(seed) });
@@ -44,7 +45,7 @@ describe('the interpreter', () => {
   it('dispatches while there are free threads, then waits', () => {
     const interpreter = interpret(always('a'), 3);
     const threads = [1, 2, 3].map(() => dispatched(interpreter).thread);
-    assert.deepEqual(threads.sort(), [0, 1, 2]);
+    assert.deepEqual(threads.sort(byText), [0, 1, 2]);
     assert.deepEqual(interpreter.next(0), { kind: 'wait' });
     assert.equal(interpreter.busy, 3);
   });

@@ -13,6 +13,7 @@ import {
 import { AssertionFailed } from '../../../harness/base/assert.ts';
 import { always, contextOf, event, never, numbered, rest, summaryOf } from './context.ts';
 import { simulateGenerator, type Simulated } from './simulate.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 const keyed = (options: Partial<KeyGroups>): ReturnType<typeof perKeyGroups> =>
   perKeyGroups({ groups: 2, key: (index) => `k${index}`, generator: () => always('a'), ...options });
@@ -117,7 +118,7 @@ describe('perKeyGroups', () => {
     );
     assert.equal(run.end, 'done');
     assert.deepEqual(
-      [...countsByKey(run)].sort(),
+      [...countsByKey(run)].sort(byText),
       ['k0', 'k1', 'k2', 'k3', 'k4'].map((key) => [key, 3]),
     );
   });

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { Timers } from '../../../harness/run/timers.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 describe('timers', () => {
   it('fire once, at the time last set, like a naive list of timers', () => {
@@ -24,7 +25,7 @@ describe('timers', () => {
           const due = [...plain].filter(([, atMs]) => atMs <= now).map(([due]) => due);
           const rung: number[] = [];
           for (let next = timers.takeDue(now); next !== null; next = timers.takeDue(now)) rung.push(next);
-          assert.deepEqual(rung.sort(), due.sort());
+          assert.deepEqual(rung.sort(byText), due.sort(byText));
           for (const name of due) plain.delete(name);
           // Waking too early is harmless, but waking too late would miss a timer.
           const earliest = Math.min(...plain.values());

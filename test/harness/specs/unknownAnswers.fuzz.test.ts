@@ -12,6 +12,7 @@ import { isLinearizable } from '../checkers/bruteForce.ts';
 import { partitionsOf } from '../checkers/calls.ts';
 import { agreesOn } from '../checkers/fuzz.ts';
 import { behaviours, correctHistory, drawFrom, corrupted } from '../checkers/randomHistory.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 const same = (one: Json, other: Json): boolean => JSON.stringify(one) === JSON.stringify(other);
 
@@ -27,9 +28,9 @@ const queueOf =
     const [waiting, again] = state as readonly [readonly Json[], readonly Json[]];
     const taken = (element: Json): Json => [
       without(waiting, element),
-      mayRepeat ? [...again, element].sort() : [],
+      mayRepeat ? [...again, element].sort(byText) : [],
     ];
-    if (f === 'enqueue') return [[[...waiting, value].sort(), again]];
+    if (f === 'enqueue') return [[[...waiting, value].sort(byText), again]];
     if (output === 'unknown') return [state, ...waiting.map(taken)];
     if (output.value === null) return waiting.length === 0 ? [state] : [];
     if (waiting.includes(output.value)) return [taken(output.value)];

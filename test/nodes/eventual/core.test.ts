@@ -15,6 +15,7 @@ import type { OptionValues } from '../../../harness/contract/system.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import type { Effects, NodeEvent, ProtocolCore } from '../../../nodes/kernel/protocol.ts';
 import type { Json } from '../../../harness/base/json.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 const all = [1, 2, 3].map(nodeId);
 const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
@@ -103,7 +104,8 @@ class Replicas {
   /** The node's whole state. */
   stateOf(node: NodeId): Entries {
     this.restart(node);
-    const { changed } = this.cores.get(node)?.status() as EventualProtocol['status'] & { changed: Entries };
+    const { changed } = (this.cores.get(node)?.status() ??
+      assert.fail(node)) as EventualProtocol['status'] & { changed: Entries };
     return [...changed].sort(([one], [other]) => (one < other ? -1 : 1));
   }
 }
@@ -296,8 +298,8 @@ describe('digest-based anti-entropy', () => {
           return states[0];
         });
         assert.deepEqual(
-          ends[1]?.map(([key, versions]) => [key, versions.map(({ value }) => value).sort()]),
-          ends[0]?.map(([key, versions]) => [key, versions.map(({ value }) => value).sort()]),
+          ends[1]?.map(([key, versions]) => [key, versions.map(({ value }) => value).sort(byText)]),
+          ends[0]?.map(([key, versions]) => [key, versions.map(({ value }) => value).sort(byText)]),
         );
       }),
       { numRuns: 150, seed: 5 },

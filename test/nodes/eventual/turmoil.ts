@@ -21,6 +21,7 @@ import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import { covers, joined } from '../../../nodes/kernel/vector.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import type { WireRequest } from '../../../harness/contract/wire.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 const model = eventual as unknown as NodeModel;
 const nodes: readonly NodeId[] = [1, 2, 3].map(nodeId);
@@ -210,7 +211,7 @@ export class Turmoil {
     }
     this.scheduler.runUntil(this.scheduler.nowUs + 500_000);
     const [first = {}] = answers;
-    const texts = new Set(answers.map((answer) => JSON.stringify(Object.entries(answer).sort())));
+    const texts = new Set(answers.map((answer) => JSON.stringify(Object.entries(answer).sort(byText))));
     if (answers.length < nodes.length || texts.size > 1)
       this.problems.push(`nodes differ on ${key}: ${[...texts].join()}`);
     const clock = first.vector_clock ?? {};

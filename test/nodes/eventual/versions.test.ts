@@ -16,6 +16,7 @@ import {
   type Version,
   type Versions,
 } from '../../../nodes/eventual/versions.ts';
+import { byText } from '../../../harness/base/byText.ts';
 
 const runs = { numRuns: 400, seed: 11 };
 
@@ -82,7 +83,9 @@ const history = fc.array(actOf, { minLength: 1, maxLength: 25 }).map(versionsOf)
 
 /** The oracle: the versions that no other obsoletes, winner first. */
 function maximal(versions: readonly Version[]): Versions {
-  const texts = new Map(versions.map((version) => [JSON.stringify(Object.entries(version).sort()), version]));
+  const texts = new Map(
+    versions.map((version) => [JSON.stringify(Object.entries(version).sort(byText)), version]),
+  );
   const distinct = [...texts.values()];
   return distinct
     .filter((version) => !distinct.some((other) => obsoletes(other, version)))

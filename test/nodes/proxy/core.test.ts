@@ -142,7 +142,7 @@ describe('proxy', () => {
         proxy.hear(n1, 1);
         const id = proxy.put('c/1');
         proxy.answer(unclear);
-        assert.equal((proxy.answers.get(id)?.body as { code: number }).code, 0);
+        assert.equal((proxy.answers.get(id)?.body as { code: number } | undefined)?.code, 0);
         proxy.run(2000);
         assert.equal(proxy.asked.length, 0);
       }
@@ -201,7 +201,7 @@ describe('proxy', () => {
         proxy.run(20);
       }
       assert.equal(proxy.answers.get(id)?.status, 504);
-      assert.equal((proxy.answers.get(id)?.body as { code: number }).code, 0);
+      assert.equal((proxy.answers.get(id)?.body as { code: number } | undefined)?.code, 0);
     });
 
     it('to every request even if no node does, and limits pending requests', () => {

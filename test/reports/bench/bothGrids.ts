@@ -24,7 +24,7 @@ function timesOf(ms = 0): Times {
 
 function subjectOf(isAbd: boolean, r: number, w: number): SubjectResults {
   const [readers, writers] = isAbd ? [Math.max(r, w), Math.max(r, w)] : [r, w];
-  const [read = 0, write = 0] = [readMs[readers], (writeMs[w] ?? 0) + (isAbd && r > 1 ? 0.5 : 0)];
+  const [read = 0, write] = [readMs[readers], (writeMs[w] ?? 0) + (isAbd && r > 1 ? 0.5 : 0)];
   const available = { read: Number(readers < 3), write: Number(writers < 3), all: 0.5 };
   const linearizable = isAbd && r + w > 3;
   const fresh = [0, 1, 10, 100].map((afterMs) => {

@@ -78,7 +78,7 @@ export class NodeProcess {
     const { stdin, stdout, stderr } = this.pipes;
     stdin?.on('error', () => undefined);
     if (launch.speaksLines !== true) stdin?.end(launch.stdin);
-    if (stdout) void new OutputFile(stdout, launch.stdout);
+    if (stdout) new OutputFile(stdout, launch.stdout);
     if (stderr) this.stderr = new OutputFile(stderr, launch.stderr);
     const unwatch = this.watchLimits(watch);
     this.child.once('exit', (code, signal) => {

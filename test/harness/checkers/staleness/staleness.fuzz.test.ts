@@ -14,6 +14,7 @@ import { agreesOn } from '../fuzz.ts';
 import { historiesOf, type Behaviour } from '../linearizable/fast/histories.ts';
 import { isAllowed, wholeOf } from '../linearizable/fast/orders.ts';
 import { isAtomic, isRegular, stepsOf, stretched, withEarlierReads, type Step } from './reference.ts';
+import { byText } from '../../../../harness/base/byText.ts';
 
 function behaviourOf(spec: SequentialSpec, isUnique: boolean): Behaviour {
   return {
@@ -60,7 +61,7 @@ describe('staleness checkers agree with their definitions', () => {
     );
     assert.deepEqual(valid, expected);
     assert.equal(expected[0], isAllowed(wholeOf(history, spec)));
-    assert.deepEqual([...expected].sort(), expected, 'k-atomic, but not for a larger k');
+    assert.deepEqual([...expected].sort(byText), expected, 'k-atomic, but not for a larger k');
   };
   agreesOn('k-atomicity, unique values', uniqueHistories, kAgrees(register), 200);
   agreesOn('k-atomicity with cas, few values', repeatingHistories, kAgrees(casRegister), 150);

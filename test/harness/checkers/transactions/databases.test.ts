@@ -177,7 +177,7 @@ describe('a cycle planted in a clean history', () => {
 /** Converts transactions of one micro-operation to single-key operations. */
 function asSingles(history: readonly Op[]): Op[] {
   return history.map((op) => {
-    const [[f = '', key = '', value = null] = []] = op.value as readonly Micro[];
+    const [f, key, value] = (op.value as readonly Micro[])[0] ?? ['', '', null];
     return { ...op, f: f === 'r' ? 'read' : f, key, value };
   });
 }

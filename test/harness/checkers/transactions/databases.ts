@@ -236,7 +236,7 @@ export function corrupted(history: readonly Op[], draw: Draw, count: number): Op
     const others = reads.filter(({ micro }) => micro[1] === to?.micro[1]);
     const from = others[draw(Math.max(1, others.length))];
     if (!to || !from) return wrong;
-    const micros = (wrong[to.op.index]?.value as readonly Micro[]).map((micro, at) =>
+    const micros = ((wrong[to.op.index]?.value ?? []) as readonly Micro[]).map((micro, at) =>
       at === to.at ? ([micro[0], micro[1], from.micro[2]] as const) : micro,
     );
     wrong[to.op.index] = { ...to.op, value: micros };

@@ -106,7 +106,7 @@ describe('npm run check', () => {
         [files[1], false, 3, 'jsonl', 'cas-register'],
       ],
     );
-    const [{ ops, minimal, checker }] = rows[1]?.['anomalies'] as [Record<string, unknown>];
+    const [{ ops, minimal, checker }] = (rows[1]?.['anomalies'] ?? []) as [Record<string, unknown>];
     assert.deepEqual(
       { ops, minimal, checker },
       { ops: [0, 1, 2, 3, 4, 5], minimal: [0, 1, 2, 3, 4, 5], checker: 'linearizable' },

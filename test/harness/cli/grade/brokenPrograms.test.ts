@@ -8,6 +8,7 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 import { processesWith } from '../../../e2e/processes.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 import { brokenPrograms, makeBrokenPrograms } from './brokenPrograms.ts';
+import { byText } from '../../../../harness/base/byText.ts';
 
 const rubric = {
   title: 'It answers',
@@ -55,7 +56,7 @@ describe('programs', () => {
       const book = JSON.parse(readFileSync(join(out, 'gradebook.json'), 'utf8')) as Gradebook;
       assert.deepEqual(
         book.submissions.map(({ name }) => name),
-        names.toSorted(),
+        names.toSorted(byText),
       );
       for (const grade of book.submissions) {
         const lostFor = brokenPrograms[grade.name]?.lostFor ?? null;

@@ -104,7 +104,7 @@ describe('the live block', () => {
     });
     for (const columns of [1, 20, 60, 100, 300])
       for (const line of renderLive(stateOf(long, { events: ['e'.repeat(400)] }), columns))
-        assert.ok([...line].length <= Math.max(10, columns - 1), `${columns}: ${line}`);
+        assert.ok(Array.from(line).length <= Math.max(10, columns - 1), `${columns}: ${line}`);
   });
 
   it('has the same text with and without styles', () => {
@@ -157,7 +157,13 @@ describe('the live view in a terminal', () => {
 
   it('writes no colours to a stream that does not support them', () => {
     const text = outputOf(new FakeStream(true), (live) => live.onView(viewAt(1_000)));
-    assert.doesNotMatch(text, /\u001b\[[\d;]*m/);
+    assert(
+      !text
+        .split('\u001b')
+        .slice(1)
+        .some((sequence) => /^\[[\d;]*m/.test(sequence)),
+      text,
+    );
   });
 });
 

@@ -115,7 +115,7 @@ describe('the table of values', () => {
 
   it('rejects values that are not JSON or are nested too deeply', () => {
     const values = new Values();
-    for (const wrong of [Infinity, -Infinity, NaN, [1e999], { a: [NaN] }, undefined, () => 1, 1n])
+    for (const wrong of [Infinity, -Infinity, NaN, [Infinity], { a: [NaN] }, undefined, () => 1, 1n])
       assert.throws(() => values.idOf(wrong as Json), InvalidValue);
     assert.deepEqual(values.get(values.idOf(nested(nestingMax))), nested(nestingMax));
     assert.throws(() => values.idOf(nested(nestingMax + 1)), InvalidValue);

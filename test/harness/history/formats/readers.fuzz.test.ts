@@ -115,7 +115,7 @@ function readsOrRejects(reader: (file: string, source: ByteSource) => HistoryRea
       assert.equal(history.op(index).index, index);
       assert.ok(isLine(lineOf?.(index) ?? 0), `event ${index} is on line ${lineOf?.(index)}`);
     }
-    void history.operations;
+    history.validate();
   } catch (error) {
     if (error instanceof MalformedHistory) return;
     assert.ok(error instanceof HistoryFileError, error instanceof Error ? error.stack : String(error));

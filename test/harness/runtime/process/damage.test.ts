@@ -7,6 +7,7 @@ import { damageJournal, damaged, unsyncedBytes } from '../../../../harness/runti
 import { folderDisk } from '../../../../nodes/host/disk.ts';
 import { Journal, journalFile, syncedFile } from '../../../../nodes/host/journal.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
+import { byText } from '../../../../harness/base/byText.ts';
 
 const owner = { model: 'law', node: 'n1' };
 const damages = ['cut', 'tear', 'flip'] as const;
@@ -62,7 +63,7 @@ describe('damage to a journal', () => {
         lengths.add(left.length);
         rmSync(folder, { recursive: true });
       }
-      assert.deepEqual([...lengths].sort(), [2, 3, 4]);
+      assert.deepEqual([...lengths].sort(byText), [2, 3, 4]);
     });
   }
 

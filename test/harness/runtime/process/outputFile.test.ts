@@ -16,7 +16,7 @@ describe('captured output', () => {
   it('is limited across all incarnations, while the tail stays current', async () => {
     const path = join(folder, 'stderr.log');
     const first = new PassThrough();
-    void new OutputFile(first, path, 10);
+    new OutputFile(first, path, 10);
     first.end('1234567\n');
     await eventually('the first output', () => content(path) === '1234567\n');
     const second = new PassThrough();

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { byText } from '../../../../harness/base/byText.ts';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startCluster } from '../../../../harness/runtime/process/processCluster.ts';
@@ -80,7 +81,7 @@ describe('a node in a sandbox', () => {
         () => `five exits: ${JSON.stringify([...reasons])}`,
         () => reasons.size === 5,
       );
-      assert.deepEqual(Object.fromEntries([...reasons].sort()), {
+      assert.deepEqual(Object.fromEntries([...reasons].sort(byText)), {
         n1: 'was killed for using more than 200 MiB of memory',
         n2: 'was killed for having more than 12 processes',
         n3: 'was killed for using more than 2 s of CPU time',

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { SimDisk } from '../../../../harness/runtime/sim/disk.ts';
+import { byText } from '../../../../harness/base/byText.ts';
 
 type Act = { act: 'append'; record: number } | { act: 'compact' | 'sync-begins' | 'sync-ends' | 'crash' };
 
@@ -59,6 +60,6 @@ describe('the simulated disk', () => {
     };
     assert.equal(left(null), 0);
     const lengths = new Set(Array.from({ length: 40 }, (_, seed) => left(seed)));
-    assert.deepEqual([...lengths].sort(), [0, 1, 2, 3]);
+    assert.deepEqual([...lengths].sort(byText), [0, 1, 2, 3]);
   });
 });

@@ -40,7 +40,9 @@ describe('random membership changes', () => {
       const plan = planTrial(campaign, seed);
       const events = simulatePlan(plan).history.filter(({ process }) => process === 'nemesis');
       const changed = events.filter(({ f }) => f === 'members-changed');
-      const { members: last } = changed.at(-1)?.value as { members: readonly string[] };
+      const { members: last } = (changed.at(-1)?.value ?? assert.fail('no change')) as {
+        members: readonly string[];
+      };
       assert.equal(last.length, plan.config.nodes);
       changes += changed.length;
       losses += events.filter(({ f }) => f === 'start-rejoin-empty').length;

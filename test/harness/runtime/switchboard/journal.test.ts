@@ -33,7 +33,7 @@ describe('the message journal', () => {
     journal.note('arrived', letter);
     const untilNs = Number(process.hrtime.bigint() - startedNs);
     journal.close();
-    const [{ timeNs = -1 } = {}] = written();
+    const timeNs = written()[0]?.timeNs ?? -1;
     assert.ok(timeNs >= 0 && timeNs <= untilNs);
     assert.match(readFileSync(file, 'utf8'), /"message":\{"body":\{"id":9007199254740993\}\}\}\n$/);
     assert.deepEqual(

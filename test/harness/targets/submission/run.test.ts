@@ -12,6 +12,7 @@ import { runCommand, startCommand } from '../../../command.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
+import { byText } from '../../../../harness/base/byText.ts';
 
 type Printed = Results & { readonly folder: string };
 interface RunOutput {
@@ -197,7 +198,7 @@ describe('a run of a submission', () => {
     const history = readFileSync(join(results.folder, 'history.jsonl'), 'utf8').trimEnd().split('\n');
     const ops = history.map((line) => JSON.parse(line) as Op).filter(({ process }) => process !== 'nemesis');
     assert.ok(ops.length > 100);
-    assert.deepEqual([...new Set(ops.map(({ node }) => node))].sort(), ['n4', 'n5']);
+    assert.deepEqual([...new Set(ops.map(({ node }) => node))].sort(byText), ['n4', 'n5']);
   });
 
   it('builds the program in a copy, and explains a failed build', async () => {
