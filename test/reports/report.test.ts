@@ -242,19 +242,6 @@ describe('the budget of a page', () => {
     assert.ok(Buffer.byteLength(html) <= 2_000_000, `${Buffer.byteLength(html)} bytes`);
   });
 
-  it('is at most a second for thirty thousand operations', () => {
-    const run = syntheticRun({ seed: 5, operations: 30_000, seconds: 60, faults: true, staleRead: true });
-    // CPU time includes the collection of earlier tests' garbage, so a slow attempt is repeated.
-    let cpuMs = Infinity;
-    for (let attempt = 0; attempt < 3 && cpuMs >= 1000; attempt++) {
-      const started = process.cpuUsage();
-      renderReport(run);
-      const { user, system } = process.cpuUsage(started);
-      cpuMs = (user + system) / 1000;
-    }
-    assert.ok(cpuMs < 1000, `${cpuMs} ms`);
-  });
-
   it('is at most thirty kilobytes of script', () => {
     const sizes = scriptsOf(renderReport(valid)).map(({ attributes, text }) =>
       attributes === '' ? text.length : 0,

@@ -12,6 +12,7 @@ import { recordedLogs } from './recordedLogs.ts';
 import { registerHistory } from './registerHistory.ts';
 import { registerTransactions } from './registerTransactions.ts';
 import { untimedTransactions } from './untimedTransactions.ts';
+import { renderWork } from './rendering.ts';
 
 const seed = 1;
 const million = 1_000_000;
@@ -178,6 +179,13 @@ const reading: BenchCase = {
   prepare: readLines,
 };
 
+const report: BenchCase = {
+  name: 'report-30k',
+  meaning: 'rendering the report of 30,000 operations with a stale read',
+  aimMs: 1000,
+  prepare: () => renderWork(withCorruptedRead(casRegister(30_000, 10))),
+};
+
 export const benchCases: readonly BenchCase[] = [
   recorded,
   ...casRegisters,
@@ -188,6 +196,7 @@ export const benchCases: readonly BenchCase[] = [
   ...weakerLevels,
   ids,
   reading,
+  report,
 ];
 
 /** Pairs of cases that differ only in size. Their times should grow in proportion. */
