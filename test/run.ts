@@ -1,6 +1,8 @@
 /**
- * `npm test`: the type check, lint, the format check and every mocha test. Failures come last, each with the command that
- * reproduces it, followed by `N passed, N failed`. With CI set, a skipped test is a failure.
+ * `npm test` runs the type check of the source, lint, the format check, the light tests, and each main use end to end.
+ * `npm run test:all` runs those checks and every test. Words select test files by their path, from all of them.
+ * Failures come last, each with the command that reproduces it, followed by `N passed, N failed`. With CI set, a skipped test
+ * is a failure.
  *
  * Test files run in lanes, two more than there are cores, because tests on real processes mostly wait. One lane starts with
  * the checks and the CPU-bound tests, the others with the real processes.
@@ -12,6 +14,7 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { glob } from 'zx';
 import { compiled } from '../harness/build/compiled.js';
 import { $ } from '../harness/build/shell.ts';
@@ -32,10 +35,18 @@ const slowestShown = 5;
 const kinds = {
   runs: /^test\/(e2e|platforms|readme|recipes|harness\/targets\/submission\/run)/,
   processes:
-    /^test\/(harness\/(bench\/processes|build|cli|engine|targets|runtime\/(?!sim))|nodes\/host|reports\/.*browser)/,
+    /^test\/(harness\/(bench\/(processes|self)|build|cli|engine|targets|runtime\/(?!sim)|grading\/(handout|trials\/(runTrial|sandboxed)))|nodes\/host|reports\/.*(browser|simulatedStory)|submissions|lint)/,
   heavy: /\.fuzz\.|[bB]ugs\.|\/directed\/|\/bench\/(simulated|staleness)\//,
-  computing: /./,
+  light: /./,
 };
+type Kind = keyof typeof kinds;
+
+/** Testing a model, comparing quorum sizes, and grading. */
+const mainUses = ['jepsen', 'bench', 'grade'].map((use) => `test/e2e/${use}.test.ts`);
+
+function kindOf(file: string): Kind {
+  return (Object.keys(kinds) as Kind[]).find((kind) => kinds[kind].test(file)) ?? 'light';
+}
 
 const print = (text: string): boolean => process.stdout.write(`${text}\n`);
 const formatSeconds = (seconds: number): string => `${seconds.toFixed(1)} s`;
@@ -123,11 +134,6 @@ function reproCommand(file: string, title: string): string {
   return `npx mocha ${file}${filter}`;
 }
 
-function testFiles(filters: readonly string[]): string[] {
-  const all = glob.sync('test/**/*.test.{ts,tsx}').sort();
-  return filters.length === 0 ? all : all.filter((file) => filters.some((filter) => file.includes(filter)));
-}
-
 async function runAll(checks: readonly string[], files: readonly string[]): Promise<void> {
   const laneFile = 'test/lane.ts';
   const folders = ['nodes', 'harness', 'workloads', 'reports', 'test'];
@@ -138,9 +144,9 @@ async function runAll(checks: readonly string[], files: readonly string[]): Prom
     () => new Lane(moduleOf(laneFile)),
   );
   // Reversed, so that slow files start first within a kind too: the simulator's tests sort near the end.
-  const tasks = (kind: keyof typeof kinds): Task[] =>
+  const tasks = (kind: Kind): Task[] =>
     files
-      .filter((file) => Object.entries(kinds).find(([, which]) => which.test(file))?.[0] === kind)
+      .filter((file) => kindOf(file) === kind)
       .toReversed()
       .map((file) => (lane) => lane.run({ file, module: moduleOf(file) }));
   const waiting = [...tasks('runs'), ...tasks('processes')];
@@ -151,7 +157,7 @@ async function runAll(checks: readonly string[], files: readonly string[]): Prom
           check(script),
     ),
     ...tasks('heavy'),
-    ...tasks('computing'),
+    ...tasks('light'),
   ];
   const work = async (lane: Lane, at: number): Promise<void> => {
     const [preferred, others] = at < lanes.length - 1 ? [waiting, computing] : [computing, waiting];
@@ -177,7 +183,19 @@ function report(seconds: number): void {
   print(`\n${passed} passed, ${failures} failed${skipped > 0 && !skipsFail ? `, ${skipped} skipped` : ''}`);
 }
 
-const filters = process.argv.slice(2);
-// Skip the type check and lint when only some tests are selected.
-await runAll(filters.length === 0 ? ['typecheck', 'lint'] : [], testFiles(filters));
+const { values, positionals: words } = parseArgs({
+  options: { all: { type: 'boolean' } },
+  allowPositionals: true,
+});
+const all = glob.sync('test/**/*.test.{ts,tsx}').sort();
+if (words.length > 0)
+  await runAll(
+    [],
+    all.filter((file) => words.some((word) => file.includes(word))),
+  );
+else
+  await runAll(
+    ['typecheck', 'lint'],
+    all.filter((file) => values.all || kindOf(file) === 'light' || mainUses.includes(file)),
+  );
 report(performance.now() / 1000);
