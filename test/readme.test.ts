@@ -19,6 +19,7 @@ import { databases } from '../harness/targets/database/index.ts';
 import { installProblem } from '../harness/targets/database/installed.ts';
 import { eventually } from './eventually.ts';
 import { needs } from './programs.ts';
+import { directedPage, directedReference } from './directedReference.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const scripts = (JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> })
@@ -69,6 +70,7 @@ describe('the README', () => {
       ci.includes('\nnpm ci && npm test\n'),
       'the continuous integration runs exactly the test command',
     );
+    assert.ok(ci.includes('\nnpm run -s test:all\n'), 'and then all tests');
   });
 
   const others = [...new Set(lines.slice(2))];
@@ -122,6 +124,10 @@ describe('the other pages', () => {
 
   it('include the current flags; run `npm run docs` if this fails', async () => {
     assert.equal(readFileSync(referencePage, 'utf8'), await cliReference());
+  });
+
+  it('lists every directed test; `npm run docs` updates the list', () => {
+    assert.equal(readFileSync(directedPage, 'utf8'), directedReference());
   });
 
   const shown = pages.flatMap((page) =>
