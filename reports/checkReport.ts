@@ -5,7 +5,7 @@ import { outcomesOf } from '../harness/checkers/stats.ts';
 import type { Op } from '../harness/contract/event.ts';
 import type { Problem } from '../harness/contract/results.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
-import type { CheckOutcome } from '../harness/verdict/runChecks.ts';
+import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.ts';
 import { linearizationsOf } from '../harness/verdict/linearizations.ts';
 import { describerOf } from './data/describe.ts';
 import { historyDataOf, type HistoryResults } from './data/view.ts';
@@ -61,15 +61,12 @@ export function renderCheckReport(input: CheckReportInput): string {
 }
 
 function resultsOf({ outcome, model, problem, warnings = [], repro }: CheckReportInput): HistoryResults {
-  const { valid, levels, checkers, deciding, plan, history } = outcome;
+  const { valid, levels, checkers, plan, history } = outcome;
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
-  const unknownReasons = deciding.flatMap((name) => {
-    const verdict = checkers.get(name);
-    return verdict?.valid === 'unknown' ? `${name}: ${verdict.reason ?? 'unknown'}` : [];
-  });
   return {
     valid,
-    reasons: [...(plan.nothing === undefined ? [] : [plan.nothing]), ...unknownReasons],
+    reasons: unknownReasons(outcome),
+    gaps: plan.gaps ?? [],
     ...(model === undefined ? { isRecorded: true } : { model }),
     guarantee: {
       ...{ claimed: [], judged: plan.levels, held, violated, undecided, strongestHeld },

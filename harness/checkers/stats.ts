@@ -1,12 +1,6 @@
-/**
- * Counts outcomes. If no operation of some kind succeeded, the run did not test that kind, and the result is unknown.
- */
-import { listed } from './describe.ts';
+/** Counts the outcomes of client operations. */
 import type { History } from '../history/columns/history.ts';
 import { okOutcome, failOutcome } from '../history/columns/operations.ts';
-import type { Checker } from './checker.ts';
-import type { Verdict } from '../contract/verdict.ts';
-import { conclude } from './conclude.ts';
 
 export interface Outcomes {
   ok: number;
@@ -16,7 +10,7 @@ export interface Outcomes {
 }
 
 /** The outcomes of the client operations, by f, in the order of first use. O(operations). */
-function outcomesByF({ operations, events }: History): Map<string, Outcomes> {
+export function outcomesByF({ operations, events }: History): Map<string, Outcomes> {
   const counts = new Map<number, Outcomes>();
   for (let row = 0; row < operations.length; row++) {
     const f = operations.f[row] ?? 0;
@@ -39,27 +33,3 @@ export function outcomesOf(history: History): Outcomes {
   }
   return total;
 }
-
-function check(history: History): Verdict {
-  const counts = outcomesByF(history);
-  const stats = Object.fromEntries(
-    [...counts].flatMap(([f, outcomes]) =>
-      Object.entries(outcomes).map(([outcome, count]) => [`${f} ${outcome}`, count as number]),
-    ),
-  );
-  return conclude([], stats, reasonOf(counts));
-}
-
-function reasonOf(counts: ReadonlyMap<string, Outcomes>): string | undefined {
-  if (counts.size === 0) return 'nothing to check: the history has no operations';
-  const neverSucceeded = [...counts].filter(([, { ok }]) => ok === 0);
-  if (neverSucceeded.length === 0) return undefined;
-  const tried = neverSucceeded.map(([f, { fail, info }]) => `${f} (${fail} failed, ${info} unknown)`);
-  return `too little to check: no ${listed(tried, 'or')} ever succeeded`;
-}
-
-export const stats: Checker = {
-  name: 'stats',
-  meaning: 'at least one operation of every kind succeeded',
-  check,
-};

@@ -23,9 +23,12 @@ export function summary(results: Results, explanation?: Explanation): string {
   return `${marked(results.valid, legible(headline(results, explanation)))}\n${legible(lines.join('\n'))}`;
 }
 
-function headline({ valid, operations: { ok, fail, info } }: Results, explanation?: Explanation): string {
+function headline({ valid, operations, gaps = [] }: Results, explanation?: Explanation): string {
+  const { ok, fail, info } = operations;
   if (valid === true) return en.headline.clean(ok + fail + info);
-  return valid === false ? (explanation?.headline ?? en.headline.violated()) : en.headline.unknown();
+  return valid === false
+    ? (explanation?.headline ?? en.headline.violated())
+    : en.headline.unknown(gaps[0]?.text);
 }
 
 /** Prefixes the symbol of a verdict, and colours the line. */
@@ -62,10 +65,15 @@ function violationLines(results: Results, explanation: Explanation | undefined):
 /** Without a violation, the summary shows how much was tested. */
 function measurementLines(results: Results): string[] {
   const { valid, reasons, workload, operations } = results;
-  const unknown = valid === true ? [] : unknownLines(results);
+  const gaps = (results.gaps ?? []).map(({ text }) => text);
+  // The first gap is in the headline.
+  const unknown =
+    valid === true ? [] : [...gaps.slice(1).map((text) => `  ${text}`), ...unknownLines(results, gaps)];
   const outcomes = (['ok', 'fail', 'info'] as const).map((name) => `${count(operations[name])} ${name}`);
   return [
-    ...(unknown.length > 0 || valid === true ? unknown : reasons.map((reason) => `  ${reason}`)),
+    ...(unknown.length + gaps.length > 0 || valid === true
+      ? unknown
+      : reasons.map((reason) => `  ${reason}`)),
     `  ${systemName(results)}, ${workload}: ${outcomes.join(', ')}`,
     ...heldLines(results),
     ...metricLines(results),
@@ -80,11 +88,11 @@ function decidingChecks({ checkers, guarantee: { judged } }: Results, valid: Val
 }
 
 /** One line per reason: a single problem often leaves several checks without a verdict. */
-function unknownLines(results: Results): string[] {
+function unknownLines(results: Results, alreadyShown: readonly string[] = []): string[] {
   const byReason = new Map<string, string[]>();
   for (const name of decidingChecks(results, 'unknown')) {
     const reason = results.checkers[name]?.reason ?? 'no reason given';
-    byReason.set(reason, [...(byReason.get(reason) ?? []), name]);
+    if (!alreadyShown.includes(reason)) byReason.set(reason, [...(byReason.get(reason) ?? []), name]);
   }
   return [...byReason].map(([reason, names]) => `  no verdict on ${names.join(', ')}: ${reason}`);
 }
@@ -155,13 +163,18 @@ function faultLines({ faults }: Results): string[] {
 }
 
 /** The limits of the verdict: a claim that failed although the selected guarantee held, and what was not checked. */
-function uncheckedLines({ guarantee: { claimed, claimHeld, instead = {} }, valid }: Results): string[] {
+function uncheckedLines({
+  guarantee: { claimed, claimHeld, violated, instead = {} },
+  valid,
+}: Results): string[] {
   const unchecked = Object.entries(instead).flatMap(([level, checks]) =>
     checks.length === 0 ? [level] : [],
   );
   return [
     ...(claimHeld === false && valid === true
-      ? [`  the system's own claim is violated: ${claimed.join(', ')}`]
+      ? [
+          `  the system's own claim is violated: ${claimed.filter((level) => violated.includes(level)).join(', ')}`,
+        ]
       : []),
     ...(unchecked.length > 0 ? [`  this workload cannot check: ${unchecked.join(', ')}`] : []),
   ];

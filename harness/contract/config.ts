@@ -30,6 +30,8 @@ export interface MaelstromProgram {
   /** The program, or a folder whose submission.json describes how to run it. */
   readonly program: string;
   readonly isSubmission?: true;
+  /** Its submission.json claims that it survives crashes. */
+  readonly isDurable?: true;
   /** It was selected with `--bin`. */
   readonly isBin?: true;
   readonly args: readonly string[];

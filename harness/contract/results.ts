@@ -104,6 +104,8 @@ export interface Gap {
   readonly text: string;
   /** The kinds of operation concerned. */
   readonly operations?: readonly string[];
+  /** Set if only some keys are concerned. */
+  readonly keys?: readonly string[];
   readonly faults?: readonly string[];
   readonly nodes?: readonly string[];
   /** The error that the node or the fault reported. */

@@ -62,6 +62,7 @@ function uncheckedResults(
     ...checkRun({ history: [], config, claim, workload, budget, faults: {}, model }),
     valid: 'unknown',
     reasons: [reason],
+    gaps: [],
     problem,
     operations: outcomesOf(History.of(history)),
     warnings: [],

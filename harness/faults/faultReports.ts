@@ -85,16 +85,7 @@ function whyUnavailable(history: readonly Op[], fault: string): string {
   return (first && attemptOf(first)?.failure) ?? noTargets;
 }
 
-/** Explains why none of the scheduled faults was injected; undefined if one was, or if none was scheduled. */
-export function whyNoneInjected(nemesisEvents: readonly Op[]): string | undefined {
-  const attempts = nemesisEvents.flatMap((op) => attemptOf(op) ?? []);
-  if (attempts.length === 0 || attempts.some(({ failure }) => failure === undefined)) return undefined;
-  const reasons = new Set(attempts.map(({ fault, failure }) => `${fault}: ${failure}`));
-  return `none of the scheduled faults could be injected (${[...reasons].slice(0, reasonsMax).join('; ')})`;
-}
-
 const noTargets = 'its targets did not exist';
-const reasonsMax = 3;
 
 /** The fault injection attempt that an event records. It failed if it had no target or all its actions failed. */
 export function attemptOf({
@@ -115,8 +106,9 @@ export function exitWarning(node: string, why: string): string {
   return `node ${node} exited on its own: ${why}`;
 }
 
-/** The warning for a fault action that failed. */
+/** The warning for a fault action that failed. A failed start is the program's failure, not the fault's. */
 export function problemWarning(problem: string): string {
+  if (problem.startsWith('start: ')) return `a restart failed: ${problem.slice('start: '.length)}`;
   return `a fault could not be injected: ${problem}`;
 }
 

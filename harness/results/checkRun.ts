@@ -15,9 +15,12 @@ import { faultWarnings } from '../faults/faultReports.ts';
 import { survivedBy } from '../faults/index.ts';
 import { History } from '../history/columns/history.ts';
 import { specOfWorkload } from '../generator/workload.ts';
-import { runChecks } from '../verdict/runChecks.ts';
+import { runChecks, unknownReasons } from '../verdict/runChecks.ts';
 import { claimCheckers } from './claimCheckers.ts';
-import { claimPlan, requiringFaults, type CheckedWorkload } from './claimPlan.ts';
+import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
+import { claimScopeWarnings } from './claimScope.ts';
+import { requiringEvidence } from './evidence/index.ts';
+import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
 import { reproLine, type ModelDefaults } from './repro.ts';
 import { roamingWarnings } from '../run/sessions.ts';
@@ -47,23 +50,23 @@ export interface CheckRunInput {
 export function checkRun(input: CheckRunInput): Results {
   const { config, claim, workload, budget, isBrief = false } = input;
   const history = History.of(input.history);
-  const claimed = claimPlan(workload, claim, config.guarantee);
-  const plan = input.inCampaign ? claimed : requiringFaults(claimed, history);
-  const { valid, levels, checkers, deciding } = runChecks(history, plan, {
+  const spec = specOfWorkload(workload);
+  const plan = requiringEvidence(claimPlan(workload, claim, config.guarantee), history, spec, input);
+  const outcome = runChecks(history, plan, {
     budget,
     ...(isBrief
       ? { strongest: 'never', measured: 'never', minimisedMax: 1 }
       : { strongest: 'extra', measured: 'always' }),
   });
-  // A violation stands even if no fault could be injected.
-  const { nothing } = valid === false ? claimed : plan;
+  const { valid, levels, checkers, deciding } = outcome;
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
   return {
     valid,
-    reasons: [
-      ...(nothing === undefined ? [] : [nothing]),
-      ...deciding.flatMap((name) => reasonOf(name, checkers.get(name))),
-    ],
+    reasons:
+      valid === false
+        ? deciding.flatMap((name) => reasonOf(name, checkers.get(name)))
+        : unknownReasons(outcome),
+    gaps: plan.gaps ?? [],
     model: config.model,
     ...describeTarget(config).resultFields,
     workload: config.workload,
@@ -82,13 +85,14 @@ export function checkRun(input: CheckRunInput): Results {
     },
     checkers: Object.fromEntries(checkers),
     operations: outcomesOf(history),
-    figures: metricsOf({ history, spec: specOfWorkload(workload), held, checkers }),
+    figures: metricsOf({ history, spec, held, checkers }),
     faults: input.faults,
     probes: input.probes ?? {},
     warnings: [
       ...new Set([
         ...(input.warnings ?? []),
-        ...roamingWarnings(claim, config.guarantee),
+        ...claimScopeWarnings(claim, config.guarantee, levels),
+        ...silenceWarnings(history),
         ...unclaimedFaultWarnings(input),
         ...faultWarnings(input.history, input.faults, input.model?.leaderless),
       ]),

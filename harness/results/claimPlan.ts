@@ -2,18 +2,13 @@
 import type { Claim } from '../contract/claim.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { guarantees } from '../contract/guarantee.ts';
-import type { Checker } from '../checkers/checker.ts';
 import { expectations } from '../checkers/expectations.ts';
-import { forSingleCopy, unlessUnread } from '../checkers/objects/index.ts';
-import { stats } from '../checkers/stats.ts';
-import type { Op } from '../contract/event.ts';
-import { whyNoneInjected } from '../faults/faultReports.ts';
+import { forSingleCopy } from '../checkers/objects/index.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
-import { nemesisProcess } from '../history/columns/events.ts';
-import type { History } from '../history/columns/history.ts';
 import { implies, measuresOf } from '../verdict/levels.ts';
 import type { CheckPlan } from '../verdict/checkPlan.ts';
 import { claimCheckers } from './claimCheckers.ts';
+import { stats } from './evidence/successes.ts';
 
 export type CheckedWorkload = Pick<
   Workload,
@@ -30,17 +25,11 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
     claim.converges === undefined &&
     requested !== level &&
     !claim.guarantees.includes(level);
-  // Claiming a level claims all that it implies. If that includes no lost writes, require reads that show it, where
-  // possible.
-  const asClaimed = (level: Guarantee, checker: Checker | null): Checker | null =>
-    checker && spec && implies(level, 'no-lost-writes') && workload.checker('no-lost-writes')
-      ? unlessUnread(checker, spec)
-      : checker;
   const isLossExtra = !levels.includes('no-lost-writes') && levels.some((level) => implies(level, 'regular'));
   return {
     levels,
     checkerOf: (level) => {
-      const checker = isUncheckable(level) ? null : asClaimed(level, workload.checker(level));
+      const checker = isUncheckable(level) ? null : workload.checker(level);
       return checker && level === 'no-lost-writes' && isLossExtra ? forSingleCopy(checker) : checker;
     },
     whyNot: () => whyNot(workload),
@@ -52,15 +41,6 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
       workload.custom === undefined &&
       !workload.always.includes(expectations) && { nothing: 'no guarantee is claimed, so none was checked' }),
   };
-}
-
-/** A run that could inject none of its faults has not tested what it was meant to, so it is unknown at best. */
-export function requiringFaults(plan: CheckPlan, history: History): CheckPlan {
-  const events: Op[] = [];
-  for (let index = 0; index <= history.lastNemesisEvent; index++)
-    if (history.events.process[index] === nemesisProcess) events.push(history.op(index));
-  const nothing = plan.nothing ?? whyNoneInjected(events);
-  return nothing === undefined ? plan : { ...plan, nothing };
 }
 
 function whyNot({ name, checker }: CheckedWorkload): string {

@@ -1,17 +1,10 @@
-/**
- * The library interface to the checkers: `check` takes a history and the guarantees to check, and returns a verdict.
- *
- *     const result = check(history, { spec: 'cas-register', guarantee: 'linearizable' });
- *     if (result.valid === false) console.log(result.anomalies[0].explanation);
- *
- * It is pure: the same history and options give the same result, provided that the budget counts search nodes.
- */
+/** The options and the result of the library's `check`: validates the former, and builds the latter. */
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import { closest } from '../base/closest.ts';
 import type { Json } from '../base/json.ts';
 import { nodeBudget } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
-import { runChecks, type Effort, type CheckOutcome } from './runChecks.ts';
+import type { Effort, CheckOutcome } from './runChecks.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
 import { recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
@@ -72,14 +65,6 @@ export class CheckError extends Error {
 }
 
 const searchNodesDefault = 100_000_000;
-
-/**
- * Checks a history against a spec. Throws CheckError for invalid options, and MalformedHistory for invalid events.
- */
-export function check(input: HistoryInput, options: CheckOptions): CheckResult {
-  const { subject, history, plan, effort } = requestOf(input, options);
-  return resultOf(runChecks(history, plan, effort), subject.spec);
-}
 
 interface Request {
   readonly subject: Subject;

@@ -1,6 +1,6 @@
 /** Which checkers to run on a history. The commands, the library and the benchmarks all build such a plan. */
 import type { Guarantee } from '../contract/guarantee.ts';
-import { unknownVerdict } from '../contract/verdict.ts';
+import type { Gap } from '../contract/results.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { anyReplica } from '../checkers/objects/index.ts';
 import { isQueue } from '../checkers/objects/totalQueue.ts';
@@ -32,6 +32,8 @@ export interface CheckPlan {
   readonly isSettledByLevels?: boolean;
   /** Why there is nothing to check. The verdict is then unknown at best. */
   readonly nothing?: string;
+  /** The evidence that the history lacks (results/evidence). With any gap, the verdict is unknown at best. */
+  readonly gaps?: readonly Gap[];
 }
 
 /** The plan for checking these levels. `extra` checkers also count towards the verdict. */
@@ -84,7 +86,7 @@ export function inconclusive(
         ...checker,
         check: (history, budget) => {
           const verdict = checker.check(history, budget);
-          return verdict.valid === true ? unknownVerdict(reason) : verdict;
+          return verdict.valid === true ? { ...verdict, valid: 'unknown', reason } : verdict;
         },
       };
     },

@@ -122,7 +122,7 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
     plan,
     valid: worst([
       ...deciding.map(({ verdict }) => (isSettled && verdict.valid === 'unknown' ? true : verdict.valid)),
-      ...(plan.nothing === undefined ? [] : (['unknown'] as const)),
+      ...(plan.nothing === undefined && (plan.gaps ?? []).length === 0 ? [] : (['unknown'] as const)),
     ]),
     levels,
     checkers: new Map([
@@ -139,6 +139,19 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
     // A requested level may also be among the checks that always apply.
     deciding: [...new Set(deciding.map(({ name }) => name))],
   };
+}
+
+/**
+ * Why the verdict is unknown, one sentence each: the gaps, then the checkers that have a reason of their own. A
+ * violation stands whatever is missing, so it has only the latter.
+ */
+export function unknownReasons({ valid, plan, checkers, deciding }: CheckOutcome): readonly string[] {
+  const gaps = valid === false ? [] : (plan.gaps ?? []).map(({ text }) => text);
+  const own = deciding.flatMap((name) => {
+    const { valid: found, reason = 'unknown, with no reason given' } = checkers.get(name) ?? {};
+    return found === 'unknown' && !gaps.includes(reason) ? [`${name}: ${reason}`] : [];
+  });
+  return [...gaps, ...(plan.nothing === undefined ? [] : [plan.nothing]), ...own];
 }
 
 function strongestBudget({ operations }: History, { budget, strongest }: Effort): Budget {

@@ -4,6 +4,7 @@ import { guarantees, type Guarantee } from '../../harness/contract/guarantee.ts'
 import type { Results } from '../../harness/contract/results.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { atSeconds, count, listed, plural, words } from '../data/format.ts';
+import { applicableClaim } from '../data/claim.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
 import { VerdictBadge } from './validity.tsx';
@@ -172,9 +173,9 @@ export function Stats({ stats }: { readonly stats: Readonly<Record<string, numbe
 
 function Guarantees({ view }: { readonly view: HistoryView }): JSX.Element {
   const { guarantee } = view.results;
-  const { claimed, judged, held, violated, undecided, strongestHeld } = guarantee;
+  const { judged, held, violated, undecided, strongestHeld } = guarantee;
   const rows = [
-    ...(view.results.isRecorded === true ? [] : [{ name: 'claimed', levels: claimed }]),
+    ...(view.results.isRecorded === true ? [] : [{ name: 'claimed', levels: applicableClaim(guarantee) }]),
     { name: 'checked', levels: judged },
     { name: 'strongest that held', levels: strongestHeld },
   ];

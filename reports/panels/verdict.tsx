@@ -1,8 +1,10 @@
 /** The header of the report: the verdict, what was tested, and how to reproduce the run. */
 import type { JSX } from 'preact';
 import type { Explanation } from '../../harness/contract/explanation.ts';
+import type { Results } from '../../harness/contract/results.ts';
 import { describeTarget } from '../../harness/contract/target.ts';
 import type { Validity } from '../../harness/contract/verdict.ts';
+import { applicableClaim } from '../data/claim.ts';
 import { capitalised, count, listed, percent, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryView, ReportView } from '../data/view.ts';
@@ -101,19 +103,17 @@ function checksOf({ results }: HistoryView): readonly string[] {
   return [...new Set([...judged, ...Object.values(instead).flat()])];
 }
 
-const claimStatuses = new Map<Validity | null | undefined, string>([
+const claimStatuses = new Map<Validity | undefined, string>([
   [true, 'no violation found'],
   [false, 'violated'],
   ['unknown', 'unknown'],
-  [null, 'not checked'],
 ]);
 
 /** The checked guarantees, the guarantees that held, and the run's metrics. An unchecked claim comes last. */
 function factsOf(view: HistoryView, isRun: boolean): readonly FactProps[] {
-  const { claimed, claimHeld, strongestHeld } = view.results.guarantee;
-  // Older results have no `claimHeld`.
-  const more = claimed.length === 0 ? '' : (claimStatuses.get(claimHeld) ?? '');
-  const claim = { name: 'claim', value: listed(claimed) || 'none', more };
+  const { guarantee } = view.results;
+  const { claimHeld, strongestHeld } = guarantee;
+  const claim = claimFact(guarantee);
   const checked = { name: 'checked against', value: listed(checksOf(view)) || "the workload's checks" };
   const strongest = { name: 'strongest that held', value: listed(strongestHeld) };
   const isChecked = claimHeld !== null;
@@ -125,6 +125,24 @@ function factsOf(view: HistoryView, isRun: boolean): readonly FactProps[] {
     ...trafficFacts(view.results),
     ...(isChecked ? [] : [claim]),
   ];
+}
+
+function claimFact(guarantee: Results['guarantee']): FactProps {
+  const { claimHeld, held, violated } = guarantee;
+  const claimed = applicableClaim(guarantee);
+  const fact = (levels: readonly string[], more: string): FactProps => ({
+    name: 'claim',
+    value: listed(levels),
+    more,
+  });
+  if (claimed.length === 0) return { name: 'claim', value: 'none' };
+  // Older results have no `claimHeld`.
+  if (claimHeld !== null) return fact(claimed, claimStatuses.get(claimHeld) ?? '');
+  const open = claimed.filter((level) => !held.includes(level));
+  if (open.length === 0) return fact(claimed, '');
+  // A violated level leaves the claim open only if clients did not meet its condition.
+  const isExcused = open.some((level) => violated.includes(level));
+  return fact(open, isExcused ? 'only for clients that stay on one node' : 'not checked');
 }
 
 /** Convergence time, lost writes and stale reads. If a metric is missing, the checks panel gives the reason. */
@@ -158,7 +176,9 @@ export function headline({ view: { results }, explanation }: VerdictProps): stri
     );
   if (results.valid === true) return capitalised(en.headline.clean(ok + fail + info));
   if (results.valid === false) return capitalised(en.headline.violated());
-  return capitalised(results.problem ? en.headline.unchecked() : en.headline.unknown());
+  if (results.problem) return capitalised(en.headline.unchecked());
+  const [gap] = results.gaps ?? [];
+  return capitalised(en.headline.unknown(gap && visible(gap.text, 400)));
 }
 
 /** The sentence under the headline, when there is no violation to explain. */
@@ -167,12 +187,13 @@ function leadOf({ results, bands }: HistoryView, isRun: boolean): string {
   if (results.problem !== undefined) return `${visible(results.reasons[0] ?? '', 300)}.`;
   if (results.internalFailure)
     return visible(results.internalFailure.explanation.replaceAll(/\n\s*/g, ' '), 600);
-  if (results.valid !== true)
-    return (
-      results.reasons
-        .map((reason) => `${capitalised(visible(reason, 300))}.`.replace(/\.\.$/, '.'))
-        .join(' ') || verdictWord(results.valid)
-    );
+  const [gap] = results.valid === 'unknown' ? (results.gaps ?? []) : [];
+  const reasons = results.reasons
+    .filter((reason) => reason !== gap?.text)
+    .map((reason) => `${capitalised(visible(reason, 300))}.`.replace(/\.\.$/, '.'));
+  if (gap !== undefined)
+    return ['No violation was found, but a pass needs this evidence.', ...reasons].join(' ');
+  if (results.valid !== true) return reasons.join(' ') || verdictWord(results.valid);
   const { judged, held } = results.guarantee;
   const levels = listed(judged.filter((level) => held.includes(level)).map((level) => visible(level)));
   const passed =

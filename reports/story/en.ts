@@ -91,7 +91,7 @@ export const en: Sentences = {
   other: (_, explanation) => explanation,
   headline: {
     clean: (operations) => `no violation found in ${plural(operations, 'operation')}`,
-    unknown: () => 'verdict unknown',
+    unknown: (why) => (why === undefined ? 'verdict unknown' : `verdict unknown: ${why}`),
     unchecked: () => 'could not be tested',
     violated: () => 'violation found',
     violation: (guarantee, anomaly, key) =>

@@ -122,7 +122,7 @@ export const es: Sentences = {
   other: otherAnomaly,
   headline: {
     clean: (operations) => `ninguna violación en ${operations} operaciones`,
-    unknown: () => 'resultado desconocido',
+    unknown: (why) => (why === undefined ? 'resultado desconocido' : `resultado desconocido: ${why}`),
     unchecked: () => 'no se pudo probar',
     violated: () => 'se encontró una violación',
     violation: (guarantee, anomaly, key) =>

@@ -54,7 +54,7 @@ export interface Sentences {
   readonly translate: (english: string) => string;
   readonly headline: {
     readonly clean: (operations: number) => string;
-    readonly unknown: () => string;
+    readonly unknown: (why?: string) => string;
     /** For a program that did not start, or did not understand the requests. */
     readonly unchecked: () => string;
     readonly violated: () => string;

@@ -12,6 +12,7 @@ import { models } from '../../nodes/index.ts';
 import { translator } from '../../reports/story/catalog.ts';
 import { catalogEs } from '../../reports/story/catalogEs.ts';
 import { es } from '../../reports/story/es.ts';
+import { gapInSpanish } from '../../reports/story/gapsEs.ts';
 
 /** English words that never occur in a Spanish sentence. */
 const english =
@@ -122,6 +123,22 @@ describe('the translation of harness messages', () => {
       assert.notEqual(message, '');
       assert.doesNotMatch(es.translate(message), english);
     });
+
+  it('covers every kind of missing evidence, with and without details', () => {
+    const codes = ['no-fault', 'no-success', 'no-final', 'no-write', 'no-response', 'no-restart'] as const;
+    const details = {
+      operations: ['read'],
+      keys: ['k1'],
+      faults: ['kill'],
+      nodes: ['n1', 'n2'],
+      error: 'E42',
+    };
+    for (const code of codes) {
+      assert.match(gapInSpanish({ code, text: 'the text', ...details }), /E42/);
+      for (const more of [{}, details])
+        assert.doesNotMatch(gapInSpanish({ code, text: 'the text', ...more }), english);
+    }
+  });
 
   it('translates messages that are composed of several phrases', () => {
     assert.equal(

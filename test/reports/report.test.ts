@@ -130,6 +130,27 @@ describe('the report of a run', () => {
     assert.match(html, /<h1>Verdict unknown<\/h1><p class="lead">The budget was used up\.</);
   });
 
+  it('has the missing evidence in its headline', () => {
+    const text = 'n1 could not restart: <bad> checksum';
+    const gaps = [{ code: 'no-restart', text }] as const;
+    const html = renderReport({
+      ...valid,
+      results: { ...valid.results, valid: 'unknown', reasons: [text], gaps },
+    });
+    assert.match(html, /<h1>Verdict unknown: n1 could not restart: &lt;bad(>|&gt;) checksum<\/h1>/);
+  });
+
+  it('does not call a level unchecked if it held, was violated or does not apply', () => {
+    const guarantee = {
+      ...valid.results.guarantee,
+      ...({ claimed: ['sequential', 'no-lost-writes', 'mutual-exclusion'], claimHeld: null } as const),
+      ...({ held: ['no-lost-writes'], violated: ['sequential'], undecided: [], instead: {} } as const),
+    };
+    const html = renderReport({ ...valid, results: { ...valid.results, guarantee } });
+    assert.match(html, /<dt>claim<\/dt><dd>sequential\s*<[^/]*only for clients that stay on one node/);
+    assert.doesNotMatch(html, /mutual-exclusion/);
+  });
+
   it('marks the operation that no order explains, and links to it', () => {
     const html = renderReport(invalid);
     // The minimal counterexample is drawn twice: for wide screens and for phones.

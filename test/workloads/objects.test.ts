@@ -2,7 +2,7 @@
  * Runs every workload on a correct store, and the data type workloads on stores with the bugs that they should find.
  */
 import assert from 'node:assert/strict';
-import { stats } from '../../harness/checkers/stats.ts';
+import { stats } from '../../harness/results/evidence/successes.ts';
 import { operationsOf, type Op } from '../../harness/contract/event.ts';
 import { serviceOf } from '../../harness/client/profile.ts';
 import { profiles } from '../../harness/client/profiles/index.ts';

@@ -33,7 +33,6 @@ export { onlyWritten } from './onlyWritten.ts';
 export { setFull } from './setFull.ts';
 export { totalQueue } from './totalQueue.ts';
 export { uniqueIds } from './uniqueIds.ts';
-export { unlessUnread } from './unlessUnread.ts';
 
 export interface ObjectOptions {
   /** The state of every key before the first operation, in the form that the spec's `init` takes. */

@@ -1,7 +1,7 @@
 /**
  * Finds acknowledged data that cannot be read back: keys whose final reads all failed. This alone is not a violation,
  * since a store may reject reads without a quorum or before it has recovered. But durability is then unconfirmed, and
- * so is every level that implies it (unlessUnread.ts). The data is lost if all nodes return 404 and are known to
+ * so is every level that implies it (results/evidence/finals.ts). The data is lost if all nodes return 404 and are known to
  * serve reads.
  */
 import type { History } from '../../history/columns/history.ts';
@@ -117,7 +117,7 @@ function isMissingEverywhere(
 }
 
 /** The last acknowledged update that stored data which no operation can have removed since. */
-function survivingWrite(
+export function survivingWrite(
   { operations, events }: History,
   rows: Int32Array,
   observers: ReadonlySet<number>,

@@ -5,7 +5,7 @@ import { legible } from '../../../reports/data/text.ts';
 import { en } from '../../../reports/story/en.ts';
 import { explainRun } from '../../../reports/story/explanation.ts';
 import { isKeyless, listed, reference } from '../../checkers/describe.ts';
-import { stats } from '../../checkers/stats.ts';
+import { stats } from '../../results/evidence/successes.ts';
 import { summarizeStaleness, withoutTimes } from '../../checkers/staleness/staleness.ts';
 import type { CheckOutcome } from '../../verdict/runChecks.ts';
 import type { LevelsFound } from '../../verdict/strongest.ts';
@@ -45,11 +45,13 @@ export function verdictLine({ file, valid }: CheckedFile['row']): string {
 export function describeFile(checked: CheckedFile): string {
   const { file, spec, operations, milliseconds, valid, problem } = checked.row;
   const name = `${file} (${spec}, ${plural(operations, 'operation')}, ${milliseconds.toFixed(0)} ms)`;
+  const [gap] = valid === 'unknown' ? (checked.row.gaps ?? []) : [];
+  const headline = gap === undefined ? name : `${name}: ${gap.text}`;
   const reasons =
     problem === undefined
       ? reasonsOf(checked)
       : ['  not checked:', ...problem.explanation.split('\n').map((line) => `    ${line}`)];
-  return `${marked(valid, legible(name))}\n${legible(reasons.join('\n'))}\n`;
+  return `${marked(valid, legible(headline))}\n${legible(reasons.join('\n'))}\n`;
 }
 
 /** How a table was read. Operations and statuses are listed only if they were renamed. */
@@ -80,7 +82,9 @@ function reasonsOf({ row, input, outcome }: CheckedFile): readonly string[] {
   const isStrongestRequested = input.options.guarantee === 'strongest';
   const { checkers, deciding, levels } = outcome;
   const explanation = runExplanationLines(input, outcome);
-  const lines: string[] = [];
+  const gaps = row.valid === 'unknown' ? (row.gaps ?? []).map(({ text }) => text) : [];
+  // The first gap is in the headline.
+  const lines = gaps.slice(1).map((text) => `  ${text}`);
   if (row.valid === 'unknown' && input.plan.nothing !== undefined) lines.push(`  ${input.plan.nothing}`);
   const printed = new Set<string>();
   const verdicts = deciding.flatMap((name) => {
@@ -94,9 +98,11 @@ function reasonsOf({ row, input, outcome }: CheckedFile): readonly string[] {
   for (const { name, verdict } of verdicts) {
     // The explanation of a run replaces the checkers' proofs.
     const isExplained = explanation.length > 0 && verdict.valid === false;
-    lines.push(
-      ...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, input, printed),
-    );
+    if (gaps.includes(verdict.reason ?? '')) lines.push(`  ${name} ${verdictWords.get(verdict.valid)}`);
+    else
+      lines.push(
+        ...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, input, printed),
+      );
   }
   lines.splice(verdicts.filter(({ verdict }) => verdict.valid === false).length, 0, ...explanation);
   if (row.valid === false || isStrongestRequested)

@@ -45,7 +45,6 @@ export function customInputOf(recording: Recording, options: InputOptions): Cust
     );
   const { spec = placeholderSpec(), plan } = ownChecks(
     config,
-    history,
     guarantee === 'strongest' ? undefined : guarantee,
   );
   return { ...common, spec, plan };

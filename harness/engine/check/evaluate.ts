@@ -2,15 +2,18 @@
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { atMost, shareOf } from '../../checkers/budget.ts';
 import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
-import type { Problem } from '../../contract/results.ts';
+import type { Gap, Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
 import { History } from '../../history/columns/history.ts';
 import { ignoredColumns, type Mapping } from '../../history/tables/mapping.ts';
 import { specNameOf } from '../../history/operationNames.ts';
-import { runChecks, type CheckOutcome } from '../../verdict/runChecks.ts';
+import { requiringEvidence } from '../../results/evidence/index.ts';
+import type { CheckPlan } from '../../verdict/checkPlan.ts';
+import { runChecks, unknownReasons, type CheckOutcome } from '../../verdict/runChecks.ts';
 import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
 import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
+import { runFactsOf } from './storedRun.ts';
 import { comparesTimes } from './untimed.ts';
 import { isKeyValue, valueFlow } from './valueFlow.ts';
 
@@ -24,6 +27,8 @@ export interface CheckRow {
   readonly anomalies: readonly (Anomaly & { readonly checker: string })[];
   /** Why the verdict is unknown. */
   readonly reasons: readonly string[];
+  /** Set if the history lacks evidence that a pass requires. */
+  readonly gaps?: readonly Gap[];
   /** Set for a run whose program could not be tested. */
   readonly problem?: Problem;
   readonly format: string;
@@ -57,6 +62,12 @@ interface Evaluation {
   readonly outcome: CheckOutcome;
 }
 
+type PlanOf = (input: CheckInput) => CheckPlan;
+
+const asPlanned: PlanOf = ({ plan }) => plan;
+const withEvidence: PlanOf = ({ plan, history, spec, recording: { source } }) =>
+  requiringEvidence(plan, history, spec, source.config && runFactsOf(source.config));
+
 export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
   const { problem, internalFailure: failure } = given.recording.source;
@@ -64,6 +75,7 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const { input, outcome } = evaluateProvenOrder(
     problem ? { ...given, history: History.of([]) } : given,
     effort,
+    problem ? asPlanned : withEvidence,
   );
   const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
   const simulatorNote =
@@ -79,22 +91,25 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   return { ...result, row: { ...result.row, valid: 'unknown', operations, reasons, problem } };
 }
 
-/** The verdict alone, without explanations. */
+/** What the checkers find, without explanations. It ignores missing evidence, which must not hide an ambiguity. */
 export function verdictOf(input: CheckInput, { startBudget }: Pick<Effort, 'startBudget'>): Validity {
-  return evaluateProvenOrder(input, { startBudget, strongest: 'never', measured: 'never', minimisedMax: 0 })
-    .outcome.valid;
+  return evaluateProvenOrder(
+    input,
+    { startBudget, strongest: 'never', measured: 'never', minimisedMax: 0 },
+    asPlanned,
+  ).outcome.valid;
 }
 
 /** Reports a violation as unknown if it depends on an order that the timestamps do not prove. */
-function evaluateProvenOrder(input: CheckInput, effort: Effort): Evaluation {
-  const found = evaluateFromNilOrZero(input, effort);
+function evaluateProvenOrder(input: CheckInput, effort: Effort, planOf: PlanOf): Evaluation {
+  const found = evaluateFromNilOrZero(input, effort, planOf);
   const { recording, options, history, plan } = input;
   const { looser } = recording;
   if (looser === undefined || found.outcome.valid !== false || !plan.levels.some(comparesTimes)) return found;
   if (anomaliesOf(found.outcome).some(({ ops, minimal = ops }) => isOrderProven(history, minimal)))
     return found;
   const loose = checkInputOf({ ...recording, history: looser().readAs(recording.history.reading) }, options);
-  return evaluateFromNilOrZero({ ...loose, plan: relaxedPlan(plan) }, effort);
+  return evaluateFromNilOrZero({ ...loose, plan: relaxedPlan(plan) }, effort, planOf);
 }
 
 /** The share of the budget for the first attempt, which starts from nil. */
@@ -110,13 +125,13 @@ const zeroStartWarnings = new Map<Validity, string>([
  * Jepsen and Knossos tests start registers at nil or 0 without recording which, so their histories are invalid only
  * if both initial values fail. The explanation then uses the initial value with fewer violations.
  */
-function evaluateFromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
+function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf): Evaluation {
   const { recording, options, spec, history } = input;
   const budget = effort.startBudget(history.operations.length);
   const { format, path } = recording.source;
   const triesBothInitials =
     format.allowsInitialZero && isInitialUnspecified(input) && /^(?:cas-)?register$/.test(spec.name);
-  const outcome = runChecks(history, input.plan, {
+  const outcome = runChecks(history, planOf(input), {
     ...effort,
     budget: triesBothInitials ? shareOf(budget, nilAttemptShare) : budget,
   });
@@ -125,7 +140,7 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort): Evaluation {
     ...options,
     mapping: { ...options.mapping, spec: spec.name, initial: 0 },
   });
-  const fromZero = runChecks(history, plan, { ...effort, budget });
+  const fromZero = runChecks(history, planOf({ ...input, plan }), { ...effort, budget });
   const [violated, anomalies] = [
     fromZero.levels.violated.length - outcome.levels.violated.length,
     anomalyCount(fromZero) - anomalyCount(outcome),
@@ -173,14 +188,9 @@ function anomaliesOf({ checkers, deciding }: CheckOutcome): CheckRow['anomalies'
 
 export function checkedFileOf(input: CheckInput, outcome: CheckOutcome, milliseconds: number): CheckedFile {
   const { recording, history, spec, plan, warnings } = input;
-  const { valid, checkers, deciding, levels } = outcome;
+  const { valid, levels } = outcome;
   const { held, violated, undecided, strongestHeld } = levels;
-  const reasons = deciding.flatMap((name) => {
-    const verdict = checkers.get(name);
-    return verdict?.valid === 'unknown'
-      ? [`${name}: ${verdict.reason ?? 'unknown, with no reason given'}`]
-      : [];
-  });
+  const { gaps = [] } = outcome.plan;
   const table = tableRow(input);
   const row = {
     file: recording.source.path,
@@ -191,7 +201,8 @@ export function checkedFileOf(input: CheckInput, outcome: CheckOutcome, millisec
     get anomalies() {
       return anomaliesOf(outcome);
     },
-    reasons: plan.nothing === undefined ? reasons : [plan.nothing, ...reasons],
+    reasons: unknownReasons(outcome),
+    ...(gaps.length > 0 && { gaps }),
     format: recording.source.format.name,
     spec: spec.name,
     guarantee: { judged: plan.levels, held, violated, undecided, strongestHeld },

@@ -6,6 +6,7 @@ import { okOutcome } from '../../history/columns/operations.ts';
 import { normalizeOutputs } from '../../history/normalizeOutputs.ts';
 import { bank, overdraftBank, transferOf } from '../../specs/bank.ts';
 import { specs } from '../../specs/index.ts';
+import { set } from '../../specs/set.ts';
 import type { Input, Output, SequentialSpec } from '../../specs/spec.ts';
 import { shapeMismatch } from './shapes.ts';
 
@@ -25,7 +26,7 @@ export function specsWith(names: readonly string[]): readonly SequentialSpec[] {
 /** The specs that match the operations and value shapes of a history, most likely first. */
 export function inferSpecs(history: History, initial: Json = null): readonly SequentialSpec[] {
   const names = operationNames(history);
-  const candidates = specsWith(names);
+  const candidates = specsWith(names).filter((spec) => spec !== set || !onlyCounts(history));
   // Both sets and counters have `add` and `read`, so tell them apart by their values: a set is read as a list.
   const accepts = (one: History, spec: SequentialSpec): boolean =>
     mismatchOf(one, spec, sampleMax) === undefined;
@@ -41,6 +42,21 @@ export function inferSpecs(history: History, initial: Json = null): readonly Seq
     (spec) => spec.recognises === undefined && shapeMismatch(normalized(spec), spec, initial) === undefined,
   );
   return [shapeMatches, accepting].find(({ length }) => length > 0) ?? candidates;
+}
+
+/** Whether the same number is added to a key again and again, and no read shows a set. That is a counter. */
+function onlyCounts({ operations, events }: History): boolean {
+  const { f, key, input, outcome } = operations;
+  const add = events.fNames.find('add');
+  if (f.some((id, row) => id !== add && (outcome[row] === okOutcome || events.fNames.get(id) !== 'read')))
+    return false;
+  const added: string[] = [];
+  for (let row = 0; row < operations.length && added.length < sampleMax; row++) {
+    if (f[row] !== add || outcome[row] !== okOutcome) continue;
+    if (typeof events.values.get(input[row] ?? nullId) !== 'number') return false;
+    added.push(`${key[row]} ${input[row]}`);
+  }
+  return new Set(added).size < added.length;
 }
 
 /** Whether a sampled operation has a shape that is unique to this spec. */

@@ -8,7 +8,6 @@ import { onlyFinalReads } from '../../history/formats/finalReads.ts';
 import { HistoryFileError } from '../../history/historyWriter.ts';
 import { normalizeOutputs } from '../../history/normalizeOutputs.ts';
 import { counterIn, normalizeNames, renamed } from '../../history/operationNames.ts';
-import { requiringFaults } from '../../results/claimPlan.ts';
 import { counter } from '../../specs/counter.ts';
 import { specs, whyNotInitial } from '../../specs/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -65,8 +64,7 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
 
   const isAlias = initial !== undefined && isNullAlias(history, spec, initial);
   const subject = { spec, ...(initial === undefined || isAlias ? {} : { initial }) };
-  const planned = planFor(recording, options, subject, final !== undefined);
-  const plan = run === undefined ? planned : requiringFaults(planned, history);
+  const plan = planFor(recording, options, subject, final !== undefined);
   // Some checks that always run compare times, which proves nothing if the clients' clocks differ.
   const isSkewed =
     recording.hasWallClocks && !plan.levels.some(comparesTimes) && readBeforeWritten(history, spec) >= 0;

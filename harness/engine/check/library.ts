@@ -7,15 +7,11 @@ import type { History } from '../../history/columns/history.ts';
 import type { HistoryInput } from '../../history/eventInput.ts';
 import { historyFormats, recognisedFormat } from '../../history/formats/index.ts';
 import { overridden } from '../../history/tables/mapping.ts';
+import { requiringEvidence } from '../../results/evidence/index.ts';
 import { specs } from '../../specs/index.ts';
-import {
-  check as checkEvents,
-  requestOf,
-  resultOf,
-  type CheckOptions,
-  type CheckResult,
-} from '../../verdict/check.ts';
+import { requestOf, resultOf, type CheckOptions, type CheckResult } from '../../verdict/check.ts';
 import { recordedCheckPlan } from '../../verdict/checkPlan.ts';
+import { runChecks } from '../../verdict/runChecks.ts';
 import { decide } from './ambiguity/decide.ts';
 import { checkInputOf } from './input.ts';
 import { inputOptionsOf, type CheckFileOptions, type InputOptions } from './options.ts';
@@ -64,9 +60,9 @@ export function readHistory(
 export function check(input: HistoryInput, given: CheckOptions): CheckResult {
   const { history = input } = Object(input) as { readonly history?: unknown };
   const origin = origins.get(history as object);
-  const request = origin && requestOf(input, given);
-  if (!origin || !request || !specs.includes(request.subject.spec)) return checkEvents(input, given);
-  const { subject, plan, effort, reading } = request;
+  const { subject, plan, effort, reading, history: events } = requestOf(input, given);
+  if (!origin || !specs.includes(subject.spec))
+    return resultOf(runChecks(events, requiringEvidence(plan, events, subject.spec), effort), subject.spec);
   const { guarantee, checkers } = given;
   const isPlain = checkers === undefined && typeof guarantee !== 'object';
   const options: InputOptions = {

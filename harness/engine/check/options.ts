@@ -5,7 +5,6 @@ import type { Budget } from '../../checkers/checker.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { guaranteeNamed } from '../../verdict/guaranteeNamed.ts';
 import type { Reading } from '../../history/columns/events.ts';
-import type { History } from '../../history/columns/history.ts';
 import { overridden, validMapping, type Mapping } from '../../history/tables/mapping.ts';
 import type { Columns } from '../../history/tables/roles.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -22,7 +21,6 @@ export type CheckProgress =
 /** A user's own spec and checkers (specFile.ts), applied to one history. */
 export type CustomChecks = (
   config: RunConfig | undefined,
-  history: History,
   guarantee: Guarantee | undefined,
 ) => { readonly spec: SequentialSpec | undefined; readonly plan: CheckPlan };
 

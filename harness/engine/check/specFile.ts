@@ -7,7 +7,7 @@ import { workloads } from '../../../workloads/index.ts';
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { specOfWorkload, type Workload } from '../../generator/workload.ts';
-import { claimPlan, requiringFaults } from '../../results/claimPlan.ts';
+import { claimPlan } from '../../results/claimPlan.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
 import { testWithDeadlines } from '../../targets/custom/deadlines.ts';
 import type { TestDefinition } from '../../targets/custom/defineTest.ts';
@@ -24,12 +24,12 @@ export async function loadSpecFile(
   const { test, name } = testIn(await importUserModule(file), file, 1000 * budgetSeconds);
   const custom = test.workload === undefined ? customWorkload(test, name) : undefined;
   const claim = claimOf(test, custom);
-  return (config, history, guarantee) => {
+  return (config, guarantee) => {
     // The run may have used a built-in workload other than the test's default.
     const base: Workload = custom ?? choose('workload', workloads, config?.workload ?? test.workload ?? '');
     const workload = withCheckers(base, checkersOf(test));
     const plan = claimPlan(workload, claim, guarantee ?? config?.guarantee ?? null);
-    return { spec: specOfWorkload(workload), plan: config ? requiringFaults(plan, history) : plan };
+    return { spec: specOfWorkload(workload), plan };
   };
 }
 

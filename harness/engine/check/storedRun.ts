@@ -5,6 +5,7 @@ import type { Guarantee } from '../../contract/guarantee.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { directedTestNamed, withExpectations } from '../../directed/index.ts';
+import type { RunFacts } from '../../results/evidence/index.ts';
 import type { Workload } from '../../generator/workload.ts';
 import { modelOf } from '../../targets/submission/asModel.ts';
 
@@ -38,4 +39,11 @@ export function runOf({
   const directed = directedTestNamed(test ?? '');
   const checked = directed === undefined ? registered : withExpectations(registered, directed);
   return { model: name, workload: checked, claim: model.claim(options), guarantee };
+}
+
+/** What the rule for evidence needs to know about a stored run. */
+export function runFactsOf(config: RunConfig): RunFacts {
+  const { model, submission, system, maelstrom } = config;
+  const base = (system ?? maelstrom) === undefined ? modelNamed(model) : undefined;
+  return { config, model: base && submission ? modelOf(submission.manifest, base) : base };
 }

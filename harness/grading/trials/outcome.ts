@@ -1,8 +1,9 @@
 /** Classifies the results of one run as the outcome of a trial. */
+import { gapInSpanish } from '../../../reports/story/gapsEs.ts';
 import type { Text, TrialOutcome } from '../../contract/grading.ts';
-import type { Results } from '../../contract/results.ts';
+import type { Gap, GapCode, Results } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
-import { okOutcome } from '../../history/columns/operations.ts';
+import { returnsData } from '../../results/evidence/successes.ts';
 import type { PlannedTrial } from './plan.ts';
 
 export interface TrialFinding {
@@ -38,20 +39,35 @@ export interface Observations {
 }
 
 export function outcomeOf(trial: PlannedTrial, results: Results, observed: Observations): TrialFinding {
-  const { valid, reasons, problem } = results;
-  const [reason] = reasons;
+  const { valid, reasons, problem, gaps = [] } = results;
+  const [gap] = valid === false ? [] : gaps;
+  const reason = gap === undefined ? reasons[0] : textOf(gap);
   const why = reason === undefined ? {} : { why: reason };
   const disturbed = { outcome: 'disturbed', why: overloaded } as const;
   const isLate =
     problem?.kind === 'start' || problem?.kind === 'no-answer' || hasOnlyTimingAnomalies(results);
   if (observed.isDisturbed && isLate) return disturbed;
-  const [sandboxFailure] = sandboxError.exec(problem?.explanation ?? '') ?? [];
+  const [sandboxFailure] = sandboxError.exec(problem?.explanation ?? gap?.error ?? '') ?? [];
   if (sandboxFailure !== undefined) return { outcome: 'disturbed', why: sandboxFailed(sandboxFailure) };
   if (problem !== undefined) return { outcome: 'broken', ...why };
   if (valid === false) return { outcome: 'violated', ...why, ...(isLate && { isLate }) };
+  if (gap !== undefined && isStuck(gaps)) return { outcome: 'vacuous', why: textOf(gap) };
   const vacuity = vacuityOf(trial, results, observed);
   if (vacuity !== null) return observed.isDisturbed ? disturbed : { outcome: 'vacuous', why: vacuity };
   return valid === true ? { outcome: 'held' } : { outcome: 'undecided', ...why };
+}
+
+/**
+ * Whether the program worked at first and never recovered. It had many seconds to do so, which a busy machine does not
+ * explain.
+ */
+function isStuck(gaps: readonly Gap[]): boolean {
+  const has = (code: GapCode): boolean => gaps.some((gap) => gap.code === code);
+  return !has('no-success') && (has('no-write') || has('no-final') || has('no-restart'));
+}
+
+function textOf(gap: Gap): Text {
+  return { en: gap.text, es: gapInSpanish(gap) };
 }
 
 /** Whether every anomaly is a missed deadline. */
@@ -68,10 +84,13 @@ function hasOnlyTimingAnomalies({ valid, checkers }: Results): boolean {
  */
 function vacuityOf(
   { hasFaults, options }: PlannedTrial,
-  { operations, checkers, faults }: Results,
+  { operations, checkers, faults, gaps = [] }: Results,
   { sawWritten }: Observations,
 ): Text | null {
   const isDirected = options.test !== undefined;
+  // A fault that could not be injected is not the program's doing.
+  const gap = gaps.find(({ code }) => code !== 'no-fault');
+  if (gap !== undefined) return textOf(gap);
   if (checkers['stats']?.valid === 'unknown') return checkers['stats'].reason ?? 'no operation succeeded';
   if (operations.ok < (isDirected ? 1 : successesMin))
     return {
@@ -93,17 +112,15 @@ function vacuityOf(
 }
 
 const reads: readonly string[] = ['read', 'get'];
-/** Values that a read returns before any write, as JSON. */
-const emptyValues: readonly string[] = ['null', '0', '""', '[]', '{}'];
 
 /** Whether a read returned a non-empty value; null if there are no reads. O(operations). */
-export function sawWritten({ operations, events }: History): boolean | null {
+export function sawWritten(history: History): boolean | null {
+  const { operations, events } = history;
   let hasRead = false;
   for (let row = 0; row < operations.length; row++) {
     if (!reads.includes(events.fNames.get(operations.f[row] ?? 0))) continue;
     hasRead = true;
-    if (operations.outcome[row] !== okOutcome) continue;
-    if (!emptyValues.includes(JSON.stringify(events.values.get(operations.output[row] ?? 0)))) return true;
+    if (returnsData(history, row)) return true;
   }
   return hasRead ? false : null;
 }

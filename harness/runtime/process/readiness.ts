@@ -127,9 +127,3 @@ export function describeExit({ code, signal, broken }: Pick<Exit, 'code' | 'sign
   if (broken !== null) return `was killed for ${broken}`;
   return signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
 }
-
-/** Finds the line that contains the error message. Interpreters print a stack trace and their version after it. */
-export function errorLineIn(printed: string): string {
-  const lines = printed.split('\n').filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
-  return lines.findLast((line) => /error|exception|panic|fatal/i.test(line)) ?? lines.at(-1) ?? '';
-}

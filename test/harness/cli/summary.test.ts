@@ -103,6 +103,25 @@ describe('the summary of a run', () => {
     assert.deepEqual(lines.slice(0, 2), ['? verdict unknown', `  ${reasons[0]}`]);
   });
 
+  it('says in the first line what evidence is missing, and says it once', () => {
+    const gaps = [
+      { code: 'no-restart', text: 'n1 could not restart: bad checksum' },
+      { code: 'no-final', text: 'no final read succeeded' },
+    ] as const;
+    const checkers = {
+      linearizable: { valid: 'unknown', anomalies: [], stats: {}, reason: gaps[1].text },
+    } as const;
+    const lines = linesOf({
+      ...held,
+      valid: 'unknown',
+      reasons: gaps.map(({ text }) => text),
+      gaps,
+      checkers,
+    });
+    assert.deepEqual(lines.slice(0, 2), [`? verdict unknown: ${gaps[0].text}`, `  ${gaps[1].text}`]);
+    assert.doesNotMatch(lines.slice(2).join(), /restart|final/);
+  });
+
   it('ends with the parts of the claim that the workload cannot check', () => {
     const instead = { linearizable: ['leader-terms'], 'no-lost-writes': [] };
     const guarantee = { ...held.guarantee, judged: ['convergence'] as const, instead };
@@ -115,7 +134,7 @@ describe('the summary of a run', () => {
   });
 
   it('says that the claim is violated even if the selected level held', () => {
-    const guarantee = { ...held.guarantee, claimHeld: false };
+    const guarantee = { ...held.guarantee, claimHeld: false, violated: ['linearizable'] as const };
     assert.equal(
       linesOf({ ...held, guarantee }).at(-2),
       "  the system's own claim is violated: linearizable",

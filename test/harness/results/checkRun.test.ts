@@ -9,8 +9,9 @@ import type { FaultKind } from '../../../harness/contract/system.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import type { Verdict } from '../../../harness/contract/verdict.ts';
-import { defaultConfig as config } from '../run/defaultConfig.ts';
+import { defaultConfig } from '../run/defaultConfig.ts';
 
+const config = { ...defaultConfig, faults: [] };
 const good: Verdict = { valid: true, anomalies: [], stats: {} };
 const bad: Verdict = {
   valid: false,
@@ -203,7 +204,8 @@ describe('checking a run', () => {
     );
     const results = checkRun({ ...input(verdicts, { claims }), history: end });
     assert.equal(results.valid, 'unknown');
-    assert.match(results.reasons.join(), /^linearizable: .* final reads of x \(3 attempts\) failed/);
+    assert.match(results.reasons.join(), /^every final read of x failed/);
+    assert.equal(results.checkers['linearizable']?.valid, 'unknown');
     assert.deepEqual(results.guarantee.held, ['sequential'], 'sequential does not need final reads');
     assert.equal(results.figures?.lost, null);
   });
@@ -244,6 +246,30 @@ describe('checking a run', () => {
     assert.equal(held(null, {}, { claims: [] }), null, 'nothing is claimed');
     const staying = { claim: { guarantees: ['sequential'], because: '', sessions: 'one-node' } };
     assert.equal(held('linearizable', { linearizable: bad, sequential: bad }, staying), null, 'they roamed');
+  });
+
+  it('warns only about the claimed levels that roaming clients left open', () => {
+    const claim = {
+      because: '',
+      sessions: 'one-node',
+      guarantees: ['sequential', 'monotonic-reads', 'no-lost-writes', 'mutual-exclusion'],
+    } as const;
+    const verdicts = {
+      linearizable: bad,
+      sequential: bad,
+      'monotonic-reads': unsure,
+      'no-lost-writes': good,
+    };
+    const { warnings } = checkRun(
+      input(verdicts, { claim, config: { ...config, guarantee: 'linearizable' } }),
+    );
+    assert.deepEqual(
+      warnings.map((warning) => warning.split(':')[0]),
+      [
+        "violating sequential does not break the system's claim",
+        'the claim (monotonic-reads) was not checked',
+      ],
+    );
   });
 
   it('has a description for every checker that gave a verdict', () => {
@@ -312,7 +338,7 @@ describe('checking a run', () => {
   });
 
   it('says which faults the model does not claim to survive', () => {
-    const given = input({ linearizable: good });
+    const given = input({ linearizable: good }, { config: defaultConfig });
     const usual = { nodesDefault: 5, workloads: ['register'], options: [] };
     const of = (survived: readonly FaultKind[]): readonly string[] =>
       checkRun({ ...given, model: { ...usual, survives: () => survived } }).warnings;

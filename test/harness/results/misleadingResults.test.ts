@@ -26,9 +26,14 @@ function historyOf(drawing: string, events: readonly NemesisEvent[] = []): Op[] 
   return [...nemesis, ...parseDrawing(drawing).history].map((op, index) => ({ ...op, index }));
 }
 
-function resultsOf(name: string, level: Guarantee, history: readonly Op[]): Results {
+function resultsOf(name: string, level: Guarantee, history: readonly Op[], faults: string[] = []): Results {
   return checkRun({
-    ...{ history, config, budget: nodeBudget(100_000), faults: faultReports(history, config) },
+    ...{
+      history,
+      config: { ...config, faults },
+      budget: nodeBudget(100_000),
+      faults: faultReports(history, config),
+    },
     claim: { guarantees: [level], because: '' },
     workload: workloadNamed(name) ?? assert.fail(),
   });
@@ -96,7 +101,7 @@ describe('a run that could inject none of its faults', () => {
     { entry: 1, changed: false, problems: ['clock: n1 ignores it'] },
   ];
   const resultsWith = (drawing: string, ...events: NemesisEvent[]): Results =>
-    resultsOf('register', 'linearizable', historyOf(drawing, events));
+    resultsOf('register', 'linearizable', historyOf(drawing, events), config.faults);
 
   it('is unknown, says why, and counts no fault', () => {
     const { valid, reasons, faults } = resultsWith(correct, noTarget, failed);
@@ -119,9 +124,10 @@ describe('a run that could inject none of its faults', () => {
     assert.match(reasons[0] ?? '', /^linearizable: /);
   });
 
-  it('is valid as soon as one fault was injected, or if none was due', () => {
+  it('is valid as soon as one fault was injected, or if none was requested', () => {
     assert.equal(resultsWith(correct, noTarget, ['start-clock', { entry: 1, changed: true }]).valid, true);
-    assert.equal(resultsWith(correct).valid, true);
+    assert.equal(resultsOf('register', 'linearizable', historyOf(correct)).valid, true);
+    assert.equal(resultsWith(correct).valid, 'unknown');
   });
 
   it('is unknown when its folder is checked again', async () => {

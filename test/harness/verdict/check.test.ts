@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { check, CheckError, type CheckOptions } from '../../../harness/verdict/check.ts';
+import { check } from '../../../harness/engine/check/library.ts';
+import { CheckError, type CheckOptions } from '../../../harness/verdict/check.ts';
 import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
 import type { EventInput } from '../../../harness/history/eventInput.ts';

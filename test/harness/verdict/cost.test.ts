@@ -5,7 +5,7 @@ import { idHistory } from '../../../harness/bench/self/checkers/idHistory.ts';
 import { registerHistory } from '../../../harness/bench/self/checkers/registerHistory.ts';
 import { untimedTransactions } from '../../../harness/bench/self/checkers/untimedTransactions.ts';
 import { History } from '../../../harness/history/columns/history.ts';
-import { check } from '../../../harness/verdict/check.ts';
+import { check } from '../../../harness/engine/check/library.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 
 /** The nodes that it takes to prove a level. */

@@ -35,8 +35,11 @@ const kinds: readonly Alternatives[] = [
 /** Computes the verdict on a recorded history. Shared by the command and the library. */
 export function decide(input: CheckInput, effort: Effort): CheckedFile {
   const result = evaluate(input, effort);
-  const { valid, milliseconds } = result.row;
-  if (valid === 'unknown' || input.recording.source.config !== undefined) return result;
+  const { valid: judged, gaps, milliseconds } = result.row;
+  if (input.recording.source.config !== undefined) return result;
+  // Operations may seem to have failed only because the file was read in the wrong way.
+  const valid = judged === 'unknown' && gaps !== undefined ? verdictOf(input, effort) : judged;
+  if (valid === 'unknown') return result;
   const choice = decisiveChoice(input, valid, kinds, effort);
   return choice === undefined ? result : withoutVerdict(input, choice, milliseconds);
 }

@@ -67,7 +67,8 @@ describe('npm run check on ambiguous files', () => {
         ],
       );
     assert.deepEqual([await verdict(events('ok', 'red')), await verdict(events('ok', ''))], [true, false]);
-    assert.equal(await verdict(events('timeout', '')), true);
+    assert.equal(await verdict(events('timeout', '')), 'unknown');
+    assert.equal(await verdict(events('timeout', 'red')), true);
   });
 
   it('ignores and lists a column of read options', async () => {

@@ -81,9 +81,12 @@ describe('check with a mapping', () => {
       );
     await assertAmbiguous(/exit codes or booleans.*--mapping '\{"statuses"/, statuses('status', 0));
     assert.equal(await verdict(statuses('status', 0), { statuses: { 0: 'ok', 1: 'info' } }), false);
-    assert.equal(await verdict(statuses('status', 0), { statuses: { 0: 'info', 1: 'ok' } }), true);
+    const withRead = table('op,value,start,end,status', 'write,1,1,2,0', 'read,2,3,4,0', 'read,1,5,6,1');
+    assert.equal(await verdict(withRead, { statuses: { 0: 'info', 1: 'ok' } }), true);
+    // As a boolean, 0 means that the only read did not succeed.
+    assert.equal(await verdict(statuses('status', 0), { statuses: { 0: 'info', 1: 'ok' } }), 'unknown');
     assert.equal((await rowOf(statuses('status', 1))).valid, false);
-    assert.equal((await rowOf(statuses('success', 0))).valid, true);
+    assert.match((await rowOf(statuses('success', 0))).reasons.join(), /^too little to check: no read /);
     assert.equal((await rowOf(statuses('rc', 0))).valid, false);
   });
 

@@ -3,6 +3,9 @@ import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { check, fileIn, type Row, rowOf } from './inProcess.ts';
 
+/** The verdict if the only write has an unknown outcome. No read refutes it, and only one that sees it tests it. */
+const ifUnsure = (seen: string): true | 'unknown' => (seen === '' ? 'unknown' : true);
+
 describe('npm run check on results in tables', () => {
   const folder = temporaryFolder();
   const file = (name: string, content: string): string => fileIn(folder(), name, content);
@@ -35,8 +38,8 @@ describe('npm run check on results in tables', () => {
       (await rowOf(file('a.csv', `op,value,start,end,status\nwrite,1,1,2,${status}\nread,${seen},3,4,OK\n`)))
         .valid;
     for (const status of ['timeout', 'error', 'false', '503', '307', 'info'])
-      for (const seen of ['1', '']) assert.equal(await valid(status, seen), true, status);
-    assert.deepEqual([await valid('failed', '1'), await valid('failed', '')], [false, true]);
+      for (const seen of ['1', '']) assert.equal(await valid(status, seen), ifUnsure(seen), status);
+    assert.deepEqual([await valid('failed', '1'), await valid('failed', '')], [false, 'unknown']);
     assert.deepEqual([await valid('Success', '1'), await valid('200', '')], [true, false]);
     await assert.rejects(valid('maybe', '1'), /a\.csv:2: expected ok, fail or info in status, found "maybe"/);
     const asked = 'op,value,start,end,status\nGET,,1,2,404\nPUT,1,3,4,201\n';
@@ -50,7 +53,7 @@ describe('npm run check on results in tables', () => {
     const valid = async (error: string, seen: string): Promise<unknown> =>
       (await rowOf(file('a.csv', `op,value,start,end,error\nwrite,1,1,2,${error}\nread,${seen},3,4,\n`)))
         .valid;
-    for (const seen of ['1', '']) assert.equal(await valid('connection reset', seen), true);
+    for (const seen of ['1', '']) assert.equal(await valid('connection reset', seen), ifUnsure(seen));
     for (const none of ['', '-', 'null', 'false', 'False', '0'])
       assert.equal(await valid(none, ''), false, none);
   });
@@ -69,7 +72,7 @@ describe('npm run check on results in tables', () => {
       '-1',
       'ConnectionRefusedError',
     ])
-      for (const seen of ['1', '']) assert.equal(await valid(output, seen), true, output);
+      for (const seen of ['1', '']) assert.equal(await valid(output, seen), ifUnsure(seen), output);
     for (const output of ['ok', 'true', '1', '0', '']) assert.equal(await valid(output, ''), false, output);
     const inserted = 'op,value,output,start,end\ninsert,1,true,1,2\ninsert,2,false,3,4\nselect,,1,5,6\n';
     assert.equal((await rowOf(file('a.csv', inserted))).valid, true);

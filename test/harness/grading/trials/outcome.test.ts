@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Results } from '../../../../harness/contract/results.ts';
+import type { GapCode, Results } from '../../../../harness/contract/results.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { outcomeOf, sawWritten, type Observations } from '../../../../harness/grading/trials/outcome.ts';
 import type { PlannedTrial } from '../../../../harness/grading/trials/plan.ts';
@@ -43,6 +43,27 @@ describe('the outcome of a trial', () => {
     assert.equal(outcome({}, { sawWritten: false }), 'vacuous');
     assert.equal(outcome({ faults: { kill: { ...fault, effective: false } } }), 'vacuous');
     assert.equal(outcome({ valid: 'unknown', checkers: { stats: { valid: 'unknown' } } }), 'vacuous');
+  });
+
+  const lacking = (...codes: GapCode[]): object => ({
+    valid: 'unknown',
+    gaps: codes.map((code) => ({ code, text: code })),
+  });
+
+  it('gives a program that is stuck after a fault no points, however busy the machine was', () => {
+    for (const code of ['no-write', 'no-final', 'no-restart'] as const)
+      for (const isDisturbed of [false, true])
+        assert.equal(outcome(lacking(code), { isDisturbed }), 'vacuous', code);
+    assert.equal(outcome({ ...lacking('no-write'), ...anomaly('lost-write') }), 'violated');
+  });
+
+  it('does not blame the program for other missing evidence that it may not have caused', () => {
+    assert.equal(outcome(lacking('no-fault')), 'undecided');
+    assert.equal(outcome(lacking('no-response')), 'vacuous');
+    assert.equal(outcome(lacking('no-response'), { isDisturbed: true }), 'disturbed');
+    assert.equal(outcome(lacking('no-success', 'no-final'), { isDisturbed: true }), 'disturbed');
+    const gaps = [{ code: 'no-restart', text: '', error: "bwrap: Can't mount proc on /newroot/proc" }];
+    assert.equal(outcome({ valid: 'unknown', gaps }), 'disturbed');
   });
 
   it('does not blame the program for a sandbox that could not be set up', () => {

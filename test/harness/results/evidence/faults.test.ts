@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import type { Json } from '../../../../harness/base/json.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { injectedFaults } from '../../../../harness/results/evidence/faults.ts';
+import { defaultConfig } from '../../run/defaultConfig.ts';
+import { fault, gapsIn, heal, read, write } from './runs.ts';
 
 function injectedBy(...events: readonly (readonly [f: string, value: Json])[]): string[] {
   const history = events.map(([f, value], index): Op => ({
@@ -29,5 +31,21 @@ describe('injected faults', () => {
       ),
       ['partition'],
     );
+  });
+});
+
+describe('a run that was asked for faults', () => {
+  const config = { ...defaultConfig, faults: ['partition', 'kill'] };
+
+  it('cannot pass if it ended before any was due, unless it is part of a campaign', () => {
+    const steps = [write(1), heal, read(1)];
+    assert.deepEqual(gapsIn(steps, { config }), [
+      'no fault was injected: the run ended before any partition or kill fault was due',
+    ]);
+    assert.deepEqual(gapsIn(steps, { config, inCampaign: true }), []);
+  });
+
+  it('passes with one of them', () => {
+    assert.deepEqual(gapsIn([fault('kill'), write(1), heal, read(1)], { config }), []);
   });
 });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { errorLineIn } from '../../../../harness/text/errorLine.ts';
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
@@ -6,7 +7,6 @@ import { freePort, listenOnFreePort } from '../../../../harness/runtime/process/
 import { isLinux } from '../../../../harness/runtime/platform.ts';
 import {
   accepts,
-  errorLineIn,
   describeNeverReady,
   isSelfConnected,
   hasListener,

@@ -1,0 +1,49 @@
+/** Picks the error that best explains why some operations failed, so that a gap can quote it. */
+import type { Gap } from '../../contract/results.ts';
+import type { History } from '../../history/columns/history.ts';
+import { noName } from '../../history/columns/interner.ts';
+import { noEvent } from '../../history/columns/operations.ts';
+import { nodeOf } from '../../checkers/objects/rows.ts';
+
+export type Cause = Pick<Gap, 'nodes' | 'error'>;
+
+const lengthMax = 200;
+/** Followers outnumber their leader, so their redirects would hide its error. */
+const redirect = /^(?:421|403)\b/;
+
+/** The most common error of these operations, and the nodes that gave it. Empty if none was recorded. O(rows). */
+export function causeOf(history: History, rows: readonly number[]): Cause {
+  const byError = new Map<string, number[]>();
+  for (const row of rows) {
+    const error = errorOf(history, row);
+    if (error === undefined) continue;
+    const group = byError.get(error);
+    if (group === undefined) byError.set(error, [row]);
+    else group.push(row);
+  }
+  const ranked = [...byError].sort(([, a], [, b]) => b.length - a.length);
+  const [error, failed = []] = ranked.find(([text]) => !redirect.test(text)) ?? ranked[0] ?? [];
+  if (error === undefined) return {};
+  const ids = [...new Set(failed.map((row) => nodeOf(history, row)))].filter((id) => id !== noName);
+  const nodes = ids.map((id) => history.events.nodeNames.get(id)).sort();
+  return { ...(nodes.length > 0 && { nodes }), error: oneLine(error) };
+}
+
+export function errorOf({ events, operations }: History, row: number): string | undefined {
+  return events.errors.of(operations.completion[row] ?? noEvent);
+}
+
+/** The end of a gap's sentence: `; error at n1: no such table`. */
+export function quoted({ nodes, error }: Cause): string {
+  if (error === undefined) return '';
+  return `; error${nodes === undefined ? '' : ` at ${nodes.join(', ')}`}: ${error}`;
+}
+
+/** Fits a program's message into a headline. */
+export function oneLine(message: string): string {
+  const line = message
+    .replace(/^client error: /, '')
+    .trim()
+    .replaceAll(/\s+/g, ' ');
+  return line.length > lengthMax ? `${line.slice(0, lengthMax)}…` : line;
+}

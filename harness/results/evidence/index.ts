@@ -1,0 +1,88 @@
+/**
+ * Decides whether a pass was earned. Checkers only look for violations, and find none in a history that tested nothing.
+ * Every command and the library therefore pass their plan through `requiringEvidence`. The gaps depend only on the
+ * history and on what is stored with it, so checking a run folder again gives the run's verdict.
+ */
+import type { RunConfig } from '../../contract/config.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
+import type { Gap } from '../../contract/results.ts';
+import type { System } from '../../contract/system.ts';
+import { faultNamed, survivedBy } from '../../faults/index.ts';
+import type { History } from '../../history/columns/history.ts';
+import { okOutcome } from '../../history/columns/operations.ts';
+import type { SequentialSpec } from '../../specs/spec.ts';
+import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
+import { implies } from '../../verdict/levels.ts';
+import { faultGap, injectedFaults } from './faults.ts';
+import { finalGap } from './finals.ts';
+import { nemesisEventsOf } from './nemesisEvents.ts';
+import { restartGap } from './restarts.ts';
+import { silenceGap } from './silentNodes.ts';
+import { kindGap, roleGap, stats } from './successes.ts';
+import { writeGap } from './writes.ts';
+
+/** What is known about a history that Ordeal recorded. */
+export interface RunFacts {
+  readonly config: RunConfig;
+  /** The system under test, if its definition is at hand. */
+  readonly model?: Pick<System, 'survives' | 'customFaults'> | undefined;
+  /** The run is one seed of many. Faults are then required of the whole campaign, not of this run. */
+  readonly inCampaign?: true | undefined;
+}
+
+/** The plan, with the history's gaps. It can still find a violation, but cannot pass if there is a gap. O(events). */
+export function requiringEvidence(
+  plan: CheckPlan,
+  history: History,
+  spec: SequentialSpec | undefined,
+  run?: RunFacts,
+): CheckPlan {
+  const gaps = gapsOf(plan, history, spec, run).filter((gap) => gap !== undefined);
+  // If nothing at all succeeded, every checker says so itself.
+  if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps };
+  const weakened = gaps.reduce(
+    (rest, gap) => inconclusive(rest, gap.text, (level) => undermines(gap, level)),
+    plan,
+  );
+  return { ...weakened, gaps };
+}
+
+/** Causes come before their effects, because the first gap becomes the headline. */
+function gapsOf(
+  plan: CheckPlan,
+  history: History,
+  spec: SequentialSpec | undefined,
+  run: RunFacts | undefined,
+): readonly (Gap | undefined)[] {
+  // A workload needs every operation that it generates. Another tool's history may have incidental ones.
+  const unsuccessful = plan.always.includes(stats) ? kindGap(history) : roleGap(history, plan);
+  if (run === undefined) return [unsuccessful];
+  const events = nemesisEventsOf(history);
+  const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));
+  const gaps = [
+    silenceGap(history, events),
+    unsuccessful,
+    finalGap(history, events, spec),
+    mustRecover ? writeGap(history, events, plan.observers) : undefined,
+    run.inCampaign ? undefined : faultGap(events, run.config.faults),
+  ];
+  // A system need not restart after a crash that it does not claim to survive, but that still explains other gaps.
+  const isRelevant = mustRecover || gaps.some((gap) => gap !== undefined);
+  return [isRelevant ? restartGap(history, events) : undefined, ...gaps];
+}
+
+function claimsToSurvive({ config, model }: RunFacts, fault: string): boolean {
+  // A database or a user's test rejects the faults that do not apply to it.
+  if (config.system !== undefined) return true;
+  if (model !== undefined) return survivedBy(model, config.options).includes(fault);
+  const { maelstrom } = config;
+  return maelstrom === undefined || maelstrom.isDurable === true || faultNamed(fault)?.kind !== 'crashes';
+}
+
+/**
+ * Whether a level holds only because of this gap. A search for an order ignores failed reads, so it cannot show that
+ * acknowledged data survived. The other gaps limit what the run tested, not what its history shows.
+ */
+function undermines({ code }: Gap, level: Guarantee): boolean {
+  return code === 'no-success' || (code === 'no-final' && implies(level, 'no-lost-writes'));
+}

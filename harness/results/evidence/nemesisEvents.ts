@@ -1,0 +1,18 @@
+/** The nemesis events of a run, which record its faults and its recovery. */
+import type { Op } from '../../contract/event.ts';
+import { nemesisProcess } from '../../history/columns/events.ts';
+import type { History } from '../../history/columns/history.ts';
+
+/** O(events). */
+export function nemesisEventsOf(history: History): readonly Op[] {
+  const events: Op[] = [];
+  history.events.process.forEach((process, index) => {
+    if (process === nemesisProcess) events.push(history.op(index));
+  });
+  return events;
+}
+
+/** The event that ends the main phase. Absent if the run was cut short. */
+export function healOf(events: readonly Op[]): Op | undefined {
+  return events.findLast(({ f }) => f === 'heal');
+}

@@ -1,0 +1,101 @@
+/**
+ * Finds the nodes that never responded to a client. The run then tested a smaller cluster than it claims to: two
+ * unconnected counters pass if only one of them answers.
+ */
+import { fieldsOf, type Json } from '../../base/json.ts';
+import { listed } from '../../checkers/describe.ts';
+import { nsPerMs, type Op } from '../../contract/event.ts';
+import type { Gap } from '../../contract/results.ts';
+import { faultNamed } from '../../faults/index.ts';
+import type { History } from '../../history/columns/history.ts';
+import { noName } from '../../history/columns/interner.ts';
+import { noEvent, okOutcome } from '../../history/columns/operations.ts';
+import { causeOf, errorOf, oneLine } from './errors.ts';
+import { nemesisEventsOf } from './nemesisEvents.ts';
+
+/** A correct node may miss a request or two even without faults. */
+const attemptsMin = 3;
+/** An operation that ends at another node sooner than any timeout was redirected, which is a response. */
+const redirectMaxMs = 400;
+/** Errors that come from the client, not from the node. A user's client words them as its library does. */
+const noResponse =
+  /^(?:timeout$|connection refused|cannot connect|connection broken|client error: .*(?:ECONN|EHOSTUNREACH|ETIMEDOUT|EPIPE|fetch failed|socket hang up|other side closed|timed? ?out))/is;
+
+interface SilentNode {
+  readonly node: string;
+  /** The operations that got no response from it while no fault was active. */
+  readonly missed: readonly number[];
+  /** Whether that is too often, or too lasting, to be chance. */
+  readonly isCertain: boolean;
+}
+
+/** O(operations). */
+export function silenceGap(history: History, events: readonly Op[]): Gap | undefined {
+  const silent = silentNodes(history, events).filter(({ isCertain }) => isCertain);
+  if (silent.length === 0) return undefined;
+  const nodes = silent.map(({ node }) => node);
+  const exit = events.find(
+    ({ f, value }) => f === 'node-exited' && nodes.some((node) => node === fieldsOf(value)['node']),
+  );
+  const { why } = fieldsOf(exit?.value ?? null);
+  const missed = silent.flatMap((one) => one.missed);
+  const error = typeof why === 'string' ? oneLine(why) : causeOf(history, missed).error;
+  const text = `${listed(nodes, 'and')} never responded${error === undefined ? '' : `: ${error}`}`;
+  return { code: 'no-response', text, nodes, ...(error !== undefined && { error }) };
+}
+
+/** Names the nodes that never responded, but were asked too rarely to withhold the pass. */
+export function silenceWarnings(history: History): readonly string[] {
+  return silentNodes(history, nemesisEventsOf(history))
+    .filter(({ isCertain, missed }) => !isCertain && missed.length > 0)
+    .map(({ node }) => `${node} never responded, but it got only a few requests`);
+}
+
+function silentNodes(history: History, events: readonly Op[]): readonly SilentNode[] {
+  const { start, completion, outcome, length } = history.operations;
+  const { node, timeNs, nodeNames } = history.events;
+  const responsive = new Set<number>();
+  /** The operations that started at each node and got no response from it. */
+  const unanswered = new Map<number, number[]>();
+  for (let row = 0; row < length; row++) {
+    const [from, to] = [start[row] ?? 0, completion[row] ?? noEvent];
+    const first = node[from] ?? noName;
+    const last = node[to] ?? first;
+    const isAnswer =
+      to !== noEvent && (outcome[row] === okOutcome || !noResponse.test(errorOf(history, row) ?? ''));
+    if (isAnswer) responsive.add(last);
+    if (last !== first && (timeNs[to] ?? 0) - (timeNs[from] ?? 0) < redirectMaxMs * nsPerMs)
+      responsive.add(first);
+    if (first === noName || responsive.has(first)) continue;
+    const rows = unanswered.get(first);
+    if (rows === undefined) unanswered.set(first, [row]);
+    else rows.push(row);
+  }
+  const faulty = faultyPeriods(events);
+  const { nodes: unrecovered } = fieldsOf(events.findLast(({ f }) => f === 'no-answer')?.value ?? null);
+  // A node that a membership fault adds may be discarded before it has joined.
+  const grownAt = events.find(({ f }) => faultNamed(f.replace(/^start-/, ''))?.kind === 'members')?.index;
+  const isMissed = (id: number, row: number): boolean => {
+    const to = completion[row] === noEvent ? Infinity : (completion[row] ?? 0);
+    const isCalm = faulty.every(([from, until]) => to < from || (start[row] ?? 0) > until);
+    return isCalm && (node[to] ?? id) === id;
+  };
+  return [...unanswered]
+    .filter(([id, [row = 0]]) => !responsive.has(id) && (start[row] ?? 0) < (grownAt ?? Infinity))
+    .map(([id, rows]) => {
+      const name = nodeNames.get(id);
+      const missed = rows.filter((row) => isMissed(id, row));
+      const staysSilent = Array.isArray(unrecovered) && (unrecovered as readonly Json[]).includes(name);
+      return { node: name, missed, isCertain: missed.length >= attemptsMin || staysSilent };
+    })
+    .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
+}
+
+/** The first and last event of each injected fault. */
+function faultyPeriods(events: readonly Op[]): readonly (readonly [from: number, until: number])[] {
+  const entryOf = ({ value }: Op): Json | undefined => fieldsOf(value)['entry'];
+  const ends = new Map(events.filter(({ f }) => f.startsWith('stop-')).map((op) => [entryOf(op), op.index]));
+  return events
+    .filter(({ f }) => f.startsWith('start-'))
+    .map((op) => [op.index, ends.get(entryOf(op)) ?? Infinity]);
+}

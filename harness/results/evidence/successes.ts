@@ -1,0 +1,104 @@
+/** The evidence that the operations on which a guarantee depends succeeded at least once. */
+import type { Checker } from '../../checkers/checker.ts';
+import { conclude } from '../../checkers/conclude.ts';
+import { listed } from '../../checkers/describe.ts';
+import { outcomesByF, type Outcomes } from '../../checkers/stats.ts';
+import type { Gap } from '../../contract/results.ts';
+import { okType } from '../../history/columns/events.ts';
+import type { History } from '../../history/columns/history.ts';
+import { failOutcome, noEvent, okOutcome, openOutcome } from '../../history/columns/operations.ts';
+import { canonicalName } from '../../history/operationNames.ts';
+import type { CheckPlan } from '../../verdict/checkPlan.ts';
+import { causeOf, quoted } from './errors.ts';
+
+/** Reports the outcomes of each kind of operation in a run's results. It is unknown if there is a `kindGap`. */
+export const stats: Checker = {
+  name: 'stats',
+  meaning: 'at least one operation of every kind succeeded',
+  check: (history) => {
+    const counts = [...outcomesByF(history)].flatMap(([f, outcomes]) =>
+      Object.entries(outcomes).map(([outcome, count]) => [`${f} ${outcome}`, count as number] as const),
+    );
+    return conclude([], Object.fromEntries(counts), kindGap(history)?.text);
+  },
+};
+
+/** The gap of a history in which some kind of operation never succeeded. O(operations). */
+export function kindGap(history: History): Gap | undefined {
+  const counts = [...outcomesByF(history)];
+  if (counts.length === 0)
+    return { code: 'no-success', text: 'nothing to check: the history has no operations' };
+  return gapOf(
+    history,
+    counts.filter(([, { ok }]) => ok === 0),
+  );
+}
+
+/** Operations that neither store data nor show it. */
+const incidental: readonly string[] = ['commit', 'committed', 'release', 'grant', 'revoke'];
+/** Operations that show data, although a spec may not list them as observers. */
+const showing: readonly string[] = ['read', 'get', 'dequeue', 'pop'];
+
+/** Whether operations of this kind show the stored data. */
+export function showsData(f: string, observers: readonly string[]): boolean {
+  return observers.includes(f) || showing.includes(canonicalName(f) ?? '');
+}
+
+/**
+ * The gap of a history that tried to read and never could, or tried to write and never could. One kind of each is
+ * enough: a register is tested by its writes even if every cas lost. O(operations).
+ */
+export function roleGap(
+  history: History,
+  { observers, holdsIfAllFailed }: Pick<CheckPlan, 'observers' | 'holdsIfAllFailed'>,
+): Gap | undefined {
+  const { operations, events } = history;
+  if (holdsIfAllFailed === true && operations.outcome.every((one) => one === failOutcome)) return undefined;
+  const kinds = [...outcomesByF(history)].filter(([f]) => !incidental.includes(f));
+  const reads = kinds.filter(([f]) => showsData(f, observers));
+  const writes = kinds.filter(([f]) => !showsData(f, observers));
+  // A nil read may be treated as carrying no information, but it did succeed.
+  const isOk = (row: number): boolean =>
+    operations.outcome[row] === okOutcome || events.type[operations.completion[row] ?? noEvent] === okType;
+  const [readRows, writeRows] = [rowsOf(history, reads), rowsOf(history, writes)];
+  // A write with an unknown outcome is tested by a read that returns data.
+  const isWritten =
+    writeRows.some(isOk) ||
+    (writeRows.some((row) => operations.outcome[row] === openOutcome) &&
+      readRows.some((row) => returnsData(history, row)));
+  return gapOf(history, [...(readRows.some(isOk) ? [] : reads), ...(isWritten ? [] : writes)]);
+}
+
+type Kinds = readonly (readonly [f: string, outcomes: Outcomes])[];
+
+function gapOf(history: History, kinds: Kinds): Gap | undefined {
+  if (kinds.length === 0) return undefined;
+  const tried = kinds.map(([f, { fail, info }]) => `${f} (${fail} failed, ${info} unknown)`);
+  const cause = causeOf(history, rowsOf(history, kinds));
+  return {
+    code: 'no-success',
+    text: `too little to check: no ${listed(tried, 'or')} ever succeeded${quoted(cause)}`,
+    operations: kinds.map(([f]) => f),
+    ...cause,
+  };
+}
+
+function rowsOf({ operations, events }: History, kinds: Kinds): readonly number[] {
+  const ids = new Set(kinds.map(([f]) => events.fNames.find(f)));
+  const rows: number[] = [];
+  operations.f.forEach((id, row) => {
+    if (ids.has(id)) rows.push(row);
+  });
+  return rows;
+}
+
+/** What reads return before any write, as JSON. */
+const emptyValues: readonly string[] = ['null', '0', '""', '[]', '{}'];
+
+/** Whether this read succeeded with anything but an empty value. */
+export function returnsData({ operations, events }: History, row: number): boolean {
+  return (
+    operations.outcome[row] === okOutcome &&
+    !emptyValues.includes(JSON.stringify(events.values.get(operations.output[row] ?? 0)))
+  );
+}

@@ -1,0 +1,70 @@
+/**
+ * The evidence that the system accepts writes again after its faults. A store that only serves reads from then on
+ * violates no guarantee. If no write succeeded after the last fault, the run retries for a while and records the result
+ * (run/recoveryWrite.ts).
+ */
+import { fieldsOf } from '../../base/json.ts';
+import { nsPerMs, recoveryWriteEvent, type Op } from '../../contract/event.ts';
+import type { Gap } from '../../contract/results.ts';
+import type { History } from '../../history/columns/history.ts';
+import { okOutcome } from '../../history/columns/operations.ts';
+import { causeOf, oneLine, quoted, type Cause } from './errors.ts';
+import { injectedFaults } from './faults.ts';
+import { healOf } from './nemesisEvents.ts';
+import { showsData } from './successes.ts';
+
+/**
+ * Runs of earlier releases did not retry, and may have ended during an election. They lack a write only if writes kept
+ * failing for this long.
+ */
+const failingMinMs = 5000;
+
+/** O(operations). */
+export function writeGap(
+  history: History,
+  events: readonly Op[],
+  observers: readonly string[],
+): Gap | undefined {
+  const faults = [...injectedFaults(events)];
+  const lastStop = events.findLast(({ f }) => f.startsWith('stop-'));
+  if (faults.length === 0 || lastStop === undefined) return undefined;
+  const retried = events.findLast(({ f }) => f === recoveryWriteEvent);
+  const cause =
+    retried === undefined
+      ? lastingFailure(history, lastStop.index, healOf(events)?.index ?? Infinity, observers)
+      : failureIn(retried);
+  if (cause === undefined) return undefined;
+  const text = `no write succeeded after the faults were healed${quoted(cause)}`;
+  return { code: 'no-write', text, faults, ...cause };
+}
+
+function failureIn({ value }: Op): Cause | undefined {
+  const { ok, node, error } = fieldsOf(value);
+  if (ok === true) return undefined;
+  return {
+    ...(typeof node === 'string' && { nodes: [node] }),
+    ...(typeof error === 'string' && { error: oneLine(error) }),
+  };
+}
+
+/** Why the writes invoked between two events failed, if they all did, and for long enough. */
+function lastingFailure(
+  history: History,
+  from: number,
+  to: number,
+  observers: readonly string[],
+): Cause | undefined {
+  const { operations, events } = history;
+  const isWrite = Array.from(
+    { length: events.fNames.size },
+    (_, id) => !showsData(events.fNames.get(id), observers),
+  );
+  const writes: number[] = [];
+  operations.start.forEach((index, row) => {
+    if (index > from && index < to && isWrite[operations.f[row] ?? 0] === true) writes.push(row);
+  });
+  const last = writes.at(-1);
+  if (last === undefined || writes.some((row) => operations.outcome[row] === okOutcome)) return undefined;
+  const failingNs = (events.timeNs[operations.start[last] ?? 0] ?? 0) - (events.timeNs[from] ?? 0);
+  return failingNs >= failingMinMs * nsPerMs ? causeOf(history, writes) : undefined;
+}

@@ -1,0 +1,35 @@
+/** Spanish for the evidence that a run lacks. The English is the gap's own text. */
+import type { Gap } from '../../harness/contract/results.ts';
+import { es } from './es.ts';
+
+export function gapInSpanish({
+  code,
+  operations = [],
+  keys = [],
+  faults = [],
+  nodes = [],
+  error,
+}: Gap): string {
+  const [kinds, where] = [operations.join(', '), nodes.join(', ')];
+  const reason = error === undefined ? '' : `: ${es.translate(error)}`;
+  const quoted = reason && `; error${where && ` en ${where}`}${reason}`;
+  const isOne = nodes.length === 1;
+  switch (code) {
+    case 'no-fault':
+      return error === undefined
+        ? `no se inyectó ningún fallo: la ejecución terminó antes del primero (${faults.join(', ')})`
+        : `no se pudo inyectar ninguno de los fallos previstos (${es.translate(error)})`;
+    case 'no-success':
+      return kinds === ''
+        ? 'nada que comprobar: el historial no tiene operaciones'
+        : `datos insuficientes: ninguna operación de estos tipos tuvo éxito: ${kinds}${quoted}`;
+    case 'no-final':
+      return `fallaron operaciones finales (${kinds}${keys.length > 0 ? ` sobre ${keys.join(', ')}` : ''}) en todos sus intentos, así que pueden haberse perdido escrituras confirmadas${quoted}`;
+    case 'no-write':
+      return `ninguna escritura tuvo éxito después de reparar los fallos${quoted}`;
+    case 'no-response':
+      return `${where} nunca ${isOne ? 'respondió' : 'respondieron'}${reason}`;
+    case 'no-restart':
+      return `${where} no ${isOne ? 'pudo' : 'pudieron'} reiniciarse${reason}`;
+  }
+}
