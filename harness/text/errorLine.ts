@@ -1,7 +1,20 @@
 /** Finds the cause of a crash in a program's last output. */
 
+const complaintLines = 5;
+
 /** Finds the line that contains the error message. Interpreters print a stack trace and their version after it. */
 export function errorLineIn(printed: string): string {
   const lines = printed.split('\n').filter((line) => /^[^\s}]/.test(line) && !/^Node\.js v/.test(line));
-  return lines.findLast((line) => /error|exception|panic|fatal/i.test(line)) ?? lines.at(-1) ?? '';
+  return lines.findLast(mentionsError) ?? lines.at(-1) ?? '';
+}
+
+export function mentionsError(text: string): boolean {
+  return /error|exception|panic|fatal/i.test(text);
+}
+
+/** A log is mostly routine, so only its last lines count, and only if they report a failure. */
+export function lastComplaintIn(log: string): string | undefined {
+  const failure = /\b(bad|corrupt\w*|cannot|can't|could not|unable|failed|invalid)\b/i;
+  const lines = log.split('\n').slice(-complaintLines);
+  return lines.findLast((line) => mentionsError(line) || failure.test(line));
 }

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Prng } from '../../base/prng.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Damage } from '../../contract/runtime.ts';
+import { errorLineIn, lastComplaintIn, mentionsError } from '../../text/errorLine.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { damageJournal, unsyncedBytes } from './damage.ts';
 import { whyClockIgnored } from './faketime.ts';
@@ -186,6 +187,18 @@ export class NodeSlot {
     return true;
   }
 
+  /** The line of output that explains an exit, or an empty string. */
+  errorLineOf({ code, stderrTail }: Exit): string {
+    // Redis, for one, listens before it loads its data, and reports on stdout that it cannot.
+    return ((code ?? 0) !== 0 && this.complaintBesides(stderrTail)) || errorLineIn(stderrTail);
+  }
+
+  /** Some servers log to stdout, and only warn on stderr. With a handshake, stdout carries messages instead. */
+  private complaintBesides(stderrTail: string): string | undefined {
+    if (mentionsError(stderrTail) || this.options.handshake !== undefined) return undefined;
+    return lastComplaintIn(tailOf(join(this.options.folder, 'stdout.log')));
+  }
+
   /** Called once the cluster has closed and no more exit events will come. */
   onClosed(): void {
     this.clock.clear(this.group);
@@ -292,7 +305,7 @@ export class NodeSlot {
         readyMs: this.options.readyMs,
         exit,
         printed:
-          this.stderrTail === ''
+          this.stderrTail === '' || this.complaintBesides(this.stderrTail) !== undefined
             ? { text: tailOf(output), file: output }
             : { text: this.stderrTail, file: errors },
         portProblem: portProblem(this.stderrTail, port, this.options.network?.tablesOf(node)),

@@ -19,7 +19,6 @@ import { postToHost } from './hostRequests.ts';
 import { NodeSlot, type Handshake, type NodeState } from './nodeSlot.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, ProgramOf } from './program.ts';
-import { errorLineIn } from '../../text/errorLine.ts';
 import { describeExit } from './readiness.ts';
 import { runJob, type Job, type JobEnd } from './job.ts';
 import type { ClusterWatcher, DrivenCluster } from './processDriver.ts';
@@ -137,14 +136,25 @@ export class ProcessCluster implements DrivenCluster {
     this.watchers.add(watcher);
   }
 
-  /** `waves` lists the nodes in groups that start one after another. It replaces the `first` option. */
-  async startAll(waves?: Iterable<readonly NodeId[]> | AsyncIterable<readonly NodeId[]>): Promise<void> {
-    const { nodes: count, firstNumber = 1, first = count, signal } = this.options;
-    const nodes = Array.from({ length: count }, (_, index) => nodeId(firstNumber + index));
-    await this.addSlots(nodes);
+  async startAll(): Promise<void> {
+    await this.addAll();
+    const { nodes } = this;
+    const { first = nodes.length } = this.options;
+    await this.startGroup(nodes.slice(0, first));
+    await this.startGroup(nodes.slice(first));
+  }
+
+  /** Gives every node its address and data directory, without starting it. */
+  addAll(): Promise<void> {
+    const { nodes: count, firstNumber = 1 } = this.options;
+    return this.addSlots(Array.from({ length: count }, (_, index) => nodeId(firstNumber + index)));
+  }
+
+  /** Starts these nodes for the first time, together. */
+  async startGroup(nodes: readonly NodeId[]): Promise<void> {
+    const { signal } = this.options;
     try {
-      for await (const wave of waves ?? [nodes.slice(0, first), nodes.slice(first)])
-        await Promise.all(wave.map((node) => this.slot(node).start(signal)));
+      await Promise.all(nodes.map((node) => this.slot(node).start(signal)));
     } catch (error) {
       throw signal?.aborted === true ? new Interrupted('interrupted while nodes were starting') : error;
     }
@@ -334,9 +344,9 @@ export class ProcessCluster implements DrivenCluster {
 
   private onExit(exit: Exit): void {
     this.jobs.get(exit.node)?.(exit);
-    const isUnexpected = this.slots.get(exit.node)?.onExit(exit) === true;
-    if (!isUnexpected) return;
-    const errorLine = errorLineIn(exit.stderrTail);
+    const slot = this.slots.get(exit.node);
+    if (slot?.onExit(exit) !== true) return;
+    const errorLine = slot.errorLineOf(exit);
     const why = describeExit(exit) + (errorLine === '' ? '' : `: ${errorLine}`);
     for (const watcher of this.watchers) watcher.onExited(exit.node, why);
   }

@@ -11,7 +11,7 @@ export interface StartEvidence {
   readonly place: NodePlace;
   /** How the node exited; null if it had to be killed. */
   readonly exit: Exit | null;
-  /** The tail of stderr or, if that is empty, of stdout. */
+  /** The tail of stderr, or of stdout if that says more. */
   readonly printed: { readonly text: string; readonly file: string };
   readonly portProblem: PortProblem;
   /** The ports that the node listens on. */

@@ -19,9 +19,12 @@ export interface TestNode<Role extends string = string, Option extends string = 
   readonly url: string;
   /** The addresses of all nodes in this role, including this node. */
   readonly addresses: readonly string[];
-  /** The node's data folder. It starts empty, is kept across restarts and is deleted after the run. */
+  /**
+   * The node's data folder. It starts empty, is kept across restarts and is deleted after the run, unless a node
+   * fails to start.
+   */
   readonly folder: string;
-  /** The values of the test's `options` in this run. */
+  /** The values of the test's `options` in this run. A built-in database's node also has the database's options. */
   readonly options: Readonly<Record<Option, string>>;
   /** The URL of the first node of a role. */
   urlOf(role: Role): string;
@@ -182,7 +185,7 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly faults?: readonly (FaultName | CustomFault<NoInfer<Role>, Node>)[];
   /** The timeout for one operation, including `connect`. Default: 1000. */
   readonly timeoutMs?: number;
-  /** The timeout for a node to start. It also applies separately to `setup` and `status`. Default: 20. */
+  /** The timeout for a node to start. It also applies separately to `prepare`, `started`, `setup` and `status`. Default: 20. */
   readonly readySeconds?: number;
 }
 

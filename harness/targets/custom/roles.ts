@@ -1,46 +1,39 @@
-/** Turns the `nodes` of a user's test into roles, each of which is started like a database. */
-import type { OptionValues } from '../../contract/system.ts';
+/** Turns the `nodes` of a user's test into the roles of a deployment. */
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { systemOf } from '../database/asSystem.ts';
 import type { Database } from '../database/database.ts';
+import { countOf, type ServerGroup } from '../database/deployment.ts';
 import { databases } from '../database/index.ts';
-import type { Role } from '../database/roleNodes.ts';
+import type { RoleNode } from '../deployment/deployment.ts';
 import { optionsForWorkload, sizedFor } from '../modelOptions.ts';
-import type { DatabaseName, DatabaseRole, ServerRole } from './defineTest.ts';
-import { asStartFailure, guarded } from './guard.ts';
+import type { DatabaseName, DatabaseRole, ServerRole, TestNode } from './defineTest.ts';
 import type { LoadedTest } from './load.ts';
+import { guardedServer } from './serverGuard.ts';
 
-export interface DeclaredRole extends Omit<Role, 'options'> {
-  /** Set for a built-in database, whose size is then fixed. Other roles use the test's options. */
-  readonly options?: OptionValues;
+export interface DeclaredRole extends ServerGroup {
+  /** Set for a built-in database, whose size is then fixed. */
+  readonly database?: Database;
 }
+
+/** What a test's functions receive. `TestNode` is the part that is public. */
+export type NodeOfTest = RoleNode & TestNode;
 
 /** Throws UsageError. */
 export function declaredRoles({ test, folder }: LoadedTest): readonly DeclaredRole[] {
-  const declared = test.nodes as Readonly<Record<string, ServerRole | DatabaseName | DatabaseRole>>;
-  return Object.entries(declared).map(([name, role]) => {
+  const declared = test.nodes as Readonly<
+    Record<string, ServerRole<NodeOfTest> | DatabaseName | DatabaseRole>
+  >;
+  return Object.entries(declared).map(([name, role]): DeclaredRole => {
     if (typeof role === 'string') return databaseRole(name, { system: role });
     if ('system' in role) return databaseRole(name, role);
     const { count = 1, port, programs = [] } = role;
     const { readySeconds } = test;
-    const hooks = guarded(role, ['command', 'env', 'prepare', 'started'], asStartFailure);
-    const server = {
-      ...withoutClient,
-      name,
-      port,
-      programs,
-      workingDirectory: folder,
-      readySeconds,
-      ...hooks,
-    };
-    // The cast is safe because the hooks receive a `RoleNode`, which has every field of `TestNode`.
-    return { name, count, database: server as unknown as Database };
+    const hooks = guardedServer(role);
+    const limit = readySeconds !== undefined && { readySeconds };
+    return { name, count, server: { port, programs, workingDirectory: folder, ...limit, ...hooks } };
   });
 }
-
-/** Without a client, a node is ready as soon as it listens. */
-const withoutClient = { connect: () => Promise.resolve(null), operations: {} };
 
 function databaseRole(name: string, { system, count, set = {} }: DatabaseRole): DeclaredRole {
   const database = choose('database', databases, system);
@@ -53,23 +46,18 @@ function databaseRole(name: string, { system, count, set = {} }: DatabaseRole): 
       `with these options, ${system} needs a cluster size of ${required}, not ${count}: omit nodes.${name}.count`,
     );
   const size = count ?? required ?? database.nodesDefault;
-  return { name, database, count: size, options: sizedFor(model, options, size) };
+  return {
+    name,
+    database,
+    server: database,
+    client: database,
+    count: size,
+    options: sizedFor(model, options, size),
+  };
 }
 
 /** Sizes the roles for a run with `nodes` nodes in total. `--nodes` changes the size of the last role. */
-export function sizedRoles(
-  declared: readonly DeclaredRole[],
-  nodes: number,
-  options: OptionValues,
-): readonly Role[] {
+export function sizedRoles(declared: readonly DeclaredRole[], nodes: number): readonly DeclaredRole[] {
   const before = countOf(declared.slice(0, -1));
-  return declared.map((role, at) => ({
-    options,
-    ...role,
-    ...(at === declared.length - 1 && { count: nodes - before }),
-  }));
-}
-
-export function countOf(roles: readonly Pick<Role, 'count'>[]): number {
-  return roles.reduce((sum, { count }) => sum + count, 0);
+  return declared.map((role, at) => (at === declared.length - 1 ? { ...role, count: nodes - before } : role));
 }

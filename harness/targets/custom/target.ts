@@ -6,8 +6,9 @@ import { takeUserErrors } from '../../runtime/userCode.ts';
 import type { Database } from '../database/database.ts';
 import { databaseTarget, rejectConflicts } from '../database/target.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
-import { asStartFailure, asUsageError, guarded, guardedClient } from './guard.ts';
+import { asUsageError, guarded, guardedClient } from './guard.ts';
 import { loadDefinition, type Loaded } from './load.ts';
+import { guardedOperate, guardedServer } from './serverGuard.ts';
 import { testTarget } from './testTarget.ts';
 
 export async function customTarget(path: string, settings: RunSettings): Promise<SystemUnderTest> {
@@ -37,7 +38,8 @@ function guardedSystem(system: Database): Database {
   const planning = guarded(system, ['claim', 'judged', 'refuses', 'nodesWith'], asUsageError);
   return {
     ...guardedClient(system),
-    ...guarded(system, ['command', 'env', 'prepare', 'started', 'operate'], asStartFailure),
+    ...guardedServer(system),
+    ...guardedOperate(system),
     ...planning,
     claim: (options, workload) => {
       const claim = planning.claim(options, workload);

@@ -1,23 +1,32 @@
 /** A test from `defineTest` as a system under test. */
-import { nodeId, type NodeId } from '../../base/ids.ts';
-import type { OptionSpec } from '../../contract/system.ts';
+import type { NodeId } from '../../base/ids.ts';
+import type { OptionSpec, OptionValues } from '../../contract/system.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { choose } from '../../text/choice.ts';
+import type { Connector } from '../../contract/clientDefinition.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { runLimits, type RunSettings } from '../../contract/runOptions.ts';
 import { faults as builtInFaults } from '../../faults/index.ts';
 import type { Workload } from '../../generator/workload.ts';
-import type { RoleClient } from '../database/clusterClient.ts';
 import type { Database } from '../database/database.ts';
-import { startRoles } from '../database/start.ts';
-import { databaseTarget } from '../database/target.ts';
+import type { DatabaseSummary } from '../database/asSystem.ts';
+import { countOf, serversDeployment } from '../database/deployment.ts';
+import { summaryTarget } from '../database/target.ts';
+import {
+  nodesAfter,
+  nodesIn,
+  readyMsOf,
+  type Deployment,
+  type RoleClient,
+} from '../deployment/deployment.ts';
+import { startDeployment } from '../deployment/start.ts';
 import type { SystemUnderTest, TargetFields } from '../systemUnderTest.ts';
 import { attach } from './attach.ts';
-import type { CustomOperations, TestDefinition, TestNode } from './defineTest.ts';
+import type { CustomOperations, TestDefinition } from './defineTest.ts';
 import { withCustomFaults } from './faults.ts';
 import { guardedClient } from './guard.ts';
 import type { LoadedTest } from './load.ts';
-import { countOf, declaredRoles, sizedRoles, type DeclaredRole } from './roles.ts';
+import { declaredRoles, sizedRoles, type DeclaredRole, type NodeOfTest } from './roles.ts';
 import { checkersOf, claimOf, customWorkload, customWorkloadName, withCheckers } from './workload.ts';
 
 /** The minimum timeout for the `start` and `stop` of a user-defined fault. */
@@ -32,7 +41,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
   const workload = test.workload === undefined ? customWorkload(test, name) : undefined;
   const checkers = checkersOf(test);
   const custom = (test.faults ?? []).filter((fault) => typeof fault !== 'string');
-  const base = databaseTarget(summaryOf(loaded, client, roles, workload), given, settings);
+  const base = summaryTarget(summaryOf(loaded, client, roles, workload), given, settings);
   if (urls !== undefined && base.network === 'netns')
     throw new UsageError(`${name} tests a running cluster, which is unreachable with --network netns`);
   const customFaults = custom.map((fault) => fault.name);
@@ -65,11 +74,16 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
       identify(base.describe(options, workloadName, nodes), roles, nodes, !!workload || checkers.length > 0),
     start: async (config, context) => {
       const running = await (urls === undefined
-        ? startRoles({ roles: sizedRoles(roles, config.nodes, config.options), client }, config, context)
+        ? startDeployment(testDeployment(roles, config.nodes, config.options, client), config, context)
         : attach(urls, client, config, context.signal));
       return {
         ...running,
-        cluster: withCustomFaults(running, custom, Math.max(faultTimeoutMsMin, test.timeoutMs ?? 0)),
+        cluster: withCustomFaults(
+          running,
+          custom,
+          Math.max(faultTimeoutMsMin, test.timeoutMs ?? 0),
+          context.signal,
+        ),
       };
     },
     runnerOptions: (config) => ({
@@ -78,6 +92,16 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     }),
     warnings: (config) => (urls === undefined ? (base.warnings?.(config) ?? []) : []),
   };
+}
+
+/** `nodes` counts the nodes of all roles. */
+export function testDeployment(
+  roles: readonly DeclaredRole[],
+  nodes: number,
+  options: OptionValues,
+  client?: RoleClient,
+): Deployment {
+  return serversDeployment(sizedRoles(roles, nodes), options, client);
 }
 
 function identify(
@@ -106,43 +130,48 @@ function membersOf(
   role: string | undefined,
   nodes: number,
 ): readonly NodeId[] {
-  const owners = sizedRoles(roles, nodes, {}).flatMap((one) => Array<string>(one.count).fill(one.name));
-  const all = Array.from({ length: nodes }, (_, at) => nodeId(at + 1));
-  return all.filter((_, at) => role === undefined || owners[at] === role);
+  return role === undefined ? nodesAfter(0, nodes) : nodesIn(testDeployment(roles, nodes, {}), role);
 }
 
 /** A test's custom operations are all dispatched through a single action, `call`. */
 function clientOf({ test, name }: LoadedTest): RoleClient {
-  const client = guardedClient(test, test.workload === undefined);
+  const client: TestClient = guardedClient(test, test.workload === undefined);
   const custom = client.operations as CustomOperations<unknown>;
-  const call = (
+  const call = async (
     connection: unknown,
     action: { f: string; key: string; value: unknown },
-    node: TestNode,
-  ): unknown => custom[action.f]?.(connection, structuredClone(action.value), action.key, node);
-  const operations = test.workload === undefined ? { call } : client.operations;
-  // The cast is safe because the functions receive a `RoleNode`, which has every field of `TestNode`.
-  return { ...client, name, operations, operate: undefined } as unknown as RoleClient;
+    node: NodeOfTest,
+  ): Promise<unknown> =>
+    await custom[action.f]?.(connection, structuredClone(action.value), action.key, node);
+  const operations = test.workload === undefined ? { call } : (client.operations as RoleClient['operations']);
+  return { ...client, name, operations, operate: undefined };
 }
 
-/** Describes the whole cluster as a single `Database`, for planning. */
+type TestClient = Connector<unknown, NodeOfTest> &
+  Pick<TestDefinition, 'timeoutMs' | 'readySeconds' | 'operations'>;
+
+/** Describes the whole cluster as if it were a single database, for planning. */
 function summaryOf(
   { test, name }: LoadedTest,
   client: RoleClient,
   roles: readonly DeclaredRole[],
   workload: Workload | undefined,
-): Database {
+): DatabaseSummary {
   const last = roles.at(-1);
   const nodes = last === undefined ? Object.keys(test.nodes).length : countOf(roles);
   const claim = claimOf(test, workload);
-  const status = client.status?.bind(client) ?? last?.database.status;
   const notStarted = "Ordeal did not start this cluster, so it can inject only the test's own faults";
-  const summary: Partial<Database> = {
+  const readyMs = Math.max(readyMsOf(test), ...roles.map(({ server }) => readyMsOf(server)));
+  return {
+    operations: client.operations,
+    status: client.status?.bind(client) ?? last?.database?.status,
+    ...(test.timeoutMs !== undefined && { timeoutMs: test.timeoutMs }),
+    readySeconds: readyMs / 1000,
     name,
     summary: name,
     nodesDefault: nodes,
-    ...((last === undefined || last.options !== undefined) && { nodesWith: () => nodes }),
-    programs: roles.flatMap(({ database }) => database.programs),
+    ...((last === undefined || last.database !== undefined) && { nodesWith: () => nodes }),
+    programs: roles.flatMap(({ server }) => server.programs),
     options: optionsOf(test),
     workloads: [
       test.workload === undefined ? customWorkloadName : choose('workload', workloads, test.workload).name,
@@ -150,10 +179,9 @@ function summaryOf(
     claim: () => claim,
     immune: Object.assign(
       last === undefined ? Object.fromEntries(builtInFaults.map(({ kind }) => [kind, notStarted])) : {},
-      ...roles.map(({ database }) => database.immune),
+      ...roles.map(({ database }) => database?.immune),
     ) as NonNullable<Database['immune']>,
   };
-  return { ...client, ...summary, status } as unknown as Database;
 }
 
 function optionsOf({ options = {} }: TestDefinition): readonly OptionSpec[] {

@@ -4,6 +4,29 @@ import { OptionsError } from '../../contract/options.ts';
 import type { Database } from './database.ts';
 import type { NodeAccess } from '../../contract/injection.ts';
 
+/** What planning needs to know about a database, or about a whole test. */
+export interface DatabaseSummary extends Pick<
+  Database,
+  | 'name'
+  | 'summary'
+  | 'programs'
+  | 'nodesDefault'
+  | 'nodesWith'
+  | 'options'
+  | 'refuses'
+  | 'workloads'
+  | 'claim'
+  | 'judged'
+  | 'immune'
+  | 'timeoutMs'
+  | 'readySeconds'
+> {
+  /** Only the names matter. */
+  readonly operations: object;
+  /** Only its presence matters. */
+  readonly status?: unknown;
+}
+
 /** A database is not expected to survive a power loss, since the built-in ones run without syncing. */
 const survivedKinds: readonly FaultKind[] = ['partitions', 'poor-links', 'crashes', 'pauses', 'clocks'];
 
@@ -11,7 +34,7 @@ export function accessOf({ immune = {} }: Pick<Database, 'immune'>): NodeAccess 
   return { peers: 'direct', immune };
 }
 
-export function systemOf(database: Database): System {
+export function systemOf(database: DatabaseSummary): System {
   const { name, summary, nodesDefault, options = [], workloads, operations, status } = database;
   return {
     name,

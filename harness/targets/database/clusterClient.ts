@@ -2,16 +2,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WireRequest } from '../../contract/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
-import type { ClientDefinition, NodeAddress } from '../../contract/clientDefinition.ts';
+import type { NodeAddress } from '../../contract/clientDefinition.ts';
 import { Interrupted } from '../../contract/exit.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
-import type { Database } from './database.ts';
-import type { RoleNode } from './roleNodes.ts';
-
-export type RoleClient = ClientDefinition<unknown, RoleNode> &
-  Pick<Database, 'name' | 'readySeconds' | 'timeoutMs' | 'operate'>;
+import { readyMsOf, type RoleClient, type RoleNode } from '../deployment/deployment.ts';
 
 interface Backend {
   readonly definition: RoleClient;
@@ -19,13 +15,8 @@ interface Backend {
   readonly client: UserClient<unknown, RoleNode>;
 }
 
-const readySecondsDefault = 20;
 const pollMs = 50;
 const statusTimeoutMs = 1_000;
-
-export function readyMsOf({ readySeconds = readySecondsDefault }: Pick<Database, 'readySeconds'>): number {
-  return readySeconds * 1000;
-}
 
 export class ClusterClient implements NodeClient {
   /** Most recently added first. The first definition runs the workload. */
@@ -52,7 +43,9 @@ export class ClusterClient implements NodeClient {
       return outcomes.find((outcome) => !isOk(outcome)) ?? leaderless;
     }
     // Faults target the leader of the client-facing role, not the leader of a database behind it.
-    const source = candidates.find(({ definition, nodes }) => definition.status && nodes === main?.nodes);
+    const source = candidates.find(
+      ({ definition, nodes }) => definition.status && nodes[0]?.role === main?.nodes[0]?.role,
+    );
     return source === undefined ? leaderless : query(source);
   }
 
@@ -70,7 +63,7 @@ function isOk(outcome: WireOutcome): boolean {
 type NamedNode = NodeAddress & { readonly name: string };
 
 interface StartingRole<Node extends NamedNode> {
-  readonly definition: Pick<Database, 'name' | 'readySeconds' | 'timeoutMs'>;
+  readonly definition: Pick<RoleClient, 'name' | 'readySeconds' | 'timeoutMs'>;
   readonly nodes: readonly Node[];
   readonly client: UserClient<unknown, Node>;
 }

@@ -29,7 +29,7 @@ export interface Database<Connection = unknown> {
   judged?(workload: string, options: OptionValues): Guarantee | null;
   /** Kinds of faults that cannot be injected, each with the reason. */
   readonly immune?: Readonly<Partial<Record<FaultKind, string>>>;
-  /** The timeout for nodes to start accepting connections. Default: 20. */
+  /** The timeout for nodes to start accepting connections, and separately for each start-up hook. Default: 20. */
   readonly readySeconds?: number;
   /** The timeout for one operation, including `connect`. Default: 1000. */
   readonly timeoutMs?: number;

@@ -1,21 +1,21 @@
 /** The registry of built-in databases. */
-import type { Database } from './database.ts';
+import type { RoleClient } from '../deployment/deployment.ts';
+import type { Database, DatabaseNode, Status } from './database.ts';
 import { etcd } from './etcd/index.ts';
 import { mariadb } from './mariadb/index.ts';
 import { postgresql } from './postgresql/index.ts';
 import { redis } from './redis/index.ts';
 
-/** Erases the connection type. This is sound because a definition only ever receives its own connections. */
-function anyConnection<Connection>(database: Database<Connection>): Database {
-  return database as unknown as Database;
+/** Methods may declare narrower parameters. That is sound here: a definition only receives its own connections. */
+interface AnyDatabase extends Omit<Database, 'isOpen' | 'status' | 'operations'> {
+  isOpen?(connection: unknown): boolean;
+  status?(connection: unknown, node: DatabaseNode): Promise<Status>;
+  readonly operations: RoleClient['operations'];
 }
 
-export const databases: readonly Database[] = [
-  anyConnection(redis),
-  anyConnection(etcd),
-  anyConnection(postgresql),
-  anyConnection(mariadb),
-];
+const builtIn: readonly AnyDatabase[] = [redis, etcd, postgresql, mariadb];
+
+export const databases: readonly Database[] = builtIn;
 
 /** The built-in database that `--system` names, if any. */
 export function databaseOf(given: string): Database | undefined {

@@ -50,6 +50,8 @@ export function versionOf({ programs: [server] }: Programs): string | null {
     const { stdout, stderr } = spawnSync(path, ['--version'], {
       encoding: 'utf8',
       timeout: versionTimeoutMs,
+      // A server that ignores `--version` and starts may also ignore SIGTERM, which would block this call forever.
+      killSignal: 'SIGKILL',
     });
     // Some servers print their own path, which may contain another version.
     versions.set(path, /\d+(\.\d+)+/.exec(`${stdout}\n${stderr}`.replaceAll(path, ''))?.[0] ?? null);

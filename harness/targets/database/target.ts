@@ -4,12 +4,14 @@ import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
+import { readyMsOf } from '../deployment/deployment.ts';
+import { startDeployment } from '../deployment/start.ts';
 import { databaseNetwork } from '../networks.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
-import { accessOf, systemOf } from './asSystem.ts';
+import { accessOf, systemOf, type DatabaseSummary } from './asSystem.ts';
 import type { Database } from './database.ts';
 import { installProblem, versionOf } from './installed.ts';
-import { startRoles } from './start.ts';
+import { databaseDeployment } from './deployment.ts';
 
 const excluded = {
   model: 'test one system at a time',
@@ -29,6 +31,19 @@ export function rejectConflicts(settings: RunSettings): void {
 
 /** `given` is the `--system` argument that selects this database. */
 export function databaseTarget(database: Database, given: string, settings: RunSettings): SystemUnderTest {
+  return {
+    ...summaryTarget(database, given, settings),
+    start: (config, context) =>
+      startDeployment(databaseDeployment(database, config.nodes, config.options), config, context),
+  };
+}
+
+/** The parts of a target that databases and users' tests share. */
+export function summaryTarget(
+  database: DatabaseSummary,
+  given: string,
+  settings: RunSettings,
+): Omit<SystemUnderTest, 'start'> {
   rejectConflicts(settings);
   const install = installProblem(database);
   if (install !== null) throw new UsageError(`${database.name} is not installed: ${install}`);
@@ -58,22 +73,20 @@ export function databaseTarget(database: Database, given: string, settings: RunS
         claim: database.claim(options, workload),
       },
     }),
-    start: (config, context) => {
-      const role = { name: database.name, database, count: config.nodes, options: config.options };
-      return startRoles({ roles: [role] }, config, context);
-    },
     runnerOptions: () => ({ timings }),
     warnings: () => (network === 'loopback' ? [loopbackWarning()] : []),
   };
 }
 
 /** Servers take longer than the reference nodes to start and to rejoin. */
-function timingsOf({ timeoutMs = timingsDefault.attemptTimeoutMs }: Database): RunTimings {
+function timingsOf(database: DatabaseSummary): RunTimings {
+  const { timeoutMs = timingsDefault.attemptTimeoutMs } = database;
   const scale = Math.max(1, timeoutMs / timingsDefault.attemptTimeoutMs);
   return {
     ...timingsDefault,
     ...clientTimings(timeoutMs),
-    performTimeoutMs: scale * 15_000,
+    // A restart must reach its own deadline first, since only then is it known why it failed.
+    performTimeoutMs: Math.max(scale * 15_000, timingsDefault.performTimeoutMs + readyMsOf(database)),
     recoveryTimeoutMs: scale * 15_000,
   };
 }

@@ -38,9 +38,13 @@ export function readSubmission(
     ...(value === undefined ? [] : manifestSchemaProblems(value)),
     ...(isObject(value) ? contentProblems(location, value, models) : []),
   ];
-  if (problems.length > 0)
+  if (problems.length > 0 || !isManifest(value))
     throw new UsageError([`${file}:`, ...problems.map((problem) => `  ${problem}`), example].join('\n'));
-  return { ...location, manifest: value as unknown as Manifest };
+  return { ...location, manifest: value };
+}
+
+function isManifest(value: unknown): value is Manifest {
+  return schemaProblems('submission', value).length === 0;
 }
 
 /** Overrides fields of the manifest with the JSON given to `--rules`. Throws UsageError. */

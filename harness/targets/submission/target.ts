@@ -3,26 +3,25 @@ import { modelNamed } from '../../../nodes/index.ts';
 import { nodeId } from '../../base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { OptionValues, System } from '../../contract/system.ts';
-import { rosterOf } from '../../contract/roster.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
-import { networkNamed } from '../../latency/networks.ts';
 import { clientTimings, timingsDefault } from '../../run/runnerOptions.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
-import { movesClocks } from '../clocks.ts';
-import { asProgramError } from '../database/start.ts';
+import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
+import { asProgramError } from '../deployment/start.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { adapterProfile, loadAdapter } from './adapter.ts';
 import { isPartitionable, modelOf, offeredBy, accessOf, profileOf, submissionWarnings } from './asModel.ts';
 import { awaitCluster, connectTo } from './clients.ts';
+import { submissionDeployment } from './deployment.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf } from './network.ts';
 import { leaderNumber } from './placeholders.ts';
-import { readyMsOf, startSubmission } from './start.ts';
+import { startSubmission } from './start.ts';
 import { adapterFile, requireSandboxable } from './trust.ts';
 
 /** Loads the adapter, if the manifest names one and the settings allow it. Throws UsageError. */
@@ -99,30 +98,26 @@ interface Program {
 async function start(
   { submission, adapter, model, profile }: Program,
   config: RunConfig,
-  { folder, signal, runOnHost }: StartContext,
+  context: StartContext,
 ): Promise<RunningSystem> {
+  const { folder, signal } = context;
   const { manifest } = submission;
   if (manifest.client !== undefined && adapter === undefined)
     throw new UsageError(
       `${manifest.name} uses a client adapter, which only jepsen, grade and bench support`,
     );
-  const { nodes, options, seed } = config;
-  const cluster = await startSubmission({
-    ...{ submission, nodes, options, seed, folder, signal },
-    ...(config.latency !== undefined && { latency: networkNamed(config.latency) }),
-    hasNamespaces: config.network === 'netns',
-    ...(runOnHost && { runJob: runOnHost }),
-    isSandboxed: config.sandbox === true,
-    movesClocks: movesClocks(config.faults),
-  });
+  const { nodes, options } = config;
+  const deployment = submissionDeployment(manifest, nodes, options);
+  const running = await startSubmission(submission, deployment, config, context);
+  const cluster = running.processes;
   const clients = {
     ...{ submission, adapter, cluster, options, folder },
-    entrances: rosterOf(model, options, nodes).entrances,
+    entrances: nodesIn(deployment, deployment.clientRole),
     profile,
     hasLeader: model.leaderless !== true,
   };
   await awaitCluster(clients, signal).catch(async (error: unknown) => {
-    await cluster.close();
+    await running.close();
     throw asProgramError(error);
   });
   // A directed test may end before nodes have a reason to talk to each other.
@@ -131,7 +126,7 @@ async function start(
     ...(expectsTraffic ? unusedLinkWarnings(manifest, await cluster.traffic()) : []),
     ...takeUserErrors(),
   ];
-  return { cluster, connect: () => connectTo(clients), warnings, close: () => cluster.close() };
+  return { ...running, connect: () => connectTo(clients), warnings };
 }
 
 /** The reference model that a manifest names. */

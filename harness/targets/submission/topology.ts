@@ -2,25 +2,11 @@
 import { isIPv4 } from 'node:net';
 import { nodeId, type NodeId } from '../../base/ids.ts';
 import type { Manifest, StartGroup } from '../../contract/submission.ts';
-import type { FixedAddress } from '../../runtime/netns/fixedAddresses.ts';
 import { nodesDefault, proxiesOf } from './asModel.ts';
 import { leaderNumber } from './placeholders.ts';
 
-const loopback = '127.0.0.1';
 /** Addresses that no interface can have, and the range used by the namespaces' own network. */
 const reserved = /^(0\.|10\.77\.|2(2[4-9]|[3-5]\d)\.)/;
-
-/** The address that each process must have in its own namespace. Empty unless the manifest fixes its ports. */
-export function fixedAddressesOf({ ports = [], hosts = [] }: Manifest): ReadonlyMap<NodeId, FixedAddress> {
-  return new Map(
-    ports.map((port, index) => {
-      const host = hosts[index] ?? loopback;
-      // Each host name gets a distinct address, shared by all processes with that name.
-      const named = host === 'localhost' ? loopback : `10.77.1.${hosts.indexOf(host) + 1}`;
-      return [nodeId(index + 1), { host, address: isIPv4(host) ? host : named, port }];
-    }),
-  );
-}
 
 /** Groups the processes in start order. Each group starts once the previous group accepts connections. */
 export function startWaves(manifest: Manifest, nodes: number): readonly (readonly NodeId[])[] {

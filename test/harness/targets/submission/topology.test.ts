@@ -1,17 +1,22 @@
 import assert from 'node:assert/strict';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
-import { hostsFileText, uniqueAddress } from '../../../../harness/runtime/netns/fixedAddresses.ts';
+import {
+  hostsFileText,
+  uniqueAddress,
+  type FixedAddresses,
+} from '../../../../harness/runtime/netns/fixedAddresses.ts';
+import { fixedAddressesOf } from '../../../../harness/targets/deployment/addresses.ts';
+import { membersOf } from '../../../../harness/targets/deployment/deployment.ts';
+import { submissionDeployment } from '../../../../harness/targets/submission/deployment.ts';
 import { networkFor } from '../../../../harness/targets/index.ts';
 import { unusedLinkWarnings } from '../../../../harness/targets/submission/diagnosis.ts';
-import {
-  fixedAddressesOf,
-  startWaves,
-  topologyProblems,
-} from '../../../../harness/targets/submission/topology.ts';
+import { startWaves, topologyProblems } from '../../../../harness/targets/submission/topology.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 
 const base: Manifest = { name: 'x', model: 'raft', run: ['x'] };
 const proxy = { run: ['proxy'] };
+const addressesOf = (manifest: Manifest): FixedAddresses =>
+  fixedAddressesOf(membersOf(submissionDeployment(manifest, 3, {})));
 
 describe('the topology of a submission', () => {
   it('starts the listed groups first, then nodes, then proxies', () => {
@@ -26,7 +31,7 @@ describe('the topology of a submission', () => {
   });
 
   it('gives each host name an address, which processes on that host share', () => {
-    const addresses = fixedAddressesOf({
+    const addresses = addressesOf({
       ...base,
       hosts: ['db', '192.0.2.7', 'db'],
       ports: [5001, 5001, 5002],
@@ -39,7 +44,7 @@ describe('the topology of a submission', () => {
   });
 
   it('cannot identify a node by a port that others on its address use too', () => {
-    const addresses = fixedAddressesOf({ ...base, ports: [8080, 8080, 9090] });
+    const addresses = addressesOf({ ...base, ports: [8080, 8080, 9090] });
     assert.deepEqual(
       [1, 2, 3].map((number) => uniqueAddress(nodeId(number), addresses)?.port),
       [undefined, undefined, 9090],

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { programOf } from '../../../../harness/targets/submission/start.ts';
+import { programOf } from '../../../../harness/targets/submission/deployment.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
 

@@ -1,0 +1,59 @@
+/** Gives the nodes of a deployment their addresses on real processes. */
+import { isIPv4 } from 'node:net';
+import { join } from 'node:path';
+import type { NetworkKind } from '../../contract/config.ts';
+import { DirectNetwork } from '../../runtime/netns/directNetwork.ts';
+import { uniqueAddress, type FixedAddresses } from '../../runtime/netns/fixedAddresses.ts';
+import { LinkedNetwork } from '../../runtime/netns/linkedNetwork.ts';
+import type { ClusterOptions } from '../../runtime/process/processCluster.ts';
+import type { NodePlace } from '../../runtime/process/program.ts';
+import { membersOf, type Deployment, type Member } from './deployment.ts';
+import { LoopbackNetwork } from './loopbackNetwork.ts';
+
+export interface Addressing {
+  readonly cluster: Pick<ClusterOptions, 'network' | 'wiring' | 'ports'>;
+  /** The addresses that exist only inside the nodes' namespaces. */
+  readonly fixed: FixedAddresses;
+}
+
+const loopback = '127.0.0.1';
+
+export function addressingOf(deployment: Deployment, network: NetworkKind, nodesFolder: string): Addressing {
+  const members = membersOf(deployment);
+  const ports = members.flatMap(({ port }) => port ?? []);
+  if (deployment.peering === 'direct') {
+    const wiring = network === 'netns' ? new DirectNetwork() : new LoopbackNetwork();
+    return { cluster: { wiring: () => wiring, ports }, fixed: new Map() };
+  }
+  // If several nodes share a port, the harness reaches each node through a free port instead.
+  const distinct = new Set(ports).size === members.length && { ports };
+  if (network !== 'netns') return { cluster: { ...distinct }, fixed: new Map() };
+  const fixed = fixedAddressesOf(members);
+  const layout = fixed.size === 0 ? undefined : { addresses: fixed, hostsFile: join(nodesFolder, 'hosts') };
+  return { cluster: { ...distinct, network: new LinkedNetwork(layout) }, fixed };
+}
+
+/** The address that each member with a fixed port must have in its own namespace. */
+export function fixedAddressesOf(members: readonly Member[]): FixedAddresses {
+  const hosts = members.map(({ host }) => host);
+  return new Map(
+    members.flatMap(({ node, host = loopback, port }) => {
+      // Each host name gets a distinct address, shared by all processes with that name.
+      const named = host === 'localhost' ? loopback : `10.77.1.${hosts.indexOf(host) + 1}`;
+      return port === undefined ? [] : [[node, { host, address: isIPv4(host) ? host : named, port }]];
+    }),
+  );
+}
+
+/**
+ * The cluster's addresses as seen by one process. Fixed addresses also lead to its links, and are preferred because
+ * they are the same on every node.
+ */
+export function seenFrom(place: NodePlace, fixed: FixedAddresses): NodePlace {
+  const { host, port } = fixed.get(place.node) ?? place;
+  const peers = place.peers.map((peer) => {
+    const address = uniqueAddress(peer.node, fixed);
+    return address === undefined ? peer : { ...peer, url: `http://${address.host}:${address.port}` };
+  });
+  return { ...place, host, port, peers };
+}

@@ -1,0 +1,140 @@
+/** Starts and restarts the nodes of a deployment with their hooks, and decides what becomes of their data. */
+import { setMaxListeners } from 'node:events';
+import { rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { NodeId } from '../../base/ids.ts';
+import { messageOf } from '../../contract/exit.ts';
+import type { ClusterAction } from '../../contract/runtime.ts';
+import { systemPath } from '../../runtime/netns/systemPath.ts';
+import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
+import { NotStarted } from '../../runtime/process/readiness.ts';
+import { tailOf } from '../../runtime/process/tailOf.ts';
+import { ClusterClient } from '../database/clusterClient.ts';
+import type { StartContext } from '../systemUnderTest.ts';
+import type { Deployment } from './deployment.ts';
+import { runHook, withGrace } from './hooks.ts';
+import { RoleNodes } from './roleNodes.ts';
+
+const jobTimeoutMs = 60_000;
+
+export class Lifecycle {
+  readonly client = new ClusterClient();
+  private readonly deployment: Deployment;
+  private readonly processes: ProcessCluster;
+  private readonly clients: number;
+  private readonly context: StartContext;
+  /** Abandons the hooks that are still pending when the cluster closes. */
+  private readonly closing = new AbortController();
+  /** The nodes that should be running: their last start failed, or they exited on their own. */
+  private readonly failed = new Set<NodeId>();
+  private placed: RoleNodes | undefined;
+  private hasFormed = false;
+
+  constructor(deployment: Deployment, processes: ProcessCluster, clients: number, context: StartContext) {
+    this.deployment = deployment;
+    this.processes = processes;
+    this.clients = clients;
+    this.context = context;
+    // Every node may have a job running.
+    setMaxListeners(0, this.closing.signal);
+    processes.watch({ onExited: (node) => this.failed.add(node), onFailed: () => undefined });
+  }
+
+  /** Available once the nodes have their addresses. */
+  get nodes(): RoleNodes {
+    return (this.placed ??= new RoleNodes(this.deployment, {
+      clients: this.clients,
+      placeOf: (node) => this.processes.place(node),
+      run: (node, command) => this.run(node, command),
+    }));
+  }
+
+  async start(): Promise<void> {
+    const { roles, startOrder, client, clientRole } = this.deployment;
+    const { signal } = this.context;
+    await this.processes.addAll();
+    const started = new Set<NodeId>();
+    for (const group of startOrder) {
+      await this.processes.startGroup(group);
+      await Promise.all(group.map((node) => this.hook('started', node)));
+      for (const node of group) started.add(node);
+      for (const role of roles) {
+        const names = role.members.map(({ node }) => node);
+        const isComplete =
+          names.some((node) => group.includes(node)) && names.every((node) => started.has(node));
+        if (!isComplete || role.client === undefined) continue;
+        await this.client.add(
+          role.client,
+          names.map((node) => this.nodes.at(node).own),
+          signal,
+        );
+      }
+    }
+    if (client !== undefined) await this.client.add(client, this.nodes.inRole(clientRole), signal);
+    this.hasFormed = true;
+  }
+
+  hook(name: 'prepare' | 'started', node: NodeId): Promise<void> {
+    const call = (signal: AbortSignal): Promise<void> =>
+      runHook(name, this.nodes.at(node), AbortSignal.any([signal, this.closing.signal]));
+    return this.hasFormed ? withGrace(this.context.signal, call) : call(this.context.signal);
+  }
+
+  async perform(actions: readonly ClusterAction[]): Promise<readonly string[]> {
+    const { processes, failed } = this;
+    const starting = actions.flatMap((action) =>
+      action.kind === 'start' && processes.isDown(action.node) ? [action.node] : [],
+    );
+    // Marked in advance, because the run may end while a start is still pending.
+    for (const node of starting) failed.add(node);
+    const problems = [...(await processes.perform(actions))];
+    const started = starting.filter((node) => !processes.isDown(node));
+    for (const node of started) failed.delete(node);
+    await Promise.all(
+      started.map((node) => this.hook('started', node).catch((error) => problems.push(messageOf(error)))),
+    );
+    return problems;
+  }
+
+  warnings(): readonly string[] {
+    if (this.deployment.keepsData || this.failed.size === 0) return [];
+    return [`${[...this.failed].join(', ')} did not come back up. ${keptIn(this.context.folder)}`];
+  }
+
+  /** Data is normally removed, since it is large and only its server can read it. It may explain a failed start. */
+  async close(hasFailed = this.failed.size > 0): Promise<void> {
+    const { processes } = this;
+    this.closing.abort();
+    try {
+      this.client.close();
+    } finally {
+      await processes.close();
+    }
+    if (this.deployment.keepsData || hasFailed) return;
+    const folders = processes.nodes.map((node) => processes.place(node).dataDirectory);
+    await Promise.all(folders.map((folder) => rm(folder, { recursive: true, force: true })));
+  }
+
+  private async run(node: NodeId, command: readonly string[]): Promise<void> {
+    const { port, dataDirectory } = this.processes.place(node);
+    const output = join(dirname(dataDirectory), 'prepare.log');
+    const enterPrefix = (await this.processes.wiring.network?.enter(node, port)) ?? [];
+    // Closing the cluster kills the job. Ctrl-C does not, because the job may be undoing a fault.
+    const end = await this.processes.runJob({
+      name: `${node} prepares`,
+      command: [...enterPrefix, ...command],
+      workingDirectory: dataDirectory,
+      env: { PATH: systemPath(), HOME: dataDirectory },
+      output,
+      timeoutMs: jobTimeoutMs,
+      signal: this.closing.signal,
+    });
+    if (end.kind === 'exited' && end.exit.code === 0) return;
+    throw new NotStarted(`${command.join(' ')} failed on ${node}:\n${tailOf(output)}`);
+  }
+}
+
+/** Says where the data of the run in `folder` is. */
+export function keptIn(folder: string): string {
+  return `The nodes' data was kept in ${join(folder, 'nodes', '*', 'data')}`;
+}

@@ -1,0 +1,131 @@
+/** Starts a deployment on real processes, and waits until its roles have formed. */
+import { delimiter, isAbsolute, join, resolve } from 'node:path';
+import type { NodeId } from '../../base/ids.ts';
+import type { RunConfig } from '../../contract/config.ts';
+import { ProgramError } from '../../contract/exit.ts';
+import type { ClusterAction } from '../../contract/runtime.ts';
+import { networkNamed } from '../../latency/networks.ts';
+import type { FixedAddresses } from '../../runtime/netns/fixedAddresses.ts';
+import { prepareFaketime } from '../../runtime/process/faketime.ts';
+import type { RunJob } from '../../runtime/process/job.ts';
+import type { Sandbox } from '../../runtime/process/nodeIsolation.ts';
+import { ProcessCluster } from '../../runtime/process/processCluster.ts';
+import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
+import { NotStarted } from '../../runtime/process/readiness.ts';
+import { movesClocks } from '../clocks.ts';
+import type { RunningCluster, RunningSystem, StartContext } from '../systemUnderTest.ts';
+import { addressingOf, seenFrom } from './addresses.ts';
+import { listenMsOf, membersOf, type Deployment, type RoleNode } from './deployment.ts';
+import { keptIn, Lifecycle } from './lifecycle.ts';
+import type { PlacedNode } from './roleNodes.ts';
+
+export type StartConfig = Pick<RunConfig, 'concurrency' | 'network' | 'seed' | 'faults' | 'latency'>;
+
+/** For a program that must be built or copied before it can run. */
+export interface Installation {
+  readonly sandbox?: Sandbox | undefined;
+  /** Runs before any node starts. Throws ProgramError. */
+  install(runJob: RunJob): Promise<void>;
+  /** What the node's command needs to find its files. */
+  filesOf(node: NodeId): Pick<NodeProgram, 'workingDirectory' | 'env' | 'reads'>;
+}
+
+export interface RunningRoles extends RunningSystem {
+  readonly nodes: readonly RoleNode[];
+}
+
+export interface RunningDeployment extends RunningRoles {
+  /** The processes themselves. Unlike `cluster`, this does not call `started` hooks. */
+  readonly processes: ProcessCluster;
+  warnings(): Promise<readonly string[]>;
+}
+
+/** Throws ProgramError, after stopping everything, if a node does not start or a role does not form. */
+export async function startDeployment(
+  deployment: Deployment,
+  config: StartConfig,
+  context: StartContext,
+  installation?: Installation,
+): Promise<RunningDeployment> {
+  const folder = resolve(context.folder);
+  const nodesFolder = join(folder, 'nodes');
+  const preload = movesClocks(config.faults) ? await prepareFaketime(nodesFolder) : null;
+  const { cluster: addresses, fixed } = addressingOf(deployment, config.network, nodesFolder);
+  const processes: ProcessCluster = await ProcessCluster.open({
+    ...addresses,
+    ...{ nodes: membersOf(deployment).length, folder, seed: config.seed, signal: context.signal },
+    ...(config.latency !== undefined && { latency: networkNamed(config.latency) }),
+    ...(installation?.sandbox && { sandbox: installation.sandbox }),
+    readyMs: listenMsOf(deployment),
+    prepare: ({ node }) => lifecycle.hook('prepare', node),
+    program: (place) => programOf(lifecycle.nodes.at(place.node), place, { fixed, preload, installation }),
+  });
+  const lifecycle = new Lifecycle(deployment, processes, config.concurrency, { ...context, folder });
+  try {
+    await installation?.install((job) => processes.runJob(job));
+    await lifecycle.start();
+  } catch (error) {
+    const isKept = error instanceof NotStarted && !deployment.keepsData;
+    await lifecycle.close(isKept);
+    throw asProgramError(isKept ? new NotStarted(`${error.message}\n${keptIn(folder)}`) : error);
+  }
+  return {
+    processes,
+    nodes: lifecycle.nodes.all.map(({ node }) => node),
+    cluster: withPerform(processes, (actions) => lifecycle.perform(actions)),
+    connect: () => Promise.resolve(lifecycle.client),
+    warnings: () => Promise.resolve(lifecycle.warnings()),
+    close: () => lifecycle.close(),
+  };
+}
+
+interface Surroundings {
+  readonly fixed: FixedAddresses;
+  /** The libraries that shift clocks, if the run has clock faults. */
+  readonly preload: string | null;
+  readonly installation: Installation | undefined;
+}
+
+function programOf(
+  { role, own }: PlacedNode,
+  place: NodePlace,
+  { fixed, preload, installation }: Surroundings,
+): NodeProgram {
+  const seen = seenFrom(place, fixed);
+  const [files, program] = [installation?.filesOf(place.node), role.program(seen, own)];
+  // A library named without a path is loaded from the system folders, which every sandbox exposes.
+  const libraries = preload?.split(delimiter).filter((library) => isAbsolute(library)) ?? [];
+  return {
+    ...files,
+    ...program,
+    env: { ...files?.env, ...program.env },
+    reads: [...(files?.reads ?? []), ...libraries],
+    listens: { host: seen.host, port: seen.port },
+    ...(preload !== null && { clock: { preload } }),
+    ...(role.readyWhen === 'listens' && { watchedAddress: fixed.get(place.node)?.address ?? place.host }),
+  };
+}
+
+export function asProgramError(error: unknown): unknown {
+  return error instanceof NotStarted
+    ? new ProgramError({ kind: 'start', explanation: error.message })
+    : error;
+}
+
+/** Wraps a cluster, replacing its `perform` method. */
+export function withPerform(
+  cluster: RunningCluster,
+  perform: (actions: readonly ClusterAction[]) => Promise<readonly string[]>,
+): RunningCluster {
+  return {
+    perform,
+    nodes: cluster.nodes,
+    ...(cluster.wiring && { wiring: cluster.wiring }),
+    endpoint: (node) => cluster.endpoint(node),
+    url: (node) => cluster.url(node),
+    isDown: (node) => cluster.isDown(node),
+    watch: (watcher) => cluster.watch(watcher),
+    traffic: () => cluster.traffic(),
+    close: () => cluster.close(),
+  };
+}

@@ -1,0 +1,56 @@
+/** Describes a submission as a deployment: its nodes, followed by its proxies. Pure. */
+import type { Manifest } from '../../contract/submission.ts';
+import type { OptionValues } from '../../contract/system.ts';
+import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
+import { nodesAfter, readyMsOf, type Deployment, type Role } from '../deployment/deployment.ts';
+import { proxiesOf } from './asModel.ts';
+import { fillPlaceholders, leaderNumber, type ClusterPlace } from './placeholders.ts';
+import { startWaves } from './topology.ts';
+
+export function submissionDeployment(manifest: Manifest, nodes: number, options: OptionValues): Deployment {
+  const { hosts = [], ports = [] } = manifest;
+  const roleOf = (name: string, before: number, count: number): Role => ({
+    name,
+    members: nodesAfter(before, count).map((node, at) => ({
+      node,
+      host: hosts[before + at],
+      port: ports[before + at],
+    })),
+    readyMs: readyMsOf(manifest),
+    // Hand-written TCP servers, which need an adapter, often crash on a connection that closes without a request.
+    readyWhen: manifest.client === undefined ? 'accepts' : 'listens',
+    program: (place) => programOf(manifest, clusterPlace(place, nodes), options),
+  });
+  const proxies = proxiesOf(manifest);
+  return {
+    roles: [roleOf('nodes', 0, nodes), ...(proxies === 0 ? [] : [roleOf('proxy', nodes, proxies)])],
+    startOrder: startWaves(manifest, nodes),
+    clientRole: proxies === 0 ? 'nodes' : 'proxy',
+    peering: 'links',
+    options,
+    keepsData: true,
+  };
+}
+
+/** Proxies are numbered after the nodes and are never listed as peers. */
+function clusterPlace(place: NodePlace, nodes: number): ClusterPlace {
+  const all = [...place.peers, { number: place.number, url: `http://${place.host}:${place.port}` }];
+  const proxyUrl = all.find(({ number }) => number === nodes + 1)?.url;
+  return { ...place, nodes, proxyUrl, peers: place.peers.filter(({ number }) => number <= nodes) };
+}
+
+/** The command, environment and input of one node or proxy. */
+export function programOf(
+  { leader, proxy, run, env = {}, stdin }: Manifest,
+  place: ClusterPlace,
+  options: OptionValues,
+): NodeProgram {
+  const fill = (text: string): string => fillPlaceholders(text, place, options);
+  const nodeCommand = leader !== undefined && place.number === leaderNumber ? leader.run : run;
+  const command = proxy !== undefined && place.number > place.nodes ? proxy.run : nodeCommand;
+  return {
+    command: command.map(fill),
+    env: Object.fromEntries(Object.entries(env).map(([name, text]) => [name, fill(text)])),
+    ...(stdin !== undefined && { stdin: fill(stdin) }),
+  };
+}
