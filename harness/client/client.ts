@@ -24,7 +24,7 @@ import { attemptOutcome, failureType, type AttemptOutcome } from './outcome.ts';
 import { toWire } from './profile.ts';
 import { NodeChoice } from './nodeChoice.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
-import type { Action } from '../contract/action.ts';
+import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 
 export interface ClientOptions {
@@ -164,7 +164,7 @@ export class Client {
     const { node } = attempt;
     const { profile } = this.options;
     const { action } = current.operation;
-    const route = `${node} ${action.kind}`;
+    const route = routeName(node, action.kind);
     const classified = attemptOutcome(profile, action, outcome, this.routes.has(route));
     if (classified.kind === 'ok') this.routes.add(route);
     switch (classified.kind) {
@@ -310,6 +310,11 @@ export class Client {
       port.send(copy.node, copy.request, attemptTimeoutMs);
     }
   }
+}
+
+/** An entry of `routes`. */
+export function routeName(node: NodeId, kind: ActionKind): string {
+  return `${node} ${kind}`;
 }
 
 function keyOf(action: Action): string {

@@ -8,7 +8,7 @@ import type { Sessions, ConvergenceTiming } from '../contract/claim.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Json } from '../base/json.ts';
 import type { WireRequest } from '../contract/wire.ts';
-import { Client, type ClientResult } from './client.ts';
+import { Client, routeName, type ClientResult } from './client.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { exhausted, stagger, type Generator } from '../generator/index.ts';
 import { Interpreter, type Dispatch } from '../generator/interpreter.ts';
@@ -18,7 +18,7 @@ import type { RunView } from '../contract/runView.ts';
 import { specOfWorkload, type Workload, type WorkloadOptions } from '../generator/workload.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
-import { isObserver, type Action, type Service } from '../contract/action.ts';
+import { isObserver, type Action, type ActionKind, type Service } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 
 export interface ClientPoolOptions {
@@ -38,6 +38,12 @@ export interface ClientPoolOptions {
   readonly send: (node: NodeId, request: WireRequest, timeoutMs: number) => number;
   /** Schedules `onTimer` for a thread. */
   readonly setTimer: (thread: number, atNs: number | null) => void;
+}
+
+export interface FinalReadOptions {
+  /** The nodes to compare, if not those that clients connect to. */
+  readonly members?: readonly NodeId[];
+  readonly adapt?: (reads: Generator) => Generator;
 }
 
 interface Thread {
@@ -166,15 +172,20 @@ export class ClientPool {
     this.play(stagger(resumedIntervalMs, this.suspended ?? this.interpreter.swap(exhausted)));
   }
 
+  /** Declares that a node serves this kind of action, so that its 404 refers to the key. */
+  addRoute(node: NodeId, kind: ActionKind): void {
+    this.routes.add(routeName(node, kind));
+  }
+
   /** Switches to the final reads. */
-  startFinalReads(): void {
+  startFinalReads({ members = this.nodes, adapt = (reads) => reads }: FinalReadOptions = {}): void {
     const { workload, sessions, converges } = this.options;
     const { interpreter } = this;
     const keys = [...interpreter.keys, ...this.extraKeys].map((key) => ({
       key,
       crashes: interpreter.crashes(key),
     }));
-    this.play(workload.finalGenerator(this.workloadOptions, keys));
+    this.play(adapt(workload.finalGenerator({ ...this.workloadOptions, members }, keys)));
     if (converges === undefined || sessions === 'roaming') return;
     // The final reads visit every node, so sessions that are bound to one node must end.
     interpreter.renewProcesses();

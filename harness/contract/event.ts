@@ -90,5 +90,8 @@ export interface NemesisEvent {
 /** The nemesis event that tells whether a write succeeded after the final reads (harness/run/recoveryWrite.ts). */
 export const recoveryWriteEvent = 'recovery-write';
 
+/** The nemesis event that names the replicas behind a proxy that were read directly (harness/run/replicaReads.ts). */
+export const replicasEvent = 'replicas';
+
 /** Nemesis events that only report a finding. They change nothing in the cluster, so reads before them stay final. */
-export const findingEvents: readonly string[] = [recoveryWriteEvent];
+export const findingEvents: readonly string[] = [recoveryWriteEvent, replicasEvent];

@@ -150,4 +150,23 @@ export type Report =
 /** The interface that a runtime drives. */
 export interface Run {
   on(report: Report, nowNs: number): readonly Command[];
+  /** What to wait for before `start`, if anything. */
+  readonly firstWrite?: FirstWrite | undefined;
+  /** How long it may go on after its final reads. Runtimes add this to their deadlines. */
+  readonly followUpsMs?: number;
+  /** True while it sends requests that the nodes need not understand. A node that exits then is not at fault. */
+  readonly isProbing?: boolean;
+}
+
+/** A request that is repeated until some node accepts it (harness/run/firstWrite.ts). */
+export interface FirstWrite {
+  readonly nodes: readonly NodeId[];
+  readonly request: WireRequest;
+  readonly timeoutMs: number;
+  /** The run starts after this time in any case. */
+  readonly limitMs: number;
+  /** Between rounds of attempts. */
+  readonly pauseMs: number;
+  isAccepted(outcome: WireOutcome): boolean;
+  mayBeStarting(node: NodeId, outcome: WireOutcome): boolean;
 }

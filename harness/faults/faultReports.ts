@@ -4,7 +4,7 @@
  * active or was blocked throughout. Lost memory stays lost, so after a crash any later invocation counts too.
  */
 import type { RunConfig } from '../contract/config.ts';
-import type { Op } from '../contract/event.ts';
+import { replicasEvent, type Op } from '../contract/event.ts';
 import type { FaultReport } from '../contract/results.ts';
 import { faultNamed } from './index.ts';
 import { fieldsOf, type Json } from '../base/json.ts';
@@ -70,6 +70,7 @@ export function faultWarnings(
     if (op.process !== 'nemesis') continue;
     const { node, nodes, why, problems } = fieldsOf(op.value);
     if (op.f === 'members-given-up') warnings.push('the original membership could not be restored');
+    if (op.f === replicasEvent) warnings.push(...hiddenReplicaWarnings(op));
     if (op.f === 'node-exited') warnings.push(exitWarning(textOf(node), textOf(why)));
     if (op.f === 'no-answer' && Array.isArray(nodes))
       warnings.push(`no response after the faults were healed: ${nodes.join(', ')}`);
@@ -77,6 +78,16 @@ export function faultWarnings(
       warnings.push(...(problems as readonly Json[]).map((problem) => problemWarning(textOf(problem))));
   }
   return warnings;
+}
+
+function hiddenReplicaWarnings({ value }: Op): readonly string[] {
+  const { compared, hidden } = fieldsOf(value);
+  if (!Array.isArray(compared) || !Array.isArray(hidden) || hidden.length === 0) return [];
+  return [
+    compared.length === 0
+      ? 'the replicas were not compared, because they could not be read directly. Convergence was checked only through the proxy'
+      : `some replicas were not compared, because they could not be read directly: ${hidden.join(', ')}`,
+  ];
 }
 
 /** Why the first entry of a fault was not injected. */

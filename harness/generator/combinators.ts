@@ -1,6 +1,6 @@
 /** Combinators that control when other generators start and end. */
 import { withThread } from './context.ts';
-import { mapRest, pending, type Generator } from './generator.ts';
+import { mapRest, pending, type Generator, type Invocation } from './generator.ts';
 import { exhausted } from './leaves.ts';
 
 /**
@@ -35,6 +35,20 @@ export function limit(count: number, generator: Generator): Generator {
     update(context, event) {
       const after = generator.update(context, event);
       return after === generator ? this : limit(count, after);
+    },
+  };
+}
+
+/** Passes each operation through `change`. */
+export function mapOperations(change: (op: Invocation) => Invocation, generator: Generator): Generator {
+  return {
+    next(context) {
+      const step = mapRest(generator.next(context), (rest) => mapOperations(change, rest));
+      return step.kind === 'op' ? { ...step, op: change(step.op) } : step;
+    },
+    update(context, event) {
+      const after = generator.update(context, event);
+      return after === generator ? this : mapOperations(change, after);
     },
   };
 }

@@ -1,5 +1,5 @@
 /** The generators that workloads are built from. */
-export { concat, limit, untilOk } from './combinators.ts';
+export { concat, limit, mapOperations, untilOk } from './combinators.ts';
 export type { Generator, GeneratorContext, Invocation, Step } from './generator.ts';
 export { exhausted, fromFunction, fromState, list, repeat, type Leaf } from './leaves.ts';
 export { delay, stagger } from './pace.ts';

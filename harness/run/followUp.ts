@@ -1,8 +1,13 @@
 /** The interface of the work that follows the final reads (followUps.ts). */
 import type { NodeId } from '../base/ids.ts';
 import type { ClientPool } from '../client/clientPool.ts';
+import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { Op } from '../contract/event.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
+import type { Roster } from '../contract/roster.ts';
 import type { Workload } from '../generator/workload.ts';
+import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { Next } from './director.ts';
 import type { RunTimings } from './runnerOptions.ts';
 import type { RuntimePort } from './runtimePort.ts';
@@ -11,12 +16,25 @@ import type { RuntimePort } from './runtimePort.ts';
 export interface FinishedRun {
   readonly port: RuntimePort;
   readonly clients: ClientPool;
+  readonly requests: BackgroundRequests;
   readonly workload: Workload;
+  readonly profile: ApiProfile;
+  readonly roster: Roster;
+  /** The guarantees that will be checked. */
+  readonly levels: readonly Guarantee[];
+  readonly settling: ConvergenceTiming | undefined;
   readonly timings: RunTimings;
   /** Grows as events are recorded. */
   readonly history: readonly Op[];
   /** Whether no node could be restarted. */
   readonly isAllDown: boolean;
+  /** False if the final reads were skipped or timed out. */
+  readonly hasFinalReads: boolean;
+  /** The node that may run other code than the rest. */
+  readonly fixedLeader: NodeId | undefined;
+  /** Whether each key is stored on only some of the nodes. */
+  readonly isPartlyReplicated: boolean;
+  readonly warn: (warning: string) => void;
 }
 
 /** Lasts until `dispatch` returns `done`, but at most until `endNs`. */
@@ -25,7 +43,13 @@ export interface Step {
   dispatch(nowNs: number): Next;
   /** Takes the place of the exit's event, which would make the final reads count as made before the last fault. */
   onExited?(node: NodeId, why: string): void;
+  /** See `Run`. */
+  readonly isProbing?: true;
 }
 
 /** Is resumed whenever the step that it yielded is over. */
 export type FollowUp = (run: FinishedRun) => Iterable<Step>;
+
+export function pauseUntil(endNs: number): Step {
+  return { endNs, dispatch: () => ({ untilNs: null }) };
+}

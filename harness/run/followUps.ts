@@ -3,11 +3,24 @@
  * and does nothing if that already has what it would add.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { Next } from './director.ts';
 import type { FinishedRun, FollowUp, Step } from './followUp.ts';
+import { lateWrites } from './lateWrites.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
+import { replicaReads } from './replicaReads.ts';
+import { surveyMs } from './replicaSurvey.ts';
+import { recoveryWriteMs, type RunTimings } from './runnerOptions.ts';
 
-const followUps: readonly FollowUp[] = [recoveryWrite];
+/** The write comes last, because it could repair what the reads should show. */
+const followUps: readonly FollowUp[] = [lateWrites, replicaReads, recoveryWrite];
+
+/** The longest that all of them can take. `behindProxy` is the timing of replicas that may be read directly. */
+export function followUpsMs(timings: RunTimings, behindProxy: ConvergenceTiming | undefined): number {
+  const { finalReadsTimeoutMs } = timings;
+  const replicasMs = behindProxy && surveyMs(timings) + finalReadsTimeoutMs + behindProxy.deadlineMs;
+  return finalReadsTimeoutMs + (replicasMs ?? 0) + recoveryWriteMs(timings);
+}
 
 export class FollowUps {
   private readonly steps: Iterator<Step, void>;
@@ -16,6 +29,10 @@ export class FollowUps {
   constructor(run: FinishedRun) {
     this.steps = stepsOf(run);
     this.step = this.steps.next().value;
+  }
+
+  get isProbing(): boolean {
+    return this.step?.isProbing === true;
   }
 
   dispatch(nowNs: number): Next {

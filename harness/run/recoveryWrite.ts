@@ -12,6 +12,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { JsonObject } from '../base/json.ts';
 import { operationsOf, recoveryWriteEvent, type NemesisEvent, type Op } from '../contract/event.ts';
+import { exitWarning } from '../faults/faultReports.ts';
 import { hasWritten, writesIn, type IsWrite } from '../generator/writes.ts';
 import type { FinishedRun, Step } from './followUp.ts';
 import { recoveryWriteMs } from './runnerOptions.ts';
@@ -43,7 +44,10 @@ export function* recoveryWrite(run: FinishedRun): Iterable<Step> {
       // A replayed script has no more operations, but waits instead of ending.
       return next !== 'done' && clients.busy === 0 && (next.untilNs ?? 0) > endNs ? 'done' : next;
     },
-    onExited: (node, why) => attempts.onExited(node, why),
+    onExited(node, why) {
+      run.warn(exitWarning(node, why));
+      attempts.onExited(node, why);
+    },
   };
   const { event } = attempts;
   if (event !== null) clients.recordNemesis(event, port.nowNs);

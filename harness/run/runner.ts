@@ -10,7 +10,6 @@
  * A missing report cannot hang it, because attempts, action batches and phases all have deadlines. It is
  * deterministic: the same reports produce the same commands.
  */
-import type { NodeId } from '../base/ids.ts';
 import type { ConvergenceTiming } from '../contract/claim.ts';
 import { createPrng } from '../base/prng.ts';
 import { rosterOf } from '../contract/roster.ts';
@@ -21,19 +20,21 @@ import { keyValueProfile } from '../client/profiles/keyValue.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
-import type { Command, Report, Run } from '../contract/runtime.ts';
-import { exitWarning } from '../faults/faultReports.ts';
+import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
 import { faultyPhase } from '../faults/schedule.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
 import type { Director, Next } from './director.ts';
-import { FollowUps } from './followUps.ts';
+import { firstWriteOf } from './firstWrite.ts';
+import { FollowUps, followUpsMs } from './followUps.ts';
 import { probeOf, Recovery } from './recovery.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { sessionsFor, settlingFor } from './sessions.ts';
 import { type TimerName, RuntimePort } from './runtimePort.ts';
 
 export class Runner implements Run {
+  readonly firstWrite: FirstWrite | undefined;
+  readonly followUpsMs: number;
   private readonly options: RunnerOptions;
   private readonly config: RunConfig;
   private readonly timings: RunTimings;
@@ -75,6 +76,8 @@ export class Runner implements Run {
     this.proxies =
       hidesReplicas && this.settling !== undefined ? proxiesEvent(fronts, leaderless) : undefined;
     this.requests = requests;
+    this.firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
+    this.followUpsMs = followUpsMs(this.timings, fronts.length > 0 ? this.settling : undefined);
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
     this.clients = new ClientPool({
       config,
@@ -134,6 +137,10 @@ export class Runner implements Run {
     return this.port.take();
   }
 
+  get isProbing(): boolean {
+    return this.followUps?.isProbing === true;
+  }
+
   /** A snapshot of the run. */
   view(nowNs: number): RunView {
     const now = Math.max(this.port.nowNs, nowNs);
@@ -167,7 +174,8 @@ export class Runner implements Run {
       case 'damaged':
         return this.faults.onDamaged(report.node, report.what);
       case 'exited':
-        return this.onExited(report.node, report.why);
+        if (this.followUps?.onExited(report.node, report.why) === true) return;
+        return this.faults.onExited(report.node, report.why);
       case 'breakpoint-set':
       case 'message':
         return this.director?.onBreakpoint(report);
@@ -176,11 +184,6 @@ export class Runner implements Run {
         if (this.isMainPhase) return this.heal();
         return this.phase === 'heal' ? this.faults.awaitMembers(0) : this.finish();
     }
-  }
-
-  private onExited(node: NodeId, why: string): void {
-    if (this.followUps?.onExited(node, why) === true) this.warnings.push(exitWarning(node, why));
-    else this.faults.onExited(node, why);
   }
 
   private start(): void {
@@ -224,7 +227,7 @@ export class Runner implements Run {
       const { endNs, before } = this.finalReads;
       if (port.nowNs < endNs && this.clients.succeeded > before) return port.timers.set('phase', endNs);
       this.warnings.push('the final reads timed out');
-      this.startFollowUps();
+      this.startFollowUps(false);
     }
   }
 
@@ -239,7 +242,7 @@ export class Runner implements Run {
       case 'final-reads':
         if (this.followUps !== undefined)
           return this.scheduleNext(this.followUps.dispatch(this.port.nowNs), () => this.finish());
-        return this.scheduleNext(this.clients.dispatch(this.port.nowNs), () => this.startFollowUps());
+        return this.scheduleNext(this.clients.dispatch(this.port.nowNs), () => this.startFollowUps(true));
       case 'recovery':
         if (this.clients.busy > 0 || !(this.recovery.recovered || this.recoveryOverdue)) return;
         return this.startFinalReads();
@@ -277,7 +280,7 @@ export class Runner implements Run {
     const { port, clients } = this;
     for (const event of this.recovery.events) clients.recordNemesis(event, port.nowNs);
     if (this.recoveryOverdue && clients.succeeded === 0) return this.finish();
-    if (this.director?.readsAll === true && this.settling === undefined) return this.startFollowUps();
+    if (this.director?.readsAll === true && this.settling === undefined) return this.startFollowUps(false);
     if (this.proxies !== undefined) clients.recordNemesis(this.proxies, port.nowNs);
     this.phase = 'final-reads';
     const responseMs = this.timings.finalReadsTimeoutMs;
@@ -288,13 +291,21 @@ export class Runner implements Run {
     this.advance();
   }
 
-  private startFollowUps(): void {
-    const { port, clients, timings, history, faults } = this;
-    const { workload } = this.options;
-    const isAllDown = faults.nodes.every((node) => faults.down.includes(node));
+  private startFollowUps(hasFinalReads: boolean): void {
+    const { port, clients, requests, timings, settling, history, faults, config } = this;
+    const { workload, model, leader, profile = keyValueProfile } = this.options;
+    const roster = rosterOf(model, config.options, config.nodes);
     this.phase = 'final-reads';
     port.timers.set('phase', null);
-    this.followUps = new FollowUps({ port, clients, workload, timings, history, isAllDown });
+    this.followUps = new FollowUps({
+      ...{ port, clients, requests, workload, profile, roster, settling, timings, history, hasFinalReads },
+      levels:
+        config.guarantee === null ? (model.claim?.(config.options).guarantees ?? []) : [config.guarantee],
+      isAllDown: faults.nodes.every((node) => faults.down.includes(node)),
+      fixedLeader: leader ?? (config.submission?.manifest.leader && roster.nodes[0]),
+      isPartlyReplicated: Number(config.options['n']) < config.nodes,
+      warn: (warning) => this.warnings.push(warning),
+    });
     this.advance();
   }
 

@@ -4,12 +4,14 @@
  *
  *   {"process": "nemesis", "f": "proxies", "value": {"nodes": ["n4"], "leaderless": true}}
  *
- * Through a single proxy, convergence means that the responses stop changing. A replica that the proxy never reads from is
- * invisible, to this check as to any client.
+ * Through a single proxy, convergence means that the responses stop changing. A replica that the proxy never reads from
+ * shows only if it is read directly. An event after the reads through the proxy says which ones were:
+ *
+ *   {"process": "nemesis", "f": "replicas", "value": {"compared": ["n2", "n3"], "hidden": ["n1"]}}
  */
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type JsonObject } from '../../base/json.ts';
-import type { NemesisEvent } from '../../contract/event.ts';
+import { replicasEvent, type NemesisEvent, type Op } from '../../contract/event.ts';
 import { nemesisProcess } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { ResponseNames } from './responseNames.ts';
@@ -34,6 +36,25 @@ const changesMin = 2;
 
 export function proxiesEvent(nodes: readonly NodeId[], leaderless: boolean): NemesisEvent {
   return { f: eventName, value: { nodes, leaderless } };
+}
+
+export function replicasEventOf(compared: readonly NodeId[], hidden: readonly NodeId[]): NemesisEvent {
+  return { f: replicasEvent, value: { compared, hidden } };
+}
+
+/** The ids of the nodes behind a proxy that were read directly. O(events since the last fault). */
+export function comparedReplicas(history: History): ReadonlySet<number> {
+  const { process: codes, nodeNames } = history.events;
+  for (let index = history.length - 1; index > history.lastNemesisEvent; index--) {
+    const op = codes[index] === nemesisProcess ? history.op(index) : undefined;
+    if (op?.f === replicasEvent) return new Set(comparedIn(op).map((node) => nodeNames.find(node)));
+  }
+  return new Set();
+}
+
+function comparedIn({ value }: Op): readonly string[] {
+  const nodes = fieldsOf(value)['compared'];
+  return Array.isArray(nodes) ? nodes.filter((node) => typeof node === 'string') : [];
 }
 
 export function hasSingleProxy(history: History): boolean {

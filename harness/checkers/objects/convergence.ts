@@ -19,7 +19,7 @@ import { appendTo } from '../graph/groups.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import { ResponseNames } from './responseNames.ts';
 import { describeDifference } from './responses.ts';
-import { compareBehindProxy, hasSingleProxy, type Alternating } from './behindProxy.ts';
+import { compareBehindProxy, comparedReplicas, hasSingleProxy, type Alternating } from './behindProxy.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { markedFinal, quiescenceOf } from './quiescence.ts';
@@ -53,6 +53,7 @@ function check(
   if (gone.length > 0) findings.markUnknown(silenceReason(gone));
   const names = new ResponseNames(history, spec);
   const isProxied = hasSingleProxy(history);
+  const replicas = comparedReplicas(history);
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
     const { finalReads, openUpdates } = quiescenceOf(history, rows, spec);
@@ -64,11 +65,13 @@ function check(
       if (nodes < 2 && !isProxied) continue;
       if (!budget.spend(reads.length)) return budgetUsedUp;
       stats.compared++;
+      const thresholds = { openUpdates, rounds };
       const outcome = isMarked
         ? compareMarked(names, reads, openUpdates)
         : nodes < 2
           ? compareBehindProxy(history, names, reads, openUpdates)
-          : compare(history, names, reads, { nodes, openUpdates, rounds });
+          : (compareApart(history, names, reads, thresholds, { replicas, isProxied }) ??
+            compare(history, names, reads, thresholds));
       if (outcome.kind === 'agreed') stats.agreed++;
       else if (outcome.kind === 'undecided') {
         stats.undecided++;
@@ -99,7 +102,6 @@ type Outcome =
   | Alternating;
 
 interface Thresholds {
-  readonly nodes: number;
   readonly openUpdates: number;
   readonly rounds: number;
 }
@@ -118,6 +120,31 @@ function compare(
   if (rounds >= thresholds.rounds && rounds > thresholds.openUpdates)
     return { kind: 'diverged', reads: [first, differing], rounds };
   return { kind: 'undecided', reason: unknownReason(history, names, [first, differing], rounds, thresholds) };
+}
+
+/**
+ * The violation among the replicas alone, or in a single proxy's responses alone. A proxy that alternates between
+ * diverged replicas never settles, so comparing everything at once would stay undecided.
+ */
+function compareApart(
+  history: History,
+  names: ResponseNames,
+  reads: readonly number[],
+  thresholds: Thresholds,
+  { replicas, isProxied }: { readonly replicas: ReadonlySet<number>; readonly isProxied: boolean },
+): Outcome | undefined {
+  if (replicas.size === 0) return undefined;
+  const isDirect = (row: number): boolean => replicas.has(nodeOf(history, row));
+  const direct = compare(history, names, reads.filter(isDirect), thresholds);
+  if (direct.kind === 'diverged') return direct;
+  if (!isProxied) return undefined;
+  const proxied = compareBehindProxy(
+    history,
+    names,
+    reads.filter((row) => !isDirect(row)),
+    thresholds.openUpdates,
+  );
+  return proxied.kind === 'alternating' ? proxied : undefined;
 }
 
 function compareMarked(names: ResponseNames, reads: readonly number[], openUpdates: number): Outcome {

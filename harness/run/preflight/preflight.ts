@@ -12,15 +12,14 @@
  * store that loses everything is therefore checked, not rejected.
  */
 import type { NodeId } from '../../base/ids.ts';
-import type { WireRequest } from '../../contract/wire.ts';
 import { isObserver, type Action, type ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
-import { orElse } from '../../base/orElse.ts';
 import type { Command, Report, Run, WireOutcome } from '../../contract/runtime.ts';
 import { RequestTracker, type SentRequest } from './requestTracker.ts';
 import { classify, type Rejection, type Classification } from './classify.ts';
 import { Silence, type SilenceKind } from './silence.ts';
+import { fingerprint, unknownPath } from './unknownPath.ts';
 
 export interface PreflightOptions {
   readonly run: Run;
@@ -68,13 +67,6 @@ const optional: ReadonlySet<ActionKind> = new Set([
   'leader',
 ]);
 
-/** The run's own request ids start at 0. */
-const unknownPath = {
-  id: -1,
-  request: { method: 'GET', path: '/ordeal/no-such-route' },
-  timeoutMs: 1000,
-} as const;
-
 export class Preflight implements Run {
   private readonly options: PreflightOptions;
   private readonly tracker: RequestTracker;
@@ -94,6 +86,18 @@ export class Preflight implements Run {
     this.options = options;
     this.silence = new Silence(options.entrances, options.readyMs);
     this.tracker = new RequestTracker(options.profile, options.actionOf);
+  }
+
+  get firstWrite(): Run['firstWrite'] {
+    return this.options.run.firstWrite;
+  }
+
+  get followUpsMs(): number {
+    return this.options.run.followUpsMs ?? 0;
+  }
+
+  get isProbing(): boolean {
+    return this.options.run.isProbing === true;
   }
 
   /** One mismatch per failing kind of operation, updates first. Empty unless at least one is certain. */
@@ -225,18 +229,4 @@ function certainFirst(one: Mismatch, other: Mismatch): number {
 
 function mismatchesIn({ byNode }: Evidence): Mismatch[] {
   return [...byNode.values()].filter((mismatch) => mismatch !== null);
-}
-
-/** A response without the parts that vary between requests: path, method and numbers such as timestamps. */
-function fingerprint({ method, path }: WireRequest, outcome: WireOutcome): string {
-  if (outcome.kind !== 'answer') return outcome.kind;
-  const [barePath = ''] = path.split('?', 1);
-  const own = [path, barePath, decoded(barePath), method];
-  const text = own.reduce((rest, part) => rest.replaceAll(part, ''), outcome.raw?.text ?? '');
-  return `${outcome.status} ${text.replace(/[\d.:TZ+-]+/g, '')}`;
-}
-
-/** Programs may echo the decoded path. A path from submission.json may contain a % that is not an escape. */
-function decoded(path: string): string {
-  return orElse(() => decodeURIComponent(path), path);
 }

@@ -4,6 +4,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts';
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/virtualCluster.ts';
+import { FirstWriteWait } from './firstWriteWait.ts';
 import { javascript } from './javascript/language.ts';
 import { Unsupported, type Language } from './machine.ts';
 import type { GuestTransport, VirtualProgram } from './transport.ts';
@@ -23,6 +24,7 @@ type LoadedNode = Pick<ProcessSetup, 'node' | 'script' | 'args' | 'env' | 'stdin
 
 interface StartPlan {
   readonly readyMs: number;
+  readonly wait: FirstWriteWait;
   readonly waves: readonly (readonly NodeId[])[];
 }
 
@@ -42,17 +44,20 @@ export class ProgramSimulator {
     if (this.program.unsupported !== undefined) throw new Unsupported(this.program.unsupported);
     const loaded = await Promise.all(nodes.map((node) => this.load(node, config)));
     const turns = new Turns(this.watchdog);
-    const { personality, prng, trace } = setup;
+    const { run, personality, prng, trace } = setup;
     const { readyMs } = this.program;
     const waves = this.program.startWaves?.(config) ?? [nodes];
     let transport: GuestTransport | undefined;
-    const simulation = new Simulation({ ...setup, limitMs: setup.limitMs + 3 * readyMs }, (sim) => {
+    const wait = new FirstWriteWait();
+    const excusesExit = (): boolean => wait.excusesExit() || run.isProbing === true;
+    const limitMs = setup.limitMs + 4 * readyMs + (run.followUpsMs ?? 0);
+    const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
       const processes = loaded.map(
-        (one) => new VirtualProcess({ ...one, ...shared, prng: prng.fork(one.node) }),
+        (one) => new VirtualProcess({ ...one, ...shared, excusesExit, prng: prng.fork(one.node) }),
       );
-      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves });
+      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait });
     });
     const eventsMax = eventsPerSecondMax * Math.max(8, config.timeLimitSeconds);
     await turns.run(() => {
@@ -84,7 +89,7 @@ function clusterOf(
   processes: readonly VirtualProcess[],
   transport: GuestTransport,
   simulation: Simulation,
-  { personality, prng, readyMs, waves }: RunSetup & StartPlan,
+  { run, personality, prng, readyMs, waves, wait }: RunSetup & StartPlan,
 ): VirtualCluster {
   const { scheduler } = simulation;
   const { network } = transport;
@@ -122,6 +127,9 @@ function clusterOf(
     network,
     perform: actions.perform,
     ask: transport.ask.bind(transport),
-    startAll: (ready) => startFrom(0, ready),
+    startAll: (ready) =>
+      startFrom(0, () =>
+        run.firstWrite === undefined ? ready() : wait.start(run.firstWrite, transport, scheduler, ready),
+      ),
   };
 }

@@ -20,6 +20,8 @@ export interface ProcessSetup extends Launch, Pick<Machine, 'env' | 'workingDire
   readonly transport: GuestTransport;
   readonly turns: Turns;
   readonly trace: Trace | undefined;
+  /** Whether an exit now is caused by a probe, which is no part of the test. The process is then restarted. */
+  readonly excusesExit: () => boolean;
 }
 
 /** The state of one incarnation, from a start to the next exit. */
@@ -176,7 +178,9 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       ),
       exit: whileAlive((why) => {
         this.end();
-        if (!instance.isTerminating) simulation.fail('crash', node, `${node} ${why}`);
+        if (instance.isTerminating) return;
+        if (this.setup.excusesExit()) scheduler.after(0, () => this.start(() => undefined));
+        else simulation.fail('crash', node, `${node} ${why}`);
       }),
       unsupported: (feature) => turns.unsupported(feature),
     };

@@ -8,6 +8,7 @@ import { HarnessError } from '../../contract/exit.ts';
 import type { Op } from '../../contract/event.ts';
 import type { ClusterAction, Command, Report, Run } from '../../contract/runtime.ts';
 import { PreciseTimer } from './preciseTimer.ts';
+import { awaitFirstWrite } from './firstWriteWait.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 import type { Wiring } from './wiring.ts';
@@ -38,7 +39,7 @@ export interface DriverOptions {
   readonly client?: NodeClient;
   /** Receives every history event. An invocation is recorded before its request is sent. */
   readonly record: (op: Op) => void;
-  /** The run is interrupted at this deadline, and abandoned `interruptGraceMs` later. */
+  /** The run is interrupted at this deadline, extended by its `followUpsMs`, and abandoned `interruptGraceMs` later. */
   readonly deadlineMs: number;
   readonly interruptGraceMs?: number;
   /** Interrupts the run when aborted: it heals and ends early. */
@@ -59,14 +60,20 @@ export interface DriverResult {
  * supervisor dies), closes the cluster and then rejects.
  */
 export async function driveRun(options: DriverOptions): Promise<DriverResult> {
-  const driver = new ProcessDriver(options);
+  const { run, cluster, signal, client = new HttpClient() } = options;
+  let driver: ProcessDriver | undefined;
   try {
+    const exits =
+      run.firstWrite === undefined ? [] : await awaitFirstWrite(run.firstWrite, cluster, client, signal);
+    const deadlineMs = options.deadlineMs + (run.followUpsMs ?? 0);
+    driver = new ProcessDriver({ ...options, deadlineMs }, client, exits);
     return await driver.finished;
   } catch (error) {
-    await options.cluster.close();
+    await cluster.close();
     throw error;
   } finally {
-    driver.close();
+    driver?.close();
+    client.close();
   }
 }
 
@@ -91,9 +98,10 @@ class ProcessDriver {
   private isOver = false;
   private isInterrupted = false;
 
-  constructor(options: DriverOptions) {
+  /** `missed` are reports from before the start. */
+  constructor(options: DriverOptions, client: NodeClient, missed: readonly Report[]) {
     this.options = options;
-    this.client = options.client ?? new HttpClient();
+    this.client = client;
     this.preciseTimer =
       options.usesPreciseTimer === true ? new PreciseTimer(() => this.onPreciseTimer()) : null;
     this.finished = new Promise((resolve, reject) => {
@@ -112,6 +120,7 @@ class ProcessDriver {
     options.signal?.addEventListener('abort', this.onAbort);
     this.client.start?.(this.startedNs);
     this.report({ kind: 'start' });
+    for (const report of missed) this.report(report);
     if (options.signal?.aborted === true) this.onAbort();
   }
 
@@ -121,7 +130,6 @@ class ProcessDriver {
     clearTimeout(this.wakeTimer);
     this.preciseTimer?.close();
     this.options.signal?.removeEventListener('abort', this.onAbort);
-    this.client.close();
   }
 
   private nowNs(): number {

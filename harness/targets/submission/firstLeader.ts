@@ -1,10 +1,13 @@
-/** Waits for a program's first election, so that a slow election does not consume most of a short run. */
+/**
+ * Waits for a program's first election, as far as reads show it. This is all that a benchmark or a workload without
+ * keys gets. Other runs go on to wait for a write (harness/run/firstWrite.ts).
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { defersToLeader } from '../../client/foreignResponses.ts';
 import { attemptOutcome } from '../../client/outcome.ts';
 import { toWire } from '../../client/profile.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
+import { lacksLeader } from '../../run/firstWrite.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 
 const probe = { kind: 'read', key: 'recovery-probe' } as const;
@@ -24,19 +27,11 @@ export async function awaitFirstLeader(
 ): Promise<void> {
   if (profile.operations.read === undefined) return;
   const request = toWire(profile, probe);
+  const isElecting = (outcome: WireOutcome): boolean =>
+    attemptOutcome(profile, probe, outcome).kind !== 'ok' && lacksLeader(outcome);
   while (!isOver()) {
     const outcomes = await Promise.all(entrances.map((node) => client.send(node, request, timeoutMs)));
-    if (!outcomes.every((outcome) => lacksLeader(profile, outcome))) return;
+    if (!outcomes.every(isElecting)) return;
     await sleep(pauseMs);
   }
-}
-
-function lacksLeader(profile: ApiProfile, outcome: WireOutcome): boolean {
-  if (outcome.kind !== 'answer' || outcome.status === 404) return false;
-  if (attemptOutcome(profile, probe, outcome).kind === 'ok') return false;
-  const { status, body = null, raw } = outcome;
-  if (defersToLeader(body)) return true;
-  // Match only field values, because a response in an unexpected format may always have a field named "leader".
-  const text = body === null ? (raw?.text ?? '') : JSON.stringify(Object.values(body));
-  return status === 421 || /leader|l[ií]der|election|elecci/i.test(`${text} ${raw?.location ?? ''}`);
 }

@@ -1,0 +1,40 @@
+/** Waits until a simulated program accepts a run's first write (harness/run/firstWrite.ts). */
+import type { FirstWrite, WireOutcome } from '../../contract/runtime.ts';
+import { firstWriteAttempts } from '../../run/firstWrite.ts';
+import type { Scheduler } from '../sim/scheduler.ts';
+import type { VirtualCluster } from '../sim/virtualCluster.ts';
+
+export class FirstWriteWait {
+  private isWaiting = false;
+  private hasExit = false;
+
+  /** An exit ends the wait without failing the run, so that the run can show the crash with a recorded request. */
+  excusesExit(): boolean {
+    this.hasExit ||= this.isWaiting;
+    return this.isWaiting;
+  }
+
+  start(
+    write: FirstWrite,
+    cluster: Pick<VirtualCluster, 'ask'>,
+    scheduler: Scheduler,
+    done: () => void,
+  ): void {
+    const endUs = scheduler.nowUs + write.limitMs * 1000;
+    const attempts = firstWriteAttempts(write);
+    const pause = (then: () => void): void => scheduler.after(write.pauseMs * 1000, then);
+    const end = (): void => {
+      this.isWaiting = false;
+      done();
+    };
+    const proceed = (outcome?: WireOutcome): void => {
+      const { done: isOver, value: node } = attempts.next(outcome);
+      // The last pause lets a node that crashed on the write restart.
+      if (isOver === true || this.hasExit || scheduler.nowUs >= endUs) pause(end);
+      else if (node === null) pause(() => proceed());
+      else cluster.ask(node, write.request, write.timeoutMs, proceed);
+    };
+    this.isWaiting = true;
+    proceed();
+  }
+}

@@ -1,0 +1,37 @@
+/** Waits until a cluster of real processes accepts a run's first write (harness/run/firstWrite.ts). */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { NodeId } from '../../base/ids.ts';
+import type { FirstWrite, Report, WireOutcome } from '../../contract/runtime.ts';
+import { firstWriteAttempts } from '../../run/firstWrite.ts';
+import type { Endpoint, NodeClient } from './nodeClient.ts';
+
+interface Cluster {
+  endpoint(node: NodeId): Endpoint;
+  watch(watcher: { onExited(node: NodeId, why: string): void; onFailed(error: Error): void }): void;
+}
+
+/** Returns the exits that the run would otherwise miss. Any exit ends the wait. Rejects if the cluster fails. */
+export async function awaitFirstWrite(
+  write: FirstWrite,
+  cluster: Cluster,
+  client: NodeClient,
+  signal: AbortSignal | undefined,
+): Promise<readonly Report[]> {
+  const exits: Report[] = [];
+  let failure: Error | undefined;
+  cluster.watch({
+    onExited: (node, why) => exits.push({ kind: 'exited', node, why }),
+    onFailed: (error) => (failure = error),
+  });
+  const endMs = performance.now() + write.limitMs;
+  const attempts = firstWriteAttempts(write);
+  let outcome: WireOutcome | undefined;
+  while (exits.length === 0 && signal?.aborted !== true && performance.now() < endMs) {
+    const { done, value: node } = attempts.next(outcome);
+    if (done === true) break;
+    if (node === null) await sleep(write.pauseMs);
+    else outcome = await client.send(cluster.endpoint(node), write.request, write.timeoutMs);
+    if (failure !== undefined) throw failure;
+  }
+  return exits;
+}
