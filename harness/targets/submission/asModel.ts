@@ -132,7 +132,6 @@ export function offeredBy({ api }: Manifest): readonly ActionKind[] {
 export function submissionWarnings(
   manifest: Manifest,
   faults: readonly string[],
-  claimed: readonly Guarantee[] = [],
   network: NetworkKind = 'links',
 ): readonly string[] {
   const killed = faultsOf('crashes').filter((fault) => faults.includes(fault));
@@ -142,11 +141,6 @@ export function submissionWarnings(
       : [
           `no network faults were injected, because ${manifest.name} is not given the addresses of its peers. Pass {peerPorts}, {peerUrls} or {peers} in "run"`,
         ]),
-    ...(proxiesOf(manifest) === 1 && claimed.includes('convergence')
-      ? [
-          'convergence was checked only on the nodes that the proxy reads from. A second proxy ("count": 2 in "proxy") may reach other nodes',
-        ]
-      : []),
     ...(manifest.sharedFolder === true && faultsOf(...linkFaults).some((fault) => faults.includes(fault))
       ? ['the nodes share one folder, so network faults did not affect what they exchange through files']
       : []),

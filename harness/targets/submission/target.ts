@@ -83,8 +83,7 @@ export function submissionTarget(
       ...(model.firstLeads && { leader: nodeId(leaderNumber) }),
     }),
     preflight: (run, plan, paths) => submissionPreflight(submission, run, plan, paths),
-    warnings: ({ faults, options }) =>
-      submissionWarnings(manifest, faults, model.claim(options).guarantees, network),
+    warnings: ({ faults }) => submissionWarnings(manifest, faults, network),
   };
 }
 

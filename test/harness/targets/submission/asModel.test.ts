@@ -140,11 +140,6 @@ describe('a submission as a model', () => {
       submissionWarnings(manifestOf('eventual', { durable: false }), ['kill'])[0] ?? '',
       /durable: false/,
     );
-    const proxy = { run: ['./proxy', '{peerPorts}'] };
-    assert.match(
-      submissionWarnings(manifestOf('eventual', { proxy }), [], ['convergence'])[0] ?? '',
-      /"count": 2/,
-    );
     assert.match(
       submissionWarnings(manifestOf('eventual', { run: ['./node'] }), [])[0] ?? '',
       /no network faults were injected/,
