@@ -4,7 +4,7 @@
  * the length of the source, and does not verify the bytecode, so the cache stores a checksum of each.
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import Module, { createRequire, SourceMap } from 'node:module';
+import Module, { createRequire, findSourceMap, SourceMap } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
@@ -118,24 +118,28 @@ let sourceMap;
  * @param {readonly Frame[]} frames
  */
 function stackOf(file, error, frames) {
-  const lines = frames.map(
-    (frame) => `    at ${frame.getFileName() === file ? mapFrame(file, frame) : String(frame)}`,
-  );
+  const lines = frames.map((frame) => {
+    const name = frame.getFileName() ?? '';
+    // Node has the maps of the users' TypeScript files, which tsx compiles.
+    const map = name === file ? (sourceMap ??= new SourceMap(mapOf(file))) : findSourceMap(name);
+    return `    at ${map ? mapFrame(name, map, frame) : String(frame)}`;
+  });
   return [String(error), ...lines].join('\n');
 }
 
 /**
  * @param {string} file
+ * @param {SourceMap} map
  * @param {Frame} frame
  */
-function mapFrame(file, frame) {
+function mapFrame(file, map, frame) {
   const line = frame.getLineNumber() ?? 0;
   const column = frame.getColumnNumber() ?? 0;
-  sourceMap ??= new SourceMap(mapOf(file));
-  const entry = sourceMap.findEntry(line - 1, column - 1);
+  const entry = map.findEntry(line - 1, column - 1);
   if (!('originalSource' in entry)) return String(frame);
   const { originalSource, originalLine, originalColumn } = entry;
-  const source = `${resolve(dirname(file), originalSource)}:${originalLine + 1}:${originalColumn + 1}`;
+  const path = originalSource.startsWith('file:') ? originalSource : resolve(dirname(file), originalSource);
+  const source = `${path}:${originalLine + 1}:${originalColumn + 1}`;
   return String(frame).replace(`${file}:${line}:${column}`, source);
 }
 

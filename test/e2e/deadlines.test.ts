@@ -101,6 +101,17 @@ describe('the deadlines of hooks', () => {
       await assertNamed(await (await check(change)).ended, message);
     });
 
+  it('gives the line in a TypeScript source, not in its compiled form', async () => {
+    const [history, spec] = [join(folder(), 'history.jsonl'), join(folder(), 'spec.ts')];
+    writeFileSync(history, '{"process":0,"type":"invoke","f":"a"}\n{"process":0,"type":"ok","f":"a"}\n');
+    writeFileSync(
+      spec,
+      'type State = number;\n\nexport default {\n  init: 0,\n  step(): State { for (;;); },\n};',
+    );
+    // Compiling counts as loading, which has the same deadline here.
+    await assertNamed(await start(['check', history, '--spec', spec], 5).ended, /\(at .*spec\.ts:5\)/);
+  });
+
   it('limits each step of a spec, not their sum', async () => {
     const { ended } = await check('test.spec.step = (...args) => (block(700), step(...args))');
     const { code, stderr } = await ended;
