@@ -9,11 +9,12 @@ let hasTsx = false;
 let hasHooks = false;
 
 /**
+ * Installs what the file needs, and returns the function that imports it.
  * @param {string} file
  * @param {string} library the file that `import 'ordeal'` loads
- * @returns {Promise<unknown>}
+ * @returns {Promise<() => Promise<unknown>>}
  */
-exports.importFile = async (file, library) => {
+exports.prepareImport = async (file, library) => {
   // Starting tsx takes several times as long as importing JavaScript.
   if (!hasTsx && /\.[cm]?tsx?$/.test(file)) {
     (await import('tsx/esm/api').catch(explainMissing)).register();
@@ -23,7 +24,7 @@ exports.importFile = async (file, library) => {
   }
   if (!hasHooks) await registerHooks(pathToFileURL(library).href);
   hasHooks = true;
-  return import(pathToFileURL(file).href);
+  return () => import(pathToFileURL(file).href);
 };
 
 /**

@@ -8,7 +8,7 @@ import { HookOverdue, UsageError } from '../contract/exit.ts';
 import { callHook, describeUserError } from './userCode.ts';
 import { deadlineAdvice, deadlineOr, deadlinesMs } from './watch/deadlines.ts';
 
-type Importer = (file: string, library: string) => Promise<unknown>;
+type Importer = (file: string, library: string) => Promise<() => Promise<unknown>>;
 
 /**
  * Returns the default export, or all exports if there is none. This executes the file in this process, with the same
@@ -17,11 +17,13 @@ type Importer = (file: string, library: string) => Promise<unknown>;
 export async function importUserModule(file: string): Promise<unknown> {
   if (!existsSync(file)) throw new UsageError(`${file} does not exist`);
   const loader = projectFile('harness/build/importFile.cjs');
-  const { importFile } = createRequire(loader)(loader) as { readonly importFile: Importer };
+  const { prepareImport } = createRequire(loader)(loader) as { readonly prepareImport: Importer };
   const library = await libraryFile();
   const limits = { deadlineMs: deadlineOr(deadlinesMs.load) };
   try {
-    const exports = await callHook(`file ${file}`, () => importFile(resolve(file), library), limits);
+    // Starting the loader is slow on a busy machine, and must not count against the file.
+    const importFile = await prepareImport(resolve(file), library);
+    const exports = await callHook(`file ${file}`, importFile, limits);
     // Unwrap twice, because a module compiled to CommonJS has its default export inside `module.exports`.
     return defaultOf(defaultOf(exports));
   } catch (error) {
