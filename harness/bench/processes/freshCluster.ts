@@ -49,7 +49,9 @@ export async function withFreshCluster<T>(
   const { target, model, config, network } = system;
   const roster = rosterOf(model, config.options, config.nodes);
   const entrances = target.runnerOptions?.(config).entrances ?? roster.entrances;
-  const settings = { ...config, seed, latency: network.name, concurrency: ownClientsMax };
+  // The nodes of a `--system` connect directly, so its network has no delays to look up.
+  const delays = config.system === undefined && { latency: network.name };
+  const settings = { ...config, seed, ...delays, concurrency: ownClientsMax };
   return withTemporaryFolder(resolve(parent, 'bench-cluster-'), async (folder) => {
     const running = withPersistentClients(await target.start(settings, { folder, signal }));
     try {
