@@ -192,7 +192,7 @@ function leadOf({ results, bands }: HistoryView, isRun: boolean): string {
     .filter((reason) => reason !== gap?.text)
     .map((reason) => `${capitalised(visible(reason, 300))}.`.replace(/\.\.$/, '.'));
   if (gap !== undefined)
-    return ['No violation was found, but a pass needs this evidence.', ...reasons].join(' ');
+    return ['No violation was found, but that alone is not a pass.', ...reasons].join(' ');
   if (results.valid !== true) return reasons.join(' ') || verdictWord(results.valid);
   const { judged, held } = results.guarantee;
   const levels = listed(judged.filter((level) => held.includes(level)).map((level) => visible(level)));

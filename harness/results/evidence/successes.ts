@@ -10,6 +10,7 @@ import { failOutcome, noEvent, okOutcome, openOutcome } from '../../history/colu
 import { canonicalName } from '../../history/operationNames.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 import { causeOf, quoted } from './errors.ts';
+import { transactionGap } from './transactions.ts';
 
 /** Reports the outcomes of each kind of operation in a run's results. It is unknown if there is a `kindGap`. */
 export const stats: Checker = {
@@ -28,10 +29,8 @@ export function kindGap(history: History): Gap | undefined {
   const counts = [...outcomesByF(history)];
   if (counts.length === 0)
     return { code: 'no-success', text: 'nothing to check: the history has no operations' };
-  return gapOf(
-    history,
-    counts.filter(([, { ok }]) => ok === 0),
-  );
+  const unsuccessful = counts.filter(([, { ok }]) => ok === 0);
+  return gapOf(history, unsuccessful) ?? transactionGap(history);
 }
 
 /** Operations that neither store data nor show it. */
@@ -66,7 +65,10 @@ export function roleGap(
     writeRows.some(isOk) ||
     (writeRows.some((row) => operations.outcome[row] === openOutcome) &&
       readRows.some((row) => returnsData(history, row)));
-  return gapOf(history, [...(readRows.some(isOk) ? [] : reads), ...(isWritten ? [] : writes)]);
+  return (
+    gapOf(history, [...(readRows.some(isOk) ? [] : reads), ...(isWritten ? [] : writes)]) ??
+    transactionGap(history)
+  );
 }
 
 type Kinds = readonly (readonly [f: string, outcomes: Outcomes])[];

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Json } from '../../../../harness/base/json.ts';
 import type { Validity } from '../../../../harness/contract/verdict.ts';
 import { check } from '../../../../harness/engine/check/library.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
@@ -40,6 +41,8 @@ describe('a recorded history', () => {
   const unsure = write(1, { key: 'x', ...timeout }).map(
     (op) => ({ ...op, process: 1, type: op.type === 'fail' ? 'info' : op.type }) as const,
   );
+  const appending = [['append', 'x', 1]];
+  const reading = (list: Json): Json => [['r', 'x', list]];
   const cases: readonly (readonly [string, string, Validity, ...Step[]])[] = [
     ['no read succeeded', 'register', 'unknown', write(1), read(null, timeout)],
     ['one read succeeded', 'register', true, write(1), read(null, timeout), read(1)],
@@ -50,6 +53,27 @@ describe('a recorded history', () => {
     ['a read shows a failed write', 'register', false, write(1, { error: 'rejected' }), read(1)],
     ['a set could not be read', 'set', 'unknown', call('add', 1), read(null, timeout)],
     ['a set was read', 'set', true, call('add', 1), read([1])],
+    [
+      'no transaction that reads succeeded',
+      'list-append',
+      'unknown',
+      call('txn', appending),
+      call('txn', reading(null), timeout),
+    ],
+    [
+      'no transaction that writes succeeded',
+      'list-append',
+      'unknown',
+      call('txn', appending, timeout),
+      call('txn', reading(null)),
+    ],
+    [
+      'transactions wrote and read',
+      'list-append',
+      true,
+      call('txn', appending),
+      call('txn', reading(null), { result: reading([1]) }),
+    ],
     ['no dequeue succeeded', 'queue', 'unknown', call('enqueue', 1), call('dequeue', null, timeout)],
     ['a dequeue succeeded', 'queue', true, call('enqueue', 1), call('dequeue', null, { result: 1 })],
   ];
