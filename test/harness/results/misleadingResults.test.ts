@@ -127,7 +127,7 @@ describe('a run that could inject none of its faults', () => {
   it('is valid as soon as one fault was injected, or if none was requested', () => {
     assert.equal(resultsWith(correct, noTarget, ['start-clock', { entry: 1, changed: true }]).valid, true);
     assert.equal(resultsOf('register', 'linearizable', historyOf(correct)).valid, true);
-    assert.equal(resultsWith(correct).valid, 'unknown');
+    assert.equal(resultsWith(correct, ['heal', {}]).valid, 'unknown');
   });
 
   it('is unknown when its folder is checked again', async () => {
