@@ -91,7 +91,9 @@ export class Lifecycle {
     const started = starting.filter((node) => !processes.isDown(node));
     for (const node of started) failed.delete(node);
     await Promise.all(
-      started.map((node) => this.hook('started', node).catch((error) => problems.push(messageOf(error)))),
+      started.map((node) =>
+        this.hook('started', node).catch((error) => problems.push(`start: ${messageOf(error)}`)),
+      ),
     );
     return problems;
   }

@@ -116,7 +116,7 @@ describe('starting a deployment', () => {
     it(`names a ${hook} that never settles at a restart`, async () => {
       let calls = 0;
       const system = await start(testWith({ [hook]: () => (++calls > 1 ? never() : null) }, impatient));
-      assert.match(await restart(system), new RegExp(`your ${hook} on n1 did not finish within 4 s`));
+      assert.match(await restart(system), new RegExp(`^start: your ${hook} on n1 did not finish within 4 s`));
     });
 
   it('names the step of a fault that never settles, and waits for one that does', async () => {
