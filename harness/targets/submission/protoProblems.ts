@@ -4,7 +4,6 @@
  */
 import protobuf, { type Field, type Method, type Type } from 'protobufjs';
 import { closest } from '../../base/closest.ts';
-import type { Json } from '../../base/json.ts';
 import { toWire } from '../../client/profile.ts';
 import type { Action, ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
@@ -14,7 +13,7 @@ import { encodeMessage, fieldNamed, EncodingError } from '../../runtime/process/
 import { effectiveProfile } from './api.ts';
 
 /** Sample values for the fields of actions. */
-const samples: Readonly<Record<string, Json>> = {
+const samples = {
   key: 'k1',
   value: 1,
   from: 1,
@@ -110,7 +109,7 @@ function missingMethod(path: string, paths: readonly string[]): string {
 
 /** Why a sample action of this kind cannot be encoded. */
 function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): readonly string[] {
-  const action = { ...samples, ...(kind === 'transfer' && transferSamples), kind } as unknown as Action;
+  const action = { ...samples, ...(kind === 'transfer' && transferSamples), kind } as Action;
   try {
     encodeMessage(request, toWire(profile, action).body ?? {});
     return [];
