@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { libraryFile } from '../../harness/build/library.ts';
 import { VerificationError, verify, type RunResult } from '../../harness/index.ts';
@@ -68,6 +68,18 @@ describe('a user’s own test', () => {
       assert.ok(existsSync(new URL(/^report {2}(.*)$/m.exec(error.message)?.[1] ?? '')));
       return true;
     });
+  });
+
+  it('passes the first example of the manual, with its server', async function () {
+    const line = installProblem(postgresql);
+    needs(this, line === null ? [] : [line]);
+    const page = readFileSync('harness/docs/own-tests.md', 'utf8');
+    const block = (language: string): string => page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+    const file = join(folder(), 'tickets.ordeal.ts');
+    writeFileSync(file, block('ts'));
+    writeFileSync(join(folder(), 'app.js'), block('js'));
+    symlinkSync(resolve('node_modules'), join(folder(), 'node_modules'));
+    await verify(file, { faults: [], timeLimit: 2, rate: 20, seed: 1, out: folder() });
   });
 
   it('runs its hook after each start, and survives an uncaught error of its driver', async () => {
