@@ -196,7 +196,11 @@ describe('a run of a submission', () => {
     const { code, results } = await jepsen(folder(), '--faults', 'kill', '--time-limit', '2', '--seed', '2');
     assert.equal(code, 0, JSON.stringify([results.reasons, results.warnings]));
     const history = readFileSync(join(results.folder, 'history.jsonl'), 'utf8').trimEnd().split('\n');
-    const ops = history.map((line) => JSON.parse(line) as Op).filter(({ process }) => process !== 'nemesis');
+    const events = history.map((line) => JSON.parse(line) as Op);
+    // After this event, the replicas are read directly.
+    const replicas = events.find(({ f }) => f === 'replicas');
+    assert.deepEqual(replicas?.value, { compared: ['n1', 'n2', 'n3'], hidden: [] });
+    const ops = events.slice(0, replicas?.index).filter(({ process }) => process !== 'nemesis');
     assert.ok(ops.length > 100);
     assert.deepEqual([...new Set(ops.map(({ node }) => node))].sort(byText), ['n4', 'n5']);
   });
