@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { nodeId, nodeNumber, type NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { ClusterClient } from '../database/clusterClient.ts';
+import { ClusterClient } from '../deployment/clusterClient.ts';
 import type { RoleClient, RoleNode } from '../deployment/deployment.ts';
 import { asProgramError, type RunningRoles } from '../deployment/start.ts';
 import type { RunningCluster } from '../systemUnderTest.ts';

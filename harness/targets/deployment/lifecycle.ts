@@ -9,7 +9,7 @@ import { systemPath } from '../../runtime/netns/systemPath.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
-import { ClusterClient } from '../database/clusterClient.ts';
+import { ClusterClient } from './clusterClient.ts';
 import type { StartContext } from '../systemUnderTest.ts';
 import type { Deployment } from './deployment.ts';
 import { runHook, withGrace } from './hooks.ts';

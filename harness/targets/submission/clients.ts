@@ -9,10 +9,11 @@ import { clientOf } from '../../runtime/process/clientFor.ts';
 import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { readProto } from '../../runtime/process/protoFile.ts';
-import { awaitReady } from '../database/clusterClient.ts';
+import { awaitReady } from '../deployment/clusterClient.ts';
 import { adapterClient, adapterNode, type AdapterClient } from './adapterClient.ts';
 import { awaitFirstLeader } from './firstLeader.ts';
-import { readyMsOf, workingCopyOf } from './start.ts';
+import { readyMsOf } from '../deployment/deployment.ts';
+import { workingCopyOf } from './start.ts';
 import { protoFolder } from './trust.ts';
 
 export interface ClientSettings {

@@ -24,7 +24,7 @@ import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { RunningCluster } from '../systemUnderTest.ts';
 import type { Preflight, RunPlan } from '../systemUnderTest.ts';
 import { printedBy, sourcesIn } from './sources.ts';
-import { readyMsOf } from './start.ts';
+import { readyMsOf } from '../deployment/deployment.ts';
 
 const linesShown = 10;
 

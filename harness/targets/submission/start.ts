@@ -15,8 +15,6 @@ import { keepPackageScope } from './packageScope.ts';
 import { SharedPackages } from './sharedPackages.ts';
 import { copyFolder, makeRunnable, copyOf } from './workingCopies.ts';
 
-export { readyMsOf } from '../deployment/deployment.ts';
-
 /** Resolves when all nodes are ready. Throws ProgramError if the build fails or a node does not start. */
 export function startSubmission(
   submission: Submission,

@@ -5,7 +5,7 @@ import { toWire } from '../../../../harness/client/profile.ts';
 import { crdtProfile } from '../../../../harness/client/profiles/crdt.ts';
 import type { AdapterNode } from '../../../../harness/contract/adapter.ts';
 import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
-import { awaitReady } from '../../../../harness/targets/database/clusterClient.ts';
+import { awaitReady } from '../../../../harness/targets/deployment/clusterClient.ts';
 import { openTarget } from '../../../../harness/targets/index.ts';
 import { adapterProblems, adapterProfile } from '../../../../harness/targets/submission/adapter.ts';
 import { adapterClient, adapterNode } from '../../../../harness/targets/submission/adapterClient.ts';

@@ -7,7 +7,7 @@ import { Interrupted } from '../../contract/exit.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
-import { readyMsOf, type RoleClient, type RoleNode } from '../deployment/deployment.ts';
+import { readyMsOf, type RoleClient, type RoleNode } from './deployment.ts';
 
 interface Backend {
   readonly definition: RoleClient;
