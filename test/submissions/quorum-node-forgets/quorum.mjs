@@ -69,4 +69,4 @@ async function serve(request, response) {
   }
 }
 
-createServer(serve).listen(Number(port), '127.0.0.1');
+createServer((request, response) => void serve(request, response)).listen(Number(port), '127.0.0.1');
