@@ -25,7 +25,8 @@ export function checkFaultyRun(system: CheckedSystem, history: readonly Op[], bu
  * refute a claim of linearizability but says nothing about a weaker claim.
  */
 export function checkLoad(system: CheckedSystem, history: readonly Op[], budget: Budget): BenchVerdict {
-  const { valid, reasons } = checkAgainst(system, 'linearizable', history, budget);
+  const withoutFaults = { ...system, config: { ...system.config, faults: [], schedule: [] } };
+  const { valid, reasons } = checkAgainst(withoutFaults, 'linearizable', history, budget);
   return {
     valid: claimsLinearizable(system) ? valid : true,
     linearizable: ifClaimed(system, valid),

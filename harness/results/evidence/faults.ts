@@ -4,7 +4,6 @@ import type { Gap } from '../../contract/results.ts';
 import { listed } from '../../checkers/describe.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { oneLine } from './errors.ts';
-import { healOf } from './nemesisEvents.ts';
 
 /**
  * The faults that were applied to the cluster at least once. A fault need not have done harm: a power loss with nothing
@@ -27,8 +26,6 @@ export function faultGap(events: readonly Op[], requested: readonly string[]): G
   const faults = [...new Set([...requested, ...attempts.map(({ fault }) => fault)])];
   if (faults.length === 0 || injectedFaults(events).size > 0) return undefined;
   if (attempts.length === 0) {
-    // Every nemesis ends by healing. A benchmark's load shares the configuration of a run, but has no nemesis.
-    if (healOf(events) === undefined) return undefined;
     const text = `no fault was injected: the run ended before any ${listed(faults, 'or')} fault was due`;
     return { code: 'no-fault', text, faults };
   }

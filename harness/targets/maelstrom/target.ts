@@ -83,6 +83,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
         ...{ ...identity, workload: dialect.name, topology },
         ...(challenge && { challenge: challenge.name }),
         ...(failIf.length > 0 && { failIf }),
+        ...(submission?.manifest.durable === true && { isDurable: true }),
         claim: dialect.claim,
       },
     }),

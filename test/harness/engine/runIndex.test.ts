@@ -17,7 +17,7 @@ describe('the index of runs', () => {
 
   /** Without `read`, the run has no results. */
   function store(seed: number, read?: string): void {
-    const config = { ...defaultConfig, seed };
+    const config = { ...defaultConfig, seed, faults: [] };
     const run = createRunFolder(config, { out: folder(), startedAt: new Date(seed * 60_000) });
     run.writeConfig(config);
     if (read === undefined) return;

@@ -50,7 +50,13 @@ describe('the benchmark verdict on a history', () => {
   });
 
   it('is the worst one when several are combined', () => {
-    const fine = checkFaultyRun(strict, stale.slice(0, 4), unlimited);
+    const withoutFaults = { ...strict, config: { ...strict.config, faults: [] } };
+    const fine = checkFaultyRun(withoutFaults, stale.slice(0, 4), unlimited);
+    assert.equal(
+      checkFaultyRun(strict, stale.slice(0, 4), unlimited).valid,
+      'unknown',
+      'no fault was injected',
+    );
     assert.deepEqual(fine, { valid: true, linearizable: true, runs: 1 });
     const all = worstOf([fine, checkLoad(strict, stale, unlimited), fine]);
     assert.deepEqual([all.valid, all.linearizable, all.runs], [false, false, 2]);
