@@ -80,7 +80,7 @@ export function faultWarnings(
   return warnings;
 }
 
-function hiddenReplicaWarnings({ value }: Op): readonly string[] {
+export function hiddenReplicaWarnings({ value }: Op): readonly string[] {
   const { compared, hidden } = fieldsOf(value);
   if (!Array.isArray(compared) || !Array.isArray(hidden) || hidden.length === 0) return [];
   return [

@@ -184,7 +184,7 @@ function paintIn(stream: LiveStream): Paint {
 function describeNemesisEvent({ f, value }: Op): string {
   const fields = fieldsOf(value);
   if (f === breakpointEvent) return visible(en.breakpoint(fields as unknown as BreakpointHit), 200);
-  const { why, node } = fields;
+  const { node, error, why = error } = fields;
   const reason = typeof why === 'string' ? `: ${why}` : '';
   const name = typeof node === 'string' ? ` ${node}` : '';
   return visible(`${describeFault(f, fields)}${name}${reason}`, 200);

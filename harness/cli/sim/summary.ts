@@ -25,7 +25,8 @@ export function printCampaign(result: SimResult, isJson: boolean): void {
 
 /** The verdict, the first failures, then the totals. */
 export function campaignSummary(result: SimResult): string {
-  const { seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, notInjected } = result;
+  const { seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, notInjected, caveats } =
+    result;
   const lines = [
     headline(result),
     ...failures
@@ -40,6 +41,7 @@ export function campaignSummary(result: SimResult): string {
       .slice(result.valid === 'unknown' ? 1 : 0)
       .map((why) => `  ${why}`),
     ...(notInjected.length > 0 && failures.length === 0 ? [`  not injected: ${notInjected.join(', ')}`] : []),
+    ...caveats.map((caveat) => `  warning: ${caveat}`),
   ];
   const counts = [
     plural(seeds, 'seed'),

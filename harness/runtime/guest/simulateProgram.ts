@@ -50,7 +50,7 @@ export class ProgramSimulator {
     let transport: GuestTransport | undefined;
     const wait = new FirstWriteWait();
     const excusesExit = (): boolean => wait.excusesExit() || run.isProbing === true;
-    const limitMs = setup.limitMs + 4 * readyMs + (run.followUpsMs ?? 0);
+    const limitMs = setup.limitMs + 4 * readyMs;
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };

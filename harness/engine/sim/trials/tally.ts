@@ -23,6 +23,8 @@ export interface Summary {
   readonly probes: Readonly<Record<string, number>>;
   /** The faults that were asked for and that no seed injected. */
   readonly notInjected: readonly string[];
+  /** What the verdicts of some seeds do not cover. */
+  readonly caveats: readonly string[];
   /** The evidence that is missing for a pass. */
   readonly gaps: readonly Gap[];
   /** The first seed with an unknown verdict, and the reason; null if there is none. */
@@ -35,12 +37,14 @@ export class Tally {
   private readonly unknown: Trial[] = [];
   private readonly probes = new Map<string, number>();
   private readonly evidence = new CampaignEvidence();
+  private readonly caveats = new Set<string>();
   private vacuous = 0;
   private operations = 0;
 
   add(trial: Trial): void {
     this.hashes.set(trial.seed, trial.hash);
     this.evidence.add(trial);
+    for (const caveat of trial.caveats ?? []) this.caveats.add(caveat);
     this.operations += trial.operations;
     if (trial.kind !== null) this.failures.push(trial);
     else if (trial.unknown !== null) this.unknown.push(trial);
@@ -69,6 +73,7 @@ export class Tally {
       hash: combined(this.hashes),
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
       notInjected: this.evidence.notInjected,
+      caveats: [...this.caveats].sort(),
       gaps: this.evidence.gaps,
       firstUnknown: first === undefined ? null : { seed: first.seed, reason: first.unknown ?? '' },
     };

@@ -2,7 +2,7 @@
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../../checkers/budget.ts';
 import { apiProfileOf } from '../../../client/profiles/index.ts';
-import type { Op } from '../../../contract/event.ts';
+import { replicasEvent, type Op } from '../../../contract/event.ts';
 import type { Results } from '../../../contract/results.ts';
 import { rosterOf } from '../../../contract/roster.ts';
 import { seedFaults, type SeedFaults } from '../../../results/evidence/campaign.ts';
@@ -12,6 +12,7 @@ import { simulate, type RunSetup, type Simulated } from '../../../runtime/sim/si
 import type { Trace } from '../../../runtime/sim/trace.ts';
 import { checkPlanned, deadlineMsOf, runnerOf } from '../../planned.ts';
 import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
+import { hiddenReplicaWarnings } from '../../../faults/faultReports.ts';
 
 /** The outcome of one seed. */
 export interface Trial {
@@ -30,6 +31,8 @@ export interface Trial {
   readonly probes: Readonly<Record<string, number>>;
   /** Absent if the worker crashed, and in the shards of older releases. */
   readonly faults?: SeedFaults;
+  /** What the verdict does not cover, such as replicas that could not be compared. */
+  readonly caveats?: readonly string[];
 }
 
 /** The search budget that all checkers of a run share, many times what a typical run needs. */
@@ -64,11 +67,17 @@ export function simulatePlan(plan: SimPlan<NodeModel>, trace?: Trace): Simulated
 }
 
 export function runSetupOf(plan: SimPlan, run: Runner = runnerOf(plan)): RunSetup {
-  return { run, personality: plan.personality, prng: plan.prng, limitMs: deadlineMsOf(plan) };
+  return {
+    run,
+    personality: plan.personality,
+    prng: plan.prng,
+    limitMs: deadlineMsOf(plan) + run.followUpsMs,
+  };
 }
 
 export function trialOf(plan: TrialPlan, simulated: Simulated): Trial {
   const { history, hash, probes, failure, abandoned } = simulated;
+  const caveats = history.filter(({ f }) => f === replicasEvent).flatMap(hiddenReplicaWarnings);
   const shared = {
     seed: plan.config.seed,
     profile: plan.simProfile.name,
@@ -76,6 +85,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated): Trial {
     hash,
     probes: Object.fromEntries(probes),
     faults: seedFaults(plan, history),
+    ...(caveats.length > 0 && { caveats }),
   };
   if (failure !== null) {
     const [first, ...more] = failure.explanation.split('\n');

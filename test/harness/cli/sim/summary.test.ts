@@ -13,6 +13,7 @@ describe('the summary of a campaign', () => {
     hash: 'a1',
     probes: {},
     notInjected: [],
+    caveats: [],
     gaps: [],
     firstUnknown: null,
   };
@@ -33,6 +34,13 @@ describe('the summary of a campaign', () => {
 
   it('names the faults that no seed injected', () => {
     assert.match(textOf({ notInjected: ['clock', 'disk'] }), /^✓ .*\n {2}not injected: clock, disk\n/);
+  });
+
+  it('says what a pass does not cover', () => {
+    assert.match(
+      textOf({ caveats: ['the replicas were not compared'] }),
+      /\n {2}warning: the replicas were not compared\n/,
+    );
   });
 
   it('counts unknown and vacuous seeds last, and only if there are any', () => {
