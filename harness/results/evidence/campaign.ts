@@ -16,24 +16,31 @@ export interface SeedFaults {
   readonly requested: readonly string[];
   /** Those of them that apply to the system. */
   readonly planned: readonly string[];
+  /** Those of them that the user named, or that the schedule had room for. */
+  readonly due: readonly string[];
   readonly injected: readonly string[];
 }
 
 interface SeedPlan {
   readonly model: System;
   readonly config: RunConfig;
-  readonly requestedFaults: readonly string[];
+  /** The faults of the seed's profile. Absent if the user chose the faults. */
+  readonly profileFaults?: readonly string[];
 }
 
 /** One seed can miss a fault by chance, for example if no leader exists just then. This many seeds cannot. */
 const seedsPerFaultMin = 5;
 
-export function seedFaults({ model, config, requestedFaults }: SeedPlan, history: readonly Op[]): SeedFaults {
+export function seedFaults({ model, config, profileFaults }: SeedPlan, history: readonly Op[]): SeedFaults {
   const hasLinks = rosterOf(model, config.options, config.nodes).all.length > 1;
   const needLinks = faultsOf('partitions', 'poor-links');
+  const planned = config.faults.filter((fault) => hasLinks || !needLinks.includes(fault));
+  const isDue = (name: string): boolean =>
+    profileFaults === undefined || config.schedule.some(({ fault }) => fault === name);
   return {
-    requested: requestedFaults,
-    planned: config.faults.filter((fault) => hasLinks || !needLinks.includes(fault)),
+    requested: profileFaults ?? config.faults,
+    planned,
+    due: planned.filter(isDue),
     injected: [...injectedFaults(history)],
   };
 }
@@ -41,15 +48,17 @@ export function seedFaults({ model, config, requestedFaults }: SeedPlan, history
 /** Collects the evidence of seeds, in any order and in constant space. */
 export class CampaignEvidence {
   private readonly requested = new Set<string>();
-  /** The number of seeds that planned each fault. */
-  private readonly planned = new Map<string, number>();
+  private readonly planned = new Set<string>();
+  /** The number of seeds in which each fault was due. */
+  private readonly due = new Map<string, number>();
   private readonly injected = new Set<string>();
   private hasCheckedSeed = false;
 
   add({ vacuous, faults }: { readonly vacuous: boolean; readonly faults?: SeedFaults }): void {
     if (!vacuous) this.hasCheckedSeed = true;
     for (const fault of faults?.requested ?? []) this.requested.add(fault);
-    for (const fault of faults?.planned ?? []) this.planned.set(fault, (this.planned.get(fault) ?? 0) + 1);
+    for (const fault of faults?.planned ?? []) this.planned.add(fault);
+    for (const fault of faults?.due ?? []) this.due.set(fault, (this.due.get(fault) ?? 0) + 1);
     for (const fault of faults?.injected ?? []) this.injected.add(fault);
   }
 
@@ -65,9 +74,10 @@ export class CampaignEvidence {
   }
 
   private get faultGaps(): readonly Gap[] {
-    const { notInjected, planned, injected } = this;
-    const seedsMin = injected.size === 0 ? 1 : seedsPerFaultMin;
-    const missed = notInjected.filter((fault) => (planned.get(fault) ?? 0) >= seedsMin);
+    const { notInjected, planned, due, injected } = this;
+    const missed = notInjected.filter((fault) =>
+      injected.size === 0 ? planned.has(fault) : (due.get(fault) ?? 0) >= seedsPerFaultMin,
+    );
     if (missed.length > 0) {
       const text = `no seed injected ${missed.join(', ')}: the runs ended too early, or the targets did not exist. Try a longer --time-limit`;
       return [{ code: 'no-fault', text, faults: missed }];

@@ -35,8 +35,8 @@ export interface SimPlan<Model extends System = System> extends Plan<Model> {
 /** Everything that a seed determines. */
 export interface TrialPlan<Model extends System = System> extends SimPlan<Model> {
   readonly simProfile: SimProfile;
-  /** The faults that the user or the profile asked for, including those that do not apply to the target. */
-  readonly requestedFaults: readonly string[];
+  /** The faults that the profile asked for, including those that do not apply. Absent if the user chose the faults. */
+  readonly profileFaults?: readonly string[];
 }
 
 /** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
@@ -81,7 +81,7 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
     ...plan,
     ...(flaw !== undefined && { flaw }),
     simProfile,
-    requestedFaults: isMixed ? faults : plan.config.faults,
+    ...(isMixed && { profileFaults: faults }),
     personality: { ...world, network },
     prng: prng.fork('world'),
   };

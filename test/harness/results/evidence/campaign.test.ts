@@ -34,6 +34,12 @@ describe('a campaign', () => {
     assert.deepEqual([validityOf(alone), alone.notInjected], [true, ['partition']]);
   });
 
+  it('names the faults of a profile that short runs have no room for, and still passes', () => {
+    const short = summaryOf({ profile: 'swarm', timeLimit: 0.6, faultInterval: 1 }, 20);
+    assert.equal(validityOf(short), true);
+    assert(short.notInjected.length > 0);
+  });
+
   it('needs no fault if none was requested', () => {
     assert.equal(validityOf(summaryOf({ faults: 'none' }, 1)), true);
   });
