@@ -39,6 +39,7 @@ export class Tally {
   private readonly evidence = new CampaignEvidence();
   private readonly caveats = new Set<string>();
   private vacuous = 0;
+  private firstVacuous: Trial | undefined;
   private operations = 0;
 
   add(trial: Trial): void {
@@ -48,7 +49,10 @@ export class Tally {
     this.operations += trial.operations;
     if (trial.kind !== null) this.failures.push(trial);
     else if (trial.unknown !== null) this.unknown.push(trial);
-    else if (trial.vacuous) this.vacuous++;
+    else if (trial.vacuous) {
+      this.vacuous++;
+      if (trial.seed < (this.firstVacuous?.seed ?? Infinity)) this.firstVacuous = trial;
+    }
     for (const [name, count] of Object.entries(trial.probes))
       this.probes.set(name, (this.probes.get(name) ?? 0) + count);
   }
@@ -64,6 +68,7 @@ export class Tally {
   summary(): Summary {
     const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
     const [first] = this.unknown.sort(bySeed);
+    const { seed, whyVacuous } = this.firstVacuous ?? {};
     return {
       seeds: this.hashes.size,
       failures: this.failures.sort(bySeed),
@@ -73,7 +78,10 @@ export class Tally {
       hash: combined(this.hashes),
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
       notInjected: this.evidence.notInjected,
-      caveats: [...this.caveats].sort(),
+      caveats: [
+        ...[...this.caveats].sort(),
+        ...(whyVacuous === undefined ? [] : [`seed ${seed} had nothing to check: ${whyVacuous}`]),
+      ],
       gaps: this.evidence.gaps,
       firstUnknown: first === undefined ? null : { seed: first.seed, reason: first.unknown ?? '' },
     };

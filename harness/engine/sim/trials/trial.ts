@@ -26,6 +26,7 @@ export interface Trial {
   readonly unknown: string | null;
   /** There was nothing to check: some kind of operation never succeeded. */
   readonly vacuous: boolean;
+  readonly whyVacuous?: string;
   readonly operations: number;
   readonly hash: string;
   readonly probes: Readonly<Record<string, number>>;
@@ -102,14 +103,20 @@ export function checkTrial(plan: TrialPlan, history: readonly Op[]): Results {
   return checkPlanned(plan, history, { budget: nodeBudget(searchNodesMax), isBrief: true, inCampaign: true });
 }
 
-function verdictOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'unknown' | 'vacuous'> {
+function verdictOf(
+  results: Results,
+): Pick<Trial, 'kind' | 'explanation' | 'unknown' | 'vacuous' | 'whyVacuous'> {
   const checkers = Object.entries(results.checkers);
   const [violated] = checkers.filter(([, { valid }]) => valid === false);
-  const vacuous = results.checkers['stats']?.valid === 'unknown';
+  // Bad luck can keep a kind of operation from succeeding in one seed. It does not explain a failure to recover.
+  const { gaps = [] } = results;
+  const vacuous =
+    results.checkers['stats']?.valid === 'unknown' && gaps.every(({ code }) => code === 'no-success');
   if (results.valid === false && violated !== undefined) {
     const [kind, { anomalies }] = violated;
     return { kind, explanation: anomalies[0]?.explanation ?? '', unknown: null, vacuous };
   }
   const unknown = results.valid === 'unknown' && !vacuous ? results.reasons.join('; ') : null;
-  return { kind: null, explanation: '', unknown, vacuous };
+  const [whyVacuous] = vacuous ? results.reasons : [];
+  return { kind: null, explanation: '', unknown, vacuous, ...(whyVacuous !== undefined && { whyVacuous }) };
 }

@@ -211,6 +211,11 @@ describe('the tally', () => {
     );
   });
 
+  it('gives the reason of the first seed that had nothing to check', () => {
+    const vacuous = [7, 3].map((seed) => trial(seed, { vacuous: true, whyVacuous: `no write in ${seed}` }));
+    assert.deepEqual(sum(vacuous).caveats, ['seed 3 had nothing to check: no write in 3']);
+  });
+
   it('has a hash that covers every trace and its seed', () => {
     const { hash } = sum([trial(1), trial(2)]);
     assert.notEqual(sum([trial(1), trial(3)]).hash, hash);
