@@ -52,7 +52,8 @@ export async function execute(
       write();
     } catch (error) {
       writeError ??= error as Error;
-      writeFailed.abort();
+      // The driver is in the middle of a batch of commands. Ending the run now would record its last events before them.
+      queueMicrotask(() => writeFailed.abort());
     }
   };
   const output = new NodeOutput(folder.paths.nodes);
