@@ -57,7 +57,9 @@ function isFailedStart(problem: string, event: Op, node: string): boolean {
 
 /** The line of the node's output that says what went wrong, or else Ordeal's description of the failure. */
 function ownError(problem: string): string {
-  const [headline = '', ...details] = problem.split('\n');
+  // The hint comes last, and its continuation lines are indented like the output.
+  const [beforeHint = ''] = problem.split('\n  hint: ', 1);
+  const [headline = '', ...details] = beforeHint.split('\n');
   const printed = details.filter((line) => line.startsWith('    ') && line !== '    (nothing)');
   return errorLineIn(printed.map((line) => line.slice(4)).join('\n')) || headline.replace(/^start: /, '');
 }

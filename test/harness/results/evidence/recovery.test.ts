@@ -94,6 +94,20 @@ describe('a node that cannot restart', () => {
     assert.doesNotMatch(resultsOf([...down, read(1, atN2)]).warnings.join(), /could not be injected/);
   });
 
+  it('is not quoted with a line of the hint', () => {
+    const problem = [
+      'start: node n1 exited with code 1 before it listened on 127.0.0.1:80',
+      '  last lines of output (stderr.log):',
+      '    listen: Address already in use',
+      "  hint: port 80 is blocked by the node's own old connections.",
+      '    Set SO_REUSEADDR before binding',
+    ].join('\n');
+    const failed = [fault('kill', { problems: [problem] }), heal, event('no-answer', { nodes: ['n1'] })];
+    assert.deepEqual(gapsIn([write(1), ...failed, read(1, atN2)]), [
+      'n1 could not restart: listen: Address already in use',
+    ]);
+  });
+
   it('is no finding if a later attempt succeeds', () => {
     assert.deepEqual(gapsIn([write(1), fault('kill', { problems }), heal, read(1)]), []);
   });
