@@ -133,6 +133,7 @@ const grading: Catalog = [
     'Ordeal cannot tell which data its nodes have synced',
     'Ordeal no puede saber qué datos han sincronizado sus nodos',
   ],
+  ['{a} stopped responding, and did not recover', '{a} dejó de responder y no se recuperó'],
   ['shifting its clocks needs {a}', 'desplazar sus relojes requiere {a}'],
   [
     'its command has no peer placeholder ({a}), so the links between its nodes cannot be controlled. Use --network netns instead',

@@ -44,11 +44,46 @@ export function silenceGap(history: History, events: readonly Op[]): Gap | undef
   return { code: 'no-response', text, nodes, ...(error !== undefined && { error }) };
 }
 
-/** Names the nodes that never responded, but were asked too rarely to withhold the pass. */
+/** Names the nodes that never responded but were asked too rarely to withhold the pass, and those that fell silent. */
 export function silenceWarnings(history: History): readonly string[] {
-  return silentNodes(history, nemesisEventsOf(history))
-    .filter(({ isCertain, missed }) => !isCertain && missed.length > 0)
-    .map(({ node }) => `${node} never responded, but it got only a few requests`);
+  const events = nemesisEventsOf(history);
+  return [
+    ...silentNodes(history, events)
+      .filter(({ isCertain, missed }) => !isCertain && missed.length > 0)
+      .map(({ node }) => `${node} never responded, but it got only a few requests`),
+    ...fallenSilent(history, events).map((node) => `${node} stopped responding, and did not recover`),
+  ];
+}
+
+/** The nodes that responded once, and then missed several requests while no fault was active. Exits have their own warning. */
+function fallenSilent(history: History, events: readonly Op[]): readonly string[] {
+  const { start, completion, outcome, length } = history.operations;
+  const { node, nodeNames } = history.events;
+  const faulty = faultyPeriods(events);
+  /** For each node that has responded, the requests that it has missed since. */
+  const missed = new Map<number, number>();
+  for (let row = 0; row < length; row++) {
+    const [from, to] = [start[row] ?? 0, completion[row] ?? noEvent];
+    const id = node[to] ?? noName;
+    if (to === noEvent || id === noName) continue;
+    const count = missed.get(id);
+    if (outcome[row] === okOutcome || !noResponse.test(errorOf(history, row) ?? '')) missed.set(id, 0);
+    else if (count !== undefined && faulty.every(([first, last]) => to < first || from > last))
+      missed.set(id, count + 1);
+  }
+  const isExplained = (name: string): boolean =>
+    events.some(({ f, value }) => {
+      const { node: one, nodes } = fieldsOf(value);
+      const isRemoval = faultNamed(f.replace(/^start-/, ''))?.kind === 'members';
+      return (
+        isRemoval ||
+        (f === 'node-exited' && one === name) ||
+        (f === 'no-answer' && Array.isArray(nodes) && nodes.includes(name))
+      );
+    });
+  return [...missed]
+    .flatMap(([id, count]) => (count >= attemptsMin ? [nodeNames.get(id)] : []))
+    .filter((name) => !isExplained(name));
 }
 
 function silentNodes(history: History, events: readonly Op[]): readonly SilentNode[] {

@@ -163,6 +163,14 @@ describe('a node that never responded', () => {
       assert.deepEqual(gapsIn(run(times(3, missed), read(1, { node: 'n2', ...response }))), []);
   });
 
+  it('differs from one that stopped responding for good, which gets a warning', () => {
+    const answered = read(1, { node: 'n2' });
+    const warningsOf = (...steps: Step[]): string => resultsOf(run(answered, ...steps)).warnings.join();
+    assert.match(warningsOf(times(3, missed)), /n2 stopped responding, and did not recover/);
+    assert.doesNotMatch(warningsOf(times(3, missed), answered), /n2/);
+    assert.doesNotMatch(warningsOf(fault('pause', {}, times(3, missed))), /n2/);
+  });
+
   it('is not one that was asked only during a fault', () => {
     assert.deepEqual(gapsIn(run(fault('pause', {}, times(3, missed)))), []);
   });
