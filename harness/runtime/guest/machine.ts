@@ -1,6 +1,7 @@
 /** The interface between the simulator and a language. A guest is one incarnation of a user's program, in virtual time. */
 import type { Prng } from '../../base/prng.ts';
 import type { VirtualFiles } from './files.ts';
+import type { Sockets } from './sockets/sockets.ts';
 
 export interface Language {
   readonly name: string;
@@ -23,6 +24,8 @@ export interface Guest {
   input(bytes: Buffer): void;
   /** Delivers SIGTERM. Returns whether the program handles it. */
   terminate(): boolean;
+  /** The process has ended, or the run is over. Releases whatever the guest holds outside the simulator. */
+  ended?(): void;
   /** An error escaped from the program's code, or one of its promises was rejected without a handler. */
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
 }
@@ -48,6 +51,8 @@ export interface Machine extends Launch {
   /** False if the stream's output is discarded, so that it need not be formatted. */
   isRead(stream: OutputStream): boolean;
   write(stream: OutputStream, text: string): void;
+  /** Ends the campaign as unsupported if the transport has no network. */
+  sockets(): Sockets;
   /** Null closes the port. */
   listen(port: number, serve: HttpHandler | null): void;
   request(host: string, port: number, request: HttpRequest, done: (result: HttpResult) => void): void;

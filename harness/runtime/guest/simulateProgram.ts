@@ -48,24 +48,28 @@ export class ProgramSimulator {
     const { readyMs } = this.program;
     const waves = this.program.startWaves?.(config) ?? [nodes];
     let transport: GuestTransport | undefined;
+    let processes: readonly VirtualProcess[] = [];
     const wait = new FirstWriteWait();
     const excusesExit = (): boolean => wait.excusesExit() || run.isProbing === true;
     const limitMs = setup.limitMs + 4 * readyMs;
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
-      const processes = loaded.map(
+      processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, excusesExit, prng: prng.fork(one.node) }),
       );
       return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait });
     });
     const eventsMax = eventsPerSecondMax * Math.max(8, config.timeLimitSeconds);
-    await turns.run(() => {
+    const step = (): boolean => {
       if (simulation.isOver || simulation.scheduler.count > eventsMax) return false;
       simulation.step();
       return true;
-    });
-    const result = { ...simulation.result(), warnings: transport?.problems?.() ?? [] };
+    };
+    const result = await turns
+      .run(step)
+      .then(() => ({ ...simulation.result(), warnings: transport?.problems?.() ?? [] }))
+      .finally(() => processes.forEach((one) => one.discard()));
     if (simulation.isOver) return result;
     const abandoned = `stopped after ${eventsMax} events. Look for a message loop: nodes that reply to replies, forward messages that they have already seen, or retry without a delay`;
     return { ...result, abandoned };

@@ -7,7 +7,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import type { NodeProgram } from '../process/program.ts';
 import type { RunSetup, Simulation } from '../sim/simulation.ts';
 import type { VirtualCluster } from '../sim/virtualCluster.ts';
-import type { HttpHandler, HttpRequest, HttpResult } from './machine.ts';
+import type { Sockets } from './sockets/sockets.ts';
 
 export interface VirtualProgram {
   /** The working directory of its nodes. */
@@ -46,17 +46,8 @@ export interface GuestTransport extends Pick<VirtualCluster, 'network' | 'ask'> 
   ended(process: GuestProcess): void;
   /** Present if stdout carries messages. Otherwise it is a log. */
   stdout?(process: GuestProcess, text: string): void;
-  readonly http?: {
-    listen(process: GuestProcess, port: number, serve: HttpHandler | null): void;
-    request(call: HttpCall, done: (result: HttpResult) => void): void;
-  };
+  /** The sockets of a new incarnation, which `step` runs. Absent if programs have no network. */
+  sockets?(node: NodeId, step: (run: () => void) => void): Sockets;
   /** Protocol errors of the program. */
   problems?(): readonly string[];
-}
-
-export interface HttpCall {
-  readonly from: NodeId;
-  readonly host: string;
-  readonly port: number;
-  readonly request: HttpRequest;
 }

@@ -135,8 +135,10 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   };
 
   private end(): void {
-    if (this.instance === null) return;
+    const { instance } = this;
+    if (instance === null) return;
     this.instance = null;
+    instance.guest?.ended?.();
     this.setup.transport.ended(this);
   }
 
@@ -149,6 +151,10 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       (...callArgs: Arguments): void => {
         if (this.instance === instance) action(...callArgs);
       };
+    const sockets = transport.sockets?.(
+      node,
+      whileAlive((run) => this.schedule(0, run)),
+    );
     const isMessage = (stream: string): boolean => stream === 'stdout' && transport.stdout !== undefined;
     return {
       ...{ script, args, env, workingDirectory },
@@ -167,15 +173,9 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         if (isMessage(stream)) transport.stdout?.(this, text);
         else trace?.log(node, stream, text);
       }),
-      listen: whileAlive((port, serve) =>
-        (transport.http ?? turns.unsupported('HTTP')).listen(this, port, serve),
-      ),
-      request: whileAlive((host, port, request, done) =>
-        (transport.http ?? turns.unsupported('HTTP')).request(
-          { from: node, host, port, request },
-          whileAlive((result) => this.schedule(0, () => done(result))),
-        ),
-      ),
+      sockets: () => sockets ?? turns.unsupported('sockets in a Maelstrom program'),
+      listen: () => turns.unsupported('HTTP'),
+      request: () => turns.unsupported('HTTP'),
       exit: whileAlive((why) => {
         this.end();
         if (instance.isTerminating) return;

@@ -21,7 +21,7 @@ import type { Endpoint, NodeClient } from './nodeClient.ts';
 /** How long a connection must stay open after a response to prove keep-alive, allowing for a busy machine. */
 const trialMs = 100;
 /** Servers close idle connections after two seconds or more; stay well below that. */
-const idleMsMax = 1_000;
+export const idleMsMax = 1_000;
 
 /** The idle connections to one node. */
 interface Pool {
@@ -220,7 +220,7 @@ function rawOf(text: string, head: string): RawResponse {
   };
 }
 
-function encodeRequest({ host, port }: Endpoint, request: WireRequest): string {
+export function encodeRequest({ host, port }: Endpoint, request: WireRequest): string {
   const id = request.requestId === undefined ? '' : `Request-Id: ${request.requestId}\r\n`;
   const head = `${request.method} ${request.path} HTTP/1.1\r\nHost: ${host}:${port}\r\n${id}`;
   if (request.method === 'GET' && request.body === undefined) return `${head}\r\n`;

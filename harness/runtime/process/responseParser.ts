@@ -122,7 +122,7 @@ function readHead(bytes: Buffer): ResponseHead | { malformed: string } | null {
 }
 
 /** Reads all chunks from `start`, including the trailer (RFC 9112 §7.1). O(bytes). */
-function readChunks(
+export function readChunks(
   bytes: Buffer,
   start: number,
 ): { body: string; end: number } | { malformed: string } | null {

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
-import { fieldsOf } from '../../base/json.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
 import type { MessageRecord } from '../../contract/messageRecord.ts';
 import type { Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
 import { type LinkRule, openLink } from '../../contract/runtime.ts';
@@ -48,6 +48,19 @@ export type OnFault = (
   message: unknown,
 ) => void;
 
+/** The content of a message that is only bytes to the network. */
+export class Opaque {
+  /** Null for a control packet, such as the end of a stream. Faults affect it, but it does not count as a message. */
+  readonly payload: { readonly bytes: number; readonly name: () => string } | null;
+  /** Its representation in a trace; null if it is left out. */
+  readonly decoded: Json;
+
+  constructor(payload: Opaque['payload'], decoded: Json) {
+    this.payload = payload;
+    this.decoded = decoded;
+  }
+}
+
 /** A message in flight, with its delivery callback. */
 interface Packet {
   readonly link: Link;
@@ -84,6 +97,7 @@ export class SimNetwork {
   /** The number of messages that a rule held, dropped or reset. Shows whether partitions affected any traffic. */
   cutCount = 0;
   trace: Trace | undefined;
+  onRule: ((from: NodeId, to: NodeId, rule: LinkRule) => void) | undefined;
 
   constructor(
     scheduler: Scheduler,
@@ -112,7 +126,8 @@ export class SimNetwork {
     if (this.scheduler.nowUs >= this.quietFromUs) this.stabilize();
     const { lossRatio, duplicateRatio } = this.personality;
     if (lossRatio > 0 && prng.chance(lossRatio)) return this.record('dropped', packet);
-    if (rule.resetRatio > 0 && prng.chance(rule.resetRatio)) return this.stop('dropped', packet);
+    if (rule.resetRatio > 0 && isMessage(content) && prng.chance(rule.resetRatio))
+      return this.stop('dropped', packet);
     this.transmit(packet);
     if (duplicateRatio > 0 && prng.chance(duplicateRatio)) this.transmit(packet);
     if (rule.duplicateRatio > 0 && prng.chance(rule.duplicateRatio)) {
@@ -131,6 +146,7 @@ export class SimNetwork {
    */
   setRule(from: NodeId, to: NodeId, rule: LinkRule): void {
     const link = this.link(from, to);
+    if (rule !== link.rule) this.onRule?.(from, to, rule);
     link.rule = rule;
     if (rule.mode === 'hold') return;
     const held = link.held;
@@ -141,13 +157,18 @@ export class SimNetwork {
     }
   }
 
+  ruleOf(from: NodeId, to: NodeId): LinkRule {
+    return this.link(from, to).rule;
+  }
+
   private stop(fate: 'held' | 'dropped', packet: Packet): void {
     this.record(fate, packet);
     this.onFault(packet.link.from, packet.link.to, fate, packet.content);
   }
 
   private record(fate: MessageRecord['fate'], { link, sentUs, content }: Packet): void {
-    this.trace?.message(fate, link.from, link.to, sentUs, content);
+    const shown = content instanceof Opaque ? content.decoded : content;
+    if (shown !== null) this.trace?.message(fate, link.from, link.to, sentUs, shown);
   }
 
   /** Null releases the messages that the last gate held. */
@@ -167,7 +188,8 @@ export class SimNetwork {
     const { mode } = link.rule;
     if (mode === 'pass') {
       if (this.gate?.holds(link.from, link.to) === true) return void link.held.push(packet);
-      this.gate?.count(link.from, link.to, { name: nameOf(content) });
+      if (this.gate !== null && isMessage(content))
+        this.gate.count(link.from, link.to, { name: nameOf(content) });
       this.record('arrived', packet);
       packet.arrive(link.from, link.to, content);
       return;
@@ -186,7 +208,8 @@ export class SimNetwork {
     if (rule.delayMs > 0) atUs += Math.round(rule.delayMs * 1000);
     if (rule.jitterMs > 0) atUs += prng.int(0, Math.round(rule.jitterMs * 1000) + 1);
     if (rule.bytesPerSecond !== null) {
-      const bytes = JSON.stringify(content).length;
+      const bytes =
+        content instanceof Opaque ? (content.payload?.bytes ?? 0) : JSON.stringify(content).length;
       link.busyUntilUs = Math.max(link.busyUntilUs, nowUs) + Math.ceil((bytes * 1e6) / rule.bytesPerSecond);
       atUs += link.busyUntilUs - nowUs;
     }
@@ -212,8 +235,13 @@ export class SimNetwork {
   }
 }
 
+function isMessage(content: unknown): boolean {
+  return !(content instanceof Opaque) || content.payload !== null;
+}
+
 /** Messages of reference models have a type, and those that travel as requests have a path. */
 function nameOf(content: unknown): string {
+  if (content instanceof Opaque) return content.payload?.name() ?? '';
   const { type, path } = fieldsOf(content);
   const name = type ?? path;
   return typeof name === 'string' ? name : `${JSON.stringify(content).length} bytes`;

@@ -1,8 +1,10 @@
-/** A deployment in virtual time: its nodes get the commands of a real run, and talk HTTP over the simulated network. */
+/** A deployment in virtual time: its nodes get the commands of a real run, and talk over simulated sockets. */
 import { nodeNumber, type NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError } from '../../contract/exit.ts';
-import { HttpTransport } from '../../runtime/guest/httpTransport.ts';
+import type { NodeAddress } from '../../runtime/guest/sockets/addresses.ts';
+import { SocketTransport, type Dialect } from '../../runtime/guest/sockets/socketTransport.ts';
+import { fixedAddressesOf } from './addresses.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import { dataDirectory } from '../../runtime/guest/virtualProcess.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
@@ -14,6 +16,7 @@ const firstPort = 8001;
 /** The deployment's hooks and clients are not simulated. */
 export function virtualDeployment(
   deploymentOf: (config: RunConfig) => Deployment,
+  dialect?: Dialect,
 ): Pick<VirtualProgram, 'startWaves' | 'programOf' | 'connect'> {
   return {
     startWaves: (config) => deploymentOf(config).startOrder,
@@ -25,15 +28,25 @@ export function virtualDeployment(
       const { role, own } = new RoleNodes(deployment, { clients: config.concurrency, placeOf, run }).at(node);
       return role.program(placeOf(node), own);
     },
-    connect: (parts) => new HttpTransport(parts, placesOf(deploymentOf(parts.config))),
+    connect: (parts) => new SocketTransport(parts, placesOf(deploymentOf(parts.config)), dialect),
   };
 }
 
-function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace> {
-  const all = membersOf(deployment).map(({ node, host = '127.0.0.1', port }, at) => ({
-    ...{ node, number: nodeNumber(node) },
-    ...{ host, port: port ?? firstPort + at },
+function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace & NodeAddress> {
+  const members = membersOf(deployment).map(({ node, host, port }, at) => ({
+    node,
+    host,
+    port: port ?? firstPort + at,
   }));
+  const fixed = [...fixedAddressesOf(members)];
+  const all = fixed.map(([node, { host, address, port }], at) => {
+    // Real nodes with the same host and port each have a namespace, and reach each other at addresses that Ordeal picks.
+    const isShared = fixed.some(
+      ([other, its]) => other !== node && its.address === address && its.port === port,
+    );
+    const own = isShared ? { host: `10.77.2.${at + 1}`, address: `10.77.2.${at + 1}` } : { host, address };
+    return { node, number: nodeNumber(node), port, ...own };
+  });
   const urls = all.map(({ node, number, host, port }) => ({ node, number, url: `http://${host}:${port}` }));
   return new Map(
     all.map((own) => [

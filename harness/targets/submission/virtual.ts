@@ -17,10 +17,8 @@ export function virtualSubmission({ folder, manifest }: Submission): VirtualProg
 }
 
 function unsupportedIn(manifest: Manifest): string | undefined {
-  const { transport, proto, options, client, sharedFolder, ports = [], hosts } = manifest;
+  const { transport, proto, options, client, sharedFolder } = manifest;
   if ((transport ?? options?.['transport']) === 'grpc' || proto !== undefined) return 'gRPC';
   if (client !== undefined) return 'a client adapter';
-  if (sharedFolder === true) return 'a shared folder';
-  const addresses = new Set(ports.map((port, index) => `${hosts?.[index]}:${port}`));
-  return addresses.size < ports.length ? 'nodes with the same host and port' : undefined;
+  return sharedFolder === true ? 'a shared folder' : undefined;
 }

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
-import { HttpTransport } from '../../../../harness/runtime/guest/httpTransport.ts';
+import { SocketTransport } from '../../../../harness/runtime/guest/sockets/socketTransport.ts';
 import { ProgramSimulator } from '../../../../harness/runtime/guest/simulateProgram.ts';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
 import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
@@ -22,7 +22,8 @@ async function printedInSimulator(script: string): Promise<string> {
   const simulator = new ProgramSimulator({
     ...{ folder, isResizable: false, readyMs: 5000 },
     programOf: () => ({ command: ['node', script, '/data', '9000'] }),
-    connect: (parts) => new HttpTransport(parts, new Map([[node, { host: '127.0.0.1', port: 1 }]])),
+    connect: (parts) =>
+      new SocketTransport(parts, new Map([[node, { host: '127.0.0.1', address: '127.0.0.1', port: 1 }]])),
   });
   const trace = new Trace();
   const setup = {

@@ -1,0 +1,262 @@
+/**
+ * The sockets of all processes in a simulation. Traffic between two nodes crosses their link, and faults act on it as on
+ * the link proxies of a real run (../../process/README.md). Traffic within a node or with a client is only delayed.
+ */
+import type { NodeId } from '../../../base/ids.ts';
+import type { JsonObject } from '../../../base/json.ts';
+import type { Prng } from '../../../base/prng.ts';
+import type { LinkRule } from '../../../contract/runtime.ts';
+import { sampleUs } from '../../sim/latency.ts';
+import { Opaque, SimNetwork } from '../../sim/network.ts';
+import type { TransportParts } from '../transport.ts';
+import { isLoopback, loopback, type Addresses, type Transport } from './addresses.ts';
+import { decoderOf, nameOf, undecoded, type Decoder, type Protocol } from './decoding.ts';
+import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
+import { StreamEnd, type Segment } from './streamEnd.ts';
+
+/** One incarnation of a node, or a client. */
+export interface SocketOwner {
+  readonly node: NodeId;
+  /** Runs a step of the owner: after any pause, and never once it has ended. */
+  step(run: () => void): void;
+  onListen?(port: number): void;
+}
+
+export interface OwnedSockets extends Sockets {
+  /** Closes everything, as the kernel does when a process ends. */
+  closeAll(): void;
+}
+
+interface Host extends SocketOwner {
+  readonly listeners: Map<number, (stream: Stream) => StreamEvents>;
+  readonly receivers: Map<number, (bytes: Buffer, from: SocketAddress) => void>;
+  readonly streams: Set<StreamEnd>;
+}
+
+interface Connection {
+  readonly from: Host;
+  readonly to: NodeId;
+  readonly client: StreamEnd;
+  readonly server: StreamEnd;
+  /** The process that accepted it. */
+  acceptor: Host | undefined;
+  readonly decode: Decoder | undefined;
+}
+
+/** Bytes on a link. */
+class Packet extends Opaque {
+  readonly onLost: (() => void) | undefined;
+
+  constructor(bytes: Buffer | null, decoded: JsonObject | null, onLost?: () => void) {
+    super(bytes && { bytes: bytes.length, name: () => nameOf(bytes) }, decoded);
+    this.onLost = onLost;
+  }
+}
+
+/** Linux's range of ephemeral ports. */
+const ephemeral = { first: 32_768, count: 28_232 };
+/** The round trip of a handshake or a reset, which the links of a real run do not delay either. */
+const localUs = 20;
+
+export class SocketNetwork {
+  readonly network: SimNetwork;
+  private readonly parts: TransportParts;
+  private readonly addresses: Addresses;
+  private readonly protocols: readonly Protocol[];
+  private readonly hosts = new Map<NodeId, Host>();
+  /** The connections between nodes that are open at the connecting end. */
+  private readonly linked = new Set<Connection>();
+  private readonly clientPrng: Prng;
+  private portsTaken = 0;
+
+  constructor(parts: TransportParts, addresses: Addresses, protocols: readonly Protocol[]) {
+    const { simulation, personality, prng, trace } = parts;
+    this.parts = parts;
+    this.addresses = addresses;
+    this.protocols = protocols;
+    this.clientPrng = prng.fork('clients');
+    this.network = new SimNetwork(
+      simulation.scheduler,
+      personality.network,
+      prng.fork('network'),
+      () => undefined,
+      (_from, _to, fate, packet) => {
+        if (fate === 'dropped') (packet as Packet).onLost?.();
+      },
+    );
+    this.network.trace = trace;
+    this.network.onRule = (from, to, rule) => this.onRule(from, to, rule);
+  }
+
+  open(owner: SocketOwner): OwnedSockets {
+    const host: Host = { ...owner, listeners: new Map(), receivers: new Map(), streams: new Set() };
+    const { node, listeners, receivers, streams } = host;
+    this.hosts.set(node, host);
+    const bind = <Handler>(
+      table: Map<number, Handler>,
+      transport: Transport,
+      given: number,
+      handler: Handler,
+    ) => {
+      const port = given === 0 ? this.freePort() : given;
+      if (table.has(port)) return 'EADDRINUSE';
+      table.set(port, handler);
+      this.addresses.bound(node, transport, port);
+      if (transport === 'tcp') owner.onListen?.(port);
+      return {
+        port,
+        close: (): void => {
+          if (table.get(port) === handler) table.delete(port);
+        },
+      };
+    };
+    return {
+      address: this.addresses.of(node),
+      lookUp: (name) => this.addresses.lookUp(name),
+      listen: (port, accept) => bind(listeners, 'tcp', port, accept),
+      connect: (to, events) => this.connect(host, to, events),
+      bind: (port, receive): DatagramSocket | 'EADDRINUSE' => {
+        const bound = bind(receivers, 'udp', port, receive);
+        if (typeof bound === 'string') return bound;
+        return { ...bound, send: (bytes, to) => this.sendDatagram(host, bound.port, bytes, to) };
+      },
+      closeAll: () => {
+        if (this.hosts.get(node) === host) this.hosts.delete(node);
+        for (const stream of streams) stream.close();
+      },
+    };
+  }
+
+  private connect(from: Host, remote: SocketAddress, events: StreamEvents): Stream {
+    const to = this.isAlive(from) ? this.addresses.route(from.node, 'tcp', remote) : undefined;
+    const connection = this.createConnection(from, to ?? from.node, remote);
+    const { client, server } = connection;
+    client.events = events;
+    const mode =
+      to !== undefined && this.hasLink(from.node, to) ? this.network.ruleOf(from.node, to).mode : 'pass';
+    // Across a link that holds or drops traffic, a dead peer looks the same as a live one.
+    const isRefused = mode === 'refuse' || (mode === 'pass' && this.listenerOf(connection) === undefined);
+    if (to === undefined || isRefused) {
+      const code = to === undefined ? 'ENETUNREACH' : 'ECONNREFUSED';
+      client.fail(code);
+      return client;
+    }
+    client.tell(() => events.connected?.());
+    if (mode === 'pass') this.accept(connection);
+    else if (mode === 'reset') this.abort(connection);
+    else {
+      server.onOpen = () => this.accept(connection);
+      client.send('open');
+    }
+    return client;
+  }
+
+  private createConnection(from: Host, to: NodeId, remote: SocketAddress): Connection {
+    const { scheduler } = this.parts.simulation;
+    const local = { host: this.sourceAddress(from, remote), port: this.freePort() };
+    const isLinked = this.hasLink(from.node, to);
+    const client = new StreamEnd(local, remote, {
+      scheduler,
+      // Only the handshake is delayed here. Without that, a program that retries a refused connection would stop time.
+      step: (run) => (client.isNew ? scheduler.after(localUs, () => from.step(run)) : from.step(run)),
+      carry: (segment, number) => this.carry(connection, 'client', segment, number),
+      closed: () => {
+        from.streams.delete(client);
+        this.linked.delete(connection);
+      },
+    });
+    const server = new StreamEnd(remote, local, {
+      scheduler,
+      step: (run) => connection.acceptor?.step(run),
+      carry: (segment, number) => this.carry(connection, 'server', segment, number),
+      closed: () => connection.acceptor?.streams.delete(server),
+    });
+    const decode = isLinked && this.parts.trace !== undefined ? decoderOf(this.protocols) : undefined;
+    const connection: Connection = { from, to, client, server, acceptor: undefined, decode };
+    from.streams.add(client);
+    if (isLinked) this.linked.add(connection);
+    return connection;
+  }
+
+  private listenerOf({ to, server }: Connection): ((stream: Stream) => StreamEvents) | undefined {
+    return this.hosts.get(to)?.listeners.get(server.local.port);
+  }
+
+  private accept(connection: Connection): void {
+    const { server, to } = connection;
+    if (this.listenerOf(connection) === undefined) return this.abort(connection);
+    connection.acceptor = this.hosts.get(to);
+    connection.acceptor?.streams.add(server);
+    server.tell(() => {
+      // The listener may have closed while this connection waited in its backlog.
+      const accept = this.listenerOf(connection);
+      if (accept === undefined) server.reset();
+      else server.events = accept(server);
+    });
+  }
+
+  private abort({ client, server }: Connection): void {
+    this.parts.simulation.scheduler.after(localUs, () => {
+      client.fail('ECONNRESET');
+      server.fail('ECONNRESET');
+    });
+  }
+
+  private carry(connection: Connection, sender: 'client' | 'server', segment: Segment, number: number): void {
+    const { from, to, client, server, decode } = connection;
+    const [source, target, receiver] =
+      sender === 'client' ? [from.node, to, server] : [to, from.node, client];
+    const bytes = typeof segment === 'string' ? null : segment;
+    const packet = (): Packet =>
+      new Packet(bytes, (bytes && decode?.(bytes, sender)) ?? null, () => this.abort(connection));
+    this.transmit(source, target, bytes, packet, () => receiver.receive(segment, number));
+  }
+
+  private sendDatagram(from: Host, port: number, bytes: Buffer, remote: SocketAddress): void {
+    const to = this.addresses.route(from.node, 'udp', remote);
+    if (to === undefined || !this.isAlive(from)) return;
+    const source = { host: this.sourceAddress(from, remote), port };
+    const packet = (): Packet => new Packet(bytes, this.parts.trace ? undecoded(bytes) : null);
+    this.transmit(from.node, to, bytes, packet, () => {
+      const host = this.hosts.get(to);
+      const receive = host?.receivers.get(remote.port);
+      if (receive !== undefined) host?.step(() => host.receivers.get(remote.port)?.(bytes, source));
+    });
+  }
+
+  private transmit(
+    from: NodeId,
+    to: NodeId,
+    bytes: Buffer | null,
+    packet: () => Packet,
+    arrive: () => void,
+  ): void {
+    const { simulation, personality } = this.parts;
+    simulation.hash.number(bytes?.length ?? 0);
+    if (this.hasLink(from, to)) this.network.dispatch(from, to, packet(), arrive);
+    else simulation.scheduler.after(sampleUs(personality.client, this.clientPrng), arrive);
+  }
+
+  /** These modes also reset idle connections. On the response side they only lose what is sent. */
+  private onRule(from: NodeId, to: NodeId, { mode }: LinkRule): void {
+    if (mode !== 'reset' && mode !== 'refuse') return;
+    for (const connection of this.linked)
+      if (connection.from.node === from && connection.to === to) this.abort(connection);
+  }
+
+  private hasLink(from: NodeId, to: NodeId): boolean {
+    return from !== to && this.addresses.nodes.has(from) && this.addresses.nodes.has(to);
+  }
+
+  private isAlive(host: Host): boolean {
+    return this.hosts.get(host.node) === host;
+  }
+
+  private sourceAddress({ node }: Host, remote: SocketAddress): string {
+    return isLoopback(remote.host) ? loopback : this.addresses.of(node);
+  }
+
+  private freePort(): number {
+    return ephemeral.first + (this.portsTaken++ % ephemeral.count);
+  }
+}
