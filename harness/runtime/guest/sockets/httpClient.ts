@@ -14,11 +14,11 @@ export interface VirtualClient {
 
 export class VirtualHttpClient implements VirtualClient {
   private readonly sockets: Sockets;
-  private readonly scheduler: Scheduler;
+  private readonly scheduler: Pick<Scheduler, 'after'>;
   /** The connections that their server keeps open, the most recently used last. */
   private readonly pools = new Map<string, Connection[]>();
 
-  constructor(sockets: Sockets, scheduler: Scheduler) {
+  constructor(sockets: Sockets, scheduler: Pick<Scheduler, 'after'>) {
     this.sockets = sockets;
     this.scheduler = scheduler;
   }
@@ -33,7 +33,7 @@ export class VirtualHttpClient implements VirtualClient {
 }
 
 class Connection implements StreamEvents {
-  private readonly scheduler: Scheduler;
+  private readonly scheduler: Pick<Scheduler, 'after'>;
   private readonly idle: Connection[];
   private readonly stream: Stream;
   private readonly parser = new ResponseParser();
@@ -41,7 +41,12 @@ class Connection implements StreamEvents {
   /** Counts requests and responses, so that a timer can tell whether it is stale. */
   private turn = 0;
 
-  constructor(sockets: Sockets, scheduler: Scheduler, { address, port }: NodeAddress, idle: Connection[]) {
+  constructor(
+    sockets: Sockets,
+    scheduler: Pick<Scheduler, 'after'>,
+    { address, port }: NodeAddress,
+    idle: Connection[],
+  ) {
     this.scheduler = scheduler;
     this.idle = idle;
     this.stream = sockets.connect({ host: address, port }, this);
