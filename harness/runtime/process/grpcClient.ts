@@ -8,30 +8,21 @@
  * (clientFor.ts).
  */
 import { connect, constants, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';
-import { NotJson } from '../../../nodes/host/grpc/messages.ts';
-import { httpResponseOf, statuses } from '../../../nodes/host/grpc/statuses.ts';
-import { boundsProblem } from '../../../nodes/host/jsonBounds.ts';
-import type { Json } from '../../base/json.ts';
 import type { WireRequest } from '../../contract/wire.ts';
-import { orElse } from '../../base/orElse.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
+import {
+  callOutcome,
+  framed,
+  headersOf,
+  notHttp2,
+  tooLarge,
+  type GrpcMethod,
+  type GrpcMethods,
+  type Headers,
+} from './grpcCall.ts';
 import { responseBytesMax } from './responseParser.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
-
-/** Encodes a method's requests and decodes its responses. */
-export interface GrpcMethod {
-  readonly request: (body: Json) => Buffer;
-  /** Throws if the message is malformed. */
-  readonly decodeResponse: (message: Buffer) => Json;
-}
-/** Keyed by path. */
-export type GrpcMethods = ReadonlyMap<string, GrpcMethod>;
-
-/** Each message is prefixed with a compression flag and its length (gRPC over HTTP/2, "Length-Prefixed-Message"). */
-const prefixBytes = 5;
-/** The error reported when an HTTP/1.1 server responds to the HTTP/2 preface. */
-const notHttp2 = 'the response was not HTTP/2, which gRPC requires';
 
 export class GrpcClient implements NodeClient {
   private readonly methods: GrpcMethods;
@@ -116,9 +107,7 @@ interface CallEvents {
   readonly resolve: (outcome: WireOutcome) => void;
 }
 
-type Headers = Readonly<Record<string, unknown>>;
-
-/** One unary call. The status is in the trailers, or in the headers if there is no message. */
+/** One unary call. */
 class Call {
   private readonly stream: ClientHttp2Stream;
   private readonly method: GrpcMethod;
@@ -151,7 +140,7 @@ class Call {
   private onData(chunk: Buffer): void {
     this.bytes += chunk.length;
     if (this.bytes <= responseBytesMax) this.chunks.push(chunk);
-    else this.cancel({ kind: 'broken', why: `more than ${responseBytesMax} bytes` });
+    else this.cancel(tooLarge);
   }
 
   /** Cancels the call. */
@@ -169,86 +158,8 @@ class Call {
 
   /** The outcome once the stream has closed. */
   private outcome(): WireOutcome {
-    const { head, stream } = this;
-    const trailers: Headers = this.trailers ?? head;
-    const status = numberOf(trailers['grpc-status']);
-    if (status === null) {
-      // REFUSED_STREAM guarantees that the request was not processed (RFC 9113 §8.7).
-      if (stream.rstCode === constants.NGHTTP2_REFUSED_STREAM) return { kind: 'refused' };
-      const http = head[':status'];
-      return http === undefined || http === 200
-        ? this.events.lost(`the stream was closed without a status (code ${stream.rstCode})`, this.error)
-        : { kind: 'broken', why: `HTTP ${textOf(http)} is not a gRPC response` };
-    }
-    return status === statuses.OK ? this.success() : errorOutcome(status, trailers);
+    const { head, trailers, chunks, stream } = this;
+    const response = { head, trailers, chunks, resetCode: stream.rstCode };
+    return callOutcome(this.method, response, (why) => this.events.lost(why, this.error));
   }
-
-  private success(): WireOutcome {
-    try {
-      const body = this.method.decodeResponse(unframed(Buffer.concat(this.chunks)));
-      const reason = boundsProblem(body);
-      return reason === null ? { kind: 'answer', status: 200, body } : { kind: 'broken', why: reason };
-    } catch (error) {
-      const why =
-        error instanceof NotJson || error instanceof BadFrame ? error.message : 'a malformed message';
-      return { kind: 'broken', why };
-    }
-  }
-}
-
-/** The outcome for a status other than OK. */
-function errorOutcome(status: number, trailers: Headers): WireOutcome {
-  const { code, leader, context, session } = trailers;
-  // The server enforced the deadline, which is the same as a timeout here.
-  if (status === statuses.DEADLINE_EXCEEDED && code === undefined) return { kind: 'timeout' };
-  const fields = Object.entries({ code, leader, context, session }).flatMap(([name, value]) =>
-    typeof value === 'string' ? [[name, value] as const] : [],
-  );
-  const message = decoded(textOf(trailers['grpc-message'] ?? ''));
-  return { kind: 'answer', ...httpResponseOf({ status, message, trailers: Object.fromEntries(fields) }) };
-}
-
-function headersOf({ path, requestId }: WireRequest, timeoutMs: number): Record<string, string> {
-  return {
-    ':method': 'POST',
-    ':path': path,
-    'content-type': 'application/grpc',
-    te: 'trailers',
-    'grpc-timeout': `${Math.ceil(timeoutMs)}m`,
-    'grpc-accept-encoding': 'identity',
-    ...(requestId !== undefined && { 'request-id': requestId }),
-  };
-}
-
-class BadFrame extends Error {
-  override name = 'BadFrame';
-}
-
-function framed(message: Buffer): Buffer {
-  const frame = Buffer.alloc(prefixBytes + message.length);
-  frame.writeUInt32BE(message.length, 1);
-  message.copy(frame, prefixBytes);
-  return frame;
-}
-
-/** Extracts the single message of a response. */
-function unframed(bytes: Buffer): Buffer {
-  if (bytes.length < prefixBytes) throw new BadFrame('the server returned OK without a message');
-  if (bytes[0] !== 0) throw new BadFrame('the response is compressed, but no compression was requested');
-  if (bytes.readUInt32BE(1) !== bytes.length - prefixBytes)
-    throw new BadFrame('the response has a wrong length prefix or more than one message');
-  return bytes.subarray(prefixBytes);
-}
-
-function numberOf(value: unknown): number | null {
-  return typeof value === 'string' && /^\d{1,3}$/.test(value) ? Number(value) : null;
-}
-
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? value : JSON.stringify(value);
-}
-
-/** Status messages are percent-encoded. */
-function decoded(text: string): string {
-  return orElse(() => decodeURIComponent(text), text);
 }

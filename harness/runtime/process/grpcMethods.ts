@@ -4,7 +4,7 @@ import protobuf from 'protobufjs';
 import { fieldsOf, messageOf, type Fields } from '../../../nodes/host/grpc/messages.ts';
 import { loadService } from '../../../nodes/host/kvProto.ts';
 import { exactText, parseResponse } from '../../text/exactJson.ts';
-import type { GrpcMethods } from './grpcClient.ts';
+import type { GrpcMethod, GrpcMethods } from './grpcCall.ts';
 import { readProto } from './protoFile.ts';
 import { decodeMessage, encodeMessage } from './protoMessages.ts';
 
@@ -17,13 +17,16 @@ const exactJson = { parse: parseResponse, stringify: exactText };
 
 export function kvMethods(): GrpcMethods {
   return new Map(
-    Object.values(loadService()).map(({ path, requestSerialize, responseDeserialize }) => [
-      path,
-      {
-        request: (body) => requestSerialize(messageOf(body as Fields, exactJson)),
-        decodeResponse: (message) => fieldsOf(responseDeserialize(message), exactJson),
-      },
-    ]),
+    Object.values(loadService()).map(
+      ({ path, requestSerialize, requestDeserialize, responseDeserialize }) => [
+        path,
+        {
+          request: (body) => requestSerialize(messageOf(body as Fields, exactJson)),
+          decodeRequest: (message) => fieldsOf(requestDeserialize(message), exactJson),
+          decodeResponse: (message) => fieldsOf(responseDeserialize(message), exactJson),
+        },
+      ],
+    ),
   );
 }
 
@@ -32,14 +35,12 @@ export function protoMethods(folder: string, proto: string): GrpcMethods {
   return new Map(
     [...readProto(folder, proto)].flatMap(([path, { resolvedRequestType, resolvedResponseType }]) => {
       if (resolvedRequestType === null || resolvedResponseType === null) return [];
-      const request = (body: Parameters<typeof encodeMessage>[1]): Buffer =>
-        encodeMessage(resolvedRequestType, body);
-      return [
-        [
-          path,
-          { request, decodeResponse: (message: Buffer) => decodeMessage(resolvedResponseType, message) },
-        ],
-      ];
+      const method: GrpcMethod = {
+        request: (body) => encodeMessage(resolvedRequestType, body),
+        decodeRequest: (message) => decodeMessage(resolvedRequestType, message),
+        decodeResponse: (message) => decodeMessage(resolvedResponseType, message),
+      };
+      return [[path, method]];
     }),
   );
 }

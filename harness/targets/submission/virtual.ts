@@ -1,13 +1,21 @@
 /** A submission in virtual time. */
 import type { Manifest, Submission } from '../../contract/submission.ts';
+import { grpcProtocol } from '../../runtime/guest/grpc/decoding.ts';
+import { grpcDialect } from '../../runtime/guest/grpc/dialect.ts';
+import type { Dialect } from '../../runtime/guest/sockets/socketTransport.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
 import { virtualDeployment } from '../deployment/virtual.ts';
 import { submissionDeployment } from './deployment.ts';
+import { protoFolder } from './trust.ts';
 
-export function virtualSubmission({ folder, manifest }: Submission): VirtualProgram {
+export function virtualSubmission(submission: Submission): VirtualProgram {
+  const { folder, manifest } = submission;
   return {
-    ...virtualDeployment(({ nodes, options }) => submissionDeployment(manifest, nodes, options)),
+    ...virtualDeployment(
+      ({ nodes, options }) => submissionDeployment(manifest, nodes, options),
+      dialectOf(submission),
+    ),
     folder,
     // Programs often hard-code a quorum size.
     isResizable: false,
@@ -16,9 +24,15 @@ export function virtualSubmission({ folder, manifest }: Submission): VirtualProg
   };
 }
 
-function unsupportedIn(manifest: Manifest): string | undefined {
-  const { transport, proto, options, client, sharedFolder } = manifest;
-  if ((transport ?? options?.['transport']) === 'grpc' || proto !== undefined) return 'gRPC';
+function dialectOf(submission: Submission): Dialect {
+  const { transport, proto, options } = submission.manifest;
+  if (proto !== undefined) return grpcDialect({ folder: protoFolder(submission), file: proto });
+  if ((transport ?? options?.['transport']) === 'grpc') return grpcDialect(undefined);
+  // Nodes that serve their clients over HTTP may still use gRPC among themselves.
+  return { protocols: [grpcProtocol()] };
+}
+
+function unsupportedIn({ client, sharedFolder }: Manifest): string | undefined {
   if (client !== undefined) return 'a client adapter';
   return sharedFolder === true ? 'a shared folder' : undefined;
 }

@@ -6,6 +6,7 @@ import {
   type IncomingHttpHeaders,
   type ServerHttp2Session,
   type ServerHttp2Stream,
+  type Settings,
 } from 'node:http2';
 import { createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
 import { GrpcClient } from '../../../../harness/runtime/process/grpcClient.ts';
@@ -17,7 +18,8 @@ import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
 import { loadService } from '../../../../nodes/host/kvProto.ts';
 import { rpcPath } from '../../../../harness/contract/transport.ts';
 import type { WireRequest } from '../../../../harness/contract/wire.ts';
-import type { Endpoint } from '../../../../harness/runtime/process/nodeClient.ts';
+import type { Endpoint, NodeClient } from '../../../../harness/runtime/process/nodeClient.ts';
+import { onRealSockets } from '../guest/grpc/onRealSockets.ts';
 
 const { Read, Write } = loadService();
 const write: WireRequest = { method: 'POST', path: rpcPath('Write'), body: { key: 'k', value: 1 } };
@@ -32,11 +34,14 @@ function framed(message: Buffer): Buffer {
 
 type OnCall = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, message: Buffer) => void;
 
-describe('the gRPC client', () => {
+describe('the gRPC client', () => clientCases(() => new GrpcClient(kvMethods())));
+describe("the simulator's gRPC client", () => clientCases(() => onRealSockets(kvMethods())));
+
+function clientCases(createClient: () => NodeClient): void {
   const servers = new Set<{ close(): void }>();
   const sessions = new Set<ServerHttp2Session>();
-  let client: GrpcClient;
-  beforeEach(() => (client = new GrpcClient(kvMethods())));
+  let client: NodeClient;
+  beforeEach(() => (client = createClient()));
   afterEach(() => {
     client.close();
     for (const session of sessions) session.destroy();
@@ -54,8 +59,8 @@ describe('the gRPC client', () => {
     );
   };
   /** A server that calls `onCall` once it has read the whole request. */
-  const serve = (onCall: OnCall): Promise<Endpoint> => {
-    const server = createServer();
+  const serve = (onCall: OnCall, settings: Settings = {}): Promise<Endpoint> => {
+    const server = createServer({ settings });
     server.on('session', (session) => sessions.add(session));
     server.on('stream', (stream, headers) => {
       const chunks: Buffer[] = [];
@@ -131,6 +136,33 @@ describe('the gRPC client', () => {
       keys.map((key) => ({ kind: 'answer', status: 200, body: { value: key } })),
     );
     assert.equal(sessions.size, 1);
+  });
+
+  it("keeps to the server's windows and its limit on streams", async () => {
+    const echo: OnCall = (stream, _, bytes) => {
+      const { key } = Read.requestDeserialize(bytes.subarray(5)) as { key: string };
+      responding(framed(Read.responseSerialize({ value: JSON.stringify(key) })))(stream, {}, bytes);
+    };
+    const endpoint = await serve(echo, { maxConcurrentStreams: 2, initialWindowSize: 20_000 });
+    const get = (key: string): Promise<WireOutcome> =>
+      client.send(endpoint, { ...read, body: { key } }, timeoutMs);
+    // The first call brings the server's settings.
+    await get('k');
+    const keys = ['a', 'b', 'c', 'd', 'e'].map((letter) => letter.repeat(150_000));
+    assert.deepEqual(
+      await Promise.all(keys.map(get)),
+      keys.map((value) => ({ kind: 'answer', status: 200, body: { value } })),
+    );
+  });
+
+  it('answers pings, and reads headers that span frames', async () => {
+    const long = '~'.repeat(40_000);
+    const outcome = await outcomeOf((stream, headers, bytes) =>
+      stream.session?.ping(() =>
+        statusOnly({ 'grpc-status': '3', 'grpc-message': long })(stream, headers, bytes),
+      ),
+    );
+    assert.deepEqual(outcome, { kind: 'answer', status: 400, body: { error: `INVALID_ARGUMENT: ${long}` } });
   });
 
   it('reports a status from the headers or the trailers', async () => {
@@ -310,7 +342,7 @@ describe('the gRPC client', () => {
       assert.deepEqual(words, expected, `status ${status}`);
     }
   });
-});
+}
 
 interface Deferred {
   readonly promise: Promise<number>;
