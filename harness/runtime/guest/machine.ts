@@ -53,33 +53,11 @@ export interface Machine extends Launch {
   write(stream: OutputStream, text: string): void;
   /** Ends the campaign as unsupported if the transport has no network. */
   sockets(): Sockets;
-  /** Null closes the port. */
-  listen(port: number, serve: HttpHandler | null): void;
-  request(host: string, port: number, request: HttpRequest, done: (result: HttpResult) => void): void;
   /** `why` completes "n1 …". */
   exit(why: string): void;
   /** Ends the campaign, even if the program catches the error that this throws. */
   unsupported(feature: string): never;
 }
-
-/** Header names are in lower case. */
-export interface HttpMessage {
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: Buffer;
-}
-
-export interface HttpRequest extends HttpMessage {
-  readonly method: string;
-  /** Includes the query string. */
-  readonly path: string;
-}
-
-export interface HttpResponse extends HttpMessage {
-  readonly status: number;
-}
-
-export type HttpResult = HttpResponse | 'ECONNREFUSED' | 'ECONNRESET' | 'ENOTFOUND';
-export type HttpHandler = (request: HttpRequest, respond: (result: HttpResult) => void) => void;
 
 /** The program needs something that is not simulated. The message names it. */
 export class Unsupported extends Error {

@@ -174,8 +174,6 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         else trace?.log(node, stream, text);
       }),
       sockets: () => sockets ?? turns.unsupported('sockets in a Maelstrom program'),
-      listen: () => turns.unsupported('HTTP'),
-      request: () => turns.unsupported('HTTP'),
       exit: whileAlive((why) => {
         this.end();
         if (instance.isTerminating) return;

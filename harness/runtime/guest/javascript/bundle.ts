@@ -19,6 +19,8 @@ export interface Bundle {
 }
 
 const filename = 'ordeal:program';
+/** Builds share one esbuild process. Stopping it would leave the others waiting for ever. */
+let building = 0;
 
 /** Throws Unsupported, or ProgramError if it does not compile. */
 export async function bundle(entry: string): Promise<Bundle> {
@@ -39,11 +41,12 @@ export async function bundle(entry: string): Promise<Bundle> {
     ...{ ignoreAnnotations: true, keepNames: true, metafile: true },
     plugins: [builtIns(folder, rejected), fileIdentity(entry)],
   });
+  building++;
   const { outputFiles, metafile } = await built
     .catch((error: unknown) => {
       throw rejected[0] === undefined ? compileError(error as BuildFailure) : new Unsupported(rejected[0]);
     })
-    .finally(() => void esbuild.stop());
+    .finally(() => void (--building === 0 && esbuild.stop()));
   if (rejected[0] !== undefined) throw new Unsupported(rejected[0]);
   const [map = '', code = ''] = ['.map', '.js'].map(
     (extension) => outputFiles.find(({ path }) => path.endsWith(extension))?.text,

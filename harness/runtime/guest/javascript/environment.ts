@@ -2,8 +2,10 @@
 import { EventEmitter } from 'node:events';
 import type { Machine } from '../machine.ts';
 import { Clocks } from './clocks.ts';
-import { createFetch } from './fetch.ts';
 import { createModule, type ModuleParts } from './modules.ts';
+import { createFetch } from './network/fetch.ts';
+import { NetworkHost } from './network/host.ts';
+import type { Http } from './network/http.ts';
 import { Realm } from './realm.ts';
 import { createStdio, type Stdio } from './stdio.ts';
 import { rejectMissing, unsupportedValue } from './unsupported.ts';
@@ -17,6 +19,7 @@ export class Environment implements ModuleParts {
   readonly machine: Machine;
   readonly realm = new Realm();
   readonly clocks: Clocks;
+  readonly network: NetworkHost;
   readonly stdio: Stdio;
   readonly process: EventEmitter;
   private readonly modules = new Map<string, unknown>();
@@ -26,6 +29,7 @@ export class Environment implements ModuleParts {
     const { global } = realm;
     this.machine = machine;
     this.clocks = new Clocks(machine);
+    this.network = new NetworkHost(machine, this.clocks, realm);
     this.stdio = createStdio(machine);
     this.process = this.createProcess();
     this.clocks.install(global);
@@ -33,7 +37,7 @@ export class Environment implements ModuleParts {
     global.Math.random = () => prng.next() + prng.next() / 2 ** 32;
     Object.assign(global, { process: this.process, console: this.stdio.console });
     realm.defineLazily('crypto', () => (this.require('crypto') as { webcrypto: unknown }).webcrypto);
-    realm.defineLazily('fetch', () => createFetch(machine, global));
+    realm.defineLazily('fetch', () => createFetch(this.network, this.require('http') as Http));
     for (const name of globalClasses.filter((one) => !(one in global)))
       realm.defineLazily(name, () => unsupportedValue(machine, name));
   }
@@ -43,6 +47,11 @@ export class Environment implements ModuleParts {
     if (!this.modules.has(name)) this.modules.set(name, createModule(name, this));
     return this.modules.get(name);
   };
+
+  /** Must be called when the guest has ended, or it stays in memory. */
+  release(): void {
+    this.network.release();
+  }
 
   private createProcess(): EventEmitter {
     const { machine, clocks } = this;

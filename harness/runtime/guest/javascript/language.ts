@@ -45,6 +45,7 @@ function guestOf({ script, framesIn }: Bundle, machine: Machine): Guest {
     },
     input: (bytes) => void stdio.stdin.push(bytes),
     terminate: () => process.emit('SIGTERM', 'SIGTERM'),
+    ended: () => environment.release(),
     uncaught,
   };
 }

@@ -5,14 +5,14 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
-import { isIP, isIPv4, isIPv6 } from 'node:net';
 import path from 'node:path';
 import util from 'node:util';
 import type { Machine } from '../machine.ts';
 import type { Clocks } from './clocks.ts';
 import { createFs } from './fs.ts';
-import { createHttpClient } from './httpClient.ts';
-import { createHttpServer } from './httpServer.ts';
+import type { NetworkHost } from './network/host.ts';
+import { createHttp, createHttps } from './network/http.ts';
+import { createNet } from './network/net.ts';
 import { createCrypto } from './random.ts';
 import type { Realm } from './realm.ts';
 import type { Stdio } from './stdio.ts';
@@ -22,6 +22,7 @@ export interface ModuleParts {
   readonly machine: Machine;
   readonly realm: Realm;
   readonly clocks: Clocks;
+  readonly network: NetworkHost;
   readonly stdio: Stdio;
   readonly process: EventEmitter;
   readonly require: (name: string) => unknown;
@@ -48,8 +49,10 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
   crypto: ({ machine }) => createCrypto(machine, machine.prng.fork('crypto')),
   fs: ({ machine, stdio }) => createFs(machine, stdio),
   'fs/promises': ({ require }) => (require('fs') as { promises: Members }).promises,
-  http: ({ machine, clocks }) => ({ ...createHttpServer(machine), ...createHttpClient(machine, clocks) }),
+  http: ({ network }) => createHttp(network),
+  https: ({ network }) => createHttps(network),
   module: ({ require }) => ({ createRequire: () => require }),
+  net: ({ network }) => createNet(network),
   os: ({ machine }) => ({
     ...{ EOL: '\n', hostname: () => machine.hostname, tmpdir: () => '/tmp', homedir: () => '/tmp' },
     ...{ platform: () => process.platform, availableParallelism: () => 1, networkInterfaces: () => ({}) },
@@ -82,7 +85,6 @@ const forPackages: typeof simulated = {
     );
     return { channel: () => channel, tracingChannel: () => ({ ...channel, ...Object.fromEntries(phases) }) };
   },
-  net: () => ({ isIP, isIPv4, isIPv6 }),
 };
 
 export function isSimulated(name: string): boolean {
@@ -95,7 +97,7 @@ export function createModule(name: string, parts: ModuleParts): unknown {
   if (pure.has(name)) return real(name);
   const members = realMembers(name);
   if (members === null) return requireUnbundled(name, parts.machine);
-  const own = { ...(simulated[name] ?? forPackages[name])?.(parts) };
+  const own: Record<string, unknown> = (simulated[name] ?? forPackages[name])?.(parts) ?? {};
   for (const [member, descriptor] of members)
     if (!(member in own))
       own[member] = isData(member, descriptor)

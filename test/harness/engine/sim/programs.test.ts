@@ -79,7 +79,7 @@ describe('simulating a program', function () {
   });
 
   for (const [name, onEcho, imports, named] of [
-    ['module', 'void connect;', `import { connect } from 'node:net';`, /node:net, which module\.ts imports/],
+    ['module', 'spawn("ls");', `import { spawn } from 'node:child_process';`, /child_process/],
     ['function', `try { watch('.'); } catch {}`, `import { watch } from 'node:fs';`, /fs\.watch/],
     ['method', `performance.mark('echo');`, '', /performance\.mark/],
   ] as const)
