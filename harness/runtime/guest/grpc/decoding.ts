@@ -6,7 +6,7 @@ import type { Json, JsonObject } from '../../../base/json.ts';
 import { orElse } from '../../../base/orElse.ts';
 import { prefixBytes, statusText, type GrpcMethods } from '../../process/grpcCall.ts';
 import { undecoded, type Protocol } from '../sockets/decoding.ts';
-import { FrameReader, preface, type Frame } from './frames.ts';
+import { FrameReader, preface, startsHttp2, type Frame } from './frames.ts';
 
 type Sender = 'client' | 'server';
 
@@ -25,7 +25,7 @@ const depthMax = 8;
  */
 export function grpcProtocol(methods: GrpcMethods = new Map()): Protocol {
   return (firstBytes) => {
-    if (!firstBytes.subarray(0, preface.length).equals(preface)) return undefined;
+    if (!startsHttp2(firstBytes)) return undefined;
     const conversation = new Conversation(methods);
     return (bytes, sender) => conversation.decode(bytes, sender);
   };
@@ -43,8 +43,8 @@ class Conversation {
   }
 
   decode(bytes: Buffer, sender: Sender): JsonObject | null {
-    const framed = bytes.subarray(this.prefaceBytes);
-    this.prefaceBytes = 0;
+    const framed = sender === 'client' ? bytes.subarray(this.prefaceBytes) : bytes;
+    if (sender === 'client') this.prefaceBytes = 0;
     const frames = this.isGarbled ? null : orElse(() => this.readers[sender].push(framed), null);
     this.isGarbled = frames === null;
     if (frames === null) return undecoded(bytes);
@@ -72,10 +72,11 @@ class Conversation {
       const title = sender === 'client' ? { type: method } : { type: `${method} response`, request: method };
       return this.bodiesOf(call, frame.bytes, sender).map((body) => ({ ...title, body }));
     }
+    // The call is kept, since its response may already be on the way.
+    if (frame.kind === 'reset') return [{ type: `${method} cancelled`, request: method }];
     const code = headers.get('grpc-status');
-    if (code === undefined && frame.kind !== 'reset') return [];
+    if (code === undefined) return [];
     this.calls.delete(frame.stream);
-    if (code === undefined) return [{ type: `${method} cancelled`, request: method }];
     const status = Object.entries(statuses).find(([, number]) => String(number) === code)?.[0] ?? code;
     const details = statusText(headers.get('grpc-message') ?? '');
     const hasDetails = details !== '' && status !== 'OK';

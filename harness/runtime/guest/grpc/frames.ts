@@ -86,6 +86,13 @@ function words(...values: readonly number[]): Buffer {
   return bytes;
 }
 
+/** Either side may be first: the client with its preface, or the server with its settings. */
+export function startsHttp2(bytes: Buffer): boolean {
+  if (bytes.subarray(0, preface.length).equals(preface)) return true;
+  if (bytes.length < headBytes) return false;
+  return bytes.readUIntBE(0, 3) % 6 === 0 && bytes[3] === types.settings && bytes.readUIntBE(4, 5) === 0;
+}
+
 /** Reads one direction of a connection, after any preface. */
 export class FrameReader {
   private unread: Buffer = Buffer.alloc(0);

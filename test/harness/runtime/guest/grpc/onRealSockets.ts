@@ -2,14 +2,11 @@
 import assert from 'node:assert/strict';
 import { connect, type Socket } from 'node:net';
 import { VirtualGrpcClient } from '../../../../../harness/runtime/guest/grpc/grpcClient.ts';
-import type { Sockets, StreamError } from '../../../../../harness/runtime/guest/sockets/sockets.ts';
+import type { Sockets } from '../../../../../harness/runtime/guest/sockets/sockets.ts';
 import type { GrpcMethods } from '../../../../../harness/runtime/process/grpcCall.ts';
 import type { NodeClient } from '../../../../../harness/runtime/process/nodeClient.ts';
 
-export function onRealSockets(
-  methods: GrpcMethods,
-  onBytes?: (bytes: Buffer, sender: 'client' | 'server') => void,
-): NodeClient {
+export function onRealSockets(methods: GrpcMethods): NodeClient {
   const open: Socket[] = [];
   const sockets: Sockets = {
     address: '127.0.0.1',
@@ -19,19 +16,13 @@ export function onRealSockets(
     connect(remote, events) {
       const socket = connect({ ...remote, noDelay: true });
       open.push(socket);
-      socket.on('data', (bytes) => {
-        onBytes?.(bytes, 'server');
-        events.data(bytes);
-      });
+      socket.on('data', (bytes) => events.data(bytes));
       socket.on('end', () => events.end());
       socket.on('error', ({ code }: NodeJS.ErrnoException) =>
-        events.error(code === 'ECONNREFUSED' ? code : ('ECONNRESET' satisfies StreamError)),
+        events.error(code === 'ECONNREFUSED' ? code : 'ECONNRESET'),
       );
       const close = (): void => void socket.end();
-      const write = (bytes: Buffer): void => {
-        onBytes?.(bytes, 'client');
-        socket.write(bytes);
-      };
+      const write = (bytes: Buffer): void => void socket.write(bytes);
       return { local: remote, remote, write, end: close, close, reset: close };
     },
   };
