@@ -165,7 +165,7 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
         await planTest({ ...settingsIn(command), ...(system !== undefined && { network: 'netns' }) });
     }
     if (name === 'sim' && !args.includes('--replay') && (submission === undefined || existsSync(submission)))
-      await Workers.open(command.opts<CampaignOptions>());
+      await Workers.use(command.opts<CampaignOptions>(), undefined, () => Promise.resolve());
     return null;
   } catch (error) {
     return error instanceof Error ? error.message : String(error);

@@ -10,6 +10,7 @@ import type { ClientDefinition, NodeAddress } from '../contract/clientDefinition
 import type { NotApplied, Rejected } from '../contract/definiteErrors.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import { causeOf, resultOfOperation } from './userResults.ts';
+import { realTimers, type Timers } from './timers.ts';
 
 type Operation<Connection, Node> = (connection: Connection, action: object, node: Node) => unknown;
 
@@ -23,13 +24,15 @@ interface Lease<Connection> {
 export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
   private readonly definition: ClientDefinition<Connection, Node>;
   private readonly nodes: readonly Node[];
+  private readonly timers: Timers;
   private readonly idle = new Map<Node, Lease<Connection>[]>();
   private readonly open = new Set<Lease<Connection>>();
   private readonly errors = new Map<Node, string>();
   /** Runs once, before the connections are closed. */
   onClose: (() => void) | undefined;
 
-  constructor(definition: ClientDefinition<Connection, Node>, nodes: readonly Node[]) {
+  constructor(definition: ClientDefinition<Connection, Node>, nodes: readonly Node[], timers = realTimers) {
+    this.timers = timers;
     this.definition = definition;
     this.nodes = nodes;
   }
@@ -73,8 +76,10 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     timeoutMs: number,
     use: (connection: Connection) => Promise<WireOutcome>,
   ): Promise<WireOutcome> {
-    let timer: NodeJS.Timeout | undefined;
-    const overdue = new Promise<null>((resolve) => (timer = setTimeout(() => resolve(null), timeoutMs)));
+    let cancel = (): void => undefined;
+    const overdue = new Promise<null>(
+      (resolve) => (cancel = this.timers.after(timeoutMs, () => resolve(null))),
+    );
     const noteTimeout = (step: string): unknown =>
       this.errors.set(node, `${step} took more than ${Math.round(timeoutMs)} ms`);
     try {
@@ -101,7 +106,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
       this.errors.set(node, `connect threw: ${why}`);
       return { kind: 'refused', ...(!connectionRefused.test(why) && { why }) };
     } finally {
-      clearTimeout(timer);
+      cancel();
     }
   }
 

@@ -7,17 +7,22 @@ import { openTarget } from '../targets/index.ts';
 import { planRun } from './plan.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { applicableFaults } from './faultChoice.ts';
+import type { RuntimeAbilities } from '../contract/injection.ts';
+import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 
 /**
  * Selects tests by the system's claim, options, operations and size. Tests that use a fault that the system does not
  * claim to survive are excluded. Throws UsageError.
  */
 export async function applicableTests(settings: RunSettings): Promise<readonly string[]> {
-  const target = await openTarget(settings);
-  const { model, profile, config } = planRun(target);
+  return testsOf(await openTarget(settings), processRuntime);
+}
+
+export function testsOf(target: SystemUnderTest, runtime: RuntimeAbilities): readonly string[] {
+  const { model, profile, config } = planRun(target, target.settings, runtime);
   const { options, nodes } = config;
   const offered = target.offered ?? (Object.keys(profile.operations) as ActionKind[]);
-  const faults = applicableFaults(target, options, processRuntime);
+  const faults = applicableFaults(target, options, runtime);
   const tests = testsFor({ model, options, nodes, profile, faults, offered });
   if (tests.length === 0)
     throw new UsageError(`no directed test applies to ${model.name}: omit --test to run random operations`);

@@ -39,17 +39,18 @@ const seedsPerMinuteAim = 4000;
 /** A fixed workload keeps results comparable over time; a single job makes them independent of the core count. */
 const referenceFlags = '--model raft --nodes 5 --time-limit 8 --seed 1 --jobs 1 --json'.split(' ');
 
-/** Simulated and real runs of a program get the same load. */
-const programFlags = '--rate 30 --time-limit 20 --seed 1 --json'.split(' ');
+/** A program gets its default seeds on one core, and real runs of 20 s at a rate that slow programs can serve. */
+const programFlags = '--seed 1 --jobs 1 --no-shrink --json'.split(' ');
+const realFlags = '--rate 30 --time-limit 20 --seed 1 --json'.split(' ');
 /** Simulated seeds per real run. */
-export const speedUpTarget = 100;
+export const speedUpTarget = 35;
 
 /** Throws HarnessError if a seed of the reference model fails. A user's program may have violations. */
 export async function benchSim(settings: SimBenchSettings): Promise<SimBenchSummary> {
   const { sim, program, seeds, signal, onRound } = settings;
   const rounds: SimRound[] = [];
   const realMs: number[] = [];
-  const ownFlags = program ? [...programFlags, '--no-shrink', ...program.flags] : referenceFlags;
+  const ownFlags = program ? [...programFlags, ...program.flags] : referenceFlags;
   while (rounds.length < settings.rounds) {
     const command = [...sim, '--seeds', String(seeds), ...ownFlags];
     const { code, stdout, stderr, wallMs, cpuMs } = await timedProcess(command, signal);
@@ -58,7 +59,7 @@ export async function benchSim(settings: SimBenchSettings): Promise<SimBenchSumm
     const { operations } = JSON.parse(stdout) as { readonly operations: number };
     rounds.push({ wallMs, cpuMs, operations });
     onRound(summaryOf(seeds, rounds.slice(-1)));
-    if (program) realMs.push(await realRunMs([...program.jepsen, ...programFlags], program.flags, signal));
+    if (program) realMs.push(await realRunMs([...program.jepsen, ...realFlags], program.flags, signal));
   }
   return { ...summaryOf(seeds, rounds), ...(program && { realRunsPerMinute: 60_000 / median(realMs) }) };
 }

@@ -1,8 +1,6 @@
 /** `ordeal jepsen --test all`: runs every applicable directed test. A test that passes prints a single line. */
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
-import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
-import { exitCodes } from '../../contract/exit.ts';
 import type { Checked, RunSettings } from '../../contract/runOptions.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { applicableTests } from '../../engine/applicableTests.ts';
@@ -11,6 +9,7 @@ import { reportTo } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { marked } from '../summary.ts';
 import { rejectUntested, verdictText, type OutputFlags } from './output.ts';
+import { testsVerdict } from './testsVerdict.ts';
 
 export async function runAllTests(settings: RunSettings, { json, reporter }: OutputFlags): Promise<void> {
   const tests = await applicableTests(settings);
@@ -41,19 +40,9 @@ export async function runAllTests(settings: RunSettings, { json, reporter }: Out
     stop.release();
     reportTo(reporter, 'ordeal', suites);
   }
-  const named = (valid: Validity): string[] => tests.filter((test) => verdicts.get(test) === valid);
-  const [passed, failed, unknown] = [named(true), named(false), named('unknown')];
-  const isComplete = verdicts.size === tests.length;
-  const valid = failed.length > 0 ? false : passed.length === tests.length || 'unknown';
-  const parts = [
-    `${passed.length} of ${plural(tests.length, 'test')} passed`,
-    ...(failed.length > 0 ? [`failed: ${failed.join(', ')}`] : []),
-    ...(unknown.length > 0 ? [`unknown: ${unknown.join(', ')}`] : []),
-    ...(isComplete ? [] : ['interrupted']),
-  ];
-  if (json !== true) process.stdout.write(`\n${marked(valid, parts.join('; '))}\n`);
-  const exitCode = valid === 'unknown' ? exitCodes.unknown : valid ? exitCodes.valid : exitCodes.invalid;
-  process.exitCode = isComplete ? exitCode : exitCodes.interrupted;
+  const { valid, text, exitCode } = testsVerdict(verdicts, tests.length);
+  if (json !== true) process.stdout.write(`\n${marked(valid, text)}\n`);
+  process.exitCode = exitCode;
 }
 
 function testText(title: string, checked: Checked): string {

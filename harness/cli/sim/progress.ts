@@ -6,13 +6,16 @@ const clearLine = '\r\x1b[K';
 
 export function progressPrinter(
   options: SimOptions,
-): Pick<SimOptions, 'onProgress' | 'onShrink' | 'onWarning'> {
+): Pick<SimOptions, 'onProgress' | 'onTestProgress' | 'onShrink' | 'onWarning'> {
   const print = (line: string): void => {
     clearProgress();
     process.stderr.write(`${line}\n`);
   };
   return {
     onProgress: seedsPrinter(options),
+    onTestProgress: (done, count) => {
+      if (process.stderr.isTTY) process.stderr.write(`${clearLine}${done}/${count} tests`);
+    },
     onShrink: (seed) => print(`shrinking seed ${seed} (Ctrl-C skips this)`),
     onWarning: (warning) => print(`warning: ${warning}`),
   };

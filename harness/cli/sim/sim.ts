@@ -13,6 +13,7 @@ import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { clearProgress, progressPrinter } from './progress.ts';
 import { printCampaign } from './summary.ts';
+import { printTests } from './tests.ts';
 
 interface Flags extends SimOptions {
   readonly json?: boolean;
@@ -23,16 +24,20 @@ export function simCommand(): Command {
     'Simulate many runs in virtual time; each seed is exactly reproducible',
   );
   addModelFlags(command.optionsGroup('System under test:'))
-    .option('--submission <folder>', 'a JavaScript or TypeScript program with a submission.json')
+    .option('--submission <folder>', 'a Python, JavaScript or TypeScript program with a submission.json')
     .option(
       '--maelstrom <program>',
-      "a JavaScript or TypeScript Maelstrom program; put its arguments after '--'",
+      "a Python, JavaScript or TypeScript Maelstrom program; put its arguments after '--'",
     )
     .argument('[args...]', 'after --: the arguments of a Maelstrom program')
     .option('--nodes <n>', 'cluster size (default: random)', wholeNumber(...simBounds.nodes))
     .option('--guarantee <level>', 'the guarantee to check (default: all that the system claims)')
     .optionsGroup('Seeds:')
-    .option('--seeds <n>', 'number of seeds to run', wholeNumber(...simBounds.seeds), simDefaults.seeds)
+    .option(
+      '--seeds <n>',
+      `number of seeds to run (default: ${simDefaults.seeds}; 1 with --test)`,
+      wholeNumber(...simBounds.seeds),
+    )
     .option('--seed <n>', 'first seed (default: random)', wholeNumber(...simBounds.seed))
     .option('--profile <name>', `mix of faults: ${namesOf(simProfiles)} (default: each in turn)`)
     .option('--jobs <n>', 'worker processes (default: one per core)', wholeNumber(...simBounds.jobs))
@@ -40,6 +45,7 @@ export function simCommand(): Command {
     .option('--replay <folder>', 'repeat the run in this folder with the current code')
     .optionsGroup('Workload:')
     .option('--workload <name>', "client workload (default: the model's)")
+    .option('--test <name>', "run a directed test or sweep instead, or 'all' that apply")
     .option('--challenge <name>', 'the workload, faults and cluster of a Gossip Glomers challenge')
     .option('--topology <name>', 'the neighbours of broadcast nodes (default: grid)')
     .option(
@@ -52,7 +58,11 @@ export function simCommand(): Command {
       'operations per virtual second; 0 for no limit (default: random)',
       wholeNumber(...simBounds.rate),
     )
-    .option('--time-limit <seconds>', 'virtual time per run', seconds(simSecondsMax), simDefaults.timeLimit)
+    .option(
+      '--time-limit <seconds>',
+      `virtual time per run (default: ${simDefaults.timeLimit}; ${simDefaults.slowTimeLimit} for a Python submission)`,
+      seconds(simSecondsMax),
+    )
     .optionsGroup('Faults and network:')
     .option(
       '--faults <names>',
@@ -79,6 +89,7 @@ const examples = `Examples:
   npm run sim -- --model raft --seeds 1000
   npm run sim -- --model raft --seeds 300 --bug ack-before-commit
   npm run sim -- --submission test/submissions/quorum-node-forgets
+  npm run sim -- --submission test/submissions/quorum-python-wrong --test all
   npm run sim -- --replay runs/latest
   npm run -s sim -- --model raft --seeds 9000 --seed 1 --shard 1/3 --json >1.json
   npm run sim -- merge 1.json 2.json 3.json
@@ -92,13 +103,13 @@ async function simulateCampaign(args: readonly string[], { json = false, ...flag
   const options = { ...flags, ...(args.length > 0 && { args }) };
   const stop = stopOnSignals(clearProgress);
   const { signal } = stop;
-  const result = await simulate({ ...options, ...progressPrinter(options), signal, spell: spelled }).finally(
-    () => {
-      stop.release();
-      clearProgress();
-    },
-  );
-  printCampaign(result, json);
+  const running = { ...options, ...progressPrinter(options), signal, spell: spelled };
+  const release = (): void => {
+    stop.release();
+    clearProgress();
+  };
+  if (flags.test !== undefined) return printTests(running, json).finally(release);
+  printCampaign(await simulate(running).finally(release), json);
   if (signal.aborted) process.exitCode = exitCodes.interrupted;
 }
 

@@ -11,16 +11,22 @@ const failuresShown = 5;
 
 /** Also sets the exit code. */
 export function printCampaign(result: SimResult, isJson: boolean): void {
+  process.stdout.write(isJson ? `${campaignJson(result)}\n` : campaignSummary(withSpelling(result)));
+  const { valid } = result;
+  process.exitCode = valid === 'unknown' ? exitCodes.unknown : valid ? exitCodes.valid : exitCodes.invalid;
+}
+
+export function campaignJson(result: SimResult): string {
+  return JSON.stringify({ ...withSpelling(result), valid: undefined, firstUnknown: undefined });
+}
+
+function withSpelling(result: SimResult): SimResult {
   const failures = result.failures.map(({ shrunk, ...failure }) => ({
     ...failure,
     repro: spelled(failure.repro),
     ...(shrunk && { shrunk: { ...shrunk, repro: spelled(shrunk.repro) } }),
   }));
-  const shown = { ...result, failures };
-  const json = { ...shown, valid: undefined, firstUnknown: undefined };
-  process.stdout.write(isJson ? `${JSON.stringify(json)}\n` : campaignSummary(shown));
-  const { valid } = result;
-  process.exitCode = valid === 'unknown' ? exitCodes.unknown : valid ? exitCodes.valid : exitCodes.invalid;
+  return { ...result, failures };
 }
 
 /** The verdict, the first failures, then the totals. */
@@ -68,9 +74,12 @@ function shrunkLines({ seed, folder, shrunk, explanation }: SimFailure): readonl
 }
 
 /** The reasons why the campaign is not a pass, apart from its failures. */
-function whyUnknown({ firstUnknown, gaps, failures }: SimResult): readonly string[] {
+export function whyUnknown({ firstUnknown, gaps, failures }: SimResult): readonly string[] {
   return [
-    ...(firstUnknown === null ? [] : [`seed ${firstUnknown.seed} has no verdict: ${firstUnknown.reason}`]),
+    ...(firstUnknown === null
+      ? []
+      : [`seed ${firstUnknown.seed} has no verdict: ${firstUnknown.reason.replaceAll('\n', '\n    ')}`]),
+    ...(firstUnknown?.folder === undefined ? [] : [`report  ${runPaths(firstUnknown.folder).report}`]),
     ...(failures.length > 0 ? [] : gaps.map(({ text }) => text)),
   ];
 }

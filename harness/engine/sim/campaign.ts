@@ -34,9 +34,53 @@ export interface CampaignOptions {
   readonly schedule?: string;
   readonly latency?: string;
   readonly guarantee?: string;
+  /** A directed test to run instead of random operations and faults. */
+  readonly test?: string;
+  /** Not a flag: the program is so slow to simulate that its seeds are short and dense by default. */
+  readonly isSlow?: true;
 }
 
-export const simDefaults = { seeds: 100, timeLimit: 8 } as const;
+export const simDefaults = { seeds: 100, timeLimit: 8, slowTimeLimit: 3 } as const;
+
+function defaultTimeLimit({ isSlow }: Pick<CampaignOptions, 'isSlow'>): number {
+  return isSlow ? simDefaults.slowTimeLimit : simDefaults.timeLimit;
+}
+
+/** The fields of `CampaignOptions`, which other options of a command must not join in shards and scenarios. */
+const optionNames = [
+  ...([
+    'model',
+    'submission',
+    'maelstrom',
+    'args',
+    'challenge',
+    'topology',
+    'bug',
+    'workload',
+    'profile',
+  ] as const),
+  ...([
+    'nodes',
+    'concurrency',
+    'rate',
+    'faults',
+    'faultInterval',
+    'schedule',
+    'latency',
+    'guarantee',
+    'test',
+    'isSlow',
+  ] as const),
+] satisfies readonly (keyof CampaignOptions)[];
+
+export function withDefaults(given: Partial<CampaignOptions>): CampaignOptions {
+  const present = optionNames.filter((name) => given[name] !== undefined).map((name) => [name, given[name]]);
+  return {
+    ...(Object.fromEntries(present) as Partial<CampaignOptions>),
+    set: given.set ?? [],
+    timeLimit: given.timeLimit ?? defaultTimeLimit(given),
+  };
+}
 
 export function selectsProgram({ submission, maelstrom }: Partial<CampaignOptions>): boolean {
   return submission !== undefined || maelstrom !== undefined;
@@ -61,6 +105,7 @@ export function campaignFor<Model extends System>(
   const { concurrency: _, faultInterval: __, rate, schedule, ...fixed } = target.settings;
   const settings = {
     ...fixed,
+    timeLimit: flags.timeLimit,
     workload: config.workload,
     ...(flags.concurrency !== undefined && { concurrency: flags.concurrency }),
     ...(flags.faultInterval !== undefined && { faultInterval: flags.faultInterval }),
@@ -69,13 +114,14 @@ export function campaignFor<Model extends System>(
     ...((schedule !== undefined || !isResizable) && { nodes: config.nodes }),
     ...(schedule !== undefined && { entries: config.schedule }),
   };
+  const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
   if (flags.profile !== undefined)
-    return { target, settings, profiles: [choose('profile', simProfiles, flags.profile)] };
+    return { target, settings, ...bursts, profiles: [choose('profile', simProfiles, flags.profile)] };
   // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
   const isIdle = ({ name }: SimProfile): boolean =>
     name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
   const profiles = simProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
-  return { target, settings, profiles };
+  return { target, settings, ...bursts, profiles };
 }
 
 /** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */
@@ -83,12 +129,15 @@ export function simReproLine(
   flags: CampaignOptions,
   { seed, profile }: Pick<Trial, 'seed' | 'profile'>,
 ): string {
-  const timeLimit = flags.timeLimit === simDefaults.timeLimit ? undefined : flags.timeLimit;
+  const timeLimit = flags.timeLimit === defaultTimeLimit(flags) ? undefined : flags.timeLimit;
   const { args = [] } = flags;
-  const words = flagArgs({ ...flags, seeds: 1, seed, profile, timeLimit }, [
-    ...(['model', 'submission', 'maelstrom', 'challenge', 'seeds', 'seed', 'profile'] as const),
-    ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
-    ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
-  ]);
+  const words = flagArgs(
+    { ...flags, ...(flags.test === undefined && { seeds: 1, profile }), seed, timeLimit },
+    [
+      ...(['model', 'submission', 'maelstrom', 'challenge', 'test', 'seeds', 'seed', 'profile'] as const),
+      ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
+      ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
+    ],
+  );
   return `npm run sim -- ${shellCommand([...words, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

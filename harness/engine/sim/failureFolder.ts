@@ -25,9 +25,9 @@ export interface ScenarioFile {
 
 export interface Storage {
   /** The parent of the run folder. */
-  readonly out: string | undefined;
+  readonly out?: string;
   /** Adapts a command to how the user started Ordeal. */
-  readonly spell: (command: string) => string;
+  readonly spell?: (command: string) => string;
 }
 
 const checkBudgetMs = 60_000;
@@ -41,7 +41,7 @@ export async function writeRunFolder(
   campaign: Campaign<System>,
   options: CampaignOptions,
   run: RecordedRun,
-  { out, spell }: Storage,
+  { out, spell = (command) => command }: Storage,
 ): Promise<string> {
   const { history, scenario, failure, warnings } = run;
   const plan = planScenario(campaign, scenario);
@@ -58,7 +58,11 @@ export async function writeRunFolder(
   writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
 
   const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
-  const checked = checkPlanned(plan, history, { budget, warnings, probes: run.trial.probes });
+  const checked = checkPlanned(plan, history, {
+    budget,
+    warnings: [...(run.trial.isAbandoned ? [run.trial.unknown ?? ''] : []), ...warnings],
+    probes: run.trial.probes,
+  });
   const results = { ...withFailure(checked, failure), repro: spell(replayLine(paths.folder)) };
   await writeResults(plan, folder, { history, output: writeLogs(paths.nodes, run) }, results, run);
   return paths.folder;

@@ -24,9 +24,9 @@ setFlagsFromString('--retain-maps-for-n-gc=0');
 /** Enough for every kind of operation to succeed once, even after a slow first election. */
 const firstRun = { rate: 4, timeLimit: 15, entries: [] } as const;
 
-serveCampaign(async (options) => {
+serveCampaign(async (options, folder) => {
   const { campaign, program } = await openProgram(options);
-  const simulator = new ProgramSimulator(program, new Watchdog());
+  const simulator = new ProgramSimulator({ ...program, folder: folder ?? program.folder }, new Watchdog());
 
   const simulate = ({ model, config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
     simulator
@@ -39,10 +39,11 @@ serveCampaign(async (options) => {
       });
 
   // A program that does not start or does not understand its requests would fail every seed, for the wrong reason.
+  const { target, profiles } = campaign;
   const settings = { ...campaign.settings, ...firstRun };
-  const plan = { ...planTrial({ ...campaign, settings }, 0), personality: quietPersonality };
+  const plan = { ...planTrial({ target, profiles, settings }, 0), personality: quietPersonality };
   const setup = runSetupOf(plan);
-  const preflight = campaign.target.preflight?.(setup.run, plan, runPaths('.'));
+  const preflight = target.preflight?.(setup.run, plan, runPaths('.'));
   const {
     history,
     failure,
@@ -53,7 +54,11 @@ serveCampaign(async (options) => {
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
   if (problem?.kind === 'api') throw new ProgramError(problem);
 
-  return { campaign, simulate: (each, trace) => simulate(each, { ...runSetupOf(each), trace }) };
+  return {
+    campaign,
+    isSlow: options.isSlow === true,
+    simulate: (each, trace) => simulate(each, { ...runSetupOf(each), trace }),
+  };
 });
 
 function realRunCommand(options: CampaignOptions): string {
@@ -62,6 +67,7 @@ function realRunCommand(options: CampaignOptions): string {
     'submission',
     'maelstrom',
     'challenge',
+    'test',
     'workload',
     'topology',
     'nodes',

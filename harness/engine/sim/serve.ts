@@ -20,16 +20,19 @@ import { simReproLine, type CampaignOptions } from './campaign.ts';
 /** A reference model or a user's program, ready to run. */
 export interface SimSubject<Model extends System = System> {
   readonly campaign: Campaign<Model>;
+  /** See `CampaignOptions`. */
+  readonly isSlow?: boolean;
   simulate(plan: TrialPlan<Model>, trace?: Trace): Simulated | Promise<Simulated>;
 }
 
 export type Work =
   | { readonly kind: 'seeds'; readonly seeds: readonly number[] }
   | { readonly kind: 'shrink'; readonly seed: number }
+  | { readonly kind: 'record'; readonly seed: number }
   | { readonly kind: 'replay'; readonly scenario: Scenario };
 
-/** The options are the same in every task of a worker. */
-export type Task = Work & { readonly options: CampaignOptions };
+/** Apart from `test`, the options are the same in every task of a worker. `folder` holds the built program, if it has a build. */
+export type Task = Work & { readonly options: CampaignOptions; readonly folder?: string | undefined };
 
 /** One run with everything that its run folder needs. */
 export interface RecordedRun extends SimTrace {
@@ -41,16 +44,24 @@ export interface RecordedRun extends SimTrace {
   readonly warnings: readonly string[];
 }
 
-/** Limits on one shrink. A step of a user's program costs ten times as much as one of a reference model. */
+/** Limits on one shrink, which keep it under about a minute. */
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
-const programStepCost = 10;
+
+/** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
+function costOf({ campaign, isSlow }: SimSubject, { steps }: Simulated): number {
+  if (campaign.target.isSimulatable) return steps;
+  return isSlow === true ? 3000 + 15 * steps : 10 * steps;
+}
 
 export function serveCampaign<Model extends System>(
-  open: (options: CampaignOptions) => Promise<SimSubject<Model>>,
+  open: (options: CampaignOptions, folder: string | undefined) => Promise<SimSubject<Model>>,
 ): void {
   let opened: Promise<SimSubject> | undefined;
   serveTasks(async (task: Task): Promise<readonly Trial[] | RecordedRun> => {
-    const subject = await (opened ??= open(task.options));
+    const shared = await (opened ??= open(task.options, task.folder));
+    const subject = { ...shared, campaign: { ...shared.campaign, test: task.options.test } };
+    if (task.kind === 'record')
+      return record(subject, await shrinkSeed(subject, task.seed, { attempts: 0, steps: 0 }));
     if (task.kind === 'replay') return record(subject, task.scenario);
     if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
     const trials: Trial[] = [];
@@ -88,7 +99,7 @@ function rethrowWithRepro(
   );
 }
 
-/** The seed must fail. */
+/** The seed must fail, or be abandoned. */
 export async function shrinkSeed<Model extends System>(
   subject: SimSubject<Model>,
   seed: number,
@@ -102,10 +113,10 @@ export async function shrinkSeed<Model extends System>(
     const candidate = planScenario(campaign, scenario);
     const simulated = await subject.simulate(candidate);
     const hasFailed = signatureOf(trialOf(candidate, simulated)) === wanted;
-    const steps = simulated.steps * (campaign.target.isSimulatable ? 1 : programStepCost);
-    return { hasFailed, history: simulated.history, steps };
+    return { hasFailed, history: simulated.history, steps: costOf(subject, simulated) };
   };
   const scripted = scenarioOf(original.history);
+  if (campaign.test !== undefined) return scripted;
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
   const reproduces = (await attempt(scripted)).hasFailed;
   const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
@@ -113,7 +124,8 @@ export async function shrinkSeed<Model extends System>(
 }
 
 /** Two crashes are the same kind of failure only if their messages match, apart from numbers. */
-function signatureOf({ kind, explanation }: Trial): string | null {
+function signatureOf({ kind, explanation, isAbandoned }: Trial): string | null {
+  if (isAbandoned) return 'abandoned';
   return kind === 'crash' ? explanation.replace(/\d+/g, '') : kind;
 }
 

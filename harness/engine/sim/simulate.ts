@@ -33,6 +33,7 @@ export interface SimOptions extends Partial<CampaignOptions> {
   /** Stops the campaign. The result then covers the seeds that have finished. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: SimProgress) => void;
+  readonly onTestProgress?: (done: number, count: number) => void;
   readonly onShrink?: (seed: number) => void;
   /** Called if the first failure could not be shrunk or stored. The result is still valid. */
   readonly onWarning?: (warning: string) => void;
@@ -67,16 +68,18 @@ const unshrinkable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']
 /** Rejects with UsageError for invalid options. A violation is a result, not an error. */
 export async function simulate(options: SimOptions): Promise<SimResult> {
   validate(options);
-  const { seeds = simDefaults.seeds, seed, jobs, shard, shrink, replay, ...rest } = options;
-  const { out, spell = (command) => command, onShrink, onWarning, signal, onProgress, ...given } = rest;
-  const storage: Storage = { out, spell };
-  if (replay !== undefined) return replayFolder(replay, storage, signal);
-  const flags = { ...given, set: given.set ?? [], timeLimit: given.timeLimit ?? simDefaults.timeLimit };
+  const { seeds = simDefaults.seeds, seed, shard, replay, signal } = options;
+  if (replay !== undefined) return replayFolder(replay, options);
   if (shard !== undefined && (seed === undefined || shard.of > seeds))
     throw new UsageError(
       '--shard needs --seed (the same for all shards) and at least as many seeds as shards',
     );
-  const workers = await Workers.open(flags, signal);
+  return Workers.use(options, signal, (workers) => runCampaign(workers, options));
+}
+
+async function runCampaign(workers: Workers, options: SimOptions): Promise<SimResult> {
+  const { seeds = simDefaults.seeds, seed, jobs, shard, onProgress } = options;
+  const flags = workers.options;
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };
   const range = shard === undefined ? all : seedsOfShard(all, shard);
   const tally = new Tally();
@@ -100,37 +103,55 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
   });
   const result = simResultOf(tally.summary(), perMinute(tally.seeds, startedMs), flags);
   if (shard) return { ...result, shard: { ...shard, release: release(), flags, seeds: all, trials } };
-  const [first, ...others] = result.failures;
-  if (shrink !== true || first === undefined || unshrinkable.has(first.kind ?? '') || signal?.aborted)
-    return result;
-  onShrink?.(first.seed);
+  return storeFirstFinding(result, workers, options);
+}
+
+/** Shrinks and stores the first failure. Without one, stores the first seed that was abandoned, as it is. */
+export async function storeFirstFinding(
+  result: SimResult,
+  workers: Workers,
+  options: SimOptions,
+): Promise<SimResult> {
+  const { shrink, signal, onShrink, onWarning } = options;
+  const { failures, firstUnknown } = result;
+  const [first, ...others] = failures;
+  if (shrink !== true || unshrinkable.has(first?.kind ?? '') || signal?.aborted) return result;
   try {
-    const run = await workers.record({ kind: 'shrink', seed: first.seed });
-    return run
-      ? { ...result, failures: [await storeFailure(first, run, workers, storage), ...others] }
-      : result;
+    if (first !== undefined) {
+      if (workers.campaign.test === undefined) onShrink?.(first.seed);
+      const run = await workers.record({ kind: 'shrink', seed: first.seed });
+      return run
+        ? { ...result, failures: [await storeFailure(first, run, workers, options), ...others] }
+        : result;
+    }
+    const run =
+      firstUnknown?.isAbandoned && (await workers.record({ kind: 'record', seed: firstUnknown.seed }));
+    if (!run) return result;
+    const folder = await writeRunFolder(workers.campaign, workers.options, run, options);
+    return { ...result, firstUnknown: { ...firstUnknown, folder } };
   } catch (error) {
     if (!(error instanceof HarnessError)) throw error;
-    onWarning?.(`seed ${first.seed} was not shrunk: ${error.message}`);
+    onWarning?.(`seed ${(first ?? firstUnknown)?.seed} was not shrunk: ${error.message}`);
     return result;
   }
 }
 
 /** Runs the current code, so a fixed program passes. A run that still fails is stored again, with its new logs. */
-async function replayFolder(folder: string, storage: Storage, signal?: AbortSignal): Promise<SimResult> {
+function replayFolder(folder: string, options: SimOptions): Promise<SimResult> {
   const { options: flags, scenario } = readScenario(folder);
-  const workers = await Workers.open(flags, signal);
-  const startedMs = performance.now();
-  const run = await workers.record({ kind: 'replay', scenario });
-  const tally = new Tally();
-  if (run !== undefined) tally.add(run.trial);
-  const result = simResultOf(tally.summary(), perMinute(tally.seeds, startedMs), flags);
-  const [failure] = result.failures;
-  if (run === undefined || failure === undefined) return result;
-  return {
-    ...result,
-    failures: [await storeFailure({ ...failure, repro: replayLine(folder) }, run, workers, storage)],
-  };
+  return Workers.use(flags, options.signal, async (workers) => {
+    const startedMs = performance.now();
+    const run = await workers.record({ kind: 'replay', scenario });
+    const tally = new Tally();
+    if (run !== undefined) tally.add(run.trial);
+    const result = simResultOf(tally.summary(), perMinute(tally.seeds, startedMs), flags);
+    const [failure] = result.failures;
+    if (run === undefined || failure === undefined) return result;
+    return {
+      ...result,
+      failures: [await storeFailure({ ...failure, repro: replayLine(folder) }, run, workers, options)],
+    };
+  });
 }
 
 async function storeFailure(
@@ -149,11 +170,11 @@ async function storeFailure(
   };
 }
 
-function perMinute(seeds: number, sinceMs: number): number {
+export function perMinute(seeds: number, sinceMs: number): number {
   return Math.round((seeds / (performance.now() - sinceMs)) * 60_000);
 }
 
-function validate(options: SimOptions): void {
+export function validate(options: SimOptions): void {
   const requireInteger = (name: string, value: number | undefined, min: number, max: number): void => {
     if (value !== undefined && !(Number.isInteger(value) && value >= min && value <= max))
       throw new UsageError(`${name} must be an integer from ${min} to ${max}, not ${value}`);

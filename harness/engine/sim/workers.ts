@@ -4,50 +4,101 @@ import { simJobProgram } from '../../build/processes.ts';
 import { describeTarget } from '../../contract/target.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { watchdogReportIn } from '../../runtime/guest/watchdog.ts';
-import { planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
+import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
 import type { Trial } from './trials/trial.ts';
 import { runInPool } from '../workerPool.ts';
-import { campaignOf, selectsProgram, type CampaignOptions } from './campaign.ts';
+import { campaignFor, campaignOf, selectsProgram, withDefaults, type CampaignOptions } from './campaign.ts';
 import type { SeedRange } from './result.ts';
 import type { RecordedRun, Task, Work } from './serve.ts';
+import type { VirtualProgram } from '../../runtime/guest/transport.ts';
+import { simRuntime } from '../../runtime/sim/abilities.ts';
+import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
+import { testsOf } from '../applicableTests.ts';
 
 type SeedsTask = Extract<Task, { kind: 'seeds' }>;
 
 /** Small enough for steady progress reports, large enough that workers rarely wait for the parent. */
 const seedsPerBatch = 8;
 
-export class Workers {
+/** What the workers of a campaign run. */
+interface Subject {
   readonly campaign: Campaign<System>;
   readonly options: CampaignOptions;
+  /** The directed tests that `--test` selects. */
+  readonly tests: readonly string[];
+  /** The built program. */
+  readonly folder?: string;
+}
+
+export class Workers {
+  private readonly subject: Subject;
   private readonly signal: AbortSignal;
 
-  private constructor(campaign: Campaign<System>, options: CampaignOptions, signal: AbortSignal) {
-    this.campaign = campaign;
-    this.options = options;
+  private constructor(subject: Subject, signal: AbortSignal) {
+    this.subject = subject;
     this.signal = signal;
   }
 
-  /** Starts nothing yet. Throws UsageError. */
-  static async open(options: CampaignOptions, signal = new AbortController().signal): Promise<Workers> {
-    if (!selectsProgram(options)) return new Workers(campaignOf(options), options, signal);
-    const { openProgram } = await import('./programCampaign.ts');
-    return new Workers((await openProgram(options)).campaign, options, signal);
+  /** Fills in the defaults and builds the program. The build lasts until `run` has ended. Throws UsageError or ProgramError. */
+  static async use<T>(
+    given: Partial<CampaignOptions>,
+    signal: AbortSignal = new AbortController().signal,
+    run: (workers: Workers) => Promise<T>,
+  ): Promise<T> {
+    const { campaign, options, program } = await openCampaign(given);
+    const { test } = options;
+    const tests = test === 'all' ? testsOf(campaign.target, simRuntime) : test === undefined ? [] : [test];
+    // Rejects a test that does not apply before anything starts.
+    for (const name of tests) planTest(campaign.target, name, 0);
+    const subject = { campaign: { ...campaign, test: tests[0] }, options, tests };
+    const build = program?.build?.bind(program);
+    if (build === undefined) return run(new Workers(subject, signal));
+    return withTemporaryFolder('ordeal-build-', async (scratch) =>
+      run(new Workers({ ...subject, folder: await build(scratch, signal) }, signal)),
+    );
+  }
+
+  get campaign(): Campaign<System> {
+    return this.subject.campaign;
+  }
+
+  get options(): CampaignOptions {
+    return this.subject.options;
+  }
+
+  get tests(): readonly string[] {
+    return this.subject.tests;
+  }
+
+  /** The same workers, for one of the tests. */
+  forTest(test: string): Workers {
+    const { subject, campaign, options, signal } = this;
+    return new Workers(
+      { ...subject, campaign: { ...campaign, test }, options: { ...options, test }, tests: [test] },
+      signal,
+    );
   }
 
   get name(): string {
     return describeTarget(planTrial(this.campaign, 0).config).name;
   }
 
-  async runSeeds(range: SeedRange, jobs: number, onTrial: (trial: Trial) => void): Promise<void> {
-    const { campaign, options, signal } = this;
+  /** Runs the seeds of the campaign, or of each test. */
+  async runSeeds(
+    range: SeedRange,
+    jobs: number,
+    onTrial: (trial: Trial, test?: string) => void,
+  ): Promise<void> {
+    const { campaign, options, tests, signal } = this;
+    const each = tests.length === 0 ? [options] : tests.map((test) => ({ ...options, test }));
     // A program can crash its worker, which must lose only the seed that it was running.
     const size = campaign.target.isSimulatable ? seedsPerBatch : 1;
     await runInPool<SeedsTask, readonly Trial[]>({
       program: await this.program(),
-      workers: Math.min(jobs, Math.ceil(range.count / seedsPerBatch)),
-      tasks: batchesOf(options, range, size),
+      workers: Math.min(jobs, Math.ceil((each.length * range.count) / seedsPerBatch)),
+      tasks: batchesOf(each, this.subject.folder, range, size),
       signal,
-      onResult: (trials) => trials.forEach(onTrial),
+      onResult: (trials, task) => trials.forEach((trial) => onTrial(trial, task.options.test)),
       resultOnCrash({ seeds: [seed = 0] }, stderr) {
         const report = watchdogReportIn(stderr);
         const emptyTrial = { unknown: null, vacuous: false, operations: 0, probes: {} };
@@ -66,7 +117,7 @@ export class Workers {
     await runInPool<Task, RecordedRun>({
       program: await this.program(),
       workers: 1,
-      tasks: [{ ...work, options: this.options }].values(),
+      tasks: [{ ...work, options: this.options, folder: this.subject.folder }].values(),
       signal: this.signal,
       onResult: (run) => void (recorded = run),
       resultOnCrash(_, stderr) {
@@ -83,13 +134,28 @@ export class Workers {
   }
 }
 
+async function openCampaign(
+  given: Partial<CampaignOptions>,
+): Promise<Pick<Subject, 'campaign' | 'options'> & { readonly program?: VirtualProgram }> {
+  const options = withDefaults(given);
+  if (!selectsProgram(options)) return { campaign: campaignOf(options), options };
+  const { isSlow, openProgram } = await import('./programCampaign.ts');
+  const opened = await openProgram(options);
+  if (options.isSlow || !isSlow(opened)) return { ...opened, options };
+  const slow = withDefaults({ ...given, isSlow: true });
+  const { campaign, program } = opened;
+  return { campaign: campaignFor(campaign.target, slow, program.isResizable), options: slow, program };
+}
+
 function* batchesOf(
-  options: CampaignOptions,
+  each: readonly CampaignOptions[],
+  folder: string | undefined,
   { first, count }: SeedRange,
   size: number,
 ): Generator<SeedsTask> {
-  for (let done = 0; done < count; done += size) {
-    const seeds = Array.from({ length: Math.min(size, count - done) }, (_, at) => first + done + at);
-    yield { kind: 'seeds', options, seeds };
-  }
+  for (const options of each)
+    for (let done = 0; done < count; done += size) {
+      const seeds = Array.from({ length: Math.min(size, count - done) }, (_, at) => first + done + at);
+      yield { kind: 'seeds', options, folder, seeds };
+    }
 }

@@ -11,6 +11,8 @@ import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
+import { MessageLoop } from './messageLoop.ts';
+import { ClientProcess } from './clientProcess.ts';
 
 const languages: readonly Language[] = [javascript];
 
@@ -25,6 +27,7 @@ type LoadedNode = Pick<ProcessSetup, 'node' | 'script' | 'args' | 'env' | 'stdin
 interface StartPlan {
   readonly readyMs: number;
   readonly wait: FirstWriteWait;
+  readonly client: ClientProcess | undefined;
   readonly waves: readonly (readonly NodeId[])[];
 }
 
@@ -33,6 +36,7 @@ export class ProgramSimulator {
   private readonly watchdog: Watchdog | undefined;
   /** Keyed by script. */
   private readonly loaded = new Map<string, ReturnType<Language['load']>>();
+  private loadedClient: ReturnType<NonNullable<VirtualProgram['loadClient']>> | undefined;
 
   constructor(program: VirtualProgram, watchdog?: Watchdog) {
     this.program = program;
@@ -43,35 +47,49 @@ export class ProgramSimulator {
   async simulate(config: RunConfig, nodes: readonly NodeId[], setup: RunSetup): Promise<Simulated> {
     if (this.program.unsupported !== undefined) throw new Unsupported(this.program.unsupported);
     const loaded = await Promise.all(nodes.map((node) => this.load(node, config)));
+    const createClient = await (this.loadedClient ??= this.program.loadClient?.());
     const turns = new Turns(this.watchdog);
     const { run, personality, prng, trace } = setup;
     const { readyMs } = this.program;
     const waves = this.program.startWaves?.(config) ?? [nodes];
     let transport: GuestTransport | undefined;
     let processes: readonly VirtualProcess[] = [];
+    let client: ClientProcess | undefined;
     const wait = new FirstWriteWait();
     const excusesExit = (): boolean => wait.excusesExit() || run.isProbing === true;
-    const limitMs = setup.limitMs + 4 * readyMs;
+    const limitMs = setup.limitMs + 6 * readyMs;
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
       processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, excusesExit, prng: prng.fork(one.node) }),
       );
-      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait });
+      client =
+        createClient &&
+        new ClientProcess((machine) => createClient(machine, config), {
+          ...shared,
+          prng: prng.fork('adapter'),
+        });
+      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait, client });
     });
-    const eventsMax = eventsPerSecondMax * Math.max(8, config.timeLimitSeconds);
+    const { scheduler } = simulation;
+    const loop = new MessageLoop(scheduler, simulation.history, nodes.length);
+    if (transport !== undefined) transport.network.onArrival = loop.onArrival;
+    const eventsMax = (): number =>
+      eventsPerSecondMax * Math.max(8, config.timeLimitSeconds, scheduler.nowUs / 1e6);
     const step = (): boolean => {
-      if (simulation.isOver || simulation.scheduler.count > eventsMax) return false;
+      if (simulation.isOver || loop.explanation !== undefined || scheduler.count > eventsMax()) return false;
       simulation.step();
       return true;
     };
     const result = await turns
       .run(step)
       .then(() => ({ ...simulation.result(), warnings: transport?.problems?.() ?? [] }))
-      .finally(() => processes.forEach((one) => one.discard()));
+      .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
     if (simulation.isOver) return result;
-    const abandoned = `stopped after ${eventsMax} events. Look for a message loop: nodes that reply to replies, forward messages that they have already seen, or retry without a delay`;
+    const abandoned =
+      loop.explanation ??
+      `stopped after ${scheduler.count} events. Look for a timer or a retry that repeats without a delay`;
     return { ...result, abandoned };
   }
 
@@ -93,7 +111,7 @@ function clusterOf(
   processes: readonly VirtualProcess[],
   transport: GuestTransport,
   simulation: Simulation,
-  { run, personality, prng, readyMs, waves, wait }: RunSetup & StartPlan,
+  { run, personality, prng, readyMs, waves, wait, client }: RunSetup & StartPlan,
 ): VirtualCluster {
   const { scheduler } = simulation;
   const { network } = transport;
@@ -127,13 +145,14 @@ function clusterOf(
     });
   }
 
+  const ask = client?.ask ?? transport.ask.bind(transport);
+  const awaitWrite = (ready: () => void): void =>
+    run.firstWrite === undefined ? ready() : wait.start(run.firstWrite, { ask }, scheduler, ready);
   return {
     network,
     perform: actions.perform,
-    ask: transport.ask.bind(transport),
+    ask,
     startAll: (ready) =>
-      startFrom(0, () =>
-        run.firstWrite === undefined ? ready() : wait.start(run.firstWrite, transport, scheduler, ready),
-      ),
+      startFrom(0, () => (client ? client.start(() => awaitWrite(ready)) : awaitWrite(ready))),
   };
 }

@@ -8,6 +8,9 @@ import type { NodeProgram } from '../process/program.ts';
 import type { RunSetup, Simulation } from '../sim/simulation.ts';
 import type { VirtualCluster } from '../sim/virtualCluster.ts';
 import type { Sockets } from './sockets/sockets.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
+import type { WireRequest } from '../../contract/wire.ts';
+import type { Guest, Machine } from './machine.ts';
 
 export interface VirtualProgram {
   /** The working directory of its nodes. */
@@ -18,10 +21,23 @@ export interface VirtualProgram {
   readonly readyMs: number;
   /** A feature that the program needs and that is not simulated, if any. */
   readonly unsupported?: string | undefined;
+  /** Builds the program somewhere under `scratch`, and returns the folder to use instead of `folder`. Throws ProgramError. */
+  build?(scratch: string, signal: AbortSignal): Promise<string>;
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */
   startWaves?(config: RunConfig): readonly (readonly NodeId[])[];
   programOf(node: NodeId, config: RunConfig): Pick<NodeProgram, 'command' | 'env' | 'stdin'>;
+  /** For a program whose client is code. Throws Unsupported or ProgramError. */
+  loadClient?(): Promise<(machine: Machine, config: RunConfig) => ClientGuest>;
   connect(parts: TransportParts): GuestTransport;
+}
+
+/** A user's client. Its methods are called in steps of its process, and their promises never reject. */
+export interface ClientGuest extends Guest {
+  /** Sets up the cluster once all nodes listen. Resolves to the problem, or to null. */
+  prepare(): Promise<string | null>;
+  /** If false after `prepare`, the transport sends the requests. */
+  readonly hasOperations: boolean;
+  ask(node: NodeId, request: WireRequest, timeoutMs: number): Promise<WireOutcome>;
 }
 
 export interface TransportParts extends Pick<RunSetup, 'personality' | 'prng' | 'trace'> {

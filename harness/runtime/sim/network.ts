@@ -51,7 +51,11 @@ export type OnFault = (
 /** The content of a message that is only bytes to the network. */
 export class Opaque {
   /** Null for a control packet, such as the end of a stream. Faults affect it, but it does not count as a message. */
-  readonly payload: { readonly bytes: number; readonly name: () => string } | null;
+  readonly payload: {
+    readonly bytes: number;
+    readonly name: () => string;
+    readonly text: () => string;
+  } | null;
   /** Its representation in a trace; null if it is left out. */
   readonly decoded: Json;
 
@@ -97,6 +101,8 @@ export class SimNetwork {
   /** The number of messages that a rule held, dropped or reset. Shows whether partitions affected any traffic. */
   cutCount = 0;
   trace: Trace | undefined;
+  /** Called for each message that arrives. */
+  onArrival: Deliver | undefined;
   onRule: ((from: NodeId, to: NodeId, rule: LinkRule) => void) | undefined;
 
   constructor(
@@ -190,6 +196,7 @@ export class SimNetwork {
       if (this.gate?.holds(link.from, link.to) === true) return void link.held.push(packet);
       if (this.gate !== null && isMessage(content))
         this.gate.count(link.from, link.to, { name: nameOf(content) });
+      if (this.onArrival !== undefined && isMessage(content)) this.onArrival(link.from, link.to, content);
       this.record('arrived', packet);
       packet.arrive(link.from, link.to, content);
       return;
@@ -233,6 +240,13 @@ export class SimNetwork {
     }
     return link;
   }
+}
+
+/** A message on one line. Maelstrom's messages travel as their `line`. */
+export function textOf(content: unknown): string {
+  if (content instanceof Opaque) return content.payload?.text() ?? '';
+  const { line } = fieldsOf(content);
+  return typeof line === 'string' ? line : JSON.stringify(content);
 }
 
 function isMessage(content: unknown): boolean {

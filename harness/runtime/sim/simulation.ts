@@ -88,6 +88,11 @@ export class Simulation {
     this.driver.start();
   }
 
+  /** The history so far. */
+  get history(): readonly Op[] {
+    return this.driver.history;
+  }
+
   get isOver(): boolean {
     return this.driver.isFinished || this.failure !== null;
   }

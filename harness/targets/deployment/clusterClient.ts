@@ -1,5 +1,4 @@
 /** The client of a whole cluster: it routes each request to the definition that serves the node. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { WireRequest } from '../../contract/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { NodeAddress } from '../../contract/clientDefinition.ts';
@@ -8,6 +7,7 @@ import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import { readyMsOf, type RoleClient, type RoleNode } from './deployment.ts';
+import { realTimers, type Timers } from '../../client/timers.ts';
 
 interface Backend {
   readonly definition: RoleClient;
@@ -68,24 +68,30 @@ interface StartingRole<Node extends NamedNode> {
   readonly client: UserClient<unknown, Node>;
 }
 
+interface Waiting {
+  readonly signal: AbortSignal;
+  readonly timers: Timers;
+}
+
 /** Retries the client's `setup` on the first node, then polls its `status` on all. Throws NotStarted or Interrupted. */
 export async function awaitReady<Node extends NamedNode>(
   starting: StartingRole<Node>,
   signal: AbortSignal,
+  timers = realTimers,
 ): Promise<void> {
-  await setUp(starting, signal);
-  await awaitFormed(starting, signal);
+  await setUp(starting, { signal, timers });
+  await awaitFormed(starting, { signal, timers });
 }
 
 async function setUp<Node extends NamedNode>(
   { definition, nodes: [node], client }: StartingRole<Node>,
-  signal: AbortSignal,
+  waiting: Waiting,
 ): Promise<void> {
   if (node === undefined) return;
   const readyMs = readyMsOf(definition);
   // A retry often fails only because the first attempt got halfway, so the first error matters too.
   const errors: string[] = [];
-  const isDone = await poll(readyMs, signal, async () => {
+  const isDone = await poll(readyMs, waiting, async () => {
     const isSetUp = await client.setUp(node, readyMs);
     errors[Math.min(errors.length, 1)] = `\n  ${node.name}: ${client.lastError(node)}`;
     return isSetUp;
@@ -98,14 +104,14 @@ async function setUp<Node extends NamedNode>(
 
 async function awaitFormed<Node extends NamedNode>(
   { definition, nodes, client }: StartingRole<Node>,
-  signal: AbortSignal,
+  waiting: Waiting,
 ): Promise<void> {
   const { name, timeoutMs = 0 } = definition;
   const readyMs = readyMsOf(definition);
   const query = ({ address: host, port }: Node): Promise<WireOutcome> =>
     client.send({ host, port }, { method: 'GET', path: '/ready' }, Math.max(statusTimeoutMs, timeoutMs));
   let pending = nodes;
-  const isFormed = await poll(readyMs, signal, async () => {
+  const isFormed = await poll(readyMs, waiting, async () => {
     const outcomes = await Promise.all(nodes.map(query));
     pending = nodes.filter((_, at) => !isOk(outcomes[at] as WireOutcome));
     return pending.length === 0;
@@ -129,14 +135,19 @@ async function awaitFormed<Node extends NamedNode>(
  * Retries `attempt` and returns whether it succeeded in time. An abort does not wait for the current attempt, since
  * `setup` may be slow.
  */
-async function poll(limitMs: number, signal: AbortSignal, attempt: () => Promise<boolean>): Promise<boolean> {
+async function poll(
+  limitMs: number,
+  { signal, timers }: Waiting,
+  attempt: () => Promise<boolean>,
+): Promise<boolean> {
+  const pause = (): Promise<void> => new Promise((resolve) => timers.after(pollMs, resolve));
   let onAbort = (): void => undefined;
   const aborted = new Promise<false>((resolve) => (onAbort = () => resolve(false)));
   signal.addEventListener('abort', onAbort);
   try {
-    for (const end = performance.now() + limitMs; !signal.aborted; await sleep(pollMs)) {
+    for (const end = timers.nowMs() + limitMs; !signal.aborted; await pause()) {
       if (await Promise.race([attempt(), aborted])) return true;
-      if (performance.now() > end) return false;
+      if (timers.nowMs() > end) return false;
     }
     throw new Interrupted('interrupted while nodes were starting');
   } finally {

@@ -32,7 +32,7 @@ export function virtualDeployment(
   };
 }
 
-function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace & NodeAddress> {
+export function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace & NodeAddress> {
   const members = membersOf(deployment).map(({ node, host, port }, at) => ({
     node,
     host,

@@ -101,12 +101,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
       };
     },
     virtual: async () =>
-      (await import('./virtual.ts')).virtualMaelstrom({
-        dialect,
-        command,
-        topology,
-        folder: submission?.folder,
-      }),
+      (await import('./virtual.ts')).virtualMaelstrom({ dialect, command, topology, submission }),
     runnerOptions: () => ({
       timings:
         dialect.hasShortTimeouts === true && settings.latency === undefined

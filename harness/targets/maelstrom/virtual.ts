@@ -19,16 +19,18 @@ import { firstNumber } from './asSystem.ts';
 import { MaelstromNodes, problemsIn } from './maelstromNodes.ts';
 import { readyMs, type MaelstromOptions } from './start.ts';
 import { neighboursIn } from './topology.ts';
+import { virtualBuild } from '../submission/virtualBuild.ts';
+import type { MaelstromSubmission } from './submission.ts';
 
 interface VirtualOptions extends Pick<MaelstromOptions, 'dialect' | 'command' | 'topology'> {
-  /** Set for a submission. */
-  readonly folder: string | undefined;
+  readonly submission: MaelstromSubmission | undefined;
 }
 
 export function virtualMaelstrom(options: VirtualOptions): VirtualProgram {
-  const { command, folder = dirname(command.find((word) => isAbsolute(word)) ?? '/') } = options;
+  const { command, submission } = options;
   return {
-    folder,
+    ...(submission && virtualBuild(submission)),
+    folder: submission?.folder ?? dirname(command.find((word) => isAbsolute(word)) ?? '/'),
     isResizable: true,
     readyMs,
     programOf: () => ({ command }),

@@ -15,7 +15,7 @@ const callTimeoutMs = 35_000;
 
 /** The client for the manifest's `proto`, and the methods that it declares. */
 export interface GrpcService {
-  readonly client: NodeClient;
+  readonly client: Pick<NodeClient, 'send'>;
   readonly methods: readonly string[];
 }
 

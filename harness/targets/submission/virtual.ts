@@ -1,5 +1,5 @@
 /** A submission in virtual time. */
-import type { Manifest, Submission } from '../../contract/submission.ts';
+import type { Submission } from '../../contract/submission.ts';
 import { grpcProtocol } from '../../runtime/guest/grpc/decoding.ts';
 import { grpcDialect } from '../../runtime/guest/grpc/dialect.ts';
 import type { Dialect } from '../../runtime/guest/sockets/socketTransport.ts';
@@ -8,6 +8,8 @@ import { readyMsOf } from '../deployment/deployment.ts';
 import { virtualDeployment } from '../deployment/virtual.ts';
 import { submissionDeployment } from './deployment.ts';
 import { protoFolder } from './trust.ts';
+import { virtualBuild } from './virtualBuild.ts';
+import { virtualAdapter } from './virtualAdapter.ts';
 
 export function virtualSubmission(submission: Submission): VirtualProgram {
   const { folder, manifest } = submission;
@@ -16,11 +18,13 @@ export function virtualSubmission(submission: Submission): VirtualProgram {
       ({ nodes, options }) => submissionDeployment(manifest, nodes, options),
       dialectOf(submission),
     ),
+    ...virtualBuild(submission),
+    ...virtualAdapter(submission),
     folder,
     // Programs often hard-code a quorum size.
     isResizable: false,
     readyMs: readyMsOf(manifest),
-    unsupported: unsupportedIn(manifest),
+    unsupported: manifest.sharedFolder === true ? 'a shared folder' : undefined,
   };
 }
 
@@ -30,9 +34,4 @@ function dialectOf(submission: Submission): Dialect {
   if ((transport ?? options?.['transport']) === 'grpc') return grpcDialect(undefined);
   // Nodes that serve their clients over HTTP may still use gRPC among themselves.
   return { protocols: [grpcProtocol()] };
-}
-
-function unsupportedIn({ client, sharedFolder }: Manifest): string | undefined {
-  if (client !== undefined) return 'a client adapter';
-  return sharedFolder === true ? 'a shared folder' : undefined;
 }

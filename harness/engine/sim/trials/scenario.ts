@@ -69,6 +69,8 @@ export function planScenario<Model extends System>(
   scenario: Scenario,
 ): TrialPlan<Model> {
   const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
+  // A directed test is its own script.
+  if (campaign.test !== undefined) return planTrial(campaign, seed);
   const timeLimit = scenario.timeLimitMs / 1000;
   const settings = {
     ...campaign.settings,

@@ -28,7 +28,12 @@ export interface Summary {
   /** The evidence that is missing for a pass. */
   readonly gaps: readonly Gap[];
   /** The first seed with an unknown verdict, and the reason; null if there is none. */
-  readonly firstUnknown: { readonly seed: number; readonly reason: string } | null;
+  readonly firstUnknown: {
+    readonly seed: number;
+    readonly reason: string;
+    readonly isAbandoned?: true;
+    readonly folder?: string;
+  } | null;
 }
 
 export class Tally {
@@ -83,7 +88,14 @@ export class Tally {
         ...(whyVacuous === undefined ? [] : [`seed ${seed} had nothing to check: ${whyVacuous}`]),
       ],
       gaps: this.evidence.gaps,
-      firstUnknown: first === undefined ? null : { seed: first.seed, reason: first.unknown ?? '' },
+      firstUnknown:
+        first === undefined
+          ? null
+          : {
+              seed: first.seed,
+              reason: first.unknown ?? '',
+              ...(first.isAbandoned && { isAbandoned: true }),
+            },
     };
   }
 }

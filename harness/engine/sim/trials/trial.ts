@@ -27,6 +27,8 @@ export interface Trial {
   /** There was nothing to check: some kind of operation never succeeded. */
   readonly vacuous: boolean;
   readonly whyVacuous?: string;
+  /** The run was stopped early, for the reason in `unknown`. */
+  readonly isAbandoned?: true;
   readonly operations: number;
   readonly hash: string;
   readonly probes: Readonly<Record<string, number>>;
@@ -96,7 +98,11 @@ export function trialOf(plan: TrialPlan, simulated: Simulated): Trial {
   const verdict = verdictOf(checkTrial(plan, history));
   // A prefix of a history can show a violation, but not the absence of one.
   const isUnknown = abandoned !== undefined && verdict.kind === null;
-  return { ...shared, ...verdict, ...(isUnknown && { unknown: abandoned, vacuous: false }) };
+  return {
+    ...shared,
+    ...verdict,
+    ...(isUnknown && { unknown: abandoned, vacuous: false, isAbandoned: true }),
+  };
 }
 
 export function checkTrial(plan: TrialPlan, history: readonly Op[]): Results {

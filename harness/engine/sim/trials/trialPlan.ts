@@ -8,11 +8,15 @@ import type { System } from '../../../contract/system.ts';
 import { networkNamed } from '../../../latency/networks.ts';
 import { simRuntime } from '../../../runtime/sim/abilities.ts';
 import type { HostFlaw } from '../../../runtime/sim/flaws.ts';
-import type { Personality } from '../../../runtime/sim/personality.ts';
+import { quietPersonality, type Personality } from '../../../runtime/sim/personality.ts';
 import { optionName } from '../../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../plan.ts';
 import type { SimProfile } from './profiles.ts';
+import { faultyPhase } from '../../../faults/schedule.ts';
+import { atTimes, burstTimesNs } from '../../../generator/bursts.ts';
+import type { Workload } from '../../../generator/workload.ts';
+import { planDirected } from '../../directedPlan.ts';
 
 /** What all seeds of a campaign share. */
 export interface Campaign<Model extends System = NodeModel> {
@@ -21,6 +25,10 @@ export interface Campaign<Model extends System = NodeModel> {
   readonly settings: PlanSettings & { readonly workload: string };
   /** Consecutive seeds use these in turn. */
   readonly profiles: readonly SimProfile[];
+  /** If set, a few operations come in bursts during this time, instead of at a steady rate. */
+  readonly burstSeconds?: number;
+  /** A directed test that every seed runs instead. */
+  readonly test?: string | undefined;
   readonly flaw?: HostFlaw;
 }
 
@@ -34,13 +42,16 @@ export interface SimPlan<Model extends System = System> extends Plan<Model> {
 
 /** Everything that a seed determines. */
 export interface TrialPlan<Model extends System = System> extends SimPlan<Model> {
-  readonly simProfile: SimProfile;
+  readonly simProfile: Pick<SimProfile, 'name'>;
   /** The faults that the profile asked for, including those that do not apply. Absent if the user chose the faults. */
   readonly profileFaults?: readonly string[];
 }
 
 /** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
 const quietAfterMs = 5_000;
+
+/** The mean rate of operations that come in bursts. */
+const burstRate = 12;
 
 export function profileOf({ profiles }: Campaign<System>, seed: number): SimProfile {
   const profile = profiles[seed % profiles.length];
@@ -49,7 +60,8 @@ export function profileOf({ profiles }: Campaign<System>, seed: number): SimProf
 }
 
 export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
-  const { target, settings, flaw } = campaign;
+  const { target, settings, burstSeconds, test, flaw } = campaign;
+  if (test !== undefined) return planTest(target, test, seed);
   const simProfile = profileOf(campaign, seed);
   const prng = createPrng(`sim/${seed}/${simProfile.name}`);
   const { personality, faults, faultIntervalSeconds, ...drawn } = simProfile.generate(prng.fork('character'));
@@ -57,6 +69,7 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
     target,
     {
       ...drawn,
+      ...(burstSeconds !== undefined && { rate: 0 }),
       faultInterval: faultIntervalSeconds,
       ...settings,
       seed,
@@ -80,11 +93,35 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
   return {
     ...plan,
     ...(flaw !== undefined && { flaw }),
+    ...(burstSeconds !== undefined && {
+      workload: inBursts(plan.workload, burstSeconds, prng.fork('bursts')),
+    }),
     simProfile,
     ...(isMixed && { profileFaults: faults }),
     personality: { ...world, network },
     prng: prng.fork('world'),
   };
+}
+
+/** A directed test brings its own faults, and runs on a quiet network. The seed decides only the timing. */
+export function planTest<Model extends System>(
+  target: SystemUnderTest<Model>,
+  test: string,
+  seed: number,
+): TrialPlan<Model> {
+  const plan = planDirected({ ...target, settings: { ...target.settings, seed } }, test, simRuntime);
+  const { latency } = plan.config;
+  const network = {
+    ...quietPersonality.network,
+    ...(latency !== undefined && { travel: networkNamed(latency) }),
+  };
+  const personality = { ...quietPersonality, network };
+  return { ...plan, simProfile: { name: 'directed' }, personality, prng: createPrng(`directed/${seed}`) };
+}
+
+function inBursts(workload: Workload, seconds: number, prng: Prng): Workload {
+  const timesNs = burstTimesNs(prng, Math.ceil(burstRate * seconds), faultyPhase(seconds).endMs);
+  return { ...workload, generator: (options) => atTimes(timesNs, workload.generator(options)) };
 }
 
 /** Users' programs may rely on what real runs provide: no loss, duplicates or clock skew without a fault. */

@@ -22,13 +22,23 @@ const filename = 'ordeal:program';
 /** Builds share one esbuild process. Stopping it would leave the others waiting for ever. */
 let building = 0;
 
-/** Throws Unsupported, or ProgramError if it does not compile. */
-export async function bundle(entry: string): Promise<Bundle> {
+/** A library passes its default export to this built-in module, which is a function. */
+export const exportsModule = 'ordeal:exports';
+
+/**
+ * A library may import `ordeal`, which becomes a built-in module. Throws Unsupported, or ProgramError if it does not compile.
+ */
+export async function bundle(entry: string, { isLibrary = false } = {}): Promise<Bundle> {
   const folder = dirname(entry);
   const rejected: string[] = [];
   const built = esbuild.build({
     // Imported from a stub, because the bundle becomes a function body and must not export anything.
-    stdin: { contents: `import ${JSON.stringify(entry)};`, resolveDir: folder },
+    stdin: {
+      contents: isLibrary
+        ? `import exported from ${JSON.stringify(entry)}; __builtIn('${exportsModule}')(exported.default ?? exported);`
+        : `import ${JSON.stringify(entry)};`,
+      resolveDir: folder,
+    },
     ...{
       bundle: true,
       write: false,
@@ -39,7 +49,7 @@ export async function bundle(entry: string): Promise<Bundle> {
     ...{ sourcemap: 'external', sourcesContent: false, outfile: 'program.js', logLevel: 'silent' },
     absWorkingDir: folder,
     ...{ ignoreAnnotations: true, keepNames: true, metafile: true },
-    plugins: [builtIns(folder, rejected), fileIdentity(entry)],
+    plugins: [builtIns(folder, rejected, isLibrary), fileIdentity(entry)],
   });
   building++;
   const { outputFiles, metafile } = await built
@@ -66,9 +76,10 @@ export async function bundle(entry: string): Promise<Bundle> {
 }
 
 /** Packages often import modules that they never use here, so for them only a call is rejected. */
-function builtIns(folder: string, rejected: string[]): Plugin {
+function builtIns(folder: string, rejected: string[], isLibrary: boolean): Plugin {
   const setup = (build: PluginBuild): void => {
     build.onResolve({ filter: /^[^./]/ }, ({ path, importer }) => {
+      if (isLibrary && path === 'ordeal') return { path, namespace: 'node' };
       const where = relative(folder, importer);
       if (/^(https?|jsr|npm|bun):/.test(path)) rejected.push(`${path}, which ${where} imports`);
       if (!isBuiltin(path) && !path.startsWith('node:')) return undefined;
@@ -124,7 +135,7 @@ function compileError({ errors = [], message }: Partial<BuildFailure>): ProgramE
     return `  ${isInFile ? `${location.file}:${location.line}: ` : ''}${text}`;
   });
   const hint = errors.some(({ text }) => text.startsWith('Could not resolve'))
-    ? ['  hint: sim runs no build step. Install the packages and build the program first']
+    ? ['  hint: install the packages first, or add a "build" command to submission.json']
     : [];
   const explanation = [
     'the program does not compile:',

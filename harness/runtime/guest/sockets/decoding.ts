@@ -25,6 +25,11 @@ export function nameOf(bytes: Buffer): string {
   return requestLine.exec(start)?.[1] ?? (Number.isNaN(status) ? `${bytes.length} bytes` : `HTTP ${status}`);
 }
 
+/** A burst on one line, as far as it can be decoded alone. */
+export function lineOf(bytes: Buffer): string {
+  return JSON.stringify(decoderOf([http])(bytes, 'client'));
+}
+
 export const http: Protocol = (firstBytes) => {
   if (!requestLine.test(firstBytes.toString('latin1', 0, startLineBytesMax))) return undefined;
   let request = '';

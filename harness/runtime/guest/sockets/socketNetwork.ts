@@ -10,7 +10,7 @@ import { sampleUs } from '../../sim/latency.ts';
 import { Opaque, SimNetwork } from '../../sim/network.ts';
 import type { TransportParts } from '../transport.ts';
 import { isLoopback, loopback, type Addresses, type Transport } from './addresses.ts';
-import { decoderOf, nameOf, undecoded, type Decoder, type Protocol } from './decoding.ts';
+import { decoderOf, lineOf, nameOf, undecoded, type Decoder, type Protocol } from './decoding.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
 import { StreamEnd, type Segment } from './streamEnd.ts';
 
@@ -48,7 +48,7 @@ class Packet extends Opaque {
   readonly onLost: (() => void) | undefined;
 
   constructor(bytes: Buffer | null, decoded: JsonObject | null, onLost?: () => void) {
-    super(bytes && { bytes: bytes.length, name: () => nameOf(bytes) }, decoded);
+    super(bytes && { bytes: bytes.length, name: () => nameOf(bytes), text: () => lineOf(bytes) }, decoded);
     this.onLost = onLost;
   }
 }

@@ -1,0 +1,132 @@
+/** A client adapter in virtual time. It runs as a guest, so its sockets and timers are simulated too. */
+import type { NodeId } from '../../base/ids.ts';
+import type { Timers } from '../../client/timers.ts';
+import { UserClient } from '../../client/userClient.ts';
+import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
+import type { RunConfig } from '../../contract/config.ts';
+import { messageOf } from '../../contract/exit.ts';
+import type { Submission } from '../../contract/submission.ts';
+import { VirtualGrpcClient } from '../../runtime/guest/grpc/grpcClient.ts';
+import type { LibraryGuest } from '../../runtime/guest/javascript/libraryGuest.ts';
+import type { Machine } from '../../runtime/guest/machine.ts';
+import type { ClientGuest, VirtualProgram } from '../../runtime/guest/transport.ts';
+import type { GrpcMethods } from '../../runtime/process/grpcCall.ts';
+import { protoMethods } from '../../runtime/process/grpcMethods.ts';
+import { awaitReady } from '../deployment/clusterClient.ts';
+import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
+import { placesOf } from '../deployment/virtual.ts';
+import { adapterNode, type GrpcService } from './adapterClient.ts';
+import { submissionDeployment } from './deployment.ts';
+import { adapterFile, protoFolder } from './trust.ts';
+
+/** Empty if the submission has no adapter. */
+export function virtualAdapter(submission: Submission): Pick<VirtualProgram, 'loadClient'> {
+  const file = adapterFile(submission);
+  if (file === undefined) return {};
+  const { proto } = submission.manifest;
+  return {
+    async loadClient() {
+      const { loadLibrary } = await import('../../runtime/guest/javascript/libraryGuest.ts');
+      const create = await loadLibrary(file);
+      const methods = proto === undefined ? undefined : protoMethods(protoFolder(submission), proto);
+      return (machine, config) => clientOf(create(machine), machine, { submission, config, methods });
+    },
+  };
+}
+
+interface Cluster {
+  readonly submission: Submission;
+  readonly config: RunConfig;
+  readonly methods: GrpcMethods | undefined;
+}
+
+function clientOf(
+  library: LibraryGuest,
+  machine: Machine,
+  { submission, config, methods }: Cluster,
+): ClientGuest {
+  const { manifest } = submission;
+  const deployment = submissionDeployment(manifest, config.nodes, config.options);
+  const grpc = methods && grpcOn(machine, methods);
+  const nodes = new Map<NodeId, AdapterNode>();
+  for (const [node, place] of placesOf(deployment))
+    nodes.set(node, withoutFiles(adapterNode({ ...place, host: place.address }, '', grpc), machine));
+  const timers = timersOf(machine);
+  let client: UserClient<unknown, AdapterNode> | undefined;
+
+  async function prepare(): Promise<void> {
+    const adapter = (await library.exported) as Adapter<unknown>;
+    const connect = (node: AdapterNode): Promise<AdapterNode> => requireReachable(node, machine);
+    const ready = new UserClient<unknown, AdapterNode>(
+      { connect, operations: {}, ...adapter },
+      [...nodes.values()],
+      timers,
+    );
+    const readyMs = readyMsOf(manifest);
+    const definition = { name: manifest.name, readySeconds: readyMs / 1000, timeoutMs: readyMs };
+    const entrances = nodesIn(deployment, deployment.clientRole).flatMap((node) => nodes.get(node) ?? []);
+    await awaitReady({ definition, nodes: entrances, client: ready }, new AbortController().signal, timers);
+    ready.close();
+    if (adapter.operations !== undefined) client = ready;
+  }
+
+  return {
+    ...library,
+    prepare: () => prepare().then(() => null, messageOf),
+    get hasOperations() {
+      return client !== undefined;
+    },
+    ask(node, request, timeoutMs) {
+      const { address: host = '', port = 0 } = nodes.get(node) ?? {};
+      return client?.send({ host, port }, request, timeoutMs) ?? Promise.resolve({ kind: 'refused' });
+    },
+  };
+}
+
+function timersOf(machine: Machine): Timers {
+  return {
+    nowMs: () => machine.monotonicUs() / 1000,
+    after(ms, run) {
+      let isCancelled = false;
+      machine.schedule(Math.max(1, Math.round(ms * 1000)), () => isCancelled || run());
+      return () => (isCancelled = true);
+    },
+  };
+}
+
+function grpcOn(machine: Machine, methods: GrpcMethods): GrpcService {
+  const after = <Subject>(delayUs: number, run: (subject: Subject) => void, subject?: Subject): void =>
+    machine.schedule(delayUs, () => run(subject as Subject));
+  const client = new VirtualGrpcClient(machine.sockets(), { after }, methods);
+  return {
+    methods: [...methods.keys()],
+    client: {
+      send: ({ host, port }, request, timeoutMs) =>
+        new Promise((resolve) => client.send({ host, address: host, port }, request, timeoutMs, resolve)),
+    },
+  };
+}
+
+/** Each guest has its own file system. */
+function withoutFiles(node: AdapterNode, machine: Machine): AdapterNode {
+  const hidden = { enumerable: false, get: () => machine.unsupported("an adapter that uses a node's files") };
+  return Object.defineProperties(node, { folder: hidden, dataDir: hidden });
+}
+
+/** The default connection, as in a real run. */
+function requireReachable(node: AdapterNode, machine: Machine): Promise<AdapterNode> {
+  return new Promise((resolve, reject) => {
+    const stream = machine.sockets().connect(
+      { host: node.address, port: node.port },
+      {
+        connected() {
+          stream.close();
+          resolve(node);
+        },
+        data: () => undefined,
+        end: () => undefined,
+        error: () => reject(new Error('connection refused')),
+      },
+    );
+  });
+}

@@ -1,0 +1,153 @@
+/** What a submission may need in `sim` besides its nodes: a build, host names and a client adapter. */
+import assert from 'node:assert/strict';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runCommand, type CommandResult } from '../../../command.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+/** A line protocol over TCP. Every node forwards to the first, unless it is told to read from its own memory. */
+const store = `
+import { connect, createServer } from 'node:net';
+const [id, mistake] = process.argv.slice(2);
+const values = new Map();
+let isOpen = false;
+createServer((socket) => {
+  socket.on('error', () => {});
+  socket.once('data', (bytes) => {
+    const [verb, key, value] = String(bytes).split(' ');
+    if (id !== '1' && !(verb === 'GET' && mistake === 'local-reads')) {
+      const first = connect(7000, 'alpha').on('error', () => socket.destroy());
+      first.write(bytes);
+      return first.pipe(socket);
+    }
+    if (verb === 'OPEN') isOpen = true;
+    if (verb === 'SET') values.set(key, value);
+    socket.end(id === '1' && !isOpen ? 'CLOSED' : 'OK ' + (values.get(key) ?? 'null'));
+  });
+}).listen(7000);
+`;
+
+const adapter = `
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { NotApplied } from 'ordeal';
+async function send({ address, port }, line) {
+  const socket = connect(port, address);
+  socket.write(line);
+  const response = await text(socket);
+  if (response === 'CLOSED') throw new NotApplied('the store is not open');
+  return JSON.parse(response.slice(3));
+}
+export default {
+  setup: (node) => send(node, 'OPEN'),
+  operations: {
+    write: (node, { key, value }) => send(node, 'SET ' + key + ' ' + value),
+    read: (node, { key }) => send(node, 'GET ' + key),
+  },
+};
+`;
+
+describe('sim with a submission', () => {
+  const folder = temporaryFolder();
+
+  function sim(fields: object, client = adapter, ...flags: readonly string[]): Promise<CommandResult> {
+    const manifest = {
+      ...{ name: 'lines', model: 'quorum', durable: false, client: 'adapter.mjs' },
+      ...{ hosts: ['alpha', 'beta', 'gamma'], ports: [7000, 7000, 7000] },
+      build: ['cp', 'store.txt', 'store.mjs'],
+      run: ['node', 'store.mjs', '{id}'],
+      ...fields,
+    };
+    writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
+    writeFileSync(join(folder(), 'store.txt'), store);
+    writeFileSync(join(folder(), 'adapter.mjs'), client);
+    const seeds = ['--seeds', '2', '--seed', '1', '--time-limit', '1', '--faults', 'none', '--no-shrink'];
+    return runCommand(['sim', '--submission', folder(), '--jobs', '1', ...seeds, ...flags]);
+  }
+
+  it('builds it in a copy, and drives it through its adapter with the same hash each time', async () => {
+    const [first, second] = [await sim({}), await sim({})];
+    assert.equal(first.code, 0, first.stdout + first.stderr);
+    assert.equal(/^hash \w+$/m.exec(first.stdout)?.[0], /^hash \w+$/m.exec(second.stdout)?.[0] ?? 'none');
+    assert(!existsSync(join(folder(), 'store.mjs')));
+  });
+
+  it('finds a bug through the adapter', async () => {
+    const { code, stdout } = await sim({ run: ['node', 'store.mjs', '{id}', 'local-reads'] });
+    assert.equal(code, 1, stdout);
+  });
+
+  it("shows a failed build's output", async () => {
+    const { code, stderr } = await sim({ build: ['sh', '-c', 'echo no compiler >&2; exit 4'] });
+    assert.equal(code, 3);
+    assert.match(stderr, /the build of lines exited with code 4[^]*no compiler/);
+  });
+
+  it('names a setup that never succeeds', async () => {
+    const { code, stderr } = await sim({ readySeconds: 1 }, adapter.replace("'OPEN'", "'GET k'"));
+    assert.equal(code, 3, stderr);
+    assert.match(stderr, /the setup of lines did not succeed within 1 s:\n.*the store is not open/);
+  });
+
+  it("rejects an adapter that reads a node's files", async () => {
+    const { code, stderr } = await sim({}, adapter.replace("'OPEN'", "'OPEN ' + node.folder"));
+    assert.equal(code, 254, stderr);
+    assert.match(stderr, /does not support an adapter that uses a node's files[^]*jepsen/);
+  });
+});
+
+describe('sim with a message loop', () => {
+  const folder = temporaryFolder();
+
+  function sim(repliesTo: string): Promise<CommandResult> {
+    const program = join(folder(), 'echo.mjs');
+    writeFileSync(
+      program,
+      `import { createInterface } from 'node:readline';
+      createInterface(process.stdin).on('line', (line) => {
+        const { src, dest, body } = JSON.parse(line);
+        const send = (to, more) => console.log(JSON.stringify({ src: dest, dest: to, body: more }));
+        if (src.startsWith('c')) send(src, { ...body, type: body.type + '_ok', in_reply_to: body.msg_id });
+        if (body.type === 'echo') send(dest === 'n0' ? 'n1' : 'n0', { type: 'ping' });
+        if (/${repliesTo}/.test(body.type)) send(src, { type: 'pong' });
+      });`,
+    );
+    const flags = [
+      '--workload',
+      'echo',
+      '--nodes',
+      '2',
+      '--seeds',
+      '1',
+      '--seed',
+      '1',
+      '--faults',
+      'none',
+      '--time-limit',
+      '2',
+    ];
+    return runCommand([
+      'sim',
+      '--maelstrom',
+      program,
+      ...flags,
+      '--latency',
+      '1ms',
+      '--rate',
+      '100',
+      '--out',
+      join(folder(), 'runs'),
+    ]);
+  }
+
+  it('ends the seed, names the message and stores the run', async () => {
+    const { code, stdout } = await sim('ping|pong');
+    assert.equal(code, 2, stdout);
+    assert.match(stdout, /a message loop[^]*"type":"pong"/);
+    assert(existsSync(/report {2}(.*)/.exec(stdout)?.[1] ?? ''), stdout);
+  });
+
+  it('passes the twin that does not reply to replies', async () => {
+    assert.equal((await sim('ping')).code, 0);
+  });
+});

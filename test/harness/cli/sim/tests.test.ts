@@ -1,0 +1,62 @@
+/** `sim --test`. */
+import assert from 'node:assert/strict';
+import { applicableTests } from '../../../../harness/engine/applicableTests.ts';
+import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { runCommand } from '../../../command.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+interface Printed {
+  readonly test: string;
+  readonly hash: string;
+  readonly failures: readonly { readonly folder: string; readonly repro: string }[];
+}
+
+describe('directed tests in virtual time', () => {
+  const folder = temporaryFolder();
+  const sim = (...args: readonly string[]) => runCommand(['sim', ...args, '--out', folder()]);
+
+  it('are those of a real run, with one line of JSON each, and pass for a correct model', async () => {
+    const { code, stdout } = await sim('--model', 'quorum', '--test', 'all', '--json');
+    assert.equal(code, 0, stdout);
+    const lines = stdout
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line) as Printed);
+    assert.deepEqual(
+      lines.map(({ test }) => test),
+      await applicableTests({ model: 'quorum' }),
+    );
+    assert.deepEqual(
+      lines.flatMap((line) => schemaProblems('sim', line)),
+      [],
+    );
+  });
+
+  it("find a program's bug, store the run, and replay it exactly", async () => {
+    const program = ['--submission', 'test/submissions/quorum-node-forgets'];
+    assert.equal((await sim(...program, '--test', 'write-and-read')).code, 0);
+    const failed = await sim(...program, '--test', 'forgets-after-kill', '--json');
+    assert.equal(failed.code, 1, failed.stderr);
+    const { hash, failures } = JSON.parse(failed.stdout) as Printed;
+    assert.match(failures[0]?.repro ?? '', /--test forgets-after-kill --seed 1$/);
+    const replayed = await sim('--replay', failures[0]?.folder ?? '', '--json');
+    assert.deepEqual([replayed.code, (JSON.parse(replayed.stdout) as Printed).hash], [1, hash]);
+  });
+
+  it("sweep a program's messages", async () => {
+    const program = ['--submission', 'test/submissions/quorum-node-forgets'];
+    const { code, stdout } = await sim(...program, '--test', 'partition-during-write');
+    assert.deepEqual([code, stdout.includes('warning')], [0, false], stdout);
+  });
+
+  it('reject flags that they would ignore', async () => {
+    for (const flags of [
+      ['--rate', '5'],
+      ['--faults', 'kill'],
+      ['--profile', 'crash'],
+    ]) {
+      const { code, stderr } = await sim('--model', 'raft', '--test', 'stale-read', ...flags);
+      assert.deepEqual([code, stderr.includes(`omit ${flags[0]}`)], [254, true], stderr);
+    }
+  });
+});
