@@ -2,13 +2,21 @@
 import type { Prng } from '../../base/prng.ts';
 import type { VirtualFiles } from './files.ts';
 import type { Sockets } from './sockets/sockets.ts';
+import type { WatchdogReport } from './watchdog.ts';
 
 export interface Language {
   readonly name: string;
   /** The script that a command runs, and its arguments. Null if the command belongs to another language. */
   parse(command: readonly string[], folder: string): Launch | null;
   /** Throws Unsupported, or ProgramError if the script does not compile. */
-  load(script: string): Promise<(machine: Machine) => Guest>;
+  load(script: string, origin: Origin): Promise<(machine: Machine) => Guest>;
+}
+
+/** How the first node that runs a script is started. */
+export interface Origin {
+  readonly command: readonly string[];
+  readonly folder: string;
+  readonly env: Readonly<Record<string, string>>;
 }
 
 export interface Launch {
@@ -22,6 +30,8 @@ export interface Guest {
   run(): void;
   /** Delivers one chunk from stdin. */
   input(bytes: Buffer): void;
+  /** Stdin has been closed. */
+  endInput?(): void;
   /** Delivers SIGTERM. Returns whether the program handles it. */
   terminate(): boolean;
   /** The process has ended, or the run is over. Releases whatever the guest holds outside the simulator. */
@@ -38,6 +48,10 @@ export interface Machine extends Launch {
   readonly hostname: string;
   /** Unique in the run, as on one real machine. */
   readonly pid: number;
+  /** 1 for the node's first start in this run. */
+  readonly incarnation: number;
+  /** Whether stdin carries messages. Otherwise it ends after the manifest's text. */
+  readonly hasEndlessInput: boolean;
   readonly workingDirectory: string;
   readonly prng: Prng;
   /** Throws once the process has ended. */
@@ -55,6 +69,10 @@ export interface Machine extends Launch {
   sockets(): Sockets;
   /** `why` completes "n1 …". */
   exit(why: string): void;
+  /** Fails the run, for a guest with its own watchdog. `why` completes "n1 …", and may differ between equal runs. */
+  exceeded(kind: WatchdogReport['kind'], why: string): void;
+  /** Ends the campaign with an error of Ordeal's own. */
+  abort(error: unknown): void;
   /** Ends the campaign, even if the program catches the error that this throws. */
   unsupported(feature: string): never;
 }

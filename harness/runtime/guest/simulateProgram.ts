@@ -7,6 +7,7 @@ import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/vi
 import { FirstWriteWait } from './firstWriteWait.ts';
 import { javascript } from './javascript/language.ts';
 import { Unsupported, type Language } from './machine.ts';
+import { python } from './python/language.ts';
 import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
@@ -14,7 +15,7 @@ import type { Watchdog } from './watchdog.ts';
 import { MessageLoop } from './messageLoop.ts';
 import { ClientProcess } from './clientProcess.ts';
 
-const languages: readonly Language[] = [javascript];
+const languages: readonly Language[] = [javascript, python];
 
 /**
  * The event limit per virtual second: fifty times what a busy five-node cluster schedules. A limit on steps would not
@@ -98,7 +99,9 @@ export class ProgramSimulator {
     for (const language of languages) {
       const launch = language.parse(command, this.program.folder);
       if (launch === null) continue;
-      const loading = this.loaded.get(launch.script) ?? language.load(launch.script);
+      const loading =
+        this.loaded.get(launch.script) ??
+        language.load(launch.script, { command, folder: this.program.folder, env });
       this.loaded.set(launch.script, loading);
       return { ...launch, node, env, stdin, create: await loading };
     }

@@ -31,6 +31,10 @@ export class Turns {
     }
   }
 
+  abort(error: unknown): void {
+    this.fatal ??= error as Error;
+  }
+
   unsupported(feature: string): never {
     this.fatal ??= new Unsupported(feature);
     throw new Unsupported(feature);

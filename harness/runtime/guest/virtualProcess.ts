@@ -66,6 +66,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     instance.guest = create(this.machineOf(instance));
     this.schedule(0, () => instance.guest?.run());
     if (stdin !== undefined) this.input(stdin);
+    if (instance.guest.endInput !== undefined && transport.stdout === undefined)
+      this.schedule(readDelayUs + 1, () => instance.guest?.endInput?.());
     transport.started(this, ready);
   }
 
@@ -159,6 +161,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     return {
       ...{ script, args, env, workingDirectory },
       hostname: node,
+      incarnation,
+      hasEndlessInput: transport.stdout !== undefined,
       pid: 1000 * incarnation + Number(node.slice(1)),
       prng: this.setup.prng.fork(`incarnation-${incarnation}`),
       files: () => {
@@ -180,6 +184,14 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         if (this.setup.excusesExit()) scheduler.after(0, () => this.start(() => undefined));
         else simulation.fail('crash', node, `${node} ${why}`);
       }),
+      exceeded: whileAlive((kind, why) => {
+        this.end();
+        if (simulation.failure !== null) return;
+        // The line at which a loop was stopped is a matter of chance, so it is kept out of the hash.
+        simulation.fail(kind, node, '');
+        Object.assign(simulation.failure ?? {}, { explanation: `${node} ${why}` });
+      }),
+      abort: (error) => turns.abort(error),
       unsupported: (feature) => turns.unsupported(feature),
     };
   }

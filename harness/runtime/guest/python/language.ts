@@ -1,0 +1,35 @@
+/** Python, with the user's interpreter and packages. See README.md. */
+import { realpathSync } from 'node:fs';
+import { dirname, sep } from 'node:path';
+import type { Language } from '../machine.ts';
+import { parseCommand, type PythonLaunch } from './command.ts';
+import { ForkServer } from './forkServer.ts';
+import { pythonLimits } from './protocol.ts';
+import { PythonGuest } from './pythonGuest.ts';
+
+const servers: ForkServer[] = [];
+
+export const python: Language = {
+  name: 'Python',
+  parse: parseCommand,
+  async load(script, { command, folder, env }) {
+    const launch = parseCommand(command, folder) as PythonLaunch;
+    const { module, args } = launch;
+    const settings = { folder: folderOf(launch, command, folder), script, module, args, env };
+    const server = await ForkServer.start(launch, { ...settings, limits: pythonLimits });
+    servers.push(server);
+    return (machine) => new PythonGuest(machine, server);
+  },
+};
+
+/** For a process that goes on after its simulations. Otherwise the servers end with the process. */
+export async function closeForkServers(): Promise<void> {
+  await Promise.all(servers.splice(0).map((server) => server.close()));
+}
+
+/** A Maelstrom command has no folder of its own, and the one that is guessed for it may be the interpreter's. */
+function folderOf({ script, module }: PythonLaunch, [first = '']: readonly string[], given: string): string {
+  const folder = realpathSync(given);
+  const isGuessedWrong = given === sep || given === dirname(first);
+  return module === null && isGuessedWrong && !script.startsWith(folder + sep) ? dirname(script) : folder;
+}

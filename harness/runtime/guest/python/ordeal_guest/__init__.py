@@ -1,0 +1,1 @@
+"""Runs a Python program in virtual time. See ../README.md."""

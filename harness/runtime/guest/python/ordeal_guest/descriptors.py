@@ -1,0 +1,183 @@
+"""The file descriptors of sockets, pipes and the standard streams. Those of files stay real."""
+from __future__ import annotations
+
+import errno
+import fcntl
+import os
+import stat
+from typing import Any, Callable
+
+from . import kernel
+from .patching import replace, replace_existing
+from .refusals import refuse
+
+# Far above any real descriptor, so that C code cannot reach a real file with one.
+FIRST = 100_000
+
+
+def error(code: int) -> OSError:
+    return OSError(code, os.strerror(code))
+
+
+class Channel:
+    """What a descriptor refers to. This class is the reading end of a byte stream."""
+
+    file_type = stat.S_IFIFO
+
+    def __init__(self) -> None:
+        self.waiters: list[kernel.Strand] = []
+        self.unread = bytearray()
+        self.is_at_end = False
+        self.is_blocking = True
+        self.users = 0
+
+    def is_readable(self) -> bool:
+        return bool(self.unread) or self.is_at_end
+
+    def is_writable(self) -> bool:
+        return False
+
+    def has_failed(self) -> bool:
+        return False
+
+    def feed(self, data: bytes) -> None:
+        self.unread += data
+        kernel.wake_all(self.waiters)
+
+    def feed_end(self) -> None:
+        self.is_at_end = True
+        kernel.wake_all(self.waiters)
+
+    def take(self, size: int) -> bytes:
+        data = bytes(self.unread[:size])
+        del self.unread[:size]
+        return data
+
+    def read(self, size: int) -> bytes:
+        if not self.is_blocking and not self.is_readable():
+            kernel.polled()
+            raise error(errno.EAGAIN)
+        kernel.wait(self.is_readable, [self.waiters])
+        if not self.unread:
+            # A loop that ignores the end of its input spins.
+            kernel.polled()
+        return self.take(size)
+
+    def write(self, data: bytes) -> None:
+        raise error(errno.EBADF)
+
+    def closed(self) -> None:
+        """Its last descriptor has been closed."""
+
+
+class _PipeWriter(Channel):
+    def __init__(self, reader: Channel) -> None:
+        super().__init__()
+        self._reader = reader
+
+    def is_writable(self) -> bool:
+        return True
+
+    def write(self, data: bytes) -> None:
+        if self._reader.users == 0:
+            raise error(errno.EPIPE)
+        self._reader.feed(data)
+
+    def closed(self) -> None:
+        self._reader.feed_end()
+
+
+table: dict[int, Channel] = {}
+
+
+def add(channel: Channel, descriptor: int | None = None) -> int:
+    if descriptor is None:
+        descriptor = FIRST
+        while descriptor in table:
+            descriptor += 1
+    table[descriptor] = channel
+    channel.users += 1
+    return descriptor
+
+
+def get(descriptor: int) -> Channel:
+    if descriptor not in table:
+        raise error(errno.EBADF)
+    return table[descriptor]
+
+
+def close(descriptor: int) -> None:
+    channel = get(descriptor)
+    del table[descriptor]
+    channel.users -= 1
+    if channel.users == 0:
+        channel.closed()
+
+
+def is_virtual(descriptor: object) -> bool:
+    return isinstance(descriptor, int) and (0 <= descriptor <= 2 or descriptor >= FIRST)
+
+
+def number_of(file: Any) -> int:
+    return file if isinstance(file, int) else int(file.fileno())
+
+
+def write(descriptor: int, data: Any) -> int:
+    copy = data if type(data) is bytes else memoryview(data).tobytes()
+    get(descriptor).write(copy)
+    return len(copy)
+
+
+def _pipe() -> tuple[int, int]:
+    reader = Channel()
+    return add(reader), add(_PipeWriter(reader))
+
+
+def _control(descriptor: int, command: int, argument: int = 0) -> int:
+    channel = get(descriptor)
+    if command == fcntl.F_GETFL:
+        return os.O_RDWR | (0 if channel.is_blocking else os.O_NONBLOCK)
+    if command == fcntl.F_SETFL:
+        channel.is_blocking = not argument & os.O_NONBLOCK
+    elif command not in (fcntl.F_GETFD, fcntl.F_SETFD):
+        refuse("fcntl on a socket or a pipe")
+    return 0
+
+
+def _divert(module: object, name: str, virtual: Callable[..., object]) -> None:
+    real = getattr(module, name)
+
+    def call(file: Any, *args: object) -> object:
+        descriptor = file.fileno() if hasattr(file, "fileno") else file
+        return virtual(descriptor, *args) if is_virtual(descriptor) else real(file, *args)
+
+    replace(module, **{name: call})
+
+
+def install() -> None:
+    real_dup2 = os.dup2
+
+    def dup2(source: int, target: int, inheritable: bool = True) -> int:
+        if is_virtual(source) or is_virtual(target):
+            refuse("os.dup2 on a socket or a standard stream")
+        return real_dup2(source, target, inheritable)
+
+    _divert(os, "read", lambda descriptor, size: get(descriptor).read(size))
+    _divert(os, "write", write)
+    _divert(os, "close", close)
+    _divert(os, "dup", lambda descriptor: add(get(descriptor)))
+    _divert(os, "fstat", lambda descriptor: os.stat_result((get(descriptor).file_type | 0o600, *[0] * 9)))
+    _divert(os, "get_blocking", lambda descriptor: get(descriptor).is_blocking)
+    _divert(os, "set_blocking", lambda descriptor, flag: setattr(get(descriptor), "is_blocking", bool(flag)))
+    _divert(os, "get_inheritable", lambda descriptor: False)
+    _divert(os, "set_inheritable", lambda descriptor, flag: None)
+    _divert(fcntl, "fcntl", _control)
+    _divert(fcntl, "ioctl", lambda *_: _raise(errno.ENOTTY))
+    replace_existing(os, pipe=_pipe, dup2=dup2)
+    # Libraries fall back to plain reads, writes and pipes.
+    for name in "sendfile", "splice", "pipe2", "eventfd":
+        vars(os).pop(name, None)
+
+
+def _raise(code: int) -> None:
+    raise error(code)

@@ -1,0 +1,76 @@
+"""The parent of the fork server. It runs no code of the program, so it can always clean up.
+
+The simulator holds this process's stdin open. When it ends, however it ends, stdin closes.
+"""
+from __future__ import annotations
+
+import contextlib
+import ctypes
+import json
+import mmap
+import os
+import select
+import signal
+import sys
+
+from .settings import ServerSettings
+
+LIVES_MAX = 1024
+POLL_SECONDS = 0.1
+ADDR_NO_RANDOMIZE = 0x40000
+
+
+def main() -> None:
+    _fix_addresses()
+    settings: ServerSettings = json.loads(sys.stdin.readline())
+    # The process id in each slot, or 0. The memory is shared with the server.
+    pids = memoryview(mmap.mmap(-1, 4 * LIVES_MAX)).cast("i")
+    server_pid = os.fork()
+    if server_pid == 0:
+        os.setpgid(0, 0)
+        from . import server
+
+        server.serve(settings, pids)
+    try:
+        with contextlib.suppress(OSError):
+            os.setpgid(server_pid, server_pid)
+        # The simulator notices the server's death by the end of these pipes.
+        for descriptor in 1, 2:
+            os.dup2(os.open(os.devnull, os.O_WRONLY), descriptor)
+        while not select.select([0], [], [], POLL_SECONDS)[0]:
+            _limit_memory(pids, settings["limits"]["memoryBytes"])
+    finally:
+        _clean_up(server_pid, settings["scratch"])
+
+
+def _fix_addresses() -> None:
+    """Starts again without address randomisation, where Linux allows it, so that `id()` repeats."""
+    if sys.platform == "linux":
+        personality = ctypes.CDLL(None).personality
+        before = personality(0xFFFFFFFF)
+        if before & ADDR_NO_RANDOMIZE == 0 and "again" not in sys.argv:
+            if personality(before | ADDR_NO_RANDOMIZE) != -1:
+                os.execv(sys.executable, [sys.executable, *json.loads(sys.argv[1]), *sys.argv, "again"])
+
+
+def _limit_memory(pids: memoryview, bytes_max: int) -> None:
+    """Without /proc, only the limit on CPU time bounds what one step allocates."""
+    for pid in filter(None, pids):
+        with contextlib.suppress(OSError, IndexError), open(f"/proc/{pid}/statm", "rb") as file:
+            if int(file.read().split()[1]) * mmap.PAGESIZE > bytes_max:
+                os.kill(pid, signal.SIGUSR1)
+
+
+def _clean_up(server_pid: int, scratch: str) -> None:
+    import shutil
+    import time
+
+    with contextlib.suppress(OSError):
+        os.killpg(server_pid, signal.SIGKILL)
+    os.waitpid(server_pid, 0)
+    # A dying process may still complete the creation of a file.
+    for _ in range(10):
+        shutil.rmtree(scratch, ignore_errors=True)
+        if not os.path.exists(scratch):
+            return
+        time.sleep(POLL_SECONDS)

@@ -1,0 +1,80 @@
+"""The pipe to the simulator (../pythonGuest.ts). The two sides take turns, with one line of JSON each.
+
+An *event* comes from the simulator and an *effect* goes to it. Both are lists that start with their kind.
+Bytes travel as Latin-1 text.
+"""
+from __future__ import annotations
+
+import json
+import os
+from typing import Any, Callable, NoReturn
+
+from . import watchdog
+
+_read, _write, _exit, close_real = os.read, os.write, os._exit, os.close
+_encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+_decode = json.JSONDecoder().raw_decode
+
+# A step that never ends must not pile up its output.
+EFFECTS_MAX = 1000
+
+# What to do for each kind of event. A handler runs between strands, so it must not wait.
+handlers: dict[str, Callable[..., None]] = {}
+effects: list[list[Any]] = []
+_input = _output = -1
+
+
+class NotInServer(OSError):
+    """A library needs the simulator while the fork server imports it."""
+
+
+def connect(input_descriptor: int, output_descriptor: int) -> None:
+    global _input, _output
+    _input, _output = input_descriptor, output_descriptor
+
+
+def is_connected() -> bool:
+    """False in the fork server."""
+    return _input >= 0
+
+
+def emit(*effect: Any) -> None:
+    effects.append(list(effect))
+    if len(effects) > EFFECTS_MAX and is_connected():
+        ask("flush")
+
+
+def ask(*effect: Any) -> Any:
+    """Emits an effect and returns its result. No virtual time passes, and no other strand runs."""
+    if not is_connected():
+        raise NotInServer(f"{effect[0]} is not available yet")
+    effects.append(list(effect))
+    return _exchange("ask")
+
+
+def end_life(*effect: Any) -> NoReturn:
+    """Nothing is flushed or finalized after this effect."""
+    ask(*effect)
+    _exit(0)
+
+
+def end_step(wake_us: int | None) -> Any:
+    """Returns the next step: the monotonic time, the wall clock's offset from it, and the events."""
+    watchdog.disarm()
+    step = _exchange(wake_us)
+    watchdog.arm()
+    return step
+
+
+def _exchange(then: int | str | None) -> Any:
+    message = f"{_encode([effects, then])}\n".encode()
+    effects.clear()
+    while message:
+        message = message[_write(_output, message):]
+    line = b""
+    while not line.endswith(b"\n"):
+        more = _read(_input, 65536)
+        if not more:
+            _exit(0)
+        line += more
+    return _decode(line.decode())[0]

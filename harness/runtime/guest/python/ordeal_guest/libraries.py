@@ -1,0 +1,81 @@
+"""Third-party libraries that need more than the simulated standard library."""
+from __future__ import annotations
+
+import importlib
+import importlib.abc
+import importlib.machinery
+import sys
+import types
+from typing import Any, Callable, Sequence
+
+from . import patching, program
+from .patching import replace, replace_existing, when_imported
+from .refusals import refuse
+
+# Modules of this package that are imported in the place of a library.
+STAND_INS = {"grpc": "grpc"}
+# Their C code opens sockets, starts threads or switches stacks.
+NATIVE = {
+    *("aiodns", "confluent_kafka", "eventlet", "gevent", "MySQLdb", "psycopg", "psycopg2", "pycares"),
+    *("pycurl", "pynng", "uvloop", "watchfiles", "zmq"),
+}
+
+
+class _Refused(type):
+    """A member of a refused library. It may be stored, extended and named in `except`, but not called."""
+
+    def __call__(cls, *_: object, **__: object) -> Any:
+        refuse(cls.__qualname__)
+
+    def __getattr__(cls, name: str) -> Any:
+        return refused_member(cls.__qualname__, name)
+
+
+def refused_member(owner: str, name: str) -> Any:
+    if name.startswith("__"):
+        raise AttributeError(name)
+    return _Refused(name, (Exception,), {"__qualname__": f"{owner}.{name}"})
+
+
+class _Finder(importlib.abc.MetaPathFinder, importlib.abc.Loader):
+    def find_spec(
+        self, name: str, path: Sequence[str] | None, target: types.ModuleType | None = None
+    ) -> importlib.machinery.ModuleSpec | None:
+        top = name.partition(".")[0]
+        if top not in NATIVE and top not in STAND_INS:
+            return None
+        installed = importlib.machinery.PathFinder.find_spec(top)
+        if installed is None or patching.is_own_file(installed.origin or ""):
+            return None
+        # Libraries such as uvicorn and aiohttp try these, and do without them.
+        if top in ("uvloop", "aiodns", "watchfiles") and not _is_imported_by_program():
+            raise ModuleNotFoundError(f"No module named {name!r}", name=name)
+        return importlib.machinery.ModuleSpec(name, self, is_package=True)
+
+    def exec_module(self, module: types.ModuleType) -> None:
+        name = module.__name__
+        if name in STAND_INS:
+            sys.modules[name] = importlib.import_module(f"{__package__}.{STAND_INS[name]}")
+        else:
+            setattr(module, "__getattr__", lambda member: refused_member(name, member))
+
+
+def _is_imported_by_program() -> bool:
+    frame = sys._getframe(2)
+    while frame.f_back is not None and frame.f_globals["__name__"].startswith(("importlib", "_frozen")):
+        frame = frame.f_back
+    return patching.is_own_file(frame.f_code.co_filename)
+
+
+def _run_without_reloader(main: Callable[[], object], *_: object, **__: object) -> None:
+    """With `debug=True`, Flask would run the program again as a child process, and watch its files."""
+    if program.mentions("WERKZEUG_RUN_MAIN") or program.mentions("is_running_from_reloader"):
+        refuse("a program that depends on Flask's reloader")
+    main()
+
+
+def install() -> None:
+    sys.meta_path.insert(0, _Finder())
+    when_imported("werkzeug._reloader", lambda module: replace(module, run_with_reloader=_run_without_reloader))
+    # The debugger's PIN is derived from this, which on macOS takes a subprocess.
+    when_imported("werkzeug.debug", lambda module: replace_existing(module, get_machine_id=lambda: b"ordeal"))

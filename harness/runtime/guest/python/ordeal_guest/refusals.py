@@ -1,0 +1,59 @@
+"""What cannot be simulated. Using it ends the campaign, even if the program would catch an exception."""
+from __future__ import annotations
+
+import os
+import signal
+import sys
+from typing import Any, Callable, NoReturn
+
+from . import host, tracebacks
+from .patching import replace, replace_existing, when_imported
+
+# The interpreter raises these events in C, so they also catch what holds on to a replaced function.
+_AUDITED = {
+    "os.exec": "os.exec",
+    "os.fork": "os.fork",
+    "os.forkpty": "os.forkpty",
+    "os.kill": "os.kill",
+    "os.killpg": "os.killpg",
+    "os.posix_spawn": "os.posix_spawn",
+    "os.system": "os.system",
+    "signal.pthread_kill": "signal.pthread_kill",
+    "socket.__new__": "real sockets",
+    "socket.getaddrinfo": "real name look-ups",
+    "socket.gethostbyname": "real name look-ups",
+    "subprocess.Popen": "subprocess",
+    "syslog.syslog": "syslog",
+}
+
+
+def refuse(feature: str) -> NoReturn:
+    """In the fork server this raises an OSError instead, which libraries expect when they probe the system."""
+    host.end_life("unsupported", feature + tracebacks.current_place())
+
+
+def refusing(feature: str) -> Callable[..., NoReturn]:
+    def call(*_: object, **__: object) -> NoReturn:
+        refuse(feature)
+
+    return call
+
+
+def _audit(event: str, _: tuple[Any, ...]) -> None:
+    # The server itself forks, with a function that the program cannot reach.
+    if event in _AUDITED and (event != "os.fork" or host.is_connected()):
+        refuse(_AUDITED[event])
+
+
+def install() -> None:
+    sys.addaudithook(_audit)
+    replace(os, fork=refusing("os.fork"), mkfifo=refusing("named pipes"), openpty=refusing("os.openpty"))
+    waits = "sigwait", "sigwaitinfo", "sigtimedwait"
+    replace_existing(signal, **{name: refusing(f"signal.{name}") for name in waits})
+    when_imported("_posixsubprocess", lambda module: replace(module, fork_exec=refusing("subprocess")))
+    when_imported("ssl", lambda ssl: replace(ssl.SSLContext, wrap_socket=refusing("TLS"), wrap_bio=refusing("TLS")))
+    when_imported("multiprocessing.process", _refuse_processes)
+
+
+def _refuse_processes(module: Any) -> None:
+    replace(module.BaseProcess, start=refusing("multiprocessing"))

@@ -1,0 +1,110 @@
+"""The fork server. It imports the program's libraries once, and forks a process for each life of a node."""
+from __future__ import annotations
+
+import gc
+import json
+import os
+import sys
+import traceback
+from typing import Callable, NoReturn
+
+from . import host, watchdog
+from .settings import ServerSettings
+
+# `_simulate_system` replaces these for the program.
+_fork, _exit, _read, _write, _dup2, _open = os.fork, os._exit, os.read, os.write, os.dup2, os.open
+_mkfifo, _access = os.mkfifo, os.access
+
+# These bind what is about to be replaced. A `.pth` file may have imported them already.
+_IMPORTED_TOO_EARLY = {"socket", "selectors", "ssl", "subprocess", "logging", "queue", "shutil", "tempfile"}
+
+
+def serve(settings: ServerSettings, pids: memoryview) -> NoReturn:
+    try:
+        _dup2(_open(os.devnull, os.O_RDONLY), 0)
+        watchdog.install(settings["limits"])
+        _make_pipes(f"{settings['scratch']}/server")
+        live = _prepare(settings)
+        _take_orders(settings["scratch"], pids, live)
+    except BaseException:
+        _write(2, traceback.format_exc().encode())
+    _exit(1)
+
+
+def _prepare(settings: ServerSettings) -> Callable[[], NoReturn]:
+    del sys.path[0]
+    os.environ.clear()
+    os.environ.update(settings["env"])
+    _simulate_system()
+    from . import life, program, shortcuts
+
+    try:
+        program.load(settings)
+    except (SyntaxError, OSError) as error:
+        _write(1, json.dumps({"problem": program.explain_load_error(error)}).encode() + b"\n")
+        _exit(1)
+    shortcuts.prepare()
+    host.effects.clear()
+    watchdog.disarm()
+    _write(1, b"{}\n")
+    # Otherwise the collector of each life would write to, and so copy, every page.
+    gc.collect()
+    gc.freeze()
+    gc.disable()
+    return life.live
+
+
+def _simulate_system() -> None:
+    """The order matters: a module of the standard library binds what it needs when it is first imported."""
+    for name in list(sys.modules):
+        if name.partition(".")[0] in _IMPORTED_TOO_EARLY:
+            del sys.modules[name]
+    from . import clocks, descriptors, files, libraries, locks, ordering, polling, preemption
+    from . import randomness, refusals, signals, sockets, stdio, threads
+
+    for part in (clocks, locks, threads, randomness, ordering, signals, descriptors, stdio, polling, sockets):
+        part.install()
+    for part in (refusals, libraries, files, preemption):
+        part.install()
+
+
+def _take_orders(scratch: str, pids: memoryview, live: Callable[[], NoReturn]) -> None:
+    """Keeps no object from one order to the next, so that every life starts with the same heap."""
+    orders = _open(f"{scratch}/server.in", os.O_RDONLY)
+    answers = _open(f"{scratch}/server.out", os.O_WRONLY)
+
+    def start(slot: int) -> int:
+        path = f"{scratch}/{slot}"
+        _make_pipes(path)
+        pid = _fork()
+        if pid != 0:
+            pids[slot] = pid
+            return pid
+        for inherited in orders, answers:
+            host.close_real(inherited)
+        log = _open(f"{path}.log", os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
+        _dup2(log, 1)
+        _dup2(log, 2)
+        host.connect(_open(f"{path}.in", os.O_RDONLY), _open(f"{path}.out", os.O_WRONLY))
+        live()
+
+    def reap(slot: int) -> str:
+        pid, pids[slot] = pids[slot], 0
+        _, status, usage = os.wait4(pid, 0)
+        peak_bytes = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
+        return f"[{os.WTERMSIG(status) if os.WIFSIGNALED(status) else 0},{peak_bytes}]"
+
+    def obey(order: bytes) -> bool:
+        if order:
+            kind, slot = json.loads(order)
+            _write(answers, f"{start(slot) if kind == 'start' else reap(slot)}\n".encode())
+        return bool(order)
+
+    while obey(_read(orders, 64)):
+        pass
+
+
+def _make_pipes(path: str) -> None:
+    for name in f"{path}.in", f"{path}.out":
+        if not _access(name, os.F_OK):
+            _mkfifo(name)

@@ -1,0 +1,30 @@
+"""What the simulator tells this side. The types mirror those in ../protocol.ts."""
+from __future__ import annotations
+
+from typing import TypedDict
+
+
+class Limits(TypedDict):
+    startCpuSeconds: float
+    stepCpuSeconds: float
+    stepWallSeconds: float
+    memoryBytes: int
+
+
+class ServerSettings(TypedDict):
+    scratch: str
+    folder: str
+    script: str
+    module: str | None
+    args: list[str]
+    env: dict[str, str]
+    limits: Limits
+
+
+class LifeSettings(TypedDict):
+    seed: int
+    pid: int
+    hostname: str
+    folder: str
+    args: list[str]
+    env: dict[str, str]

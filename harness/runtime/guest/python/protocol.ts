@@ -1,0 +1,45 @@
+/** What this side tells the Python side. The types mirror those in ordeal_guest/settings.py. */
+import { guestLimits } from '../watchdog.ts';
+
+export const pythonLimits = {
+  /** The first step also imports whatever the fork server could not. */
+  startCpuSeconds: 10,
+  stepCpuSeconds: guestLimits.stepCpuMs / 1000,
+  /** Below the worker's own limit, which could not name the line. */
+  stepWallSeconds: (0.75 * guestLimits.stepWallMs) / 1000,
+  memoryBytes: guestLimits.memoryBytes,
+};
+
+export type Limits = typeof pythonLimits;
+export type Environment = Readonly<Record<string, string>>;
+
+export interface ServerSettings {
+  /** A temporary folder, which the Python side deletes. */
+  readonly scratch: string;
+  /** The program's folder. */
+  readonly folder: string;
+  readonly script: string;
+  /** Set for `python3 -m`, which has no script. */
+  readonly module: string | null;
+  /** Those of the first node, in which the server looks for names of the program's modules. */
+  readonly args: readonly string[];
+  /** While libraries are imported. */
+  readonly env: Environment;
+  readonly limits: Limits;
+}
+
+export interface LifeSettings {
+  readonly seed: number;
+  readonly pid: number;
+  readonly hostname: string;
+  /** The node's copy of the program's folder. */
+  readonly folder: string;
+  readonly args: readonly string[];
+  readonly env: Environment;
+}
+
+/** An event for the Python side, or an effect from it. Bytes are Latin-1 text. */
+export type Message = readonly [kind: string, ...details: unknown[]];
+
+/** What to do for each kind of effect. The result is the answer to `host.ask`. */
+export type EffectHandlers = Readonly<Record<string, (...details: never[]) => unknown>>;

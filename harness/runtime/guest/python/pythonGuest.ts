@@ -1,0 +1,137 @@
+/** One life of a Python node. Each event is a step: the process runs until all its threads wait, while this one blocks. */
+import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import { dataDirectory } from '../virtualProcess.ts';
+import { explainDeath } from './death.ts';
+import { NodeFiles } from './files.ts';
+import type { ForkServer, Life, Remains } from './forkServer.ts';
+import type { EffectHandlers, LifeSettings, Message } from './protocol.ts';
+import { socketEffects } from './socketBridge.ts';
+
+/** The effects so far; then `ask` for the result of the last one, or the time of the next timer if the step is over. */
+type Reply = readonly [effects: readonly Message[], then: 'ask' | number | null];
+
+/** How much of stderr explains an exit code. */
+const tail = { characters: 2000, lines: 3 };
+
+export class PythonGuest implements Guest {
+  private readonly machine: Machine;
+  private readonly server: ForkServer;
+  private files: NodeFiles | undefined;
+  private effects: EffectHandlers = {};
+  private life: Life | undefined;
+  /** When the process's next timer is due, and the earliest time for which a step has been scheduled. */
+  private wakeUs = Infinity;
+  private alarmUs = Infinity;
+  private stderr = '';
+
+  constructor(machine: Machine, server: ForkServer) {
+    this.machine = machine;
+    this.server = server;
+  }
+
+  run(): void {
+    const { machine, server } = this;
+    const files = (this.files = new NodeFiles(machine, server.settings));
+    this.effects = {
+      ...socketEffects(machine, (event) => this.step(event)),
+      ...files.effects,
+      flush: () => undefined,
+      output: (stream: OutputStream, text: string) => this.output(stream, text),
+      exit: (why: string) => this.exit(why),
+      unsupported: (feature: string) => machine.unsupported(feature),
+    };
+    const env = { PATH: process.env['PATH'] ?? '', PYTHONUNBUFFERED: '1' };
+    const own = Object.entries({ HOME: dataDirectory, ...machine.env });
+    const settings: LifeSettings = {
+      ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
+      folder: files.folder,
+      args: machine.args.map((arg) => files.translate(arg)),
+      env: { ...env, ...Object.fromEntries(own.map(([name, value]) => [name, files.translate(value)])) },
+    };
+    this.life = server.fork();
+    this.life.pipes.receive();
+    this.step(['start', settings, files.settings]);
+  }
+
+  input(bytes: Buffer): void {
+    const text = bytes.toString('latin1');
+    // The input of a Maelstrom program holds no paths.
+    this.step(['input', this.machine.hasEndlessInput ? text : this.files?.translate(text)]);
+  }
+
+  endInput(): void {
+    this.step(['inputEnd']);
+  }
+
+  /** Without a handler, the process exits by itself. */
+  terminate(): boolean {
+    this.step(['terminate']);
+    return true;
+  }
+
+  ended(): void {
+    this.endLife();
+    this.files?.ended();
+  }
+
+  /** The program's own errors stay in its process, so this one is Ordeal's. */
+  uncaught(error: unknown): void {
+    if (!(error instanceof Unsupported)) this.machine.abort(error);
+  }
+
+  private step(...events: readonly Message[]): void {
+    const { machine } = this;
+    const nowUs = machine.monotonicUs();
+    let message: unknown = [nowUs, Math.round(machine.wallMs() * 1000 - nowUs), events];
+    while (this.life !== undefined) {
+      const reply = this.life.pipes.exchange(message) as Reply | undefined;
+      if (reply === undefined) return this.died(this.endLife() as Remains);
+      const [effects, then] = reply;
+      for (const [kind, ...details] of effects)
+        message = this.effects[kind]?.(...(details as never[])) ?? null;
+      if (then !== 'ask') return this.wakeAt(then ?? Infinity);
+    }
+  }
+
+  /** Most timers are timeouts that are cancelled, so the process is woken only if one is still due. */
+  private wakeAt(wakeUs: number): void {
+    this.wakeUs = wakeUs;
+    if (wakeUs >= this.alarmUs) return;
+    this.alarmUs = wakeUs;
+    this.machine.schedule(Math.max(0, wakeUs - this.machine.monotonicUs()), () => {
+      if (this.alarmUs !== wakeUs) return;
+      this.alarmUs = Infinity;
+      if (this.wakeUs <= this.machine.monotonicUs()) this.step();
+      else this.wakeAt(this.wakeUs);
+    });
+  }
+
+  private output(stream: OutputStream, text: string): void {
+    if (stream === 'stderr') this.stderr = (this.stderr + text).slice(-tail.characters);
+    if (this.machine.isRead(stream)) this.machine.write(stream, this.withoutScratch(text));
+  }
+
+  private exit(why: string): void {
+    const lastWords = /^exited with code [^0]/.test(why) ? this.stderr.split('\n').filter(Boolean) : [];
+    const text = [why, ...lastWords.slice(-tail.lines)].join('\n  ');
+    // The text is part of the run's hash.
+    this.machine.exit(this.withoutScratch(text).replace(/ at 0x[\da-f]+/g, ''));
+  }
+
+  private died(remains: Remains): void {
+    const { kind, text } = explainDeath(remains, this.server.settings);
+    if (kind === 'unsupported') this.machine.unsupported(text);
+    else if (kind === 'crash') this.machine.exit(text);
+    else this.machine.exceeded(kind, text);
+  }
+
+  private withoutScratch(text: string): string {
+    return text.replaceAll(`${this.server.settings.scratch}/`, '');
+  }
+
+  private endLife(): Remains | undefined {
+    const { life } = this;
+    this.life = undefined;
+    return life?.end();
+  }
+}
