@@ -28,6 +28,8 @@ export interface Launch {
 /** The simulator calls these only while the process is alive and not paused. */
 export interface Guest {
   run(): void;
+  /** Precedes each step. */
+  entering?(): void;
   /** Delivers one chunk from stdin. */
   input(bytes: Buffer): void;
   /** Stdin has been closed. */
@@ -67,6 +69,8 @@ export interface Machine extends Launch {
   write(stream: OutputStream, text: string): void;
   /** Ends the campaign as unsupported if the transport has no network. */
   sockets(): Sockets;
+  /** From now on, a step lasts until no real immediate is pending. Node's `http2` continues its work in them. */
+  awaitImmediates(): void;
   /** `why` completes "n1 …". */
   exit(why: string): void;
   /** Fails the run, for a guest with its own watchdog. `why` completes "n1 …", and may differ between equal runs. */

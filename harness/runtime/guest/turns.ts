@@ -15,6 +15,7 @@ const turnsAhead = 64;
 export class Turns {
   private readonly watchdog: Watchdog | undefined;
   private guest: Guest | null = null;
+  private awaitsImmediates = false;
   private fatal: Error | null = null;
 
   constructor(watchdog?: Watchdog) {
@@ -25,6 +26,7 @@ export class Turns {
     this.guest = guest;
     this.watchdog?.enter(node);
     try {
+      guest.entering?.();
       run();
     } catch (error) {
       guest.uncaught(error, 'uncaughtException');
@@ -33,6 +35,10 @@ export class Turns {
 
   abort(error: unknown): void {
     this.fatal ??= error as Error;
+  }
+
+  awaitImmediates(): void {
+    this.awaitsImmediates = true;
   }
 
   unsupported(feature: string): never {
@@ -57,9 +63,18 @@ export class Turns {
     this.watchdog?.startRun();
     await new Promise<void>((resolve) => {
       let isOver = false;
+      let queued = turnsAhead;
       const turn = (): void => {
         if (isOver) return;
-        if (isInterrupted) {
+        // With only one turn in the queue, any other immediate is unfinished work of the last step.
+        if (this.awaitsImmediates && queued > 1) {
+          queued--;
+          return;
+        }
+        if (
+          isInterrupted ||
+          (this.awaitsImmediates && process.getActiveResourcesInfo().includes('Immediate'))
+        ) {
           isInterrupted = false;
           return void setImmediate(turn);
         }

@@ -178,6 +178,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         else trace?.log(node, stream, text);
       }),
       sockets: () => sockets ?? turns.unsupported('sockets in a Maelstrom program'),
+      awaitImmediates: () => turns.awaitImmediates(),
       exit: whileAlive((why) => {
         this.end();
         if (instance.isTerminating) return;
