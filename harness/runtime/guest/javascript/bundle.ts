@@ -5,15 +5,17 @@ import { dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import * as esbuild from 'esbuild';
-import type { BuildFailure, Loader, Plugin, PluginBuild } from 'esbuild';
+import type { BuildFailure, Loader, Metafile, Plugin, PluginBuild } from 'esbuild';
 import { ProgramError } from '../../../contract/exit.ts';
 import { orElse } from '../../../base/orElse.ts';
 import { Unsupported } from '../machine.ts';
-import { isSimulated } from './modules.ts';
+import { saysStrict, splitSloppyFiles, withOwnDirectives } from './sloppyFiles.ts';
 
 export interface Bundle {
   /** Evaluates to `async function (builtIn)`. */
   readonly script: Script;
+  /** Whether Node would load the entry point as an ES module. */
+  readonly isModule: boolean;
   /** The frames of a stack trace that are in the program, as `file:line:column`. */
   readonly framesIn: (stack: string) => readonly string[];
 }
@@ -61,21 +63,48 @@ export async function bundle(entry: string, { isLibrary = false } = {}): Promise
   const [map = '', code = ''] = ['.map', '.js'].map(
     (extension) => outputFiles.find(({ path }) => path.endsWith(extension))?.text,
   );
-  // Modules share one scope, so they are strict only if every file is: CommonJS may assign to undeclared variables.
-  const isStrict = Object.entries(metafile.inputs).every(
-    ([path, { format }]) =>
-      format === 'esm' ||
-      /^node:|\.json$/.test(path) ||
-      /^(['"])use strict\1/m.test(orElse(() => readFileSync(resolve(folder, path), 'utf8'), '')),
-  );
-  const source = `(async function (require) { ${isStrict ? '"use strict";' : ''} const __builtIn = require;\n${code}\n})`;
+  const lines = code.split('\n').length;
+  const entryFormat = metafile.inputs[relative(folder, entry)]?.format;
   return {
-    script: new Script(source, { filename, lineOffset: -1 }),
-    framesIn: (stack) => framesIn(stack, map),
+    script: scriptOf(withCallableNamespaces(code), entry, metafile),
+    isModule: /\.m[jt]s$/.test(entry) || (entry.endsWith('.js') && entryFormat === 'esm'),
+    framesIn: (stack) => framesIn(stack, map, lines),
   };
 }
 
-/** Packages often import modules that they never use here, so for them only a call is rejected. */
+function scriptOf(built: string, entry: string, { inputs }: Metafile): Script {
+  const files = Object.entries(inputs).filter(([path]) => !/^(node:|<stdin>)|\.json$/.test(path));
+  const isStrictFile = (path: string): boolean =>
+    /\.[cm]?tsx?$/.test(path) ||
+    saysStrict(orElse(() => readFileSync(resolve(dirname(entry), path), 'utf8'), ''));
+  const code = withOwnDirectives(built, isStrictFile);
+  // Files without exports are not wrapped. They share one scope with the ES modules, and may assign to undeclared variables.
+  const unwrapped = files.filter(([, { format }]) => format !== 'cjs');
+  const isStrict =
+    unwrapped.length > 0 && unwrapped.every(([path, { format }]) => format === 'esm' || isStrictFile(path));
+  const { strict, sloppy } = isStrict ? splitSloppyFiles(code) : { strict: code, sloppy: '[]' };
+  const main = JSON.stringify({ id: '.', filename: entry, path: dirname(entry), paths: [], exports: {} });
+  const head = `${isStrict ? '"use strict";' : ''} const __builtIn = require, __main = ${main};`;
+  const program = `async function (require) { ${head}\n${strict}\n}`;
+  // The files that are not strict come after the rest, so their line numbers are higher by the length of the bundle.
+  const source = `((__sloppy) => ${program})(${sloppy})`;
+  return new Script(source, { filename, lineOffset: -1 });
+}
+
+/**
+ * Without `esModuleInterop`, TypeScript turns `import * as express` into a plain `require`, whose result can be called.
+ * `isNodeMode` is set for real ES modules, where it cannot.
+ */
+function withCallableNamespaces(code: string): string {
+  const forward = 'function (...args) { return new.target ? new mod(...args) : mod(...args); }';
+  const callable = `Object.setPrototypeOf(Object.assign(${forward}, { prototype: mod.prototype }), __getProtoOf(mod))`;
+  return code.replace(
+    /^(var __toESM = .*?\(target = )(?=mod != null)/m,
+    `$1!isNodeMode && typeof mod === "function" ? ${callable} : `,
+  );
+}
+
+/** Programs import modules that they never use here, so only a call is rejected. */
 function builtIns(folder: string, rejected: string[], isLibrary: boolean): Plugin {
   const setup = (build: PluginBuild): void => {
     build.onResolve({ filter: /^[^./]/ }, ({ path, importer }) => {
@@ -84,8 +113,6 @@ function builtIns(folder: string, rejected: string[], isLibrary: boolean): Plugi
       if (/^(https?|jsr|npm|bun):/.test(path)) rejected.push(`${path}, which ${where} imports`);
       if (!isBuiltin(path) && !path.startsWith('node:')) return undefined;
       const name = path.replace(/^node:/, '');
-      if (!isSimulated(name) && !importer.includes('node_modules'))
-        rejected.push(`node:${name}, which ${where} imports`);
       return { path: name, namespace: 'node' };
     });
     build.onLoad({ filter: /./, namespace: 'node' }, ({ path }) => ({
@@ -104,7 +131,8 @@ function fileIdentity(entry: string): Plugin {
       if (/\.(json|node)$/.test(path)) return undefined;
       const text = readFileSync(path, 'utf8');
       const loader: Loader = /^\.[cm]?ts$/.test(extname(path)) ? 'ts' : 'js';
-      if (!/__dirname|__filename|import\.meta|require\.main/.test(text)) return { contents: text, loader };
+      if (!/__dirname|__filename|import\.meta|require\.main|module\.(parent|filename|path)\b/.test(text))
+        return { contents: text, loader };
       const [file, directory] = [JSON.stringify(path), JSON.stringify(dirname(path))];
       const meta = {
         url: pathToFileURL(path).href,
@@ -116,7 +144,12 @@ function fileIdentity(entry: string): Plugin {
         __filename: file,
         __dirname: directory,
         'import.meta': JSON.stringify(meta),
-        'require.main': path === entry ? 'module' : 'null',
+        'require.main': path === entry ? 'module' : '__main',
+        'require.main.filename': JSON.stringify(entry),
+        'require.main.path': JSON.stringify(dirname(entry)),
+        'module.parent': path === entry ? 'null' : '__main',
+        'module.filename': file,
+        'module.path': directory,
       };
       // Unlike a transform, a build reads tsconfig.json, which determines the semantics of class fields and
       // decorators.
@@ -145,10 +178,10 @@ function compileError({ errors = [], message }: Partial<BuildFailure>): ProgramE
   return new ProgramError({ kind: 'build', explanation: explanation.join('\n') });
 }
 
-function framesIn(stack: string, payload: string): readonly string[] {
+function framesIn(stack: string, payload: string, lines: number): readonly string[] {
   const map = new SourceMap(JSON.parse(payload) as SourceMapPayload);
   return [...stack.matchAll(/ordeal:program:(\d+):(\d+)\)?$/gm)].flatMap(([, line, column]) => {
-    const entry = map.findEntry(Number(line) - 1, Number(column) - 1);
+    const entry = map.findEntry((Number(line) - 1) % lines, Number(column) - 1);
     if (!('originalSource' in entry) || !/\.\w+$/.test(entry.originalSource)) return [];
     return [`${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`];
   });

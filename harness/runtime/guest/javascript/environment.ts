@@ -6,7 +6,8 @@ import { createModule, type ModuleParts } from './modules.ts';
 import { createFetch } from './network/fetch.ts';
 import { NetworkHost } from './network/host.ts';
 import type { Http } from './network/http.ts';
-import { Realm } from './realm.ts';
+import { Realm, type Global } from './realm.ts';
+import { SharedObjects } from './sharedObjects.ts';
 import { createStdio, type Stdio } from './stdio.ts';
 import { rejectMissing, unsupportedValue } from './unsupported.ts';
 
@@ -22,6 +23,7 @@ export class Environment implements ModuleParts {
   readonly network: NetworkHost;
   readonly stdio: Stdio;
   readonly process: EventEmitter;
+  private readonly shared = new SharedObjects();
   private readonly modules = new Map<string, unknown>();
 
   constructor(machine: Machine) {
@@ -33,6 +35,7 @@ export class Environment implements ModuleParts {
     this.stdio = createStdio(machine);
     this.process = this.createProcess();
     this.clocks.install(global);
+    compileAtOnce(global, machine);
     const prng = machine.prng.fork('Math.random');
     global.Math.random = () => prng.next() + prng.next() / 2 ** 32;
     Object.assign(global, { process: this.process, console: this.stdio.console });
@@ -48,8 +51,14 @@ export class Environment implements ModuleParts {
     return this.modules.get(name);
   };
 
+  /** Call before each step, so that the guest sees its own changes to Node's classes, and no others. */
+  enter(): void {
+    this.shared.enter();
+  }
+
   /** Must be called when the guest has ended, or it stays in memory. */
   release(): void {
+    this.shared.release();
     this.network.release();
   }
 
@@ -76,6 +85,7 @@ export class Environment implements ModuleParts {
       // Packages such as axios recognise Node by this.
       [Symbol.toStringTag]: 'process',
       execArgv: [],
+      ...{ getuid: () => 1000, getgid: () => 1000, geteuid: () => 1000, getegid: () => 1000 },
       env: { ...machine.env },
       pid: machine.pid,
       cwd: () => machine.workingDirectory,
@@ -88,4 +98,26 @@ export class Environment implements ModuleParts {
     });
     return rejectMissing(guestProcess, process, (name) => machine.unsupported(`process.${name}`));
   }
+}
+
+interface Wasm {
+  readonly Module: new (bytes: unknown) => object;
+  readonly Instance: new (module: object, imports: unknown) => object;
+}
+
+/** V8 would compile WebAssembly on another thread, and finish at a real time. */
+function compileAtOnce(global: Global, machine: Machine): void {
+  const wasm = Reflect.get(global, 'WebAssembly') as Wasm;
+  const later = (compute: () => unknown): Promise<unknown> => global.Promise.resolve().then(compute);
+  Object.assign(wasm, {
+    compile: (bytes: unknown) => later(() => new wasm.Module(bytes)),
+    instantiate: (source: unknown, imports: unknown) =>
+      later(() => {
+        if (source instanceof wasm.Module) return new wasm.Instance(source, imports);
+        const module = new wasm.Module(source);
+        return { module, instance: new wasm.Instance(module, imports) };
+      }),
+    compileStreaming: unsupportedValue(machine, 'WebAssembly.compileStreaming'),
+    instantiateStreaming: unsupportedValue(machine, 'WebAssembly.instantiateStreaming'),
+  });
 }

@@ -8,6 +8,7 @@ import { sampleUs, type Latency } from '../../sim/latency.ts';
 import type { Machine } from '../machine.ts';
 import { SyncFs } from './fsSync.ts';
 import { unsupportedValue } from './unsupported.ts';
+import type { Realm } from './realm.ts';
 import type { Stdio } from './stdio.ts';
 
 type Call = (...args: unknown[]) => unknown;
@@ -36,12 +37,12 @@ const handleMethods = {
   ...{ appendFile: 'appendFile', sync: 'fsync', datasync: 'fdatasync', truncate: 'ftruncate', stat: 'fstat' },
 };
 
-export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown> {
-  const core = new SyncFs(machine) as unknown as Readonly<Record<string, Call>>;
-  const prng = machine.prng.fork('files');
-  const fs: Record<string, unknown> = {};
+type Later = (name: string, args: readonly unknown[], done: Done) => void;
 
-  const later = (name: string, args: readonly unknown[], done: Done): void =>
+/** Runs the functions of `core` asynchronously, in the same system calls as Node. */
+function threadPoolOf(machine: Machine, core: Readonly<Record<string, Call>>): Later {
+  const prng = machine.prng.fork('files');
+  const call: Later = (name, args, done) =>
     machine.schedule(sampleUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
       let result: unknown;
       try {
@@ -51,6 +52,32 @@ export function createFs(machine: Machine, stdio: Stdio): Record<string, unknown
       }
       done(null, result);
     });
+
+  return (name, [first, ...rest], done) => {
+    // A FileHandle stands for its descriptor.
+    const target = (first as { fd?: number } | null | undefined)?.fd ?? first;
+    if (name !== 'writeFile' && name !== 'appendFile') return call(name, [target, ...rest], done);
+    const [data, options] = rest as [unknown, { flag?: string; flush?: boolean } | string | null | undefined];
+    if (!ArrayBuffer.isView(data) && (Symbol.asyncIterator in Object(data) || Array.isArray(data)))
+      machine.unsupported(`fs.${name} of a stream or an iterable`);
+    if (typeof target === 'number' || /^\/dev\/std/.test(String(target)))
+      return call(name, [target, ...rest], done);
+    // Opening empties the file, and others can see it empty until the write.
+    const flag =
+      (typeof options === 'object' ? options?.flag : undefined) ?? (name === 'writeFile' ? 'w' : 'a');
+    call('open', [target, flag], (error, fd) => {
+      if (error !== null) return done(error);
+      call(name, [fd, ...rest], (failure) => call('close', [fd], () => done(failure)));
+    });
+  };
+}
+
+export function createFs(machine: Machine, stdio: Stdio, realm: Realm): Record<string, unknown> {
+  const core = new SyncFs(machine) as unknown as Record<string, Call>;
+  const list = core['readdir']?.bind(core);
+  core['readdir'] = (...args) => realm.adopt(list?.(...args));
+  const later = threadPoolOf(machine, core);
+  const fs: Record<string, unknown> = {};
 
   const callAsync = (name: string, ...args: unknown[]): Promise<unknown> =>
     new Promise((resolve, reject) =>

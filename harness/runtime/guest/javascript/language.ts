@@ -17,7 +17,7 @@ export const javascript: Language = {
 /** How many frames of a stack trace explain a crash. */
 const framesShown = 4;
 
-function guestOf({ script, framesIn }: Bundle, machine: Machine): Guest {
+function guestOf({ script, isModule, framesIn }: Bundle, machine: Machine): Guest {
   const environment = new Environment(machine);
   const { process, realm, stdio } = environment;
 
@@ -41,10 +41,13 @@ function guestOf({ script, framesIn }: Bundle, machine: Machine): Guest {
   return {
     run() {
       const main = script.runInContext(realm.global) as (require: (name: string) => unknown) => Promise<void>;
-      main(environment.require).catch((error: unknown) => uncaught(error, 'uncaughtException'));
+      // Node evaluates an ES module in a promise job, so its promises settle before its first `nextTick`.
+      const running = isModule ? Promise.resolve(environment.require).then(main) : main(environment.require);
+      running.catch((error: unknown) => uncaught(error, 'uncaughtException'));
     },
     input: (bytes) => void stdio.stdin.push(bytes),
     terminate: () => process.emit('SIGTERM', 'SIGTERM'),
+    entering: () => environment.enter(),
     ended: () => environment.release(),
     uncaught,
   };

@@ -32,6 +32,7 @@ export async function loadLibrary(file: string): Promise<(machine: Machine) => L
       run,
       input: () => undefined,
       terminate: () => false,
+      entering: () => environment.enter(),
       ended: () => environment.release(),
       // As in a real run, an error in a driver's background work does not end the run.
       uncaught: () => undefined,

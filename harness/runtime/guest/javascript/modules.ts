@@ -6,15 +6,22 @@ import { AsyncResource } from 'node:async_hooks';
 import type { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import type { Readable } from 'node:stream';
+import consumers from 'node:stream/consumers';
 import util from 'node:util';
+import { deserialize, serialize } from 'node:v8';
 import type { Machine } from '../machine.ts';
 import type { Clocks } from './clocks.ts';
 import { createFs } from './fs.ts';
+import { createDgram } from './network/dgram.ts';
+import { createDns } from './network/dns.ts';
 import type { NetworkHost } from './network/host.ts';
 import { createHttp, createHttps } from './network/http.ts';
+import { createHttp2 } from './network/http2.ts';
 import { createNet } from './network/net.ts';
 import { createCrypto } from './random.ts';
-import type { Realm } from './realm.ts';
+import { defineLazily, type Realm } from './realm.ts';
+import { share } from './sharedObjects.ts';
 import type { Stdio } from './stdio.ts';
 import { unsupportedValue } from './unsupported.ts';
 
@@ -41,19 +48,29 @@ const pure = new Set([
     'querystring',
     'string_decoder',
   ],
-  ...['readline', 'readline/promises', 'stream', 'stream/consumers', 'stream/promises', 'stream/web'],
+  ...['readline', 'readline/promises', 'stream', 'stream/promises', 'stream/web'],
   ...['url', 'util/types', 'path/posix', 'path/win32'],
 ]);
 
+/** Merely loading one of these changes this process. */
+const intrusive = new Set(['domain', 'repl']);
+
 const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
+  async_hooks: () => ({ AsyncResource }),
+  dgram: ({ network }) => createDgram(network),
+  diagnostics_channel: ({ machine }) => createChannels(machine),
+  dns: ({ network }) => createDns(network),
+  'dns/promises': ({ require }) => (require('dns') as { promises: Members }).promises,
   crypto: ({ machine }) => createCrypto(machine, machine.prng.fork('crypto')),
-  fs: ({ machine, stdio }) => createFs(machine, stdio),
+  fs: ({ machine, stdio, realm }) => createFs(machine, stdio, realm),
   'fs/promises': ({ require }) => (require('fs') as { promises: Members }).promises,
   http: ({ network }) => createHttp(network),
+  http2: ({ network }) => createHttp2(network),
   https: ({ network }) => createHttps(network),
   module: ({ require }) => ({ createRequire: () => require }),
   net: ({ network }) => createNet(network),
   os: ({ machine }) => ({
+    ...pick('os', /^(arch|endianness|type)$/),
     ...{ EOL: '\n', hostname: () => machine.hostname, tmpdir: () => '/tmp', homedir: () => '/tmp' },
     ...{ platform: () => process.platform, availableParallelism: () => 1, networkInterfaces: () => ({}) },
   }),
@@ -62,47 +79,54 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
     resolve: (...segments: string[]) => path.resolve(machine.workingDirectory, ...segments),
   }),
   perf_hooks: ({ realm }) => ({ performance: realm.global.performance }),
+  'stream/consumers': ({ realm }) => ({
+    ...pick('stream/consumers', /^(text|buffer)$/),
+    json: async (stream: Readable): Promise<unknown> => realm.global.JSON.parse(await consumers.text(stream)),
+    arrayBuffer: async (stream: Readable) =>
+      new realm.global.Uint8Array(await consumers.buffer(stream)).buffer,
+  }),
   timers: ({ clocks }) => ({ ...clocks.timers, promises: clocks.promises }),
   'timers/promises': ({ clocks }) => clocks.promises,
   tty: () => ({ isatty: () => false }),
-  util: ({ machine }) => ({
+  util: ({ machine, realm }) => ({
     ...util,
-    parseArgs: (config?: util.ParseArgsConfig) => util.parseArgs({ args: [...machine.args], ...config }),
+    parseArgs: (config?: util.ParseArgsConfig) =>
+      realm.adopt(util.parseArgs({ args: [...machine.args], ...config })),
   }),
-  v8: () => pick('v8', /^(de)?serialize$/),
+  v8: ({ realm }) => ({
+    serialize,
+    deserialize: (bytes: Buffer): unknown => realm.adopt(deserialize(bytes)),
+  }),
   zlib: () => pick('zlib', /Sync$|^crc32$/),
 };
 
-/** The parts that web frameworks need from modules that programs may not import directly. */
-const forPackages: typeof simulated = {
-  async_hooks: () => ({ AsyncResource }),
-  // Publishing does nothing without a subscriber.
-  diagnostics_channel({ machine }) {
-    const subscribe = unsupportedValue(machine, 'diagnostics_channel.subscribe');
-    const channel = { hasSubscribers: false, publish: () => undefined, subscribe };
-    const phases = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map(
-      (phase) => [phase, channel] as const,
-    );
-    return { channel: () => channel, tracingChannel: () => ({ ...channel, ...Object.fromEntries(phases) }) };
-  },
-};
-
-export function isSimulated(name: string): boolean {
-  return name === 'process' || name === 'console' || pure.has(name) || Object.hasOwn(simulated, name);
+/** Publishing does nothing without a subscriber. */
+function createChannels(machine: Machine): Members {
+  const subscribe = unsupportedValue(machine, 'diagnostics_channel.subscribe');
+  const channel = { hasSubscribers: false, publish: () => undefined, subscribe };
+  const phases = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map(
+    (phase) => [phase, channel] as const,
+  );
+  const trace = (run: () => unknown, _: unknown, self: unknown, ...args: unknown[]): unknown =>
+    Reflect.apply(run, self, args);
+  const tracing = { ...channel, ...Object.fromEntries(phases), traceSync: trace, tracePromise: trace };
+  return { channel: () => channel, tracingChannel: () => tracing, hasSubscribers: () => false };
 }
 
 export function createModule(name: string, parts: ModuleParts): unknown {
+  const { machine } = parts;
   if (name === 'process') return parts.process;
   if (name === 'console') return parts.stdio.console;
-  if (pure.has(name)) return real(name);
-  const members = realMembers(name);
-  if (members === null) return requireUnbundled(name, parts.machine);
-  const own: Record<string, unknown> = (simulated[name] ?? forPackages[name])?.(parts) ?? {};
-  for (const [member, descriptor] of members)
-    if (!(member in own))
-      own[member] = isData(member, descriptor)
-        ? descriptor.value
-        : unsupportedValue(parts.machine, `${name}.${member}`);
+  if (pure.has(name)) return share(real(name));
+  if (intrusive.has(name)) return unsupportedValue(machine, name);
+  const module = real(name) ?? requireUnbundled(name, machine);
+  const own: Record<string, unknown> = Object.hasOwn(simulated, name) ? (simulated[name]?.(parts) ?? {}) : {};
+  for (const member of Object.keys(own)) if (own[member] === module[member]) share(own[member], 1);
+  for (const member of Object.keys(module).filter((one) => !(one in own)))
+    // Lazily, because some of Node's getters print deprecation warnings.
+    defineLazily(own, member, () =>
+      isData(member, module[member]) ? share(module[member]) : unsupportedValue(machine, `${name}.${member}`),
+    );
   return own;
 }
 
@@ -112,9 +136,8 @@ function requireUnbundled(name: string, machine: Machine): never {
   return machine.unsupported(`require('${name}') with a computed name or through createRequire`);
 }
 
-function isData(member: string, descriptor: PropertyDescriptor): boolean {
-  const isPrimitive = 'value' in descriptor && Object(descriptor.value) !== descriptor.value;
-  return isPrimitive || ['constants', 'codes', 'METHODS', 'STATUS_CODES'].includes(member);
+function isData(member: string, value: unknown): boolean {
+  return Object(value) !== value || ['constants', 'codes', 'METHODS', 'STATUS_CODES'].includes(member);
 }
 
 function real(name: string): Members | undefined {
@@ -123,11 +146,4 @@ function real(name: string): Members | undefined {
 
 function pick(name: string, members: RegExp): Members {
   return Object.fromEntries(Object.entries(real(name) ?? {}).filter(([member]) => members.test(member)));
-}
-
-/** Descriptors, because some getters print deprecation warnings. Null if there is no such module. */
-function realMembers(name: string): readonly (readonly [string, PropertyDescriptor])[] | null {
-  const module = real(name);
-  if (module === undefined) return null;
-  return Object.entries(Object.getOwnPropertyDescriptors(module)).filter(([, { enumerable }]) => enumerable);
 }

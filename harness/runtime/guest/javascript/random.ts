@@ -2,6 +2,7 @@
 import { createHash, createHmac, getHashes, hash, timingSafeEqual } from 'node:crypto';
 import type { Prng } from '../../../base/prng.ts';
 import type { Machine } from '../machine.ts';
+import { unsupportedValue } from './unsupported.ts';
 
 export function createCrypto(machine: Machine, prng: Prng): Record<string, unknown> {
   function fill<View extends ArrayBufferView>(view: View, offset = 0, size = view.byteLength - offset): View {
@@ -29,15 +30,11 @@ export function createCrypto(machine: Machine, prng: Prng): Record<string, unkno
   return {
     ...{ createHash, createHmac, getHashes, hash, timingSafeEqual, ...web },
     randomFillSync: fill,
+    randomFill: withCallback(fill as (...args: unknown[]) => unknown),
     randomBytes: withCallback((size = 0) => fill(Buffer.alloc(size))),
     randomInt: withCallback((first = 0, second) =>
       second === undefined ? prng.int(0, first) : prng.int(first, second),
     ),
-    webcrypto: {
-      ...web,
-      get subtle(): never {
-        return machine.unsupported('crypto.subtle');
-      },
-    },
+    webcrypto: { ...web, subtle: unsupportedValue(machine, 'crypto.subtle') },
   };
 }

@@ -3,6 +3,7 @@
  * objects from the simulator's realm. This file hides that difference.
  */
 import { constants, createContext } from 'node:vm';
+import { isShared, share } from './sharedObjects.ts';
 
 export type Global = typeof globalThis & Record<string, unknown>;
 
@@ -15,7 +16,7 @@ const intrinsics = [
 const shared = [
   ...['Buffer', 'URL', 'URLSearchParams', 'TextEncoder', 'TextDecoder', 'atob', 'btoa', 'queueMicrotask'],
   ...['AbortController', 'Event', 'EventTarget', 'CustomEvent', 'DOMException'],
-  ...['Headers', 'Request', 'Response', 'FormData'],
+  ...['Headers', 'FormData'],
   ...['ReadableStream', 'WritableStream', 'TransformStream', 'TextDecoderStream', 'TextEncoderStream'],
 ];
 
@@ -44,22 +45,67 @@ export class Realm {
         },
       });
     }
-    for (const name of shared) this.defineLazily(name, () => host[name]);
+    for (const name of shared) this.defineLazily(name, () => share(host[name]));
+    for (const name of ['Request', 'Response'] as const) this.defineLazily(name, () => this.bodyClass(name));
+    this.hideSharing();
     this.global['global'] = this.global;
     this.global.structuredClone = (value) => this.adopt(structuredClone(value));
   }
 
   /** Most programs use few globals, and some take milliseconds to load. */
   defineLazily(name: string, create: () => unknown): void {
-    const set = (value: unknown): unknown => {
-      Object.defineProperty(this.global, name, { value, writable: true, configurable: true });
-      return value;
-    };
-    Object.defineProperty(this.global, name, { get: () => set(create()), set, configurable: true });
+    defineLazily(this.global, name, create, false);
   }
 
-  /** Moves freshly cloned data into this realm, so that it is deeply equal to the original. */
-  private adopt<Value>(value: Value): Value {
+  private hideSharing(): void {
+    const { Object: object, Reflect: reflect } = this.global;
+    for (const holder of [object, reflect]) {
+      const { getPrototypeOf, defineProperty } = holder as ObjectConstructor;
+      Object.assign(holder, {
+        // Programs recognise a plain object by its prototype.
+        getPrototypeOf: (value: unknown): unknown => {
+          const prototype: unknown = getPrototypeOf(value);
+          return this.prototypes.get(prototype) ?? prototype;
+        },
+        // Each node makes the same change, and it has to be undone.
+        defineProperty: (target: object, key: PropertyKey, descriptor: PropertyDescriptor): unknown =>
+          defineProperty(target, key, loosened(target, key, descriptor)),
+      });
+    }
+    const { defineProperties } = object;
+    object.defineProperties = (target, all) => {
+      if (!isShared(target)) return defineProperties(target, all);
+      for (const key of Reflect.ownKeys(all)) object.defineProperty(target, key, all[key] ?? {});
+      return target;
+    };
+  }
+
+  /** `Request` or `Response`, whose `json` gives objects of this realm. */
+  private bodyClass(name: 'Request' | 'Response'): unknown {
+    const Base = share(host[name]) as typeof Response;
+    const parse = (text: string): unknown => this.global.JSON.parse(text);
+    const own = (made: Response): Response => Object.setPrototypeOf(made, Own.prototype) as Response;
+    class Own extends Base {
+      static override [Symbol.hasInstance](value: unknown): boolean {
+        // The result of the simulated `fetch` is of another class.
+        const isTagged = Object.prototype.toString.call(value) === `[object ${name}]`;
+        return isInstance.call(this, value) || (this === Own && isTagged);
+      }
+    }
+    Object.assign(Own.prototype, {
+      json(this: Response): Promise<unknown> {
+        return this.text().then(parse);
+      },
+      clone(this: Response): Response {
+        return own(Base.prototype.clone.call(this));
+      },
+    });
+    if (name === 'Response') Own.json = (...args) => own(Base.json(...args));
+    return Object.defineProperty(Own, 'name', { value: name });
+  }
+
+  /** Moves fresh data into this realm, so that it is deeply equal to data that the program made. */
+  adopt<Value>(value: Value): Value {
     const prototype =
       typeof value === 'object' && value !== null && this.prototypes.get(Object.getPrototypeOf(value));
     if (!prototype) return value;
@@ -69,4 +115,17 @@ export class Realm {
     for (const child of children) this.adopt(child);
     return value;
   }
+}
+
+function loosened(target: object, key: PropertyKey, descriptor: PropertyDescriptor): PropertyDescriptor {
+  const isFixed = !isShared(target) || Object.getOwnPropertyDescriptor(target, key)?.configurable === false;
+  return isFixed ? descriptor : { ...descriptor, configurable: true };
+}
+
+export function defineLazily(holder: object, name: string, create: () => unknown, enumerable = true): void {
+  const set = (value: unknown): unknown => {
+    Reflect.defineProperty(holder, name, { value, writable: true, configurable: true, enumerable });
+    return value;
+  };
+  Object.defineProperty(holder, name, { get: () => set(create()), set, configurable: true, enumerable });
 }

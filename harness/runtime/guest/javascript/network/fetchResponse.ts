@@ -88,6 +88,10 @@ export class FetchResponse {
     this.#host = host;
   }
 
+  get [Symbol.toStringTag](): string {
+    return 'Response';
+  }
+
   get headers(): Headers {
     const raw = this.#body.message.rawHeaders;
     return (this.#headers ??= new Headers(
