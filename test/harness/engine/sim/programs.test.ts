@@ -71,9 +71,10 @@ describe('simulating a program', function () {
   });
 
   it('reports a failure that cannot be reproduced as nondeterminism', async () => {
-    // Node's own modules are shared by all runs of a worker.
+    // The global object of the worker outlasts its runs.
+    const outside = `const outside = Buffer.constructor('return globalThis')();`;
     const { failures } = await simulate(
-      echo('leak', 'if (busy) body.echo = Buffer.leak = (Buffer.leak ?? 0) + 1;'),
+      echo('leak', 'if (busy) body.echo = outside.leak = (outside.leak ?? 0) + 1;', outside),
     );
     assert.equal(failures[0]?.kind, 'nondeterminism');
   });

@@ -1,7 +1,8 @@
 /** A guest must observe what it would observe under Node itself. Each program runs in both, and must print the same. */
 import assert from 'node:assert/strict';
+import { createHook } from 'node:async_hooks';
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -15,30 +16,44 @@ import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts
 import { Trace } from '../../../../harness/runtime/sim/trace.ts';
 
 const folder = resolve('test/harness/runtime/guest/programs');
-const node = nodeId(1);
 
-/** The node's own port never opens, so the run ends after `readyMs`. */
-async function printedInSimulator(script: string): Promise<string> {
+interface Observed {
+  readonly printed: string;
+  readonly failure: string | undefined;
+  readonly hash: unknown;
+}
+
+/** Runs one node for each script. Their own ports never open, so the run ends after `readyMs`. */
+async function simulated(scripts: readonly string[], seed = 1): Promise<Observed> {
+  const nodes = scripts.map((_, at) => nodeId(at + 1));
+  const addresses = new Map(
+    nodes.map((node, at) => [node, { host: '127.0.0.1', address: '127.0.0.1', port: at + 1 }]),
+  );
   const simulator = new ProgramSimulator({
     ...{ folder, isResizable: false, readyMs: 5000 },
-    programOf: () => ({ command: ['node', script, '/data', '9000'] }),
-    connect: (parts) =>
-      new SocketTransport(parts, new Map([[node, { host: '127.0.0.1', address: '127.0.0.1', port: 1 }]])),
+    programOf: (node) => ({ command: ['node', scripts[nodes.indexOf(node)] ?? '', '/data', '9000'] }),
+    connect: (parts) => new SocketTransport(parts, addresses),
   });
   const trace = new Trace();
   const setup = {
     run: { on: () => [] },
     personality: quietPersonality,
-    prng: createPrng(1),
+    prng: createPrng(seed),
     limitMs: 1000,
     trace,
   };
-  const { failure } = await simulator.simulate({ timeLimitSeconds: 1 } as RunConfig, [node], setup);
-  assert.equal(failure?.explanation, 'n1 did not listen on its port within 5 s');
-  return trace
+  const { failure, hash } = await simulator.simulate({ timeLimitSeconds: 1 } as RunConfig, nodes, setup);
+  const printed = trace
     .recorded()
     .logs.map(({ text }) => text)
     .join('');
+  return { printed, failure: failure?.explanation, hash };
+}
+
+async function printedInSimulator(...scripts: string[]): Promise<string> {
+  const { printed, failure } = await simulated(scripts);
+  assert.match(failure ?? '', /^n\d did not listen on its port within 5 s$/, `${printed}${failure}`);
+  return printed;
 }
 
 async function printedByNode(script: string): Promise<string> {
@@ -52,10 +67,79 @@ async function printedByNode(script: string): Promise<string> {
 }
 
 describe('a JavaScript guest', () => {
-  for (const script of ['eventLoop.cjs', 'files.mjs', 'modules.mjs', 'web.mjs'])
+  let scratch = '';
+  before(() => (scratch = mkdtempSync(join(tmpdir(), 'ordeal-guest-'))));
+  after(() => rmSync(scratch, { recursive: true }));
+  const written = (name: string, source: string): string => {
+    writeFileSync(join(scratch, name), source);
+    return join(scratch, name);
+  };
+
+  const networked = ['web.mjs', 'sockets.mjs', 'connections.mjs', 'http2.mjs'];
+  for (const script of ['eventLoop.cjs', 'files.mjs', 'modules.mjs', 'realms.mjs', ...networked])
     it(`prints what Node prints: ${script}`, async () => {
       const expected = await printedByNode(script);
       assert.match(expected, /\ndone\n$/);
       assert.equal(await printedInSimulator(script), expected);
+    });
+
+  for (const script of networked)
+    it(`repeats a seed exactly after another, without a real socket: ${script}`, async () => {
+      const real = new Set<string>();
+      const hook = createHook({ init: (_, type) => void real.add(type) });
+      const first = await simulated([script]);
+      hook.enable();
+      assert.notEqual((await simulated([script], 2)).hash, first.hash);
+      hook.disable();
+      assert.deepEqual(await simulated([script]), first);
+      assert.deepEqual(
+        [...real].filter((type) => /^(TCP|UDP|GETADDR|QUERY)/.test(type)),
+        [],
+      );
+    });
+
+  it('runs nodes that have different scripts', async () => {
+    const scripts = [written('small.js', `console.log('done')`), 'realms.mjs', 'modules.mjs'];
+    assert.equal((await printedInSimulator(...scripts)).match(/^done$/gm)?.length, 3);
+  });
+
+  it("keeps its changes to Node's classes from other nodes and later runs", async () => {
+    for (let run = 0; run < 2; run++)
+      assert.equal(
+        await printedInSimulator('patches.cjs', 'patches.cjs'),
+        'clean true\nclean true\nown true\nown true\n',
+      );
+  });
+
+  it('can call a namespace import in TypeScript that compiles to CommonJS', async () => {
+    written('callable.js', `module.exports = Object.assign(() => 'called', { member: 'read' });`);
+    const source = `import * as callable from './callable.js'; console.log(callable(), callable.member);`;
+    assert.equal(await printedInSimulator(written('star.ts', source)), 'called read\n');
+  });
+
+  it('locates a crash in a file that is not strict, among ES modules', async () => {
+    written('throws.cjs', `\nexports.fail = () => {\n  undeclared = 1;\n  throw new Error('no');\n};`);
+    const { failure } = await simulated([
+      written('calls.mjs', `import { fail } from './throws.cjs';\nfail();`),
+    ]);
+    assert.match(failure ?? '', /^n1 crashed with Error: no\n {2}at throws\.cjs:4:9\n {2}at calls\.mjs:2:1/);
+  });
+
+  it('does not find a name outside the cluster', async () => {
+    const source = `fetch('http://nowhere.invalid').catch(({ cause }) => console.log(cause.code));`;
+    assert.equal(await printedInSimulator(written('unknown.js', source)), 'ENOTFOUND\n');
+  });
+
+  for (const [feature, source] of [
+    ['HTTPS', `fetch('https://localhost:9000')`],
+    ['https.get', `require('node:https').get('https://localhost:9000')`],
+    ['HTTP/2 over TLS', `require('node:http2').connect('https://localhost:9000')`],
+    ['Unix domain sockets', `require('node:net').connect(__dirname + '/socket')`],
+    ['UDP multicast', `require('node:dgram').createSocket('udp4').setMulticastTTL(1)`],
+    ['crypto.subtle.digest', `crypto.subtle.digest('SHA-256', Buffer.alloc(1))`],
+  ] as const)
+    it(`is rejected when it uses ${feature}`, async () => {
+      const script = written('rejected.js', source);
+      await assert.rejects(simulated([script]), { name: 'Unsupported', message: feature });
     });
 });

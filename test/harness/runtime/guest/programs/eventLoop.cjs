@@ -7,6 +7,9 @@ const { isDeepStrictEqual, promisify } = require('node:util');
 
 async function main() {
   console.log('main', require.main === module, require('node:path').basename(__filename));
+  const { hasParent, main: mainFile } = require('./library.cjs');
+  // @ts-expect-error TypeScript knows only `exports` of this object.
+  console.log('parents', Boolean(module.parent), hasParent, mainFile === __filename);
   await sleep(1);
   await new Promise((resolve) => {
     setTimeout(() => {

@@ -54,6 +54,17 @@ console.log(
   await readFile(at('state.tmp')).catch((error) => error.code),
 );
 
+const other = await open(at('state'), 'w');
+await writeFile(other, 'through a handle');
+await other.close();
+console.log(await readFile(at('state'), 'utf8'));
+
+const sizes = new Set([fs.statSync(at('state')).size]);
+let isWriting = true;
+fs.writeFile(at('state'), 'new', () => (isWriting = false));
+for (; isWriting; await new Promise(setImmediate)) sizes.add(fs.statSync(at('state')).size);
+console.log('a file is empty while it is being replaced', sizes.has(0));
+
 const stream = fs.createWriteStream(at('stream'), { flags: 'a' });
 for (const word of ['one ', 'two ', 'three']) stream.write(word);
 await once(stream.end(), 'close');

@@ -1,5 +1,6 @@
 /** Prints what bundling could change. */
 import { basename } from 'node:path';
+import sloppy from './sloppy.cjs';
 
 class Vote {
   static empty = () => new Vote();
@@ -11,4 +12,7 @@ try {
 } catch (error) {
   console.log('a module is strict', error instanceof TypeError);
 }
-console.log('done');
+console.log('a CommonJS file is not', sloppy);
+
+process.nextTick(() => console.log('done'));
+void Promise.resolve().then(() => console.log('in a module, promises precede the first tick'));
