@@ -20,6 +20,8 @@ export class ClientProcess {
     this.process = new VirtualProcess({
       ...{ ...shared, node, script: '', args: [], env: {}, stdin: undefined, trace: undefined },
       create: (machine) => (this.guest = create(machine)),
+      preempts: false,
+      losesPower: false,
       excusesExit: () => false,
     });
   }

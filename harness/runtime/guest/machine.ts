@@ -38,6 +38,8 @@ export interface Guest {
   terminate(): boolean;
   /** The process has ended, or the run is over. Releases whatever the guest holds outside the simulator. */
   ended?(): void;
+  /** For a guest that keeps its files itself: undoes unsynced writes after `ended`. Returns how many files lost data. */
+  losePower?(): number;
   /** An error escaped from the program's code, or one of its promises was rejected without a handler. */
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
 }
@@ -50,6 +52,10 @@ export interface Machine extends Launch {
   readonly hostname: string;
   /** Unique in the run, as on one real machine. */
   readonly pid: number;
+  /** Whether threads are switched between any two statements in this run. */
+  readonly preempts: boolean;
+  /** Whether this run has `disk` faults. */
+  readonly losesPower: boolean;
   /** 1 for the node's first start in this run. */
   readonly incarnation: number;
   /** Whether stdin carries messages. Otherwise it ends after the manifest's text. */

@@ -14,6 +14,8 @@ import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
 import { MessageLoop } from './messageLoop.ts';
 import { ClientProcess } from './clientProcess.ts';
+import type { ScheduleEntry } from '../../contract/schedule.ts';
+import { faultNamed } from '../../faults/index.ts';
 
 const languages: readonly Language[] = [javascript, python];
 
@@ -62,8 +64,12 @@ export class ProgramSimulator {
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
+      const world = {
+        preempts: personality.preempts === true,
+        losesPower: config.schedule.some(isPowerLoss),
+      };
       processes = loaded.map(
-        (one) => new VirtualProcess({ ...one, ...shared, excusesExit, prng: prng.fork(one.node) }),
+        (one) => new VirtualProcess({ ...one, ...shared, ...world, excusesExit, prng: prng.fork(one.node) }),
       );
       client =
         createClient &&
@@ -108,6 +114,10 @@ export class ProgramSimulator {
     const names = languages.map(({ name }) => name).join(', ');
     throw new Unsupported(`${basename(command[0] ?? '')} (it runs only ${names})`);
   }
+}
+
+function isPowerLoss({ fault }: ScheduleEntry): boolean {
+  return faultNamed(fault)?.kind === 'disks';
 }
 
 function clusterOf(

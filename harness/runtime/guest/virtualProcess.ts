@@ -10,7 +10,8 @@ import type { Guest, Launch, Machine } from './machine.ts';
 import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
 
-export interface ProcessSetup extends Launch, Pick<Machine, 'env' | 'workingDirectory'> {
+export interface ProcessSetup
+  extends Launch, Pick<Machine, 'env' | 'workingDirectory' | 'preempts' | 'losesPower'> {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
   /** Written to stdin at each start. */
@@ -49,6 +50,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   private readonly setup: ProcessSetup;
   private readonly files: VirtualFiles;
   private instance: Instance | null = null;
+  /** That of the latest incarnation, even if it has ended. */
+  private lastGuest: Guest | undefined;
   private incarnations = 0;
 
   constructor(setup: ProcessSetup) {
@@ -63,7 +66,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const { create, transport, stdin } = this.setup;
     const instance: Instance = { backlog: null, unread: '', isTerminating: false };
     this.instance = instance;
-    instance.guest = create(this.machineOf(instance));
+    instance.guest = this.lastGuest = create(this.machineOf(instance));
     this.schedule(0, () => instance.guest?.run());
     if (stdin !== undefined) this.input(stdin);
     if (instance.guest.endInput !== undefined && transport.stdout === undefined)
@@ -73,7 +76,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
 
   kill(damage?: Damage): number {
     this.end();
-    return damage === undefined ? 0 : this.files.losePower();
+    return damage === undefined ? 0 : (this.lastGuest?.losePower?.() ?? this.files.losePower());
   }
 
   stop(): void {
@@ -162,6 +165,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       ...{ script, args, env, workingDirectory },
       hostname: node,
       incarnation,
+      preempts: this.setup.preempts,
+      losesPower: this.setup.losesPower,
       hasEndlessInput: transport.stdout !== undefined,
       pid: 1000 * incarnation + Number(node.slice(1)),
       prng: this.setup.prng.fork(`incarnation-${incarnation}`),

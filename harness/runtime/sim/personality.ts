@@ -14,6 +14,8 @@ export interface Personality {
   readonly start: Latency;
   /** Wall clocks of nodes differ from the true time by up to this much, either way. */
   readonly wallSkewMs: number;
+  /** Whether the threads of a user's program are switched between statements, and not only when they wait. */
+  readonly preempts?: boolean;
 }
 
 /** A quiet local network and a typical disk. */

@@ -50,6 +50,9 @@ export interface TrialPlan<Model extends System = System> extends SimPlan<Model>
 /** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
 const quietAfterMs = 5_000;
 
+/** The other seeds keep the order of threads that real runs nearly always have. */
+const preemptingShare = 0.4;
+
 /** The mean rate of operations that come in bursts. */
 const burstRate = 12;
 
@@ -83,7 +86,7 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
     simRuntime,
   );
   const { latency, timeLimitSeconds } = plan.config;
-  const world = target.isSimulatable ? personality : forPrograms(personality);
+  const world = target.isSimulatable ? personality : forPrograms(personality, prng.fork('preemption'));
   const network = {
     ...world.network,
     quietFromMs: timeLimitSeconds * 1000 + quietAfterMs,
@@ -125,11 +128,12 @@ function inBursts(workload: Workload, seconds: number, prng: Prng): Workload {
 }
 
 /** Users' programs may rely on what real runs provide: no loss, duplicates or clock skew without a fault. */
-function forPrograms(personality: Personality): Personality {
+function forPrograms(personality: Personality, prng: Prng): Personality {
   return {
     ...personality,
     network: { ...personality.network, lossRatio: 0, duplicateRatio: 0 },
     wallSkewMs: 0,
+    preempts: prng.chance(preemptingShare),
   };
 }
 

@@ -32,6 +32,7 @@ export interface LifeSettings {
   readonly seed: number;
   readonly pid: number;
   readonly hostname: string;
+  readonly preempts: boolean;
   /** The node's copy of the program's folder. */
   readonly folder: string;
   readonly args: readonly string[];

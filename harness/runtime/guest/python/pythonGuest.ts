@@ -16,7 +16,7 @@ const tail = { characters: 2000, lines: 3 };
 export class PythonGuest implements Guest {
   private readonly machine: Machine;
   private readonly server: ForkServer;
-  private files: NodeFiles | undefined;
+  private readonly files: NodeFiles;
   private effects: EffectHandlers = {};
   private life: Life | undefined;
   /** When the process's next timer is due, and the earliest time for which a step has been scheduled. */
@@ -27,11 +27,11 @@ export class PythonGuest implements Guest {
   constructor(machine: Machine, server: ForkServer) {
     this.machine = machine;
     this.server = server;
+    this.files = new NodeFiles(machine, server.settings);
   }
 
   run(): void {
-    const { machine, server } = this;
-    const files = (this.files = new NodeFiles(machine, server.settings));
+    const { machine, server, files } = this;
     this.effects = {
       ...socketEffects(machine, (event) => this.step(event)),
       ...files.effects,
@@ -44,6 +44,7 @@ export class PythonGuest implements Guest {
     const own = Object.entries({ HOME: dataDirectory, ...machine.env });
     const settings: LifeSettings = {
       ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
+      preempts: machine.preempts,
       folder: files.folder,
       args: machine.args.map((arg) => files.translate(arg)),
       env: { ...env, ...Object.fromEntries(own.map(([name, value]) => [name, files.translate(value)])) },
@@ -56,7 +57,7 @@ export class PythonGuest implements Guest {
   input(bytes: Buffer): void {
     const text = bytes.toString('latin1');
     // The input of a Maelstrom program holds no paths.
-    this.step(['input', this.machine.hasEndlessInput ? text : this.files?.translate(text)]);
+    this.step(['input', this.machine.hasEndlessInput ? text : this.files.translate(text)]);
   }
 
   endInput(): void {
@@ -71,7 +72,10 @@ export class PythonGuest implements Guest {
 
   ended(): void {
     this.endLife();
-    this.files?.ended();
+  }
+
+  losePower(): number {
+    return this.files.losePower();
   }
 
   /** The program's own errors stay in its process, so this one is Ordeal's. */

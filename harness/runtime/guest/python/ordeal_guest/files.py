@@ -2,17 +2,90 @@
 from __future__ import annotations
 
 import os
-from typing import Any
+from typing import Any, TypedDict
 
-from .patching import replace_existing
+from . import host, program, refusals, sqlite
+from .patching import replace, replace_existing, when_imported
+from .refusals import refuse
+
+
+class FileSettings(TypedDict):
+    # The folder that holds all of the node's files.
+    root: str
+    losesPower: bool
+
+
+_WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
+# Their C code syncs files without `os.fsync`, so a power loss would undo what they have made durable.
+_SYNCING_IN_C = "dbm", "duckdb", "leveldb", "lmdb", "mmap", "plyvel", "rocksdb", "rocksdict", "shelve"
+
+_root = ""
+_loses_power = False
 
 
 def install() -> None:
     """In the fork server, before any library is imported."""
-    # The copy is thrown away, so waiting for the real disk gains nothing.
-    replace_existing(os, fsync=lambda descriptor: None, fdatasync=lambda descriptor: None)
+    listdir = os.listdir
+    # The copy is thrown away, so nothing waits for the real disk.
+    replace_existing(os, fsync=_sync, fdatasync=_sync, sync=lambda: _sync(None))
+    replace(os, listdir=lambda path=None: sorted(listdir(path)))
+    refusals.watchers["open"] = _on_open
+    for event in "os.remove", "os.rmdir", "os.truncate":
+        refusals.watchers[event] = lambda path, *_: _on_change(path)
+    refusals.watchers["os.mkdir"] = _on_folder
+    refusals.watchers["os.rename"] = lambda *details: list(map(_on_change, details[:2]))
+    refusals.watchers["sqlite3.connect"] = _on_database
+    when_imported("sqlite3", sqlite.patch)
 
 
-def start(folder: str, settings: Any) -> None:
-    """At the start of a life. `settings` comes from `NodeFiles.settings`."""
+def start(folder: str, settings: FileSettings) -> None:
+    """At the start of a life."""
+    global _root, _loses_power
+    _root, _loses_power = os.path.join(os.path.realpath(settings["root"]), ""), settings["losesPower"]
     os.chdir(folder)
+    os.environ.setdefault("TMPDIR", f"{_root}tmp")
+    if _loses_power:
+        _require_visible_syncs()
+
+
+def _require_visible_syncs() -> None:
+    for name in _SYNCING_IN_C:
+        if program.mentions(f"import {name}") or program.mentions(f"from {name} "):
+            refuse(f"the disk fault with {name}")
+    if program.mentions("F_FULLFSYNC"):
+        refuse("the disk fault with F_FULLFSYNC")
+
+
+def _sync(file: Any) -> None:
+    """None stands for all files."""
+    inode = None if file is None else os.fstat(file if isinstance(file, int) else file.fileno()).st_ino
+    if _loses_power:
+        host.ask("sync", inode if inode is None else str(inode))
+
+
+def _on_open(path: Any, _: object, flags: int) -> None:
+    if flags & _WRITING:
+        _on_change(path)
+    if _loses_power and flags & (os.O_SYNC | os.O_DSYNC):
+        refuse("the disk fault with O_SYNC")
+
+
+def _on_folder(path: Any, *_: object) -> None:
+    # `os.makedirs` also tries the folders that exist.
+    if not os.path.isdir(path):
+        _on_change(path)
+
+
+def _on_database(path: Any) -> None:
+    name = os.fsdecode(path)
+    if name not in ("", ":memory:") and "mode=memory" not in name:
+        _on_change(name.removeprefix("file:").partition("?")[0])
+
+
+def _on_change(path: Any) -> None:
+    """A file elsewhere would be shared by all nodes, and outlive the seed."""
+    if not _root or isinstance(path, int):
+        return
+    name = os.path.realpath(os.fsdecode(path))
+    if not os.path.join(name, "").startswith(_root) and not name.startswith(("/dev/", "/proc/")):
+        refuse(f"writing to {os.fsdecode(path)}, outside the program's folder and {{dataDir}}")

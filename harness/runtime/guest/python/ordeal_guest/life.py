@@ -44,7 +44,7 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     signals.start(settings["pid"])
     randomness.start(settings["seed"])
     files.start(settings["folder"], file_settings)
-    preemption.start()
+    preemption.start(settings["preempts"])
 
 
 def _run_main(settings: LifeSettings) -> str:

@@ -1,38 +1,160 @@
-"""Lets other threads run while one spins in the program's own code."""
+"""Switches threads inside the program's own code: while one spins, and in some seeds between statements.
+
+The program's syntax tree gets calls into this module. A trace function would cost three times as much.
+"""
 from __future__ import annotations
 
 import ast
 import builtins
+import collections
+import sys
+import threading
+import weakref
 
 from . import kernel
 
-LAPS_PER_NAP = 100_000
-_LAP = "__ordeal_lap__"
+# The mean number of statements between two pre-emptions.
+STATEMENTS_PER_PREEMPTION = 8
+# CPython's switch interval. Computing takes no time here, so a thread that lost none would meet no other.
+LOST_SECONDS_MAX = 0.005
+# Between two waits of a thread. Without a limit, a long computation would take seconds.
+PREEMPTIONS_MAX = 2
 
-_laps = 0
+LAPS_PER_CHECK = 100
+# A loop is waiting if its variables stay the same for this many laps. Honest loops are mostly shorter.
+IDLE_LAPS_MIN = 5_000
+# Any loop is charged some time after this many laps, in case it counts while it waits.
+LAPS_PER_NAP = 100_000
+
+_LAP, _TICK, _IS_ON = "__ordeal_lap__", "__ordeal_tick__", "__ordeal_preempts__"
+_SCALARS = int, bool, str, bytes
+_SIZED = list, dict, set, tuple, bytearray, collections.deque
+
+
+class _Stretch:
+    """What a strand has done since it last waited of its own accord."""
+
+    def __init__(self) -> None:
+        self.turn = kernel.current.turn
+        self.preemptions = 0
+        self.laps = 0
+        self.idle_laps = 0
+        self.variables: list[object] = []
+
+
+_stretches: weakref.WeakKeyDictionary[kernel.Strand, _Stretch] = weakref.WeakKeyDictionary()
+_statements_left = 0
+_laps_left = LAPS_PER_CHECK
 
 
 def install() -> None:
     """In the fork server, before any library is imported."""
-    setattr(builtins, _LAP, _lap)
+    vars(builtins).update({_LAP: _lap, _TICK: _tick, _IS_ON: False})
+
+
+def start(preempts: bool) -> None:
+    """At the start of a life. `kernel.dice` has been seeded."""
+    global _laps_left
+    _laps_left = LAPS_PER_CHECK
+    vars(builtins)[_IS_ON] = preempts
+    if preempts:
+        _refuel()
+
+
+def preempts() -> bool:
+    return bool(vars(builtins)[_IS_ON])
 
 
 def instrument(tree: ast.Module, path: str) -> None:
     """Changes one of the program's files before it is compiled."""
-    for node in ast.walk(tree):
-        if isinstance(node, ast.While):
-            call = ast.Expr(ast.Call(ast.Name(_LAP, ast.Load()), [], []))
-            node.body.insert(0, ast.copy_location(call, node))
+    if path.endswith(("_pb2.py", "_pb2_grpc.py")):
+        return
+    loops = [node for node in ast.walk(tree) if isinstance(node, ast.While)]
+    _add_ticks(tree, in_function=False)
+    for loop in loops:
+        loop.body.insert(0, ast.copy_location(_call(_LAP), loop))
 
 
-def start() -> None:
-    """At the start of a life. `kernel.dice` has been seeded."""
-    global _laps
-    _laps = 0
+def _add_ticks(node: ast.AST, in_function: bool) -> None:
+    if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
+        # Methods such as `__hash__` and `__del__` also run inside the simulator's own code.
+        in_function = not node.name.endswith("__") or node.name in ("__init__", "__call__")
+    elif isinstance(node, ast.ClassDef):
+        in_function = False
+    for child in ast.iter_child_nodes(node):
+        _add_ticks(child, in_function)
+    for field in ("body", "orelse", "finalbody") if in_function else ():
+        block = getattr(node, field, None)
+        if isinstance(block, list):
+            block[:] = [each for statement in block for each in _with_tick(statement)]
+
+
+def _with_tick(statement: ast.stmt) -> list[ast.stmt]:
+    # A docstring has to stay first.
+    if isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant):
+        return [statement]
+    tick = ast.If(ast.Name(_IS_ON, ast.Load()), [_call(_TICK)], [])
+    return [ast.copy_location(tick, statement), statement]
+
+
+def _call(name: str) -> ast.stmt:
+    return ast.Expr(ast.Call(ast.Name(name, ast.Load()), [], []))
+
+
+def _stretch() -> _Stretch | None:
+    """None if the strand cannot wait now, because a finalizer runs while it is being switched."""
+    strand = kernel.current
+    if strand.is_waiting or strand.has_ended or strand in kernel.ready:
+        return None
+    stretch = _stretches.get(strand)
+    if stretch is None or stretch.turn != strand.turn:
+        stretch = _stretches[strand] = _Stretch()
+    return stretch
+
+
+def _refuel() -> None:
+    global _statements_left
+    _statements_left = int(kernel.dice.random() * 2 * STATEMENTS_PER_PREEMPTION)
+
+
+def _tick() -> None:
+    global _statements_left
+    _statements_left -= 1
+    if _statements_left >= 0:
+        return
+    _refuel()
+    stretch = _stretch()
+    if stretch is None or stretch.preemptions >= PREEMPTIONS_MAX or threading.active_count() == 1:
+        return
+    stretch.preemptions += 1
+    kernel.sleep(kernel.dice.random() * LOST_SECONDS_MAX)
+    stretch.turn = kernel.current.turn
 
 
 def _lap() -> None:
-    global _laps
-    _laps += 1
-    if _laps % LAPS_PER_NAP == 0:
+    global _laps_left
+    _laps_left -= 1
+    if _laps_left > 0:
+        return
+    _laps_left = LAPS_PER_CHECK
+    stretch = _stretch()
+    if stretch is None:
+        return
+    stretch.laps += LAPS_PER_CHECK
+    frame = sys._getframe(1)
+    variables = [frame.f_code, *map(_summary, frame.f_locals.values())]
+    stretch.idle_laps = stretch.idle_laps + LAPS_PER_CHECK if variables == stretch.variables else 0
+    stretch.variables = variables
+    if stretch.idle_laps >= IDLE_LAPS_MIN or stretch.laps % LAPS_PER_NAP == 0:
         kernel.nap()
+        stretch.turn = kernel.current.turn
+
+
+def _summary(value: object) -> object:
+    """What shows a loop's progress. It keeps no object alive, and depends on no address.
+
+    Floats are left out, because one that changes is probably a reading of the clock.
+    """
+    if type(value) in _SCALARS:
+        return value
+    return len(value) if isinstance(value, _SIZED) and type(value) in _SIZED else None

@@ -26,6 +26,9 @@ _AUDITED = {
     "syslog.syslog": "syslog",
 }
 
+# What other modules do for further events. One hook serves all, since the interpreter calls it very often.
+watchers: dict[str, Callable[..., object]] = {}
+
 
 def refuse(feature: str) -> NoReturn:
     """In the fork server this raises an OSError instead, which libraries expect when they probe the system."""
@@ -39,7 +42,9 @@ def refusing(feature: str) -> Callable[..., NoReturn]:
     return call
 
 
-def _audit(event: str, _: tuple[Any, ...]) -> None:
+def _audit(event: str, details: tuple[Any, ...]) -> None:
+    if event in watchers:
+        watchers[event](*details)
     # The server itself forks, with a function that the program cannot reach.
     if event in _AUDITED and (event != "os.fork" or host.is_connected()):
         refuse(_AUDITED[event])

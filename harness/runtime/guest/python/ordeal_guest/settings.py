@@ -25,6 +25,7 @@ class LifeSettings(TypedDict):
     seed: int
     pid: int
     hostname: str
+    preempts: bool
     folder: str
     args: list[str]
     env: dict[str, str]

@@ -10,7 +10,7 @@ import traceback
 import weakref
 from typing import Any, Callable
 
-from . import kernel
+from . import kernel, preemption
 from .patching import replace, replace_existing
 
 _main_thread = threading.main_thread()
@@ -20,7 +20,7 @@ _running: dict[int, threading.Thread] = {kernel.main.ident: _main_thread}
 
 def runs_first() -> bool:
     """Whether a new thread runs before its creator goes on. In CPython it nearly always does."""
-    return True
+    return not preemption.preempts() or kernel.dice.random() < 0.5
 
 
 def _strand_of(thread: threading.Thread) -> kernel.Strand | None:

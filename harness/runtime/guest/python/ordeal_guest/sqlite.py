@@ -1,0 +1,137 @@
+"""`sqlite3` in virtual time. Its C code would use the real clock, waits and random numbers."""
+from __future__ import annotations
+
+import datetime
+import functools
+import os
+import re
+import sys
+from typing import Any, Callable
+
+from . import kernel
+from .patching import replace
+
+RETRY_SECONDS = 0.002
+_BUSY_TIMEOUT = re.compile(r"\s*pragma\s+busy_timeout\s*[=(]\s*(\d+)", re.IGNORECASE)
+_NOW = {"current_timestamp": "%Y-%m-%d %H:%M:%S", "current_date": "%Y-%m-%d", "current_time": "%H:%M:%S"}
+# The functions that take a time, and its position. It defaults to "now".
+_TIME_AT = {"date": 0, "time": 0, "datetime": 0, "julianday": 0, "unixepoch": 0, "strftime": 1}
+_PARAMETERS = "database", "timeout", "detect_types", "isolation_level", "check_same_thread", "factory"
+
+
+def patch(sqlite3: Any) -> None:
+    real_connect = sqlite3.connect
+
+    @functools.lru_cache(maxsize=None)
+    def plain() -> Any:
+        return real_connect(":memory:", check_same_thread=False)
+
+    def connect(*args: Any, **options: Any) -> Any:
+        options.update(zip((*_PARAMETERS, "cached_statements", "uri"), args))
+        factory = _waiting_connection(options.get("factory", sqlite3.Connection))
+        connection = real_connect(**{**options, "timeout": 0, "check_same_thread": False, "factory": factory})
+        connection._wait_seconds = options.get("timeout", 5.0)
+        connection._owner = kernel.current.ident if options.get("check_same_thread", True) else None
+        _add_functions(connection, plain)
+        try:
+            # A kill leaves the real files intact, so waiting for the real disk would only cost time.
+            sqlite3.Cursor(connection).execute("PRAGMA synchronous = OFF")
+        except sqlite3.DatabaseError:
+            pass
+        return connection
+
+    replace(sqlite3, connect=connect)
+    replace(sqlite3.dbapi2, connect=connect)
+
+
+def _attempt(connection: Any, call: Callable[[], Any]) -> Any:
+    """Repeats a call while another connection holds the lock, as SQLite's busy handler would."""
+    sqlite3 = sys.modules["sqlite3"]
+    # SQLite compares real threads, and one real thread carries many of the program's.
+    if connection._owner not in (None, kernel.current.ident):
+        raise sqlite3.ProgrammingError(
+            "SQLite objects created in a thread can only be used in that same thread. The object was created "
+            f"in thread id {connection._owner} and this is thread id {kernel.current.ident}."
+        )
+    end_us = kernel.now_us + connection._wait_seconds * 1e6
+    while True:
+        try:
+            return call()
+        except sqlite3.OperationalError as error:
+            if str(error) != "database is locked" or kernel.now_us >= end_us:
+                raise
+        kernel.sleep(RETRY_SECONDS)
+
+
+@functools.lru_cache(maxsize=None)
+def _waiting_cursor(base: Any) -> Any:
+    def execute(cursor: Any, sql: str, parameters: Any = ()) -> Any:
+        if found := _BUSY_TIMEOUT.match(sql):
+            cursor.connection._wait_seconds = int(found[1]) / 1000
+            sql = f"SELECT {found[1]} AS timeout"
+        return _attempt(cursor.connection, lambda: base.execute(cursor, sql, parameters))
+
+    def executemany(cursor: Any, sql: str, parameters: Any) -> Any:
+        rows = list(parameters)
+        return _attempt(cursor.connection, lambda: base.executemany(cursor, sql, rows))
+
+    def executescript(cursor: Any, script: str) -> Any:
+        # No other thread runs in between, so the statements before a locked one have written nothing.
+        return _attempt(cursor.connection, lambda: base.executescript(cursor, script))
+
+    members = {"execute": execute, "executemany": executemany, "executescript": executescript}
+    return type(base.__name__, (base,), {**members, "__module__": base.__module__})
+
+
+@functools.lru_cache(maxsize=None)
+def _waiting_connection(base: Any) -> Any:
+    def cursor(connection: Any, factory: Any = None) -> Any:
+        return base.cursor(connection, _waiting_cursor(factory or sys.modules["sqlite3"].Cursor))
+
+    def commit(connection: Any) -> None:
+        _attempt(connection, lambda: base.commit(connection))
+
+    def leave(connection: Any, kind: Any, *error: Any) -> Any:
+        try:
+            if kind is None:
+                commit(connection)
+        except BaseException:
+            connection.rollback()
+            raise
+        return base.__exit__(connection, kind, *error)
+
+    def on_new_cursor(name: str) -> Callable[..., Any]:
+        return lambda connection, *args: getattr(cursor(connection), name)(*args)
+
+    members: dict[str, Any] = {"cursor": cursor, "commit": commit, "__exit__": leave}
+    members.update((name, on_new_cursor(name)) for name in ("execute", "executemany", "executescript"))
+    # A program's own subclass keeps its methods, and may use the connection before `connect` has returned.
+    own = {name: member for name, member in members.items() if not _overrides(base, name)}
+    defaults = {"_owner": None, "_wait_seconds": 5.0, "__module__": base.__module__}
+    return type(base.__name__, (base,), {**own, **defaults})
+
+
+def _overrides(base: Any, name: str) -> bool:
+    return getattr(base, name) is not getattr(sys.modules["sqlite3"].Connection, name)
+
+
+def _add_functions(connection: Any, plain: Callable[[], Any]) -> None:
+    """`plain` returns a connection that still has SQLite's own functions."""
+
+    def at_virtual_time(name: str, *args: Any) -> Any:
+        given = args if len(args) > _TIME_AT[name] else (*args, "now")
+        values = [_now("%Y-%m-%d %H:%M:%S.%f") if str(arg).lower() == "now" else arg for arg in given]
+        return plain().execute(f"SELECT {name}({', '.join('?' * len(values))})", values).fetchone()[0]
+
+    for name in _TIME_AT:
+        connection.create_function(name, -1, functools.partial(at_virtual_time, name), deterministic=True)
+    for name, form in _NOW.items():
+        connection.create_function(name, 0, functools.partial(_now, form))
+    connection.create_function("random", 0, lambda: int.from_bytes(os.urandom(8), "big", signed=True))
+    connection.create_function("randomblob", 1, lambda size: os.urandom(max(1, int(size))))
+
+
+def _now(form: str) -> str:
+    """Reads the clock without waiting, which is not possible inside a query."""
+    seconds = (kernel.now_us + kernel.wall_offset_us) / 1e6
+    return datetime.datetime.fromtimestamp(seconds, datetime.timezone.utc).strftime(form)
