@@ -115,7 +115,12 @@ export class Clocks {
         get: (target, name): unknown => (name === 'timeout' ? timeout : Reflect.get(target, name)),
       }),
       performance: rejectMissing(
-        { now: () => this.uptimeMs(), timeOrigin: this.machine.wallMs() },
+        // undici records its requests, but nothing can read the entries.
+        {
+          now: () => this.uptimeMs(),
+          timeOrigin: this.machine.wallMs(),
+          markResourceTiming: () => undefined,
+        },
         performance,
         (name) => this.machine.unsupported(`performance.${name}`),
       ),

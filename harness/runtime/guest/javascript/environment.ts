@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events';
 import type { Machine } from '../machine.ts';
 import { Clocks } from './clocks.ts';
+import { userId } from './fsSync.ts';
 import { createModule, type ModuleParts } from './modules.ts';
 import { createFetch } from './network/fetch.ts';
 import { NetworkHost } from './network/host.ts';
@@ -85,7 +86,7 @@ export class Environment implements ModuleParts {
       // Packages such as axios recognise Node by this.
       [Symbol.toStringTag]: 'process',
       execArgv: [],
-      ...{ getuid: () => 1000, getgid: () => 1000, geteuid: () => 1000, getegid: () => 1000 },
+      ...Object.fromEntries(['getuid', 'getgid', 'geteuid', 'getegid'].map((name) => [name, () => userId])),
       env: { ...machine.env },
       pid: machine.pid,
       cwd: () => machine.workingDirectory,

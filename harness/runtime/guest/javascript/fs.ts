@@ -57,15 +57,15 @@ function threadPoolOf(machine: Machine, core: Readonly<Record<string, Call>>): L
     // A FileHandle stands for its descriptor.
     const target = (first as { fd?: number } | null | undefined)?.fd ?? first;
     if (name !== 'writeFile' && name !== 'appendFile') return call(name, [target, ...rest], done);
-    const [data, options] = rest as [unknown, { flag?: string; flush?: boolean } | string | null | undefined];
+    const [data, options] = rest as [unknown, { flag?: string; mode?: unknown } | string | null | undefined];
     if (!ArrayBuffer.isView(data) && (Symbol.asyncIterator in Object(data) || Array.isArray(data)))
       machine.unsupported(`fs.${name} of a stream or an iterable`);
     if (typeof target === 'number' || /^\/dev\/std/.test(String(target)))
       return call(name, [target, ...rest], done);
     // Opening empties the file, and others can see it empty until the write.
-    const flag =
-      (typeof options === 'object' ? options?.flag : undefined) ?? (name === 'writeFile' ? 'w' : 'a');
-    call('open', [target, flag], (error, fd) => {
+    const { flag = name === 'writeFile' ? 'w' : 'a', mode } =
+      typeof options === 'string' ? {} : (options ?? {});
+    call('open', [target, flag, mode], (error, fd) => {
       if (error !== null) return done(error);
       call(name, [fd, ...rest], (failure) => call('close', [fd], () => done(failure)));
     });

@@ -7,7 +7,10 @@ import type { Machine } from '../machine.ts';
 
 type Path = string | Buffer | URL;
 type Data = string | NodeJS.ArrayBufferView;
-type Options = BufferEncoding | null | { encoding?: BufferEncoding | null; flag?: string; flush?: boolean };
+type Options =
+  | BufferEncoding
+  | null
+  | { encoding?: BufferEncoding | null; flag?: string; flush?: boolean; mode?: unknown };
 
 interface OpenFile {
   readonly entry: Entry;
@@ -16,6 +19,12 @@ interface OpenFile {
 }
 
 const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_SYNC, O_DSYNC } = constants;
+
+/** The user and the group of every process and file. */
+export const userId = 1000;
+const umask = 0o022;
+/** The permissions of the files that do not have the default ones. */
+const permissions = new WeakMap<VirtualFile, number>();
 
 const errorTexts = {
   ENOENT: 'no such file or directory',
@@ -54,13 +63,16 @@ export class SyncFs {
     this.#machine = machine;
   }
 
-  open(given: Path, mode: string | number | null = 'r'): number {
+  open(given: Path, mode: string | number | null = 'r', permitted?: unknown): number {
     const flags = typeof mode === 'number' ? mode : flagsOf(mode ?? 'r');
     const path = this.#resolve(given);
     if (/^\/(dev|proc)\//.test(path)) this.#machine.unsupported(`opening ${path}`);
     let entry = this.#machine.files().get(path);
     if (entry !== null && flags & O_EXCL) fail('EEXIST', 'open', path);
-    if (entry === null && flags & O_CREAT) this.#create(path, (entry = new VirtualFile()), 'open');
+    if (entry === null && flags & O_CREAT) {
+      this.#create(path, (entry = new VirtualFile()), 'open');
+      if (permitted) permissions.set(entry, bitsOf(permitted) & ~umask);
+    }
     if (entry === null && this.#machine.files().hides(path))
       this.#machine.unsupported(`reading ${path}, which is outside the program's folder`);
     if (entry === null) fail('ENOENT', 'open', path);
@@ -132,11 +144,16 @@ export class SyncFs {
   }
 
   writeFile(target: Path | number, data: Data, options?: Options): void {
-    const { encoding, flag = 'w', flush } = optionsOf(options);
-    this.#using(target, flag, (fd) => {
-      this.write(fd, bytesOf(data, encoding));
-      if (flush === true) this.fsync(fd);
-    });
+    const { encoding, flag = 'w', flush, mode } = optionsOf(options);
+    this.#using(
+      target,
+      flag,
+      (fd) => {
+        this.write(fd, bytesOf(data, encoding));
+        if (flush === true) this.fsync(fd);
+      },
+      mode,
+    );
   }
 
   appendFile(target: Path | number, data: Data, options?: Options): void {
@@ -153,6 +170,19 @@ export class SyncFs {
 
   access(path: Path): void {
     this.#existing(path, 'access');
+  }
+
+  chmod(path: Path, mode: unknown): void {
+    const [, entry] = this.#existing(path, 'chmod');
+    // Permissions are not enforced, so they must leave the owner full access.
+    if (entry === 'directory' || (bitsOf(mode) & 0o600) !== 0o600)
+      this.#machine.unsupported('fs.chmod of a directory, or one that takes access from the owner');
+    permissions.set(entry, bitsOf(mode));
+  }
+
+  chown(path: Path, ...ids: number[]): void {
+    this.#existing(path, 'chown');
+    if (ids.some((id) => id !== userId && id !== -1)) this.#machine.unsupported('fs.chown to another user');
   }
 
   exists(path: Path): boolean {
@@ -245,11 +275,11 @@ export class SyncFs {
     return [open, open.entry === 'directory' ? fail('EISDIR', syscall) : open.entry];
   }
 
-  #using<Result>(target: Path | number, flag: string, use: (fd: number) => Result): Result {
+  #using<Result>(target: Path | number, flag: string, use: (fd: number) => Result, mode?: unknown): Result {
     const standard = ['/dev/stdin', '/dev/stdout', '/dev/stderr'].indexOf(String(target));
     if (typeof target === 'number' || standard >= 0)
       return use(typeof target === 'number' ? target : standard);
-    const fd = this.open(target, flag);
+    const fd = this.open(target, flag, mode);
     try {
       return use(fd);
     } finally {
@@ -273,10 +303,17 @@ function rangeOf(
   return { buffer, position: Number(position ?? -1) < 0 ? null : Number(position) };
 }
 
+function bitsOf(mode: unknown): number {
+  return (typeof mode === 'string' ? parseInt(mode, 8) : Number(mode)) & 0o777;
+}
+
 function statsOf(entry: Entry, machine: Machine): object {
   const isFile = entry !== 'directory';
   const stats = {
     size: isFile ? entry.size : 0,
+    mode: isFile ? constants.S_IFREG | (permissions.get(entry) ?? 0o644) : constants.S_IFDIR | 0o755,
+    uid: userId,
+    gid: userId,
     isFile: () => isFile,
     isDirectory: () => !isFile,
     isSymbolicLink: () => false,

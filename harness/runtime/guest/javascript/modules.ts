@@ -7,7 +7,7 @@ import type { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import type { Readable } from 'node:stream';
-import consumers from 'node:stream/consumers';
+import { text } from 'node:stream/consumers';
 import util from 'node:util';
 import { deserialize, serialize } from 'node:v8';
 import type { Machine } from '../machine.ts';
@@ -20,8 +20,9 @@ import { createHttp, createHttps } from './network/http.ts';
 import { createHttp2 } from './network/http2.ts';
 import { createNet } from './network/net.ts';
 import { createCrypto } from './random.ts';
+import { createTls } from './network/tls.ts';
 import { defineLazily, type Realm } from './realm.ts';
-import { share } from './sharedObjects.ts';
+import { isHolder, share } from './sharedObjects.ts';
 import type { Stdio } from './stdio.ts';
 import { unsupportedValue } from './unsupported.ts';
 
@@ -79,14 +80,10 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
     resolve: (...segments: string[]) => path.resolve(machine.workingDirectory, ...segments),
   }),
   perf_hooks: ({ realm }) => ({ performance: realm.global.performance }),
-  'stream/consumers': ({ realm }) => ({
-    ...pick('stream/consumers', /^(text|buffer)$/),
-    json: async (stream: Readable): Promise<unknown> => realm.global.JSON.parse(await consumers.text(stream)),
-    arrayBuffer: async (stream: Readable) =>
-      new realm.global.Uint8Array(await consumers.buffer(stream)).buffer,
-  }),
+  'stream/consumers': ({ realm }) => createConsumers(realm),
   timers: ({ clocks }) => ({ ...clocks.timers, promises: clocks.promises }),
   'timers/promises': ({ clocks }) => clocks.promises,
+  tls: ({ machine }) => createTls(machine),
   tty: () => ({ isatty: () => false }),
   util: ({ machine, realm }) => ({
     ...util,
@@ -99,6 +96,23 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
   }),
   zlib: () => pick('zlib', /Sync$|^crc32$/),
 };
+
+/** Node's own would read through a native `Blob`, and return objects of the simulator's realm. */
+function createConsumers({ global }: Realm): Members {
+  async function buffer(stream: AsyncIterable<Uint8Array | string>): Promise<Buffer> {
+    const chunks: Uint8Array[] = [];
+    for await (const chunk of stream) chunks.push(Buffer.from(chunk));
+    return Buffer.concat(chunks);
+  }
+  return {
+    ...{ text, buffer },
+    json: async (stream: Readable): Promise<unknown> => global.JSON.parse(await text(stream)),
+    arrayBuffer: async (stream: Readable) => new global.Uint8Array(await buffer(stream)).buffer,
+    ...('bytes' in (real('stream/consumers') ?? {}) && {
+      bytes: async (stream: Readable) => new global.Uint8Array(await buffer(stream)),
+    }),
+  };
+}
 
 /** Publishing does nothing without a subscriber. */
 function createChannels(machine: Machine): Members {
@@ -121,7 +135,8 @@ export function createModule(name: string, parts: ModuleParts): unknown {
   if (intrusive.has(name)) return unsupportedValue(machine, name);
   const module = real(name) ?? requireUnbundled(name, machine);
   const own: Record<string, unknown> = Object.hasOwn(simulated, name) ? (simulated[name]?.(parts) ?? {}) : {};
-  for (const member of Object.keys(own)) if (own[member] === module[member]) share(own[member], 1);
+  for (const member of Object.keys(own))
+    if (isHolder(member) && own[member] === module[member]) share(own[member], 0);
   for (const member of Object.keys(module).filter((one) => !(one in own)))
     // Lazily, because some of Node's getters print deprecation warnings.
     defineLazily(own, member, () =>

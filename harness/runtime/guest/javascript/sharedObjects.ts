@@ -4,7 +4,7 @@
  */
 import buffer from 'node:buffer';
 import { EventEmitter } from 'node:events';
-import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
+import { getDefaultHighWaterMark, Readable, setDefaultHighWaterMark, Writable } from 'node:stream';
 import { inspect } from 'node:util';
 
 type Properties = ReadonlyMap<PropertyKey, PropertyDescriptor>;
@@ -40,30 +40,37 @@ let guests = 0;
 let running: SharedObjects | null = null;
 
 /** Records the state of an object that guests can reach, of its classes, and of their ancestors. */
-export function share<Value>(value: Value, depth = 2): Value {
+export function share<Value>(value: Value, depth = 1): Value {
   const object = value as object;
-  if (Object(value) !== value || unwatched.has(value) || originals.has(object)) return value;
-  const properties = propertiesOf(object);
+  if (Object(value) !== value || unwatched.has(value) || (depth === 0 && originals.has(object))) return value;
+  const properties = originals.get(object) ?? propertiesOf(object);
   originals.set(object, properties);
   share(Object.getPrototypeOf(object), 0);
   share(properties.get('prototype')?.value, 0);
   if (depth === 0) return value;
   for (const [key, { value: member }] of properties)
-    if (typeof key === 'string' && /^[A-Z]|^(promises|inspect|types|constants|strict)$/.test(key))
-      share(member, depth - 1);
+    if (typeof key === 'string' && isHolder(key)) share(member, depth - 1);
   return value;
+}
+
+/** Whether a member of this name is a class or a namespace. Programs do not add properties to plain functions. */
+export function isHolder(name: string): boolean {
+  return /^[A-Z]|^(promises|inspect|types|strict|posix|win32)$/.test(name);
 }
 
 export function isShared(value: unknown): boolean {
   return originals.has(value as object);
 }
 
-share(inspect.defaultOptions);
+// A guest reaches these without importing them, through `process` and `console`.
+for (const value of [Readable, Writable, inspect.defaultOptions]) share(value, 0);
 
 /** One guest's view of the shared objects. */
 export class SharedObjects {
   /** Null until the guest's first step is over. */
   private changes: readonly Change[] | null = null;
+  /** The later changes of other guests, which are set aside during the first step so that they are not taken for its own. */
+  private setAside: readonly Change[] = [];
   private isReleased = false;
 
   constructor() {
@@ -75,6 +82,8 @@ export class SharedObjects {
     if (running === this) return;
     running?.leave();
     setRunning(this);
+    if (this.changes === null) this.setAside = findChanges();
+    for (const change of this.setAside) change(false);
     for (const change of this.changes ?? []) change(true);
   }
 
@@ -88,6 +97,8 @@ export class SharedObjects {
   private leave(): void {
     this.changes ??= findChanges();
     for (const change of this.changes) change(false);
+    for (const change of this.setAside) change(true);
+    this.setAside = [];
     setRunning(null);
   }
 }

@@ -21,13 +21,20 @@ type Bridge = RealSocket & { readonly stream: Duplex };
 /** Loaded on first use, because few programs need it. */
 const real = (): typeof Http2 => process.getBuiltinModule('node:http2');
 const addressFields = ['local', 'remote'].flatMap((end) => [`${end}Address`, `${end}Port`, `${end}Family`]);
+/** The limit on cancelled streams is a rate in real time. Node 20 ignores these options. */
+const unlimitedResets = { streamResetBurst: 2 ** 30, streamResetRate: 2 ** 30 };
 const ignore = (): boolean => false;
 
 let BridgeClass: (new (stream: Duplex) => Bridge) | undefined;
 
 export function createHttp2(host: NetworkHost): Record<string, unknown> {
-  function createServer(...args: Parameters<typeof Http2.createServer>): Http2.Http2Server {
-    const server = Object.assign(real().createServer(...args), { [hostKey]: host, listen });
+  function createServer(...args: unknown[]): Http2.Http2Server {
+    const options = { ...(args.find((one) => typeof one === 'object') as object), ...unlimitedResets };
+    const onRequest = args.find((one) => typeof one === 'function') as (() => void) | undefined;
+    const server = Object.assign(real().createServer(options as object, onRequest), {
+      [hostKey]: host,
+      listen,
+    });
     return server.on('session', (session) => {
       adoptSession(host, session);
       const { timeout = 0 } = server as { timeout?: number };
