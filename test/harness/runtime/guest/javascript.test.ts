@@ -5,10 +5,14 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
+import { SharedObjects } from '../../../../harness/runtime/guest/javascript/sharedObjects.ts';
 import { SocketTransport } from '../../../../harness/runtime/guest/sockets/socketTransport.ts';
 import { ProgramSimulator } from '../../../../harness/runtime/guest/simulateProgram.ts';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
@@ -84,19 +88,50 @@ describe('a JavaScript guest', () => {
     });
 
   for (const script of networked)
-    it(`repeats a seed exactly after another, without a real socket: ${script}`, async () => {
+    it(`repeats a seed exactly after another, without a real socket or timer: ${script}`, async () => {
       const real = new Set<string>();
-      const hook = createHook({ init: (_, type) => void real.add(type) });
+      const timers = new Set<number>();
+      const hook = createHook({
+        init: (id, type) => void (type === 'Timeout' ? timers.add(id) : real.add(type)),
+        destroy: (id) => void timers.delete(id),
+        before: (id) => void (timers.has(id) && real.add('FIRED')),
+      });
       const first = await simulated([script]);
       hook.enable();
       assert.notEqual((await simulated([script], 2)).hash, first.hash);
+      await new Promise(setImmediate);
       hook.disable();
+      assert.equal(timers.size, 0);
       assert.deepEqual(await simulated([script]), first);
       assert.deepEqual(
-        [...real].filter((type) => /^(TCP|UDP|GETADDR|QUERY)/.test(type)),
+        [...real].filter((type) => /^(FIRED|TCP|UDP|GETADDR|QUERY)/.test(type)),
         [],
       );
     });
+
+  it('leaves nothing in memory, and runs no more code, when it ends with open connections', async () => {
+    const script = written(
+      'open.cjs',
+      `const [http, http2] = [require('node:http'), require('node:http2')];
+      const fail = () => { throw new Error('ran after the end'); };
+      globalThis.ballast = new Array(2 ** 21).fill(0.5);
+      http.createServer((_, response) => response.on('close', fail).write('open')).listen(9000);
+      http.get('http://localhost:9000').on('close', fail);
+      http2.createServer((_, response) => response.write(Buffer.alloc(200_000), fail)).listen(9001);
+      http2.connect('http://localhost:9001').on('close', fail).request().on('close', fail);`,
+    );
+    setFlagsFromString('--expose-gc');
+    const collect = runInNewContext('gc') as () => void;
+    const usedAfter = async (runs: number): Promise<number> => {
+      for (let run = 0; run < runs; run++) await printedInSimulator(script);
+      await printedInSimulator(written('empty.cjs', ''));
+      collect();
+      return process.memoryUsage().heapUsed;
+    };
+    const before = await usedAfter(1);
+    const ballastBytes = 2 ** 24;
+    assert((await usedAfter(6)) - before < 3 * ballastBytes);
+  });
 
   it('runs nodes that have different scripts', async () => {
     const scripts = [written('small.js', `console.log('done')`), 'realms.mjs', 'modules.mjs'];
@@ -109,6 +144,25 @@ describe('a JavaScript guest', () => {
         await printedInSimulator('patches.cjs', 'patches.cjs'),
         'clean true\nclean true\nown true\nown true\n',
       );
+  });
+
+  it('keeps a late change to a class while another node starts', () => {
+    const [first, second] = [new SharedObjects(), new SharedObjects()];
+    try {
+      first.enter();
+      second.enter();
+      first.enter();
+      Object.assign(Readable.prototype, { late: true });
+      const restarted = new SharedObjects();
+      restarted.enter();
+      first.enter();
+      restarted.release();
+      assert('late' in Readable.prototype);
+    } finally {
+      first.release();
+      second.release();
+    }
+    assert(!('late' in Readable.prototype));
   });
 
   it('can call a namespace import in TypeScript that compiles to CommonJS', async () => {
@@ -134,6 +188,7 @@ describe('a JavaScript guest', () => {
     ['HTTPS', `fetch('https://localhost:9000')`],
     ['https.get', `require('node:https').get('https://localhost:9000')`],
     ['HTTP/2 over TLS', `require('node:http2').connect('https://localhost:9000')`],
+    ['tls.TLSSocket', `new (require('node:tls').TLSSocket)().write('x')`],
     ['Unix domain sockets', `require('node:net').connect(__dirname + '/socket')`],
     ['UDP multicast', `require('node:dgram').createSocket('udp4').setMulticastTTL(1)`],
     ['crypto.subtle.digest', `crypto.subtle.digest('SHA-256', Buffer.alloc(1))`],

@@ -59,6 +59,12 @@ await writeFile(other, 'through a handle');
 await other.close();
 console.log(await readFile(at('state'), 'utf8'));
 
+fs.writeFileSync(at('secret'), '', { mode: 0o600 });
+const { mode, uid, gid } = fs.statSync(at('secret'));
+fs.chownSync(at('secret'), uid, gid);
+fs.chmodSync(at('secret'), '640');
+console.log(mode.toString(8), fs.statSync(at('secret')).mode.toString(8), uid === process.getuid?.());
+
 const sizes = new Set([fs.statSync(at('state')).size]);
 let isWriting = true;
 fs.writeFile(at('state'), 'new', () => (isWriting = false));

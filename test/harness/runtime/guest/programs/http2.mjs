@@ -45,5 +45,5 @@ console.log(
 );
 await new Promise((resolve) => session.setTimeout(20, () => resolve(null)));
 session.close();
-await once(server.close(), 'close');
+await new Promise((resolve) => server.close(resolve));
 console.log('done');

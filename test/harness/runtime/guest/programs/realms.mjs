@@ -3,8 +3,9 @@ import { spawn } from 'node:child_process';
 import { webcrypto } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import https from 'node:https';
-import { Readable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
+import { TLSSocket } from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
 
@@ -21,4 +22,8 @@ for (const copy of [
 console.log(Object.getPrototypeOf(Buffer.alloc(1).toJSON()) === Object.prototype);
 console.log(isDeepStrictEqual(readdirSync(process.argv[2] ?? ''), []));
 console.log(typeof spawn, Boolean(webcrypto.subtle), new https.Agent({ maxSockets: 2 }).maxSockets);
+const { _handle: handle } = Object(new TLSSocket(Object(new PassThrough())));
+console.log('what got does when it loads', typeof handle._parentWrap.constructor);
+const emptyModule = Buffer.from('0061736d01000000', 'hex');
+console.log(Object.keys(await Reflect.get(globalThis, 'WebAssembly').instantiate(emptyModule)).sort());
 console.log('done');
