@@ -54,7 +54,7 @@ const quietAfterMs = 5_000;
 const preemptingShare = 0.4;
 
 /** The mean rate of operations that come in bursts. */
-const burstRate = 12;
+const burstRate = 10;
 
 export function profileOf({ profiles }: Campaign<System>, seed: number): SimProfile {
   const profile = profiles[seed % profiles.length];

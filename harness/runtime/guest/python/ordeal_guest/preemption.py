@@ -13,12 +13,13 @@ import weakref
 
 from . import kernel
 
-# The mean number of statements between two pre-emptions.
-STATEMENTS_PER_PREEMPTION = 8
-# CPython's switch interval. Computing takes no time here, so a thread that lost none would meet no other.
-LOST_SECONDS_MAX = 0.005
+# Each life picks one mean number of statements between two pre-emptions, for short or for long handlers.
+STATEMENTS_PER_PREEMPTION = 2, 5, 15
+# Three of CPython's switch intervals. Computing takes no time here, so a thread that lost none would meet
+# no other.
+LOST_SECONDS_MAX = 0.015
 # Between two waits of a thread. Without a limit, a long computation would take seconds.
-PREEMPTIONS_MAX = 2
+PREEMPTIONS_MAX = 3
 
 LAPS_PER_CHECK = 100
 # A loop is waiting if its variables stay the same for this many laps. Honest loops are mostly shorter.
@@ -43,6 +44,7 @@ class _Stretch:
 
 
 _stretches: weakref.WeakKeyDictionary[kernel.Strand, _Stretch] = weakref.WeakKeyDictionary()
+_statements_mean = 0
 _statements_left = 0
 _laps_left = LAPS_PER_CHECK
 
@@ -54,10 +56,11 @@ def install() -> None:
 
 def start(preempts: bool) -> None:
     """At the start of a life. `kernel.dice` has been seeded."""
-    global _laps_left
+    global _laps_left, _statements_mean
     _laps_left = LAPS_PER_CHECK
     vars(builtins)[_IS_ON] = preempts
     if preempts:
+        _statements_mean = kernel.dice.choice(STATEMENTS_PER_PREEMPTION)
         _refuel()
 
 
@@ -114,7 +117,7 @@ def _stretch() -> _Stretch | None:
 
 def _refuel() -> None:
     global _statements_left
-    _statements_left = int(kernel.dice.random() * 2 * STATEMENTS_PER_PREEMPTION)
+    _statements_left = int(kernel.dice.random() * 2 * _statements_mean)
 
 
 def _tick() -> None:
