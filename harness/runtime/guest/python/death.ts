@@ -24,7 +24,7 @@ export function explainDeath(remains: Remains, { folder, limits }: ServerSetting
   if (signal === 'SIGPROF')
     return {
       kind: 'endless-loop',
-      text: `computed for ${limits.stepCpuSeconds} s without waiting for anything${place}. Look for a loop that never ends`,
+      text: `computed for over ${limits.stepCpuSeconds} s without waiting for anything${place}. Look for a loop that never ends`,
     };
   // A real process might have been woken by one of its other threads, so the program is not blamed.
   if (signal === 'SIGALRM') return { kind: 'unsupported', text: `a call that blocks in C code${place}` };

@@ -35,6 +35,8 @@ interface Greeting {
 
 /** The variables of a manifest that the interpreter reads when it starts. */
 const startVariable = /^(PYTHON\w+|PATH|LD_LIBRARY_PATH|TZ|LANG|LC_\w+)$/;
+/** Numerical libraries would start threads, which are refused. */
+const oneThread = { OMP_NUM_THREADS: '1', OPENBLAS_NUM_THREADS: '1', MKL_NUM_THREADS: '1' };
 const repeatable = { PYTHONHASHSEED: '0', TZ: 'UTC', LC_ALL: 'C.UTF-8' };
 
 export class ForkServer {
@@ -52,7 +54,8 @@ export class ForkServer {
 
   /** The server and its files last until this process ends, or until `close`. */
   static async start(launch: PythonLaunch, given: Omit<ServerSettings, 'scratch'>): Promise<ForkServer> {
-    const settings = { ...given, scratch: realpathSync(mkdtempSync(join(tmpdir(), 'ordeal-python-'))) };
+    const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'ordeal-python-')));
+    const settings = { ...given, scratch, env: { ...oneThread, ...given.env } };
     const flags = ['-B', ...launch.flags];
     const main = projectFile('harness/runtime/guest/python/main.py');
     // In its own session, so that it outlives a signal to our group for long enough to clean up.

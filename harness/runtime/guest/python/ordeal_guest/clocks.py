@@ -89,7 +89,7 @@ def _replace_datetime() -> None:
 
 
 def _set_class_method(cls: type, name: str, function: Callable[..., object]) -> None:
-    """Writes to the dictionary of a class in C. A subclass would not do: libraries test for the exact type."""
+    """Writes to the dictionary of a class in C. Libraries that test for the exact type reject a subclass."""
     (members,) = gc.get_referents(vars(cls))
     # The interpreter's caches may point to the old one without owning it.
     _replaced.append(members[name])

@@ -22,7 +22,7 @@ def error(code: int) -> OSError:
 class Channel:
     """What a descriptor refers to. This class is the reading end of a byte stream."""
 
-    file_type = stat.S_IFIFO
+    file_type: int = stat.S_IFIFO
 
     def __init__(self) -> None:
         self.waiters: list[kernel.Strand] = []

@@ -40,10 +40,11 @@ class Endpoint(descriptors.Channel):
     def check_bindable(self, address: Address, taken: dict[int, Any]) -> None:
         if self.local is not None:
             raise error(errno.EINVAL)
-        if address[0] != names.ANY and not address[0].startswith("127.") and address[0] != names.own_address():
+        name, port = address
+        if name != names.ANY and not name.startswith("127.") and name != names.own_address():
             raise error(errno.EADDRNOTAVAIL)
-        other = taken.get(address[1])
-        if other is not None and other.local[0] != address[0] and names.ANY not in (other.local[0], address[0]):
+        other = taken.get(port)
+        if other is not None and other.local[0] != name and names.ANY not in (other.local[0], name):
             refuse("two sockets on one port")
         if other is not None:
             raise error(errno.EADDRINUSE)

@@ -15,11 +15,12 @@ import sys
 from heapq import heappop, heappush
 from typing import Any, Callable, Sequence
 
-from . import host
+from . import host, watchdog
 
 _real_lock, _start_real_thread = _thread.allocate_lock, _thread.start_new_thread
 
 STEPS_PER_COLLECTION = 2000
+STEPS_PER_THREAD_COUNT = 16
 POLLS_PER_NAP = 20
 NAP_US_MIN, NAP_US_MAX = 100, 10_000
 
@@ -49,7 +50,10 @@ class _Carrier:
     It never ends, because the end of a real thread would run finalizers without the baton.
     """
 
+    count = 0
+
     def __init__(self, is_started: bool = False) -> None:
+        _Carrier.count += 1
         self.is_started = is_started
         self.baton = _real_lock()
         self.baton.acquire()
@@ -205,6 +209,8 @@ def _next_step() -> None:
     global now_us, wall_offset_us, _steps
     while _timers and _timers[0][2].turn != _timers[0][3]:
         heappop(_timers)
+    if _steps % STEPS_PER_THREAD_COUNT == 1 and watchdog.count_threads() > _Carrier.count:
+        host.end_life("unsupported", "C code that starts a thread")
     now_us, wall_offset_us, events = host.end_step(_timers[0][0] if _timers else None)
     for kind, *details in events:
         host.handlers[kind](*details)

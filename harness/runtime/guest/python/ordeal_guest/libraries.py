@@ -76,6 +76,6 @@ def _run_without_reloader(main: Callable[[], object], *_: object, **__: object) 
 
 def install() -> None:
     sys.meta_path.insert(0, _Finder())
-    when_imported("werkzeug._reloader", lambda module: replace(module, run_with_reloader=_run_without_reloader))
+    when_imported("werkzeug._reloader", lambda it: replace(it, run_with_reloader=_run_without_reloader))
     # The debugger's PIN is derived from this, which on macOS takes a subprocess.
     when_imported("werkzeug.debug", lambda module: replace_existing(module, get_machine_id=lambda: b"ordeal"))

@@ -65,7 +65,7 @@ def _run_main(settings: LifeSettings) -> str:
 
 
 def _finalize() -> None:
-    """An orderly exit waits for threads, runs the exit handlers, and flushes the files that are still open."""
+    """An orderly exit waits for threads, runs the exit handlers, and flushes the open files."""
     with contextlib.suppress(BaseException):
         threads.shut_down()
     atexit._run_exitfuncs()

@@ -32,7 +32,7 @@ def stable_hash(value: object) -> int:
 
 
 def instrument(tree: ast.Module) -> None:
-    """Decorates the program's classes. This decorator runs last, because `dataclass` keeps any hash it finds."""
+    """Decorates the program's classes. Ours runs last, because `dataclass` keeps any hash that it finds."""
     for node in ast.walk(tree):
         if isinstance(node, ast.ClassDef):
             place = node.decorator_list[0] if node.decorator_list else node

@@ -21,7 +21,8 @@ def _state_of(descriptor: int) -> int:
         # A real file is always ready.
         return POLLNVAL if descriptors.is_virtual(descriptor) else POLLIN | POLLOUT
     state = (POLLIN if channel.is_readable() else 0) | (POLLOUT if channel.is_writable() else 0)
-    return state | (_PEER_CLOSED if channel.is_at_end else 0) | (POLLERR | POLLHUP if channel.has_failed() else 0)
+    state |= _PEER_CLOSED if channel.is_at_end else 0
+    return state | (POLLERR | POLLHUP if channel.has_failed() else 0)
 
 
 def _wait(holds: Callable[[], object], watched: Iterable[int], seconds: float | None) -> None:
@@ -74,7 +75,8 @@ class Poll:
 
     def _found(self) -> list[tuple[int, int]]:
         always = POLLERR | POLLHUP | POLLNVAL
-        return [(one, found) for one, mask in self._masks.items() if (found := _state_of(one) & (mask | always))]
+        states = ((one, _state_of(one) & (mask | always)) for one, mask in self._masks.items())
+        return [(one, state) for one, state in states if state]
 
 
 class Epoll:
@@ -107,7 +109,8 @@ class Epoll:
         seconds = None if timeout is None or timeout < 0 else timeout
         while True:
             changes, started_us = self._changes, kernel.now_us
-            _wait(lambda: self._changes != changes or self._found(), [self._descriptor, *self._watched], seconds)
+            watched = [self._descriptor, *self._watched]
+            _wait(lambda: self._changes != changes or self._found(), watched, seconds)
             found = self._found()
             if found or self._changes == changes:
                 break
@@ -134,7 +137,8 @@ class Epoll:
         self.close()
 
     def _has(self, descriptor: int) -> bool:
-        return descriptor in self._watched and self._watched[descriptor][0] is descriptors.table.get(descriptor)
+        entry = self._watched.get(descriptor)
+        return entry is not None and entry[0] is descriptors.table.get(descriptor)
 
     def _watch(self, descriptor: int, mask: int) -> None:
         if mask & _EDGE_TRIGGERED:

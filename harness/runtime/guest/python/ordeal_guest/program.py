@@ -128,8 +128,8 @@ def _imports_of(tree: ast.Module, path: str) -> Iterator[str]:
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
-            members = [[], *([alias.name] for alias in node.names)]
-            for parts in ([*filter(None, (node.module or "").split(".")), *member] for member in members):
+            module = node.module.split(".") if node.module else []
+            for parts in [module] + [module + [alias.name] for alias in node.names]:
                 if node.level == 0:
                     yield ".".join(parts)
                 else:
@@ -142,7 +142,7 @@ def _own_files(name: str) -> list[str]:
         stems = [name]
     else:
         parts = name.split(".")
-        roots = dict.fromkeys([_settings["folder"], *map(os.path.dirname, _compiled), *sys.path])
+        roots = dict.fromkeys([_settings["folder"], *(os.path.dirname(one) for one in _compiled), *sys.path])
         stems = [os.path.join(root, *parts[:end + 1]) for root in roots for end in range(len(parts))]
     files = [stem + suffix for stem in stems for suffix in (".py", "/__init__.py", "/__main__.py")]
     return [file for file in files if patching.is_own_file(file) and os.path.isfile(file)]

@@ -31,7 +31,7 @@ watchers: dict[str, Callable[..., object]] = {}
 
 
 def refuse(feature: str) -> NoReturn:
-    """In the fork server this raises an OSError instead, which libraries expect when they probe the system."""
+    """In the fork server this raises an OSError, which libraries expect when they probe the system."""
     host.end_life("unsupported", feature + tracebacks.current_place())
 
 
@@ -56,7 +56,8 @@ def install() -> None:
     waits = "sigwait", "sigwaitinfo", "sigtimedwait"
     replace_existing(signal, **{name: refusing(f"signal.{name}") for name in waits})
     when_imported("_posixsubprocess", lambda module: replace(module, fork_exec=refusing("subprocess")))
-    when_imported("ssl", lambda ssl: replace(ssl.SSLContext, wrap_socket=refusing("TLS"), wrap_bio=refusing("TLS")))
+    tls = refusing("TLS")
+    when_imported("ssl", lambda ssl: replace(ssl.SSLContext, wrap_socket=tls, wrap_bio=tls))
     when_imported("multiprocessing.process", _refuse_processes)
 
 

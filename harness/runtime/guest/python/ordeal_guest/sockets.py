@@ -270,8 +270,9 @@ def _socketpair(family: int = AF_UNIX, type: int = SOCK_STREAM, proto: int = 0) 
 
 
 def _patch_makefile(socket: Any) -> None:
-    readers = {"BufferedReader": stdio.BufferedReader, "BufferedRWPair": stdio.with_virtual_lock(io.BufferedRWPair)}
-    socket.io = types.SimpleNamespace(**{**vars(io), **readers})
+    socket.io = types.SimpleNamespace(**vars(io))
+    socket.io.BufferedReader = stdio.BufferedReader
+    socket.io.BufferedRWPair = stdio.with_virtual_lock(io.BufferedRWPair)
 
 
 def install() -> None:

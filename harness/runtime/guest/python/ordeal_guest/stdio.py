@@ -1,4 +1,4 @@
-"""The standard streams, and file objects on other virtual descriptors. Output is unbuffered, as in a real run."""
+"""The standard streams, unbuffered as in a real run, and file objects on other virtual descriptors."""
 from __future__ import annotations
 
 import builtins
@@ -62,7 +62,7 @@ class _RawFile(io.RawIOBase):
 
 
 def with_virtual_lock(base: type) -> Any:
-    """A buffered reader holds a real lock while it waits. A second reader must wait for a virtual one first."""
+    """A buffered reader holds a real lock while it waits, so a second reader must wait for a virtual one."""
 
     def initialize(self: Any, *args: object, **options: object) -> None:
         self._turn = RLock()
@@ -108,7 +108,9 @@ def _install_open() -> None:
     def open_any(file: Any, *args: Any, **options: Any) -> Any:
         if isinstance(file, str) and file in _PATHS:
             file = descriptors.add(descriptors.get(_PATHS[file]))
-        return (_open_virtual if descriptors.is_virtual(file) else real)(file, *args, **options)
+        if descriptors.is_virtual(file):
+            return _open_virtual(file, *args, **options)
+        return real(file, *args, **options)
 
     for module in io, builtins:
         replace(module, open=open_any)

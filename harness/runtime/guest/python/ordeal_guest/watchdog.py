@@ -19,6 +19,7 @@ IMPORT_WALL_SECONDS = 300
 # The audit architecture, and the number of the system call `socket`.
 _ARCHITECTURES = {"x86_64": (0xC000003E, 41), "aarch64": (0xC00000B7, 198)}
 
+_stat = os.stat
 _limits: Limits
 _is_first_step = True
 
@@ -44,6 +45,14 @@ def arm() -> None:
 
 def disarm() -> None:
     setitimer(ITIMER_REAL, 0)
+
+
+def count_threads() -> int:
+    """The real threads of this process; 0 without /proc."""
+    try:
+        return _stat("/proc/self/task").st_nlink - 2
+    except OSError:
+        return 0
 
 
 def _forbid_sockets(architecture: int, socket_call: int) -> None:
