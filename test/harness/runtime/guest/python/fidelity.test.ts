@@ -1,0 +1,40 @@
+/** A Python guest must observe what it would observe for real. Each program runs in both ways, and must print the same. */
+import assert from 'node:assert/strict';
+import { resolve } from 'node:path';
+import { freePort } from '../../../../../harness/runtime/process/freePort.ts';
+import { needs } from '../../../../programs.ts';
+import { missingPython, printedForReal, pythonWith, simulated } from './running.ts';
+
+const folder = resolve('test/harness/runtime/guest/python/programs');
+
+/** The packages that each program needs. */
+const programs: Readonly<Record<string, readonly string[]>> = {
+  'threads.py': [],
+  'clocks.py': [],
+  'process.py': [],
+  'objects.py': [],
+  'streams.py': [],
+  'readiness.py': [],
+  'event_loop.py': [],
+  'standard_web.py': [],
+  'flask_web.py': ['flask', 'requests'],
+  'async_web.py': ['aiohttp', 'fastapi', 'uvicorn'],
+};
+
+describe('a Python guest', function () {
+  this.timeout(120_000);
+
+  for (const [script, packages] of Object.entries(programs))
+    it(`prints what Python prints: ${script}`, async function () {
+      needs(this, missingPython(...packages));
+      const command = [pythonWith(...packages) ?? '', script];
+      const program = { folder, stdin: 'first\nsecond é\nthird\n' };
+      const expected = await printedForReal({ ...program, command: [...command, String(await freePort())] });
+      assert.match(expected, /\ndone\n$/);
+      const outcomes = await simulated({ ...program, command: [...command, '9000'] }, [1, 2, 3]);
+      for (const { stdout, stderr, failure } of outcomes) {
+        assert.equal(failure?.explanation, 'n1 exited with code 0', `${failure?.explanation}\n${stderr}`);
+        assert.equal(stdout, expected);
+      }
+    });
+});
