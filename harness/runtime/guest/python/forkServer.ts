@@ -37,6 +37,8 @@ interface Greeting {
 const startVariable = /^(PYTHON\w+|PATH|LD_LIBRARY_PATH|TZ|LANG|LC_\w+)$/;
 /** Numerical libraries would start threads, which are refused. */
 const oneThread = { OMP_NUM_THREADS: '1', OPENBLAS_NUM_THREADS: '1', MKL_NUM_THREADS: '1' };
+/** Only one thread runs at a time, so glibc's heap for each would only cost page faults. */
+const oneHeap = { MALLOC_ARENA_MAX: '1' };
 const repeatable = { PYTHONHASHSEED: '0', TZ: 'UTC', LC_ALL: 'C.UTF-8' };
 
 export class ForkServer {
@@ -61,7 +63,7 @@ export class ForkServer {
     // In its own session, so that it outlives a signal to our group for long enough to clean up.
     const child = spawn(launch.interpreter, [...flags, main, JSON.stringify(flags)], {
       ...{ cwd: settings.folder, detached: true },
-      env: { ...process.env, ...repeatable, ...startVariablesIn(settings.env) },
+      env: { ...process.env, ...repeatable, ...oneHeap, ...startVariablesIn(settings.env) },
     });
     child.stdin.on('error', () => undefined).write(`${JSON.stringify(settings)}\n`);
     try {

@@ -66,6 +66,11 @@ class Channel:
     def write(self, data: bytes) -> None:
         raise error(errno.EBADF)
 
+    def release(self) -> None:
+        self.users -= 1
+        if self.users == 0:
+            self.closed()
+
     def closed(self) -> None:
         """Its last descriptor has been closed."""
 
@@ -109,9 +114,7 @@ def get(descriptor: int) -> Channel:
 def close(descriptor: int) -> None:
     channel = get(descriptor)
     del table[descriptor]
-    channel.users -= 1
-    if channel.users == 0:
-        channel.closed()
+    channel.release()
 
 
 def is_virtual(descriptor: object) -> bool:

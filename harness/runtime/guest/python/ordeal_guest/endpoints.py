@@ -29,6 +29,13 @@ class Endpoint(descriptors.Channel):
         # Reported once, by the next call.
         self.pending_error = 0
 
+    def __enter__(self) -> None:
+        """As on Linux, a call in progress keeps the socket open when another thread closes it."""
+        self.users += 1
+
+    def __exit__(self, *_: object) -> None:
+        self.release()
+
     def raise_pending(self) -> None:
         code, self.pending_error = self.pending_error, 0
         if code:

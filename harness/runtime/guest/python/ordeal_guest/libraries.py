@@ -74,7 +74,15 @@ def _run_without_reloader(main: Callable[[], object], *_: object, **__: object) 
     main()
 
 
+def _ignore_system_proxies(module: Any) -> None:
+    """On macOS, urllib asks a system framework, which is not safe after a fork."""
+    replace(module, _get_proxies=dict, _get_proxy_settings=lambda: {"exclude_simple": False})
+
+
 def install() -> None:
+    when_imported("_scproxy", _ignore_system_proxies)
+    # `platform.platform` would run `uname -p`.
+    when_imported("platform", lambda module: replace(module._Processor, get=module.machine))
     sys.meta_path.insert(0, _Finder())
     when_imported("werkzeug._reloader", lambda it: replace(it, run_with_reloader=_run_without_reloader))
     # The debugger's PIN is derived from this, which on macOS takes a subprocess.

@@ -57,10 +57,11 @@ class Socket:
 
     def _accept(self) -> tuple[int, Any]:
         listener = self._stream()
-        self._await(lambda: listener.backlog or listener.state != "listening")
-        if not listener.backlog:
-            raise error(errno.EINVAL)
-        stream = listener.backlog.pop(0)
+        with listener:
+            self._await(lambda: listener.backlog or listener.state != "listening")
+            if not listener.backlog:
+                raise error(errno.EINVAL)
+            stream = listener.backlog.pop(0)
         return descriptors.add(stream), self._shown(stream.remote)
 
     def connect(self, address: Any) -> None:
@@ -112,9 +113,10 @@ class Socket:
         endpoint = self._open()
         if size < 0:
             raise ValueError("negative buffersize in recv")
-        if not isinstance(endpoint, Datagrams):
-            return self._receive(size, flags), None
-        self._await(endpoint.is_readable, flags)
+        with endpoint:
+            if not isinstance(endpoint, Datagrams):
+                return self._receive(size, flags), None
+            self._await(endpoint.is_readable, flags)
         if not endpoint.queue:
             return b"", None
         data, source = endpoint.queue[0] if flags & MSG_PEEK else endpoint.queue.pop(0)

@@ -1,6 +1,7 @@
 """Standard streams, signals and the end of a process."""
 import atexit
 import os
+import platform
 import signal
 import sys
 import threading
@@ -9,6 +10,7 @@ import time
 from showing import attempt
 
 print(__name__, os.path.basename(sys.argv[0]), len(sys.argv), os.path.basename(__file__))
+print(bool(platform.platform()))
 print(input("prompt: "), sys.stdin.readline(), list(sys.stdin))
 attempt("input", input)
 print(sys.stdin.isatty(), sys.stdout.fileno(), sys.stdin.buffer.read())

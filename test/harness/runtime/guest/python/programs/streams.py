@@ -68,6 +68,16 @@ for reader in readers:
     reader.join()
 print(sorted(lines))
 
+if sys.platform == "linux":
+    client, server = connect()
+    reader = threading.Thread(target=attempt, args=["closed meanwhile", lambda: server.recv(10)])
+    reader.start()
+    time.sleep(0.5)
+    server.close()
+    client.sendall(b"late")
+    reader.join()
+    print(client.recv(1))
+
 one, other = socket.socketpair()
 one.sendall(b"paired")
 one.close()
