@@ -6,6 +6,8 @@ import importlib
 import sys
 from typing import Any
 
+from . import quick_requests
+
 # What a library imports only at its first use, which would be once in every life.
 _IMPORTED_LATE = {
     "socket": ["encodings.idna"],
@@ -26,6 +28,9 @@ def prepare() -> None:
                 importlib.import_module(name)
     if "requests.sessions" in sys.modules:
         _skip_proxy_settings(sys.modules["requests.sessions"])
+        # With simplejson installed, the library would encode bodies differently.
+        if sys.modules["requests.models"].complexjson.__name__ == "json":
+            quick_requests.install(sys.modules["requests"])
     # An unusual version of a library only misses its warm-up.
     for library, warm_up in ("flask", _warm_up_flask), ("requests", _warm_up_requests):
         with contextlib.suppress(Exception):

@@ -17,6 +17,8 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   'readiness.py': [],
   'event_loop.py': [],
   'standard_web.py': [],
+  'database.py': [],
+  'plain_requests.py': ['requests'],
   'flask_web.py': ['flask', 'requests'],
   'async_web.py': ['aiohttp', 'fastapi', 'uvicorn'],
 };
