@@ -42,7 +42,7 @@ def _start(thread: Any) -> None:
 
     def run() -> None:
         try:
-            context = getattr(thread, "_context", None)
+            context = thread._context if sys.hexversion >= 0x030E0000 else None
             thread.run() if context is None else context.run(thread.run)
         except BaseException as error:
             own_frames = error.__traceback__ and error.__traceback__.tb_next

@@ -2,6 +2,7 @@
 import contextvars
 import multiprocessing.pool
 import queue
+import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor, as_completed, wait
@@ -88,6 +89,20 @@ in_thread(count)
 in_thread(count)
 print(vars(counter))
 
+
+class Worker(threading.Thread):
+    def __init__(self):
+        super().__init__()
+        if sys.version_info < (3, 14):
+            self._context = "its own"
+
+    def run(self):
+        print("subclass")
+
+
+worker = Worker()
+worker.start()
+worker.join()
 in_thread(lambda: 1 / 0)
 threading.excepthook = lambda failure: print("hook", failure.exc_type.__name__)
 in_thread(lambda: [][0])

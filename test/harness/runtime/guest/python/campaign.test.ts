@@ -1,0 +1,74 @@
+/** Whole `sim` commands on Python programs. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { runCommand, type CommandResult } from '../../../../command.ts';
+import { needs } from '../../../../programs.ts';
+import { missingPython, pythonWith, withFiles } from './running.ts';
+
+const echo = `
+import asyncio, json, sys
+
+async def answer(message):
+    body = message["body"]
+    await asyncio.sleep(0.001)
+    reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
+    if body["type"] == "echo":
+        reply["echo"] = body["echo" if len(sys.argv) == 1 else "missing"]
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}))
+
+async def main():
+    while line := await asyncio.to_thread(sys.stdin.readline):
+        await answer(json.loads(line))
+
+asyncio.run(main())
+`;
+
+/** Some requests get the debugger's page, which holds addresses and random numbers. */
+const store = `
+import random, sys, flask
+app, values = flask.Flask(__name__), {}
+
+@app.post("/put")
+def put():
+    values[flask.request.json["key"]] = flask.request.json["value"]
+    return {"status": "success", "luck": 1 / random.randrange(8)}
+
+@app.get("/get/<key>")
+def get(key):
+    return {"key": key, "value": values[key]} if key in values else ({"error": "Key not found"}, 404)
+
+app.run(port=int(sys.argv[1]), debug=True)
+`;
+
+function sim(...flags: readonly string[]): Promise<CommandResult> {
+  const seeds = ['--seeds', '1', '--seed', '1', '--time-limit', '1', '--faults', 'none', '--no-shrink'];
+  return runCommand(['sim', '--jobs', '1', ...seeds, ...flags]);
+}
+
+describe('sim with a Python program', function () {
+  this.timeout(180_000);
+
+  it('runs a Maelstrom program on asyncio, and shows where its twin crashes', async function () {
+    needs(this, missingPython());
+    await withFiles({ 'echo.py': `#!/usr/bin/env ${pythonWith()}${echo}` }, async (folder) => {
+      const flags = ['--maelstrom', join(folder, 'echo.py'), '--workload', 'echo'];
+      const right = await sim(...flags);
+      assert.equal(right.code, 0, right.stdout + right.stderr);
+      const wrong = await sim(...flags, '--', 'mistake');
+      assert.equal(wrong.code, 1, wrong.stdout + wrong.stderr);
+      assert.match(wrong.stdout, /crashed with KeyError: 'missing'.*\n +at echo.py:9 in answer/);
+    });
+  });
+
+  it('gives the same hash in a second process', async function () {
+    needs(this, missingPython('flask'));
+    const manifest = { name: 'store', model: 'eventual', run: [pythonWith('flask'), 'store.py', '{port}'] };
+    await withFiles({ 'store.py': store, 'submission.json': JSON.stringify(manifest) }, async (folder) => {
+      const [first, second] = [await sim('--submission', folder), await sim('--submission', folder)];
+      const [hash = 'no hash'] = /^hash \w+$/m.exec(first.stdout) ?? [];
+      assert(second.stdout.includes(hash), first.stdout + first.stderr + second.stdout);
+      assert.match(first.stdout, /1 seed, [1-9]\d+ operations/);
+      assert.doesNotMatch(first.stdout, /nondeterminism/);
+    });
+  });
+});
