@@ -1,7 +1,9 @@
 /** Python, with the user's interpreter and packages. See README.md. */
 import { realpathSync } from 'node:fs';
-import { dirname, sep } from 'node:path';
-import type { Language } from '../machine.ts';
+import { homedir, tmpdir } from 'node:os';
+import { dirname, join, sep } from 'node:path';
+import { orElse } from '../../../base/orElse.ts';
+import { Unsupported, type Language } from '../machine.ts';
 import { parseCommand, type PythonLaunch } from './command.ts';
 import { ForkServer } from './forkServer.ts';
 import { pythonLimits } from './protocol.ts';
@@ -16,6 +18,7 @@ export const python: Language = {
     const launch = parseCommand(command, folder) as PythonLaunch;
     const { module, args } = launch;
     const settings = { folder: folderOf(launch, command, folder), script, module, args, env };
+    requireOwnFolder(settings.folder);
     const server = await ForkServer.start(launch, { ...settings, limits: pythonLimits });
     servers.push(server);
     return (machine) => new PythonGuest(machine, server);
@@ -32,4 +35,11 @@ function folderOf({ script, module }: PythonLaunch, [first = '']: readonly strin
   const folder = realpathSync(given);
   const isGuessedWrong = given === sep || given === dirname(first);
   return module === null && isGuessedWrong && !script.startsWith(folder + sep) ? dirname(script) : folder;
+}
+
+/** Every node gets a copy of the folder, and a lone script may lie anywhere. */
+function requireOwnFolder(folder: string): void {
+  const shared = [homedir(), tmpdir()].map((path) => orElse(() => realpathSync(path), path));
+  if (shared.some((path) => join(path, sep).startsWith(join(folder, sep))))
+    throw new Unsupported(`a Python program directly in ${folder} (move it to a folder of its own)`);
 }

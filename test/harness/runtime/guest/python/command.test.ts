@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseCommand } from '../../../../../harness/runtime/guest/python/command.ts';
 import { needs } from '../../../../programs.ts';
@@ -38,6 +39,11 @@ describe('the command of a Python program', function () {
       assert.equal(parseCommand(['./start.sh'], folder), null);
       assert.throws(() => parseCommand(['python3', '-c', 'pass'], folder), /Unsupported: python3 -c/);
     }));
+
+  it('does not copy a folder that the program merely lies in', async () => {
+    const program = { folder: tmpdir(), command: ['python3', 'node.py'] };
+    await assert.rejects(simulated(program), /Unsupported: .*move it to a folder of its own/);
+  });
 
   it('runs a package with its own modules, and leaves no file in its folder', async function () {
     needs(this, missingPython());

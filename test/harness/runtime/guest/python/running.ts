@@ -88,7 +88,7 @@ export function printedForReal({ folder, command: [python = '', ...args], stdin 
   const env = { PATH: process.env['PATH'], PYTHONUNBUFFERED: '1', PYTHONDONTWRITEBYTECODE: '1' };
   return new Promise((resolve, reject) => {
     const child = execFile(python, args, { cwd: folder, env, timeout: 60_000 }, (error, stdout) =>
-      error === null ? resolve(stdout) : reject(error),
+      error === null ? resolve(stdout) : reject(new Error(error.message)),
     );
     child.stdin?.end(stdin);
   });
