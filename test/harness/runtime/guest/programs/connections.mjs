@@ -78,6 +78,7 @@ console.log(await copied.clone().text(), await copied.text());
 console.log(await statusAfter('DELETE / HTTP/1.1\r\nHost: x\r\n\r\n{"a body":"without a length"}'));
 server.headersTimeout = 100;
 console.log(await statusAfter('GET / HTTP/1.1\r\nHost:'));
+server.headersTimeout = 60_000;
 server.keepAliveTimeout = 10;
 console.log('an idle connection is closed', await statusAfter('GET / HTTP/1.1\r\nHost: x\r\n\r\n'));
 

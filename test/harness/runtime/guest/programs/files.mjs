@@ -65,10 +65,13 @@ fs.chownSync(at('secret'), uid, gid);
 fs.chmodSync(at('secret'), '640');
 console.log(mode.toString(8), fs.statSync(at('secret')).mode.toString(8), uid === process.getuid?.());
 
-const sizes = new Set([fs.statSync(at('state')).size]);
-let isWriting = true;
-fs.writeFile(at('state'), 'new', () => (isWriting = false));
-for (; isWriting; await new Promise(setImmediate)) sizes.add(fs.statSync(at('state')).size);
+const sizes = new Set();
+// In a real run, another thread may finish the write between two looks.
+for (let attempt = 0; attempt < 1000 && !sizes.has(0); attempt++) {
+  const write = { isOver: false };
+  fs.writeFile(at('state'), 'new', () => (write.isOver = true));
+  for (; !write.isOver; await new Promise(setImmediate)) sizes.add(fs.statSync(at('state')).size);
+}
 console.log('a file is empty while it is being replaced', sizes.has(0));
 
 const stream = fs.createWriteStream(at('stream'), { flags: 'a' });
