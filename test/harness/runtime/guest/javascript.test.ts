@@ -46,7 +46,8 @@ async function simulated(scripts: readonly string[], seed = 1): Promise<Observed
     limitMs: 1000,
     trace,
   };
-  const { failure, hash } = await simulator.simulate({ timeLimitSeconds: 1 } as RunConfig, nodes, setup);
+  const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
+  const { failure, hash } = await simulator.simulate(config, nodes, setup);
   const printed = trace
     .recorded()
     .logs.map(({ text }) => text)
@@ -92,9 +93,9 @@ describe('a JavaScript guest', () => {
       const real = new Set<string>();
       const timers = new Set<number>();
       const hook = createHook({
-        init: (id, type) => void (type === 'Timeout' ? timers.add(id) : real.add(type)),
+        init: (id, type) => (type === 'Timeout' ? timers.add(id) : real.add(type)),
         destroy: (id) => void timers.delete(id),
-        before: (id) => void (timers.has(id) && real.add('FIRED')),
+        before: (id) => timers.has(id) && real.add('FIRED'),
       });
       const first = await simulated([script]);
       hook.enable();
