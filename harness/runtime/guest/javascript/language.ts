@@ -26,7 +26,9 @@ function guestOf({ script, isModule, framesIn }: Bundle, machine: Machine): Gues
     const what =
       typeof message === 'string' ? `${name}: ${message}` : inspect(error, { breakLength: Infinity });
     const frames = typeof stack === 'string' ? framesIn(stack).slice(0, framesShown) : [];
-    machine.exit([`crashed with ${what}`, ...frames.map((frame) => `  at ${frame}`)].join('\n'));
+    // Not in V8's format, which would look like a crash of Ordeal itself.
+    const places = frames.map((frame) => `  at ${frame.replace(/:(\d+)$/, ', column $1')}`);
+    machine.exit([`crashed with ${what}`, ...places].join('\n'));
   }
 
   const uncaught: Guest['uncaught'] = (error, origin) => {

@@ -41,7 +41,7 @@ describe('simulating a program', function () {
     const [failure] = (await simulate({ ...options, shrink: true, out })).failures;
     assert.match(
       failure?.explanation ?? '',
-      /^n0 crashed with RangeError: no \(at \d+ ms\)\n {2}at crash\.ts:6:/,
+      /^n0 crashed with RangeError: no \(at \d+ ms\)\n {2}at crash\.ts:6, column/,
     );
     assert.equal(failure?.shrunk?.operations, 1);
     const read = (run: string | undefined, file: string): string =>

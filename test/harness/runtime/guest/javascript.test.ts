@@ -177,7 +177,10 @@ describe('a JavaScript guest', () => {
     const { failure } = await simulated([
       written('calls.mjs', `import { fail } from './throws.cjs';\nfail();`),
     ]);
-    assert.match(failure ?? '', /^n1 crashed with Error: no\n {2}at throws\.cjs:4:9\n {2}at calls\.mjs:2:1/);
+    assert.match(
+      failure ?? '',
+      /^n1 crashed with Error: no\n {2}at throws\.cjs:4, column 9\n {2}at calls\.mjs:2, column 1/,
+    );
   });
 
   it('does not find a name outside the cluster', async () => {
