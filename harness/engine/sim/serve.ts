@@ -50,7 +50,7 @@ const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
 function costOf({ campaign, isSlow }: SimSubject, { steps }: Simulated): number {
   if (campaign.target.isSimulatable) return steps;
-  return isSlow === true ? 3000 + 15 * steps : 10 * steps;
+  return isSlow === true ? 6000 + 30 * steps : 10 * steps;
 }
 
 export function serveCampaign<Model extends System>(

@@ -56,6 +56,8 @@ export interface Machine extends Launch {
   readonly preempts: boolean;
   /** Whether this run has `disk` faults. */
   readonly losesPower: boolean;
+  /** Set if all nodes have one working directory. They get the same object, and the next run another. */
+  readonly sharedFolder?: object | undefined;
   /** 1 for the node's first start in this run. */
   readonly incarnation: number;
   /** Whether stdin carries messages. Otherwise it ends after the manifest's text. */

@@ -48,7 +48,9 @@ export class ProgramSimulator {
 
   /** Throws Unsupported. Only one run may be in progress in a process. */
   async simulate(config: RunConfig, nodes: readonly NodeId[], setup: RunSetup): Promise<Simulated> {
-    if (this.program.unsupported !== undefined) throw new Unsupported(this.program.unsupported);
+    const losesPower = config.schedule.some(isPowerLoss);
+    const sharedFolder = this.program.sharesFolder === true ? {} : undefined;
+    if (losesPower && sharedFolder) throw new Unsupported('the disk fault with a shared folder');
     const loaded = await Promise.all(nodes.map((node) => this.load(node, config)));
     const createClient = await (this.loadedClient ??= this.program.loadClient?.());
     const turns = new Turns(this.watchdog);
@@ -64,10 +66,7 @@ export class ProgramSimulator {
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
-      const world = {
-        preempts: personality.preempts === true,
-        losesPower: config.schedule.some(isPowerLoss),
-      };
+      const world = { preempts: personality.preempts === true, losesPower, sharedFolder };
       processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, ...world, excusesExit, prng: prng.fork(one.node) }),
       );

@@ -19,8 +19,8 @@ export interface VirtualProgram {
   readonly isResizable: boolean;
   /** How long a node may take to become ready. */
   readonly readyMs: number;
-  /** A feature that the program needs and that is not simulated, if any. */
-  readonly unsupported?: string | undefined;
+  /** All nodes have the same working directory. */
+  readonly sharesFolder?: boolean;
   /** Builds the program somewhere under `scratch`, and returns the folder to use instead of `folder`. Throws ProgramError. */
   build?(scratch: string, signal: AbortSignal): Promise<string>;
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */

@@ -11,7 +11,7 @@ import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
 
 export interface ProcessSetup
-  extends Launch, Pick<Machine, 'env' | 'workingDirectory' | 'preempts' | 'losesPower'> {
+  extends Launch, Pick<Machine, 'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'sharedFolder'> {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
   /** Written to stdin at each start. */
@@ -167,11 +167,13 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       incarnation,
       preempts: this.setup.preempts,
       losesPower: this.setup.losesPower,
+      sharedFolder: this.setup.sharedFolder,
       hasEndlessInput: transport.stdout !== undefined,
       pid: 1000 * incarnation + Number(node.slice(1)),
       prng: this.setup.prng.fork(`incarnation-${incarnation}`),
       files: () => {
         if (this.instance !== instance) throw new Error('the process has exited');
+        if (this.setup.sharedFolder !== undefined) turns.unsupported('a shared folder in JavaScript');
         return this.files;
       },
       monotonicUs: () => scheduler.nowUs,

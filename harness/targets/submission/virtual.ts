@@ -24,7 +24,7 @@ export function virtualSubmission(submission: Submission): VirtualProgram {
     // Programs often hard-code a quorum size.
     isResizable: false,
     readyMs: readyMsOf(manifest),
-    unsupported: manifest.sharedFolder === true ? 'a shared folder' : undefined,
+    sharesFolder: manifest.sharedFolder === true,
   };
 }
 

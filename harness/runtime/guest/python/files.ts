@@ -1,6 +1,6 @@
 /** The files of a Python node. They are real, in a copy of the program's folder that lasts for one run. */
 import { cpSync, lstatSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Machine } from '../machine.ts';
 import { dataDirectory } from '../virtualProcess.ts';
 import { DurableFiles } from './durableFiles.ts';
@@ -8,11 +8,12 @@ import type { EffectHandlers, ServerSettings } from './protocol.ts';
 
 const notCopied = /^(\.git|\.?venv|node_modules|runs|__pycache__)$/;
 
-/** What outlasts a life, by the node's folder. */
-const disks = new Map<
-  string,
-  { readonly freshListing: string; readonly durable: DurableFiles | undefined }
->();
+/** By the folder of a copy: its listing when it was made. */
+const freshListings = new Map<string, string>();
+/** By the node's root. */
+const disks = new Map<string, DurableFiles | undefined>();
+/** The shared folders of runs in which a node has started. */
+const restored = new WeakSet<object>();
 
 /** One is created for each life. */
 export class NodeFiles {
@@ -27,17 +28,19 @@ export class NodeFiles {
 
   constructor(machine: Machine, { scratch, folder }: ServerSettings) {
     const root = join(scratch, machine.hostname);
-    this.folder = join(root, 'program');
+    const { sharedFolder, losesPower } = machine;
+    const rootOfCopy = sharedFolder === undefined ? root : join(scratch, 'shared');
+    this.folder = join(rootOfCopy, 'program');
     this.data = join(root, 'data');
-    this.settings = { root, losesPower: machine.losesPower };
+    this.settings = { root, losesPower };
     if (machine.incarnation === 1) {
-      const freshListing = this.restore(root, folder);
-      disks.set(root, {
-        freshListing,
-        durable: machine.losesPower ? new DurableFiles(root, `${root}-synced`) : undefined,
-      });
+      if (sharedFolder !== undefined) rmSync(root, { recursive: true, force: true });
+      if (sharedFolder === undefined || !restored.has(sharedFolder)) restore(this.folder, folder);
+      if (sharedFolder !== undefined) restored.add(sharedFolder);
+      for (const name of [this.data, join(root, 'tmp')]) mkdirSync(name, { recursive: true });
+      disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`) : undefined);
     }
-    this.durable = disks.get(root)?.durable;
+    this.durable = disks.get(root);
   }
 
   /** An argument or a variable, as the program gets it. */
@@ -49,21 +52,19 @@ export class NodeFiles {
   losePower(): number {
     return this.durable?.losePower() ?? 0;
   }
+}
 
-  /** Returns the listing of a fresh copy. Most programs write only to their data folder, so theirs is rarely made again. */
-  private restore(root: string, original: string): string {
-    const known = disks.get(root)?.freshListing;
-    const isFresh = known !== undefined && known === listingOf(this.folder);
-    mkdirSync(root, { recursive: true });
-    for (const name of readdirSync(root))
-      if (!isFresh || name !== basename(this.folder))
-        rmSync(join(root, name), { recursive: true, force: true });
-    for (const name of [this.data, join(root, 'tmp')]) mkdirSync(name);
-    if (isFresh) return known;
-    const filter = (path: string): boolean => path === original || !notCopied.test(basename(path));
-    cpSync(original, this.folder, { recursive: true, preserveTimestamps: true, filter });
-    return listingOf(this.folder);
-  }
+/** Empties the parent of `copy` too. Most programs write only to their data folder, so their copy is rarely made again. */
+function restore(copy: string, original: string): void {
+  const root = dirname(copy);
+  const isFresh = freshListings.get(copy) === listingOf(copy);
+  mkdirSync(root, { recursive: true });
+  for (const name of readdirSync(root))
+    if (!isFresh || name !== basename(copy)) rmSync(join(root, name), { recursive: true, force: true });
+  if (isFresh) return;
+  const filter = (path: string): boolean => path === original || !notCopied.test(basename(path));
+  cpSync(original, copy, { recursive: true, preserveTimestamps: true, filter });
+  freshListings.set(copy, listingOf(copy));
 }
 
 /** Any write changes it, because the copies keep the older times of their originals. */

@@ -136,6 +136,8 @@ export class SocketNetwork {
       to !== undefined && this.hasLink(from.node, to) ? this.network.ruleOf(from.node, to).mode : 'pass';
     // Across a link that holds or drops traffic, a dead peer looks the same as a live one.
     const isRefused = mode === 'refuse' || (mode === 'pass' && this.listenerOf(connection) === undefined);
+    if (to !== undefined && (isRefused || mode === 'reset'))
+      this.traceFailure(connection, isRefused ? 'refused' : 'reset');
     if (to === undefined || isRefused) {
       const code = to === undefined ? 'ENETUNREACH' : 'ECONNREFUSED';
       client.fail(code);
@@ -149,6 +151,13 @@ export class SocketNetwork {
       client.send('open');
     }
     return client;
+  }
+
+  /** Nothing is sent on such a connection, so a diagram would not show that the node tried. */
+  private traceFailure({ from, to }: Connection, how: 'refused' | 'reset'): void {
+    const { trace, simulation } = this.parts;
+    if (this.hasLink(from.node, to))
+      trace?.message('dropped', from.node, to, simulation.scheduler.nowUs, { type: `connection ${how}` });
   }
 
   private createConnection(from: Host, to: NodeId, remote: SocketAddress): Connection {

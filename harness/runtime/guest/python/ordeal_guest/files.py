@@ -10,7 +10,7 @@ from .refusals import refuse
 
 
 class FileSettings(TypedDict):
-    # The folder that holds all of the node's files.
+    # The folder that holds the node's own files.
     root: str
     losesPower: bool
 
@@ -19,7 +19,8 @@ _WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 # Their C code syncs files without `os.fsync`, so a power loss would undo what they have made durable.
 _SYNCING_IN_C = "dbm", "duckdb", "leveldb", "lmdb", "mmap", "plyvel", "rocksdb", "rocksdict", "shelve"
 
-_root = ""
+# Where the node may write. Each ends with a slash.
+_folders: tuple[str, ...] = ()
 _loses_power = False
 
 
@@ -40,10 +41,11 @@ def install() -> None:
 
 def start(folder: str, settings: FileSettings) -> None:
     """At the start of a life."""
-    global _root, _loses_power
-    _root, _loses_power = os.path.join(os.path.realpath(settings["root"]), ""), settings["losesPower"]
+    global _folders, _loses_power
+    _folders = tuple(os.path.join(os.path.realpath(path), "") for path in (settings["root"], folder))
+    _loses_power = settings["losesPower"]
     os.chdir(folder)
-    os.environ.setdefault("TMPDIR", f"{_root}tmp")
+    os.environ.setdefault("TMPDIR", f"{_folders[0]}tmp")
     if _loses_power:
         _require_visible_syncs()
 
@@ -84,8 +86,8 @@ def _on_database(path: Any) -> None:
 
 def _on_change(path: Any) -> None:
     """A file elsewhere would be shared by all nodes, and outlive the seed."""
-    if not _root or isinstance(path, int):
+    if not _folders or isinstance(path, int):
         return
     name = os.path.realpath(os.fsdecode(path))
-    if not os.path.join(name, "").startswith(_root) and not name.startswith(("/dev/", "/proc/")):
+    if not os.path.join(name, "").startswith(_folders) and not name.startswith(("/dev/", "/proc/")):
         refuse(f"writing to {os.fsdecode(path)}, outside the program's folder and {{dataDir}}")

@@ -74,6 +74,24 @@ describe('a Python program in the simulator', function () {
     );
   });
 
+  it('shares a folder between its nodes only if the manifest says so', async () => {
+    const flags = ['--seeds', '2', '--seed', '1', '--jobs', '1', '--no-shrink', '--faults', 'none'];
+    const codes = [];
+    for (const sharedFolder of [true, false]) {
+      const run = [pythonWith(), 'node.py', '{port}', '.'];
+      writeFileSync(
+        join(folder(), 'submission.json'),
+        JSON.stringify({ name: 'counter', model: 'crdt', run, sharedFolder }),
+      );
+      writeFileSync(
+        join(folder(), 'node.py'),
+        counter.replace('{"value": total}', '{"value": os.path.getsize("log")}'),
+      );
+      codes.push((await runCommand(['sim', '--submission', folder(), ...flags])).code);
+    }
+    assert.deepEqual(codes, [0, 1]);
+  });
+
   it('may not write outside its folders', async () => {
     const outside = JSON.stringify(join(folder(), 'shared'));
     await assert.rejects(

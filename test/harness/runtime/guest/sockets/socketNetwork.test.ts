@@ -84,13 +84,17 @@ describe('a virtual stream', () => {
   });
 
   it('is refused if nothing listens, and unreachable if there is no such machine', () => {
-    const { connect, heard, settle } = world();
+    const { connect, heard, settle, trace } = world();
     connect({ ...server, port: 81 });
     connect({ ...server, host: '192.0.2.1' });
     // The loopback address of one machine does not reach another.
     connect({ ...server, host: '127.0.0.1' });
     settle();
     assert.deepEqual(heard, { client: ['<ECONNREFUSED>', '<ENETUNREACH>', '<ECONNREFUSED>'], server: [] });
+    assert.deepEqual(
+      trace.recorded().messages.map(({ message }) => message),
+      [{ type: 'connection refused' }],
+    );
   });
 
   it('does not reveal a dead peer across a link that holds traffic, until it heals', () => {
