@@ -12,8 +12,8 @@ const notCopied = /^(\.git|\.?venv|node_modules|runs|__pycache__)$/;
 const freshListings = new Map<string, string>();
 /** By the node's root. */
 const disks = new Map<string, DurableFiles | undefined>();
-/** The shared folders of runs in which a node has started. */
-const restored = new WeakSet<object>();
+/** The copy of each run's shared folder. Nodes with different scripts have different scratch folders, so the first one's is used. */
+const sharedCopies = new WeakMap<object, string>();
 
 /** One is created for each life. */
 export class NodeFiles {
@@ -29,14 +29,14 @@ export class NodeFiles {
   constructor(machine: Machine, { scratch, folder }: ServerSettings) {
     const root = join(scratch, machine.hostname);
     const { sharedFolder, losesPower } = machine;
-    const rootOfCopy = sharedFolder === undefined ? root : join(scratch, 'shared');
-    this.folder = join(rootOfCopy, 'program');
+    const existing = sharedFolder && sharedCopies.get(sharedFolder);
+    this.folder = existing ?? join(sharedFolder === undefined ? root : join(scratch, 'shared'), 'program');
     this.data = join(root, 'data');
     this.settings = { root, losesPower };
     if (machine.incarnation === 1) {
       if (sharedFolder !== undefined) rmSync(root, { recursive: true, force: true });
-      if (sharedFolder === undefined || !restored.has(sharedFolder)) restore(this.folder, folder);
-      if (sharedFolder !== undefined) restored.add(sharedFolder);
+      if (existing === undefined) restore(this.folder, folder);
+      if (sharedFolder !== undefined) sharedCopies.set(sharedFolder, this.folder);
       for (const name of [this.data, join(root, 'tmp')]) mkdirSync(name, { recursive: true });
       disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`) : undefined);
     }

@@ -1,4 +1,5 @@
 /** One life of a Python node. Each event is a step: the process runs until all its threads wait, while this one blocks. */
+import { dirname } from 'node:path';
 import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
 import { dataDirectory } from '../virtualProcess.ts';
 import { explainDeath } from './death.ts';
@@ -130,7 +131,8 @@ export class PythonGuest implements Guest {
   }
 
   private withoutScratch(text: string): string {
-    return text.replaceAll(`${this.server.settings.scratch}/`, '');
+    const scratchOfCopy = dirname(dirname(this.files.folder));
+    return text.replaceAll(`${this.server.settings.scratch}/`, '').replaceAll(`${scratchOfCopy}/`, '');
   }
 
   private endLife(): Remains | undefined {

@@ -81,8 +81,15 @@ describe('a Python program in the simulator', function () {
       const run = [pythonWith(), 'node.py', '{port}', '.'];
       writeFileSync(
         join(folder(), 'submission.json'),
-        JSON.stringify({ name: 'counter', model: 'crdt', run, sharedFolder }),
+        JSON.stringify({
+          name: 'counter',
+          model: 'crdt',
+          run,
+          sharedFolder,
+          leader: { run: run.with(1, 'first.py') },
+        }),
       );
+      writeFileSync(join(folder(), 'first.py'), 'import node');
       writeFileSync(
         join(folder(), 'node.py'),
         counter.replace('{"value": total}', '{"value": os.path.getsize("log")}'),
