@@ -2,6 +2,7 @@
 import argparse
 import json
 import threading
+from http.client import HTTPException
 from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from urllib.request import Request, urlopen
@@ -24,7 +25,7 @@ def send(port, path, body):
     try:
         with urlopen(request, timeout=1) as response:
             return json.load(response)
-    except (OSError, ValueError):
+    except (OSError, HTTPException, ValueError):
         return None
 
 

@@ -2,6 +2,7 @@
 import argparse
 import json
 import threading
+from http.client import HTTPException
 from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from urllib.request import Request, urlopen
@@ -24,8 +25,28 @@ def send(port, path, body):
     try:
         with urlopen(request, timeout=1) as response:
             return json.load(response)
-    except (OSError, ValueError):
+    except (OSError, HTTPException, ValueError):
         return None
+
+
+def handle(method, path, body):
+    """Returns a status and a JSON body. Each connection has its own thread, so calls can overlap."""
+    if method == "GET" and path.startswith("/get/"):
+        key = path[len("/get/"):]
+        with lock:
+            return (200, {"value": values[key]}) if key in values else (404, {"error": "not found"})
+    if method == "POST" and path == "/put":
+        with lock:
+            values[body["key"]] = body["value"]
+        # Your code here: save the update to disk and replicate it, e.g. send(port, "/replicate", body).
+        return 200, {"status": "success"}
+    if method == "POST" and path == "/cas":
+        with lock:
+            if values.get(body["key"]) != body["from"]:
+                return 409, {"error": "value does not match"}
+            values[body["key"]] = body["to"]
+        return 200, {"status": "success"}
+    return 404, {"error": "no such route"}
 
 
 class Node(BaseHTTPRequestHandler):
@@ -34,28 +55,14 @@ class Node(BaseHTTPRequestHandler):
     disable_nagle_algorithm = True
 
     def do_GET(self):
-        if not self.path.startswith("/get/"):
-            return self.respond(404, {"error": "no such route"})
-        key = self.path[len("/get/"):]
-        with lock:
-            if key in values:
-                return self.respond(200, {"value": values[key]})
-        self.respond(404, {"error": "not found"})
+        self.respond(*handle("GET", self.path, {}))
 
     def do_POST(self):
-        body = json.loads(self.rfile.read(int(self.headers.get("Content-Length", 0))) or "{}")
-        if self.path == "/put":
-            with lock:
-                values[body["key"]] = body["value"]
-            # Your code here: save the update to disk and replicate it, e.g. send(port, "/replicate", body).
-            return self.respond(200, {"status": "success"})
-        if self.path == "/cas":
-            with lock:
-                if values.get(body["key"]) != body["from"]:
-                    return self.respond(409, {"error": "value does not match"})
-                values[body["key"]] = body["to"]
-            return self.respond(200, {"status": "success"})
-        self.respond(404, {"error": "no such route"})
+        length = int(self.headers.get("Content-Length", 0))
+        content = self.rfile.read(length)
+        if len(content) < length:
+            return  # The connection broke in the middle of the request.
+        self.respond(*handle("POST", self.path, json.loads(content or "{}")))
 
     def respond(self, status, body):
         content = json.dumps(body).encode()
