@@ -1,6 +1,6 @@
 /**
- * Follows the tutorial as a student would. The page is the only source of the code: its JavaScript blocks are applied, in
- * order, to the real hand-out, and its commands must print the verdicts that it quotes.
+ * Follows the tutorial as a student would. The page is the only source of the code: the blocks of each language are applied,
+ * in order, to the real hand-out, and its commands must print the verdicts that it quotes.
  */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { runCommand, type CommandResult } from '../command.ts';
-import { applyBlock, chapters, introduction, stepPattern } from './tutorialPage.ts';
+import { missingProgram, needs } from '../programs.ts';
+import { applyBlock, applyPythonBlock, chapters, introduction, stepPattern } from './tutorialPage.ts';
 
 /** The lines of a verdict that do not depend on timing: headline, cause, fix, guarantee and kinds of faults. */
 function verdictIn(output: string): readonly string[] {
@@ -16,7 +17,37 @@ function verdictIn(output: string): readonly string[] {
   return lines.map((line) => line.replaceAll(/[\d,]+(?= operations|×)/g, 'N'));
 }
 
-describe('the tutorial', () => {
+interface Path {
+  readonly template: string;
+  /** The language of its fenced blocks. */
+  readonly fence: string;
+  readonly file: string;
+  readonly apply: (program: string, block: string) => string;
+  /** Added to the page's `sim` command. */
+  readonly simFlags?: readonly string[];
+  /** Leaves out what the page says may differ from its quoted output. */
+  readonly blur?: (output: string) => string;
+}
+
+const node: Path = { template: 'node', fence: 'js', file: 'node.mjs', apply: applyBlock };
+const python: Path = {
+  template: 'python',
+  fence: 'python',
+  file: 'node.py',
+  apply: applyPythonBlock,
+  // Shrinking takes up to a minute in Python.
+  simFlags: ['--no-shrink'],
+  blur: (output) => output.replace(/^✗ \d+ of/m, '✗ N of'),
+};
+
+function follow({
+  template,
+  fence,
+  file: name,
+  apply,
+  simFlags = [],
+  blur = (output) => output,
+}: Path): void {
   let folder = '';
 
   /** Runs a command line of the page, with the folders `store` and `runs` in the temporary folder. */
@@ -26,12 +57,13 @@ describe('the tutorial', () => {
     const args = words.map((word) => (word === 'store' ? join(folder, word) : word));
     if (args[0] === 'grade') return runCommand(args);
     const seed = args.includes('--seed') ? [] : ['--seed', '1'];
-    return runCommand([...args, ...seed, '--out', join(folder, 'runs')]);
+    const flags = args[0] === 'sim' ? simFlags : [];
+    return runCommand([...args, ...seed, ...flags, '--out', join(folder, 'runs')]);
   }
 
   function edit(block: string): void {
-    const file = join(folder, 'store', 'node.mjs');
-    writeFileSync(file, applyBlock(readFileSync(file, 'utf8'), block));
+    const file = join(folder, 'store', name);
+    writeFileSync(file, apply(readFileSync(file, 'utf8'), block));
   }
 
   /**
@@ -40,10 +72,10 @@ describe('the tutorial', () => {
    */
   async function assertVerdict(line: string, quoted: string): Promise<void> {
     const isViolation = quoted.startsWith('✗');
-    const expected = { code: isViolation ? 1 : 0, verdict: verdictIn(quoted) };
+    const expected = { code: isViolation ? 1 : 0, verdict: verdictIn(blur(quoted)) };
     for (let attemptsLeft = isViolation ? 4 : 1; ; attemptsLeft--) {
       const { code, stdout, stderr } = await run(line);
-      const actual = { code, verdict: verdictIn(stdout) };
+      const actual = { code, verdict: verdictIn(blur(stdout)) };
       if (isDeepStrictEqual(actual, expected)) return;
       assert.ok(
         attemptsLeft > 1,
@@ -55,22 +87,19 @@ describe('the tutorial', () => {
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
     // Installing the package has its own test.
-    const { code, stderr } = await run(/^npx .*/m.exec(introduction)?.[0] ?? '');
+    const setUp = new RegExp(`^npx .* --template ${template} .*`, 'm');
+    const { code, stderr } = await run(setUp.exec(introduction)?.[0] ?? '');
     assert.equal(code, 0, stderr);
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
-
-  it('shows a violation and its fix in each chapter, then a run that passes, then a simulation', () => {
-    const outlines = chapters.map((chapter) => chapter.match(/^[✓✗]|It passes/gm)?.join(' '));
-    assert.deepEqual(outlines, [...Array.from({ length: 5 }, () => '✗ It passes'), '✓', '✓ ✗']);
-  });
 
   // Each chapter builds on the program that the previous one left.
   for (const chapter of chapters) {
     it(chapter.slice(0, chapter.indexOf('\n')), async () => {
       let command = '';
       for (const [, language, block = ''] of chapter.matchAll(stepPattern)) {
-        if (language === 'js') edit(block);
+        if (language === fence) edit(block);
+        else if (language === node.fence || language === python.fence) continue;
         else if (language === 'sh') command = block;
         else if (language === 'text') await assertVerdict(command, block);
         else {
@@ -81,4 +110,25 @@ describe('the tutorial', () => {
       }
     });
   }
+}
+
+describe('the tutorial', () => {
+  it('shows a violation and its fix in each chapter, then a run that passes, then a simulation', () => {
+    const outlines = chapters.map((chapter) => chapter.match(/^[✓✗]|It passes/gm)?.join(' '));
+    assert.deepEqual(outlines, [...Array.from({ length: 5 }, () => '✗ It passes'), '✓', '✓ ✗']);
+  });
+
+  it('follows each JavaScript block with a Python block', () => {
+    const fences = chapters.join('').match(/(?<=^```)(js|python)$/gm) ?? [];
+    assert.match(fences.join(' '), /^(js python ?)+$/);
+  });
+
+  describe('in Node', () => follow(node));
+
+  describe('in Python', () => {
+    before(function () {
+      needs(this, missingProgram('python3'));
+    });
+    follow(python);
+  });
 });

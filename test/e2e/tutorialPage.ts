@@ -13,7 +13,7 @@ function statementsIn(code: string): readonly string[] {
 }
 
 function declaredName(statement: string): string | undefined {
-  return /^(?:async function|function|const) (\w+)/.exec(statement)?.[1];
+  return /^(?:async function|function|const|def) (\w+)|^(\w+) = /.exec(statement)?.slice(1).join('');
 }
 
 /** The page's rule: add the block to the end, but replace functions and constants that already exist. */
@@ -25,4 +25,10 @@ export function applyBlock(program: string, block: string): string {
     statements[index === -1 ? statements.length : index] = statement;
   }
   return statements.join('');
+}
+
+/** In Python, the same rule applies above the last line, which starts the server. */
+export function applyPythonBlock(program: string, block: string): string {
+  const lastLine = program.trimEnd().lastIndexOf('\n') + 1;
+  return applyBlock(program.slice(0, lastLine), block) + program.slice(lastLine);
 }
