@@ -4,12 +4,13 @@
  */
 import type { Prng } from '../base/prng.ts';
 import { mapRest, pending, type Generator } from './generator.ts';
+import { stagger } from './pace.ts';
 
 const burstSize = { min: 2, max: 12 };
 /** The mean gaps within a burst: from all at once to about one request's round trip. */
 const gapsMs = [0.2, 1, 4];
-/** The end of the bursts is not the end of the generator, which would cut the run's faults short. */
-const idleNs = 3600e9;
+/** The mean gap between operations after the time limit, when the run tries whether writes work again. */
+const laterGapMs = 50;
 
 /** The sorted start times of `count` operations. The first burst comes before any fault, so that some of them succeed. */
 export function burstTimesNs(prng: Prng, count: number, lengthMs: number): readonly number[] {
@@ -25,15 +26,21 @@ export function burstTimesNs(prng: Prng, count: number, lengthMs: number): reado
   return times.sort((one, other) => one - other);
 }
 
-/** One operation at each time, or as soon after it as the generator has one. */
-export function atTimes(timesNs: readonly number[], generator: Generator, done = 0): Generator {
+/** One operation at each time, or as soon after it as the generator has one. From `endNs` on, a steady rate. */
+export function atTimes(
+  timesNs: readonly number[],
+  endNs: number,
+  generator: Generator,
+  done = 0,
+): Generator {
   return {
     next(context) {
-      const dueNs = timesNs[done] ?? context.timeNs + idleNs;
+      if (context.timeNs >= endNs) return stagger(laterGapMs, generator).next(context);
+      const dueNs = timesNs[done] ?? endNs;
       if (context.timeNs < dueNs) return pending(this, dueNs);
       const step = generator.next(context);
-      return mapRest(step, (rest) => atTimes(timesNs, rest, step.kind === 'op' ? done + 1 : done));
+      return mapRest(step, (rest) => atTimes(timesNs, endNs, rest, step.kind === 'op' ? done + 1 : done));
     },
-    update: (context, event) => atTimes(timesNs, generator.update(context, event), done),
+    update: (context, event) => atTimes(timesNs, endNs, generator.update(context, event), done),
   };
 }

@@ -17,7 +17,12 @@ export function printCampaign(result: SimResult, isJson: boolean): void {
 }
 
 export function campaignJson(result: SimResult): string {
-  return JSON.stringify({ ...withSpelling(result), valid: undefined, firstUnknown: undefined });
+  return JSON.stringify({
+    ...withSpelling(result),
+    valid: undefined,
+    firstUnknown: undefined,
+    unknownRepro: undefined,
+  });
 }
 
 function withSpelling(result: SimResult): SimResult {
@@ -74,11 +79,12 @@ function shrunkLines({ seed, folder, shrunk, explanation }: SimFailure): readonl
 }
 
 /** The reasons why the campaign is not a pass, apart from its failures. */
-export function whyUnknown({ firstUnknown, gaps, failures }: SimResult): readonly string[] {
+export function whyUnknown({ firstUnknown, unknownRepro, gaps, failures }: SimResult): readonly string[] {
   return [
     ...(firstUnknown === null
       ? []
       : [`seed ${firstUnknown.seed} has no verdict: ${firstUnknown.reason.replaceAll('\n', '\n    ')}`]),
+    ...(unknownRepro === undefined ? [] : [`repeat  ${spelled(unknownRepro)}`]),
     ...(firstUnknown?.folder === undefined ? [] : [`report  ${runPaths(firstUnknown.folder).report}`]),
     ...(failures.length > 0 ? [] : gaps.map(({ text }) => text)),
   ];

@@ -3,7 +3,6 @@ import type { System } from '../../contract/system.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { simProfiles, type SimProfile } from './trials/profiles.ts';
 import type { Campaign } from './trials/trialPlan.ts';
-import type { Trial } from './trials/trial.ts';
 import { choose } from '../../text/choice.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { planRun } from '../plan.ts';
@@ -127,7 +126,7 @@ export function campaignFor<Model extends System>(
 /** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */
 export function simReproLine(
   flags: CampaignOptions,
-  { seed, profile }: Pick<Trial, 'seed' | 'profile'>,
+  { seed, profile }: { readonly seed: number; readonly profile: string | undefined },
 ): string {
   const timeLimit = flags.timeLimit === defaultTimeLimit(flags) ? undefined : flags.timeLimit;
   const { args = [] } = flags;

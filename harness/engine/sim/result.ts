@@ -45,6 +45,8 @@ export interface SimResult extends Omit<Summary, 'failures'> {
   /** In seed order. */
   readonly failures: readonly SimFailure[];
   readonly seedsPerMinute: number;
+  /** The command that reproduces the first seed without a verdict. */
+  readonly unknownRepro?: string;
   readonly shard?: SimShard;
 }
 
@@ -56,5 +58,14 @@ export function simResultOf(summary: Summary, seedsPerMinute: number, options: C
     explanation,
     repro: simReproLine(options, { seed, profile }),
   }));
-  return { valid: validityOf(summary), ...summary, failures, seedsPerMinute };
+  const unknownRepro = summary.firstUnknown
+    ? simReproLine(options, { seed: summary.firstUnknown.seed, profile: options.profile })
+    : undefined;
+  return {
+    valid: validityOf(summary),
+    ...summary,
+    failures,
+    seedsPerMinute,
+    ...(unknownRepro !== undefined && { unknownRepro }),
+  };
 }

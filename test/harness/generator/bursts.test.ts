@@ -22,8 +22,14 @@ describe('bursts', () => {
     }
   });
 
+  it('go on after their end, so that a run can still try a write', () => {
+    const { invocations } = simulateGenerator(atTimes([0], 1000e6, reads), { durationMs: 2000 });
+    const later = invocations.slice(1);
+    assert(later.length > 5 && later.length < 50 && later.every(({ timeNs }) => timeNs >= 1000e6));
+  });
+
   it('invoke one operation at each time, or as soon as a client is free', () => {
-    const { invocations } = simulateGenerator(atTimes([0, 1e6, 500e6], reads), {
+    const { invocations } = simulateGenerator(atTimes([0, 1e6, 500e6], 1000e6, reads), {
       ...{ concurrency: 1, durationMs: 1000 },
       outcome: () => ({ afterMs: 10 }),
     });

@@ -124,7 +124,10 @@ export function planTest<Model extends System>(
 
 function inBursts(workload: Workload, seconds: number, prng: Prng): Workload {
   const timesNs = burstTimesNs(prng, Math.ceil(burstRate * seconds), faultyPhase(seconds).endMs);
-  return { ...workload, generator: (options) => atTimes(timesNs, workload.generator(options)) };
+  return {
+    ...workload,
+    generator: (options) => atTimes(timesNs, seconds * 1e9, workload.generator(options)),
+  };
 }
 
 /** Users' programs may rely on what real runs provide: no loss, duplicates or clock skew without a fault. */

@@ -46,7 +46,7 @@ describe('the summary of a campaign', () => {
   it('counts unknown and vacuous seeds last, and only if there are any', () => {
     assert.match(
       textOf({ seeds: 9, unknown: 1, vacuous: 2, firstUnknown: { seed: 3, reason: 'no budget' } }),
-      /^\? verdict unknown: seed 3 has no verdict: no budget\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,
+      /^\? verdict unknown: seed 3 has no verdict: no budget\n {2}repeat {2}.* --seeds 1 --seed 3\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,
     );
     const gaps = [{ code: 'no-success', text: 'no write succeeded' }];
     assert.match(textOf({ seeds: 9, vacuous: 9, gaps }), /^\? verdict unknown: no write succeeded\n/);
