@@ -9,10 +9,11 @@ import type { Op } from '../../contract/event.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
-import { okOutcome } from '../../history/columns/operations.ts';
+import { noEvent, okOutcome } from '../../history/columns/operations.ts';
 import { specs } from '../../specs/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { causeOf, errorOf, quoted } from './errors.ts';
+import { injectedFaults } from './faults.ts';
 import { healOf } from './nemesisEvents.ts';
 
 /** Operations fail occasionally, so one key among others counts as unreadable only after this many attempts. */
@@ -24,8 +25,10 @@ export function finalGap(
   events: readonly Op[],
   spec: SequentialSpec | undefined,
 ): Gap | undefined {
-  const { f, outcome, key } = history.operations;
+  const { f, outcome, key, completion } = history.operations;
   const heal = healOf(events);
+  // A run that was cut short among its faults has no final operations, and the faults explain its last failures.
+  if (heal === undefined && injectedFaults(events).size > 0) return undefined;
   const first = firstFinalRow(history, heal, spec);
   const kind = f[first];
   if (kind === undefined) return undefined;
@@ -37,8 +40,10 @@ export function finalGap(
   const isTotal = failed.length === finals.length;
   const alive = respondingFrom(history, first);
   // A node that is merely down has lost nothing, so failures count only at a node that responds, or if none does.
+  // An operation that was in flight when the history ended has not failed.
   const isConclusive = (rows: readonly number[]): boolean =>
-    rows.length >= attemptsMin && (alive.size === 0 || rows.some((row) => alive.has(nodeOf(history, row))));
+    rows.filter((row) => completion[row] !== noEvent).length >= attemptsMin &&
+    (alive.size === 0 || rows.some((row) => alive.has(nodeOf(history, row))));
   const unreadable = failed.filter(
     (rows) => holdsData(rows[0] ?? 0) && ((isTotal && heal !== undefined) || isConclusive(rows)),
   );

@@ -80,6 +80,22 @@ describe('the final operations of a run', () => {
     }
   });
 
+  it('are not the reads that were in flight when the harness was killed', () => {
+    const inFlight = [1, 2, 3].map((process) =>
+      read(null)
+        .slice(0, 1)
+        .map((op) => ({ ...op, process })),
+    );
+    assert.deepEqual(gapsIn([write(1), read(1), write(2), ...inFlight]), []);
+    assert.match(gapsIn([...before, ...inFlight]).join(), /^no final read succeeded/);
+  });
+
+  it('are not the reads that failed among the faults of a run that was cut short', () => {
+    const [start, failed] = [[write(1), read(1), write(2), fault('pause')], times(3, read(null, { error }))];
+    assert.deepEqual(gapsIn([...start, failed]), []);
+    assert.match(gapsIn([...start, heal, failed]).join(), /^no final read succeeded/);
+  });
+
   it('do not excuse a violation', () => {
     const { valid, reasons } = resultsOf([write(1), read(2), heal, read(null, { error })]);
     assert.equal(valid, false);
