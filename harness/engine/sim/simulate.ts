@@ -62,6 +62,9 @@ export const simBounds = {
 /** The upper bound of `timeLimit` and `faultInterval`. */
 export const simSecondsMax = 3600;
 
+/** As many as the summary shows. Unless `seeds` is given, the campaign of a slow program stops there. */
+const enoughFailures = 5;
+
 /** Failures that cannot be run a second time. */
 const unshrinkable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
 
@@ -96,14 +99,36 @@ async function runCampaign(workers: Workers, options: SimOptions): Promise<SimRe
       elapsedMs: performance.now() - startedMs,
     });
   report();
-  await workers.runSeeds(range, jobs ?? availableParallelism(), (trial) => {
+  const enough = new AbortController();
+  const stopsEarly = flags.isSlow === true && options.seeds === undefined && shard === undefined;
+  const add = (trial: Trial): void => {
+    if (enough.signal.aborted) return;
     tally.add(trial);
     if (shard !== undefined) trials.push(trial);
     report();
-  });
-  const result = simResultOf(tally.summary(), perMinute(tally.seeds, startedMs), flags);
+    if (stopsEarly && tally.failureCount === enoughFailures && tally.seeds < range.count) enough.abort();
+  };
+  const onTrial = stopsEarly ? inSeedOrder(range.first, add) : add;
+  await workers.runSeeds(range, jobs ?? availableParallelism(), onTrial, enough.signal);
+  const summary = tally.summary();
+  const stopped = `stopped after ${enoughFailures} failures; --seeds ${seeds} runs every seed`;
+  const caveats = enough.signal.aborted ? [...summary.caveats, stopped] : summary.caveats;
+  const result = simResultOf({ ...summary, caveats }, perMinute(tally.seeds, startedMs), flags);
   if (shard) return { ...result, shard: { ...shard, release: release(), flags, seeds: all, trials } };
   return storeFirstFinding(result, workers, options);
+}
+
+/** Holds back a trial until those of all earlier seeds have come, so that where a campaign stops does not depend on `jobs`. */
+function inSeedOrder(first: number, add: (trial: Trial) => void): (trial: Trial) => void {
+  const early = new Map<number, Trial>();
+  let next = first;
+  return (trial) => {
+    early.set(trial.seed, trial);
+    for (let due = early.get(next); due !== undefined; due = early.get(next)) {
+      early.delete(next++);
+      add(due);
+    }
+  };
 }
 
 /** Shrinks and stores the first failure. Without one, stores the first seed that was abandoned, as it is. */

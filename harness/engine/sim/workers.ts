@@ -83,13 +83,15 @@ export class Workers {
     return describeTarget(planTrial(this.campaign, 0).config).name;
   }
 
-  /** Runs the seeds of the campaign, or of each test. */
+  /** Runs the seeds of the campaign, or of each test. Aborting `enough` ends only these seeds, not the campaign. */
   async runSeeds(
     range: SeedRange,
     jobs: number,
     onTrial: (trial: Trial, test?: string) => void,
+    enough?: AbortSignal,
   ): Promise<void> {
-    const { campaign, options, tests, signal } = this;
+    const { campaign, options, tests } = this;
+    const signal = enough === undefined ? this.signal : AbortSignal.any([this.signal, enough]);
     const each = tests.length === 0 ? [options] : tests.map((test) => ({ ...options, test }));
     // A program can crash its worker, which must lose only the seed that it was running.
     const size = campaign.target.isSimulatable ? seedsPerBatch : 1;

@@ -56,6 +56,12 @@ const preemptingShare = 0.4;
 /** The mean rate of operations that come in bursts. */
 const burstRate = 10;
 
+/**
+ * This share of a slow program's seeds has three nodes, whatever the profile drew. Five cost more than twice as much, and fail
+ * only a little more often. The other seeds remain for the bugs that need five.
+ */
+const shrunkClusterShare = 0.5;
+
 export function profileOf({ profiles }: Campaign<System>, seed: number): SimProfile {
   const profile = profiles[seed % profiles.length];
   if (profile === undefined) throw new RangeError('there are no profiles');
@@ -73,6 +79,7 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
     {
       ...drawn,
       ...(burstSeconds !== undefined && { rate: 0 }),
+      ...(burstSeconds !== undefined && prng.fork('size').chance(shrunkClusterShare) && { nodes: 3 }),
       faultInterval: faultIntervalSeconds,
       ...settings,
       seed,

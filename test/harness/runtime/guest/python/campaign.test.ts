@@ -71,4 +71,24 @@ describe('sim with a Python program', function () {
       assert.doesNotMatch(first.stdout, /nondeterminism/);
     });
   });
+
+  it('stops at the fifth failure, at the same seed with any number of jobs, unless --seeds is given', async function () {
+    needs(this, missingPython());
+    const flags = [
+      'sim',
+      '--submission',
+      'test/submissions/quorum-python-wrong',
+      '--seed',
+      '1',
+      '--no-shrink',
+      '--json',
+    ];
+    const run = async (...more: string[]) => JSON.parse((await runCommand([...flags, ...more])).stdout);
+    const [one, three] = [await run('--jobs', '1'), await run('--jobs', '3')];
+    assert.equal(one.failures.length, 5);
+    assert.equal(one.failures.at(-1).seed, one.seeds);
+    assert.match(one.caveats.at(-1), /stopped after 5 failures; --seeds 100/);
+    assert.equal(three.hash, one.hash);
+    assert.equal((await run('--seeds', String(one.seeds + 2))).seeds, one.seeds + 2);
+  });
 });
