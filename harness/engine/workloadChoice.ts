@@ -20,6 +20,9 @@ export function chooseWorkload(target: SystemUnderTest, settings: RunSettings): 
 
 function builtInWorkload(target: SystemUnderTest, { workload, set = [] }: RunSettings): Workload {
   const { baseModel } = target;
+  // Every simulated seed is planned, and trying all the other workloads would take 4 % of its time.
+  const listed = workload !== undefined && baseModel.workloads.includes(workload) && workloadNamed(workload);
+  if (listed) return listed;
   const profileOf = target.profile.bind(target);
   const supported = workloadsOf(baseModel, profileOf);
   const name = workload ?? defaultWorkload(target, supported, set);
