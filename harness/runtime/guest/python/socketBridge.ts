@@ -43,8 +43,8 @@ export function socketEffects(machine: Machine, deliver: (event: Message) => voi
     },
     listen: (port: number) => void listeners.set(port, bound(machine.sockets().listen(port, accept))),
     unlisten: (port: number) => removed(listeners, port)?.close(),
-    connect: (number: number, host: string, port: number) =>
-      void streams.set(number, machine.sockets().connect({ host, port }, eventsOf(number))),
+    connect: (number: number, host: string, port: number, from: number) =>
+      void streams.set(number, machine.sockets().connect({ host, port }, eventsOf(number), from)),
     write: (number: number, text: string) => streams.get(number)?.write(Buffer.from(text, 'latin1')),
     end: (number: number) => streams.get(number)?.end(),
     close: (number: number) => removed(streams, number)?.close(),

@@ -114,7 +114,7 @@ export class SocketNetwork {
       address: this.addresses.of(node),
       lookUp: (name) => this.addresses.lookUp(name),
       listen: (port, accept) => bind(listeners, 'tcp', port, accept),
-      connect: (to, events) => this.connect(host, to, events),
+      connect: (to, events, localPort = 0) => this.connect(host, localPort || this.freePort(), to, events),
       bind: (port, receive): DatagramSocket | 'EADDRINUSE' => {
         const bound = bind(receivers, 'udp', port, receive);
         if (typeof bound === 'string') return bound;
@@ -127,9 +127,9 @@ export class SocketNetwork {
     };
   }
 
-  private connect(from: Host, remote: SocketAddress, events: StreamEvents): Stream {
+  private connect(from: Host, port: number, remote: SocketAddress, events: StreamEvents): Stream {
     const to = this.isAlive(from) ? this.addresses.route(from.node, 'tcp', remote) : undefined;
-    const connection = this.createConnection(from, to ?? from.node, remote);
+    const connection = this.createConnection(from, port, to ?? from.node, remote);
     const { client, server } = connection;
     client.events = events;
     const mode =
@@ -160,9 +160,9 @@ export class SocketNetwork {
       trace?.message('dropped', from.node, to, simulation.scheduler.nowUs, { type: `connection ${how}` });
   }
 
-  private createConnection(from: Host, to: NodeId, remote: SocketAddress): Connection {
+  private createConnection(from: Host, port: number, to: NodeId, remote: SocketAddress): Connection {
     const { scheduler } = this.parts.simulation;
-    const local = { host: this.sourceAddress(from, remote), port: this.freePort() };
+    const local = { host: this.sourceAddress(from, remote), port };
     const isLinked = this.hasLink(from.node, to);
     const client = new StreamEnd(local, remote, {
       scheduler,

@@ -55,6 +55,7 @@ export interface Sockets {
   lookUp(name: string): string | null;
   /** Port 0 picks a free port. Listeners accept connections to any address of the machine. */
   listen(port: number, accept: (stream: Stream) => StreamEvents): BoundSocket | 'EADDRINUSE';
-  connect(to: SocketAddress, events: StreamEvents): Stream;
+  /** The peer sees `localPort`, unless that is 0. The caller keeps it free. */
+  connect(to: SocketAddress, events: StreamEvents, localPort?: number): Stream;
   bind(port: number, receive: (bytes: Buffer, from: SocketAddress) => void): DatagramSocket | 'EADDRINUSE';
 }

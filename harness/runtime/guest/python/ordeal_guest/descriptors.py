@@ -5,6 +5,7 @@ import errno
 import fcntl
 import os
 import stat
+import termios
 from typing import Any, Callable
 
 from . import kernel
@@ -147,6 +148,13 @@ def _control(descriptor: int, command: int, argument: int = 0) -> int:
     return 0
 
 
+def _control_device(descriptor: int, request: int, *_: object) -> None:
+    # Libraries ask whether a standard stream is a terminal. Any other request would succeed for real.
+    if get(descriptor).file_type == stat.S_IFSOCK or request in (termios.FIONREAD, termios.FIONBIO):
+        refuse("ioctl on a socket or a pipe")
+    raise error(errno.ENOTTY)
+
+
 def _divert(module: object, name: str, virtual: Callable[..., object]) -> None:
     real = getattr(module, name)
 
@@ -175,12 +183,8 @@ def install() -> None:
     _divert(os, "get_inheritable", lambda descriptor: False)
     _divert(os, "set_inheritable", lambda descriptor, flag: None)
     _divert(fcntl, "fcntl", _control)
-    _divert(fcntl, "ioctl", lambda *_: _raise(errno.ENOTTY))
+    _divert(fcntl, "ioctl", _control_device)
     replace_existing(os, pipe=_pipe, dup2=dup2)
     # Libraries fall back to plain reads, writes and pipes.
     for name in "sendfile", "splice", "pipe2", "eventfd":
         vars(os).pop(name, None)
-
-
-def _raise(code: int) -> None:
-    raise error(code)

@@ -5,7 +5,7 @@ import errno
 import itertools
 import stat
 import struct
-from _socket import SO_LINGER, SOL_SOCKET
+from _socket import SO_LINGER, SO_REUSEADDR, SO_REUSEPORT, SOL_SOCKET
 from typing import Any, Tuple
 
 from . import descriptors, host, kernel, names
@@ -19,6 +19,8 @@ DATAGRAM_BYTES_MAX = 65_507
 
 class Endpoint(descriptors.Channel):
     file_type = stat.S_IFSOCK
+    # With these, Linux lets two sockets receive on one port.
+    sharing_options: tuple[int, ...] = SO_REUSEADDR, SO_REUSEPORT
 
     def __init__(self, family: int) -> None:
         super().__init__()
@@ -51,20 +53,32 @@ class Endpoint(descriptors.Channel):
         if name != names.ANY and not name.startswith("127.") and name != names.own_address():
             raise error(errno.EADDRNOTAVAIL)
         other = taken.get(port)
-        if other is not None and other.local[0] != name and names.ANY not in (other.local[0], name):
+        if other is None or self.may_replace(other):
+            return
+        is_elsewhere = other.local[0] != name and names.ANY not in (other.local[0], name)
+        if is_elsewhere or any(self.both_have(option, other) for option in self.sharing_options):
             refuse("two sockets on one port")
-        if other is not None:
-            raise error(errno.EADDRINUSE)
+        raise error(errno.EADDRINUSE)
+
+    def may_replace(self, other: Any) -> bool:
+        return False
+
+    def both_have(self, option: int, other: Endpoint) -> bool:
+        return all(one.options.get((SOL_SOCKET, option)) for one in (self, other))
 
 
 class Stream(Endpoint):
     """A TCP socket. Its state is new, listening, connecting, open or broken."""
+
+    sharing_options = (SO_REUSEPORT,)
 
     def __init__(self, family: int) -> None:
         super().__init__(family)
         self.state = "new"
         self.backlog: list[Stream] = []
         self.has_sent_end = False
+        # No call of `connect` has reported the result of the last attempt.
+        self.owes_outcome = False
         # Positive if this side connected, negative if it accepted.
         self.number = 0
 
@@ -77,6 +91,10 @@ class Stream(Endpoint):
     def has_failed(self) -> bool:
         return self.state == "broken"
 
+    def may_replace(self, other: Stream) -> bool:
+        """A listener that was shut down stays bound until the thread in its `accept` has woken."""
+        return other.state != "listening" and self.both_have(SO_REUSEADDR, other)
+
     def bind(self, address: Address) -> None:
         self.check_bindable(address, _bound_streams)
         self.local = address[0], address[1] or host.ask("freePort")
@@ -88,6 +106,9 @@ class Stream(Endpoint):
         if self.local is None:
             self.bind((names.ANY, 0))
         if self.state == "new" and self.local is not None:
+            if _bound_streams.get(self.local[1], self).state == "listening":
+                raise error(errno.EADDRINUSE)
+            _bound_streams[self.local[1]] = self
             self.state = "listening"
             host.emit("listen", self.local[1])
 
@@ -107,7 +128,8 @@ class Stream(Endpoint):
             raise host.NotInServer("there is no network yet")
         self.state, self.is_at_end, self.number = "connecting", False, next(_stream_numbers)
         _streams[self.number] = self
-        host.emit("connect", self.number, *remote)
+        self.owes_outcome = True
+        host.emit("connect", self.number, *remote, self.local[1] if self.local else 0)
 
     def write(self, data: bytes) -> None:
         self.raise_pending()

@@ -1,12 +1,15 @@
 """The program's files. They are real, in the node's own copy of the program's folder (../files.ts)."""
 from __future__ import annotations
 
+import fcntl
+import operator
 import os
-from typing import Any, TypedDict
+import sys
+from typing import Any, Callable, TypedDict
 
-from . import host, program, refusals, sqlite
+from . import host, kernel, program, refusals, sqlite
 from .patching import replace, replace_existing, when_imported
-from .refusals import refuse
+from .refusals import refuse, refusing
 
 
 class FileSettings(TypedDict):
@@ -19,6 +22,8 @@ _WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 # Their C code syncs files without `os.fsync`, so a power loss would undo what they have made durable.
 _SYNCING_IN_C = "dbm", "duckdb", "leveldb", "lmdb", "mmap", "plyvel", "rocksdb", "rocksdict", "shelve"
 
+LOCK_RETRY_SECONDS = 0.002
+
 # Where the node may write. Each ends with a slash.
 _folders: tuple[str, ...] = ()
 _loses_power = False
@@ -26,10 +31,15 @@ _loses_power = False
 
 def install() -> None:
     """In the fork server, before any library is imported."""
-    listdir = os.listdir
+    listdir, scandir = os.listdir, os.scandir
     # The copy is thrown away, so nothing waits for the real disk.
     replace_existing(os, fsync=_sync, fdatasync=_sync, sync=lambda: _sync(None))
     replace(os, listdir=lambda path=None: sorted(listdir(path)))
+    replace(os, scandir=lambda path=None: _SortedEntries(scandir(path)))
+    replace(fcntl, flock=_waiting(fcntl.flock), lockf=_waiting(fcntl.lockf))
+    # Shared memory would outlive the seed. Without this folder, `multiprocessing` uses a temporary file.
+    when_imported("multiprocessing.heap", lambda heap: replace(heap.Arena, _dir_candidates=[]))
+    when_imported("_posixshmem", lambda module: replace(module, shm_open=refusing("shared memory")))
     refusals.watchers["open"] = _on_open
     for event in "os.remove", "os.rmdir", "os.truncate":
         refusals.watchers[event] = lambda path, *_: _on_change(path)
@@ -46,13 +56,50 @@ def start(folder: str, settings: FileSettings) -> None:
     _loses_power = settings["losesPower"]
     os.chdir(folder)
     os.environ.setdefault("TMPDIR", f"{_folders[0]}tmp")
+    # A library may have looked it up in the fork server.
+    if "tempfile" in sys.modules:
+        replace(sys.modules["tempfile"], tempdir=None)
     if _loses_power:
         _require_visible_syncs()
 
 
+class _SortedEntries:
+    """The result of `os.scandir`, and so the order of `glob` and `os.walk`, on every file system."""
+
+    def __init__(self, entries: Any) -> None:
+        self._entries = iter(sorted(entries, key=operator.attrgetter("name")))
+
+    def __iter__(self) -> _SortedEntries:
+        return self
+
+    def __next__(self) -> Any:
+        return next(self._entries)
+
+    def close(self, *_: object) -> None:
+        self._entries = iter(())
+
+    __enter__, __exit__ = __iter__, close
+
+
+def _waiting(lock: Callable[..., None]) -> Callable[..., None]:
+    """The holder of a file's lock, another thread or node, cannot run while this one waits in C."""
+
+    def call(file: Any, operation: int, *region: int) -> None:
+        if operation & (fcntl.LOCK_NB | fcntl.LOCK_UN):
+            return lock(file, operation, *region)
+        while True:
+            try:
+                return lock(file, operation | fcntl.LOCK_NB, *region)
+            except BlockingIOError:
+                pass
+            kernel.sleep(LOCK_RETRY_SECONDS)
+
+    return call
+
+
 def _require_visible_syncs() -> None:
     for name in _SYNCING_IN_C:
-        if program.mentions(f"import {name}") or program.mentions(f"from {name} "):
+        if program.imports(name):
             refuse(f"the disk fault with {name}")
     if program.mentions("F_FULLFSYNC"):
         refuse("the disk fault with F_FULLFSYNC")
@@ -68,6 +115,8 @@ def _sync(file: Any) -> None:
 def _on_open(path: Any, _: object, flags: int) -> None:
     if flags & _WRITING:
         _on_change(path)
+    elif _folders and str(path) in ("/dev/random", "/dev/urandom"):
+        refuse(f"reading {path} (use os.urandom)")
     if _loses_power and flags & (os.O_SYNC | os.O_DSYNC):
         refuse("the disk fault with O_SYNC")
 
@@ -89,5 +138,6 @@ def _on_change(path: Any) -> None:
     if not _folders or isinstance(path, int):
         return
     name = os.path.realpath(os.fsdecode(path))
-    if not os.path.join(name, "").startswith(_folders) and not name.startswith(("/dev/", "/proc/")):
+    is_device = name.startswith(("/dev/", "/proc/")) and not name.startswith("/dev/shm/")
+    if not os.path.join(name, "").startswith(_folders) and not is_device:
         refuse(f"writing to {os.fsdecode(path)}, outside the program's folder and {{dataDir}}")

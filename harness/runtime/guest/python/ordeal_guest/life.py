@@ -40,7 +40,7 @@ def live() -> NoReturn:
 def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     os.environ.clear()
     os.environ.update(settings["env"])
-    names.hostname = settings["hostname"]
+    names.start(settings["hostname"])
     signals.start(settings["pid"])
     randomness.start(settings["seed"])
     files.start(settings["folder"], file_settings)

@@ -2,6 +2,8 @@
 from __future__ import annotations
 
 import _socket
+import os
+import platform
 from typing import Any
 
 from . import host
@@ -61,7 +63,16 @@ def _gethostbyaddr(name: str) -> tuple[str, list[str], list[str]]:
     return "localhost" if address == LOOPBACK else name, [], [address]
 
 
+def start(name: str) -> None:
+    """At the start of a life."""
+    global hostname
+    hostname = name
+    replace(platform, _uname_cache=None)
+
+
 def install() -> None:
+    system, _, *details = os.uname()
+    replace(os, uname=lambda: os.uname_result((system, hostname, *details)))
     replace(
         _socket,
         getaddrinfo=_getaddrinfo,

@@ -40,7 +40,8 @@ def instrument(tree: ast.Module) -> None:
 
 
 def _with_stable_hash(cls: object) -> object:
-    if isinstance(cls, type) and not issubclass(cls, type):
+    # A protocol would require the hash of everything that is tested against it.
+    if isinstance(cls, type) and not issubclass(cls, type) and not vars(cls).get("_is_protocol"):
         hashes = (vars(base).get("__hash__", stable_hash) for base in cls.__mro__)
         real = next(one for one in hashes if one is not stable_hash)
         # In `class Key(Mixin, str)`, the hash that `Mixin` was given must not hide that of `str`.

@@ -25,6 +25,7 @@ _copy = ""
 # By the path of the original. Tracebacks name it too, so that they are the same on all nodes.
 _compiled: dict[str, types.CodeType] = {}
 _sources: list[bytes] = []
+_imported: set[str] = set()
 
 
 def load(settings: ServerSettings) -> None:
@@ -65,6 +66,11 @@ def mentions(text: str) -> bool:
     return any(text.encode() in source for source in _sources)
 
 
+def imports(package: str) -> bool:
+    """Whether the source that has been loaded so far imports the package, or a part of it."""
+    return package in _imported
+
+
 def run(copy: str, args: list[str]) -> None:
     """Runs the program in a node's copy of its folder, as `__main__`."""
     global _copy
@@ -87,8 +93,11 @@ def run(copy: str, args: list[str]) -> None:
 def _uncover_own_modules(folder: str) -> None:
     """The program's `token.py` comes before the standard library's, even though the server imported that."""
     for file in os.listdir(folder):
-        if file.endswith(".py") and file[:-3] not in _INTERPRETERS_OWN and file != "__main__.py":
-            sys.modules.pop(file[:-3], None)
+        name = file.removesuffix(".py")
+        is_module = name != file or os.path.isfile(os.path.join(folder, file, "__init__.py"))
+        if is_module and name in sys.modules and name not in _INTERPRETERS_OWN and name != "__main__":
+            for hidden in [one for one in sys.modules if one.partition(".")[0] == name]:
+                del sys.modules[hidden]
 
 
 def _moved(path: str, old: str, new: str) -> str:
@@ -120,6 +129,7 @@ def _compile(path: str) -> list[str]:
     preemption.instrument(tree, path)
     _compiled[path] = compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
     _sources.append(source)
+    _imported.update(name.partition(".")[0] for name in names)
     return names
 
 

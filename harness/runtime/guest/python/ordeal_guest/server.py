@@ -33,7 +33,11 @@ def serve(settings: ServerSettings, pids: memoryview) -> NoReturn:
 
 def _prepare(settings: ServerSettings) -> Callable[[], NoReturn]:
     del sys.path[0]
+    # The C library reads these again, as in `mktime`, and would fall back to this machine's settings.
+    kept = {name: os.environ[name] for name in ("TZ", "LC_ALL")}
     os.environ.clear()
+    for name, value in kept.items():
+        os.putenv(name, value)
     os.environ.update(settings["env"])
     _simulate_system()
     from . import life, program, shortcuts

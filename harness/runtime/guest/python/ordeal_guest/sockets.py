@@ -68,13 +68,18 @@ class Socket:
         endpoint, remote = self._open(), self._parse(address, "connect")
         if isinstance(endpoint, Datagrams):
             return endpoint.connect(remote)
-        self._stream().connect(remote)
-        if self._timeout == 0:
-            raise error(errno.EINPROGRESS)
-        self._await(endpoint.is_writable)
+        stream = self._stream()
+        # As on Linux, the call after one that did not wait reports how that attempt ended.
+        if not stream.owes_outcome or stream.state == "connecting":
+            stream.connect(remote)
+            if self._is_non_blocking():
+                raise error(errno.EINPROGRESS)
+            self._await(stream.is_writable)
+        stream.owes_outcome = False
         # A reset right after the handshake is left for the next call.
-        if endpoint.remote is None:
-            endpoint.raise_pending()
+        if stream.remote is None:
+            stream.raise_pending()
+            raise error(errno.ECONNABORTED)
 
     def connect_ex(self, address: Any) -> int:
         try:
@@ -219,10 +224,14 @@ class Socket:
             raise error(errno.EOPNOTSUPP)
         return endpoint
 
+    def _is_non_blocking(self) -> bool:
+        """`fcntl` and `os.set_blocking` change the descriptor, but not the timeout."""
+        return self._timeout == 0 or (self._timeout is None and not self._endpoint.is_blocking)
+
     def _await(self, holds: Callable[[], object], flags: int = 0) -> None:
         if holds():
             return
-        if self._timeout == 0 or flags & MSG_DONTWAIT:
+        if self._is_non_blocking() or flags & MSG_DONTWAIT:
             kernel.polled()
             raise error(errno.EAGAIN)
         if not kernel.wait(holds, [self._endpoint.waiters], self._timeout):

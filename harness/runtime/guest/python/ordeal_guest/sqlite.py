@@ -1,12 +1,13 @@
 """`sqlite3` in virtual time. Its C code would use the real clock, waits and random numbers."""
 from __future__ import annotations
 
+import contextlib
 import datetime
 import functools
 import os
 import re
 import sys
-from typing import Any, Callable
+from typing import Any, Callable, Iterator
 
 from . import kernel
 from .patching import replace
@@ -63,6 +64,29 @@ def _attempt(connection: Any, call: Callable[[], Any]) -> Any:
         kernel.sleep(RETRY_SECONDS)
 
 
+def _statements_of(script: str) -> Iterator[str]:
+    statement = ""
+    for part in re.split("(?<=;)", script):
+        statement += part
+        if sys.modules["sqlite3"].complete_statement(statement):
+            yield statement
+            statement = ""
+    yield statement
+
+
+@contextlib.contextmanager
+def _without_implicit_transactions(connection: Any) -> Iterator[None]:
+    level = connection.isolation_level
+    # If `autocommit` is set, the level is ignored, and changing it would commit.
+    if not isinstance(getattr(connection, "autocommit", None), bool):
+        connection.isolation_level = None
+    try:
+        yield
+    finally:
+        if level is not None:
+            connection.isolation_level = level
+
+
 @functools.lru_cache(maxsize=None)
 def _waiting_cursor(base: Any) -> Any:
     def execute(cursor: Any, sql: str, parameters: Any = ()) -> Any:
@@ -76,8 +100,14 @@ def _waiting_cursor(base: Any) -> Any:
         return _attempt(cursor.connection, lambda: base.executemany(cursor, sql, rows))
 
     def executescript(cursor: Any, script: str) -> Any:
-        # No other thread runs in between, so the statements before a locked one have written nothing.
-        return _attempt(cursor.connection, lambda: base.executescript(cursor, script))
+        """Only the statement that finds a lock may be repeated: those before it have had their effect."""
+        connection = cursor.connection
+        # Like any script, an empty one commits the open transaction.
+        _attempt(connection, lambda: base.executescript(cursor, ""))
+        with _without_implicit_transactions(connection):
+            for statement in _statements_of(script):
+                base.fetchall(execute(cursor, statement))
+        return cursor
 
     members = {"execute": execute, "executemany": executemany, "executescript": executescript}
     return type(base.__name__, (base,), {**members, "__module__": base.__module__})

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import _thread
 import contextlib
+import ctypes
 import sys
 import threading
 import time
@@ -12,6 +13,7 @@ from typing import Any, Callable
 
 from . import kernel, preemption
 from .patching import replace, replace_existing
+from .refusals import refusing
 
 _main_thread = threading.main_thread()
 # The threads that have started and not ended, by identifier.
@@ -154,6 +156,8 @@ def _enter(local: Local, is_new: bool = False) -> None:
     strand.finalizers.append(forget)
     if not is_new:
         type(local).__init__(local, *args, **kwargs)
+        # It may have waited, while another strand used the object.
+        _enter(local)
 
 
 def install() -> None:
@@ -173,5 +177,7 @@ def install() -> None:
         active_count=lambda: len(_running),
         _time=time.monotonic,
     )
+    # A common recipe for stopping a thread. It would find no real thread with a strand's identifier.
+    replace(ctypes.pythonapi, PyThreadState_SetAsyncExc=refusing("PyThreadState_SetAsyncExc"))
     # This hook repairs the records of real threads after the server's fork. It cannot be unregistered.
     getattr(threading, "_after_fork").__code__ = (lambda: None).__code__

@@ -1,5 +1,6 @@
 /** How a Python program's failures are shown, and what is refused instead of being blamed on the program. */
 import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { pythonLimits } from '../../../../../harness/runtime/guest/python/protocol.ts';
 import { needs } from '../../../../programs.ts';
 import { missingPython, pythonWith, simulated, simulatedSource, withFiles } from './running.ts';
@@ -92,7 +93,7 @@ describe('what Python cannot do in the simulator', function () {
     needs(this, missingPython());
   });
 
-  const imports = 'import ctypes, multiprocessing, os, socket, ssl, subprocess, time';
+  const imports = 'import ctypes, fcntl, multiprocessing, os, socket, ssl, subprocess, termios, time';
   const uses: Readonly<Record<string, string>> = {
     subprocess: 'subprocess.run(["true"])',
     multiprocessing: 'multiprocessing.Process().start()',
@@ -100,6 +101,11 @@ describe('what Python cannot do in the simulator', function () {
     'os.system': 'os.system("true")',
     TLS: 'ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).wrap_socket(socket.socket())',
     'Unix domain sockets': 'socket.socket(socket.AF_UNIX).bind("own.sock")',
+    'two sockets on one port':
+      'one = socket.create_server(("127.0.0.1", 0), reuse_port=True); socket.create_server(one.getsockname(), reuse_port=True)',
+    'ioctl on a socket or a pipe': 'fcntl.ioctl(socket.socket(), termios.FIONREAD, bytes(4))',
+    PyThreadState_SetAsyncExc: 'ctypes.pythonapi.PyThreadState_SetAsyncExc(0, None)',
+    'reading /dev/urandom (use os.urandom)': 'open("/dev/urandom", "rb")',
     ...(onLinux && { 'C code that opens a socket': 'ctypes.CDLL(None).socket(2, 1, 0)' }),
   };
 
@@ -114,6 +120,16 @@ describe('what Python cannot do in the simulator', function () {
       const start =
         'c = ctypes.CDLL(None)\nc.pthread_create(ctypes.byref(ctypes.c_void_p()), None, c.pause, None)';
       await assert.rejects(failureOf(`${imports}\n${start}\ntime.sleep(1)`), /C code that starts a thread/);
+    });
+
+  if (onLinux)
+    it('includes files in shared memory, which would outlive the seed', async () => {
+      const folder = mkdtempSync('/dev/shm/ordeal-test-');
+      try {
+        await assert.rejects(failureOf(`open("${folder}/state", "w")`), /Unsupported: writing to /);
+      } finally {
+        rmSync(folder, { recursive: true });
+      }
     });
 
   it('may be imported, and named in code that does not run', async () => {

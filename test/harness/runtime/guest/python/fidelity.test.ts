@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { freePort } from '../../../../../harness/runtime/process/freePort.ts';
 import { needs } from '../../../../programs.ts';
-import { missingPython, printedForReal, pythonWith, simulated } from './running.ts';
+import { missingPython, printedForReal, pythonWith, simulated, withFiles } from './running.ts';
 
 const folder = resolve('test/harness/runtime/guest/python/programs');
 
@@ -12,6 +12,7 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   'threads.py': [],
   'clocks.py': [],
   'process.py': [],
+  'machine.py': [],
   'objects.py': [],
   'streams.py': [],
   'readiness.py': [],
@@ -39,4 +40,18 @@ describe('a Python guest', function () {
         assert.equal(stdout, expected);
       }
     });
+
+  it('imports its own package, even if the simulator uses one of that name', async function () {
+    needs(this, missingPython());
+    const files = {
+      'json/__init__.py': '',
+      'json/decoder.py': 'whose = "own"',
+      'node.py': 'from json.decoder import whose\nprint(whose)',
+    };
+    await withFiles(files, async (folder) => {
+      const program = { folder, command: [pythonWith() ?? '', 'node.py'] };
+      const [outcome] = await simulated(program);
+      assert.equal(outcome?.stdout, await printedForReal(program));
+    });
+  });
 });

@@ -15,7 +15,7 @@ import type { Simulation } from '../../../../../harness/runtime/sim/simulation.t
 import { TraceHash } from '../../../../../harness/runtime/sim/traceHash.ts';
 import { eventually } from '../../../../eventually.ts';
 import { needs } from '../../../../programs.ts';
-import { missingPython, pythonWith, simulated, withFiles } from './running.ts';
+import { missingPython, pythonWith, simulated, simulatedSource, withFiles } from './running.ts';
 
 /** Starts a node, does one action each second, and returns the lines that it printed. */
 function printedDuring(
@@ -61,6 +61,28 @@ describe('the life of a Python node', function () {
     assert.deepEqual(again, first);
     assert.deepEqual(await simulated(program, [2]), [second]);
     for (const line of first.stdout.split('\n').slice(0, 6)) assert(!second?.stdout.includes(line), line);
+  });
+
+  it("depends on neither the machine's time zone nor the order of its folders", async () => {
+    const [outcome] = await simulatedSource(`
+import ctypes, glob
+getenv = ctypes.CDLL(None).getenv
+getenv.restype = ctypes.c_char_p
+for name in "dbfeac": open(name, "w").close()
+print(getenv(b"TZ").decode(), *glob.glob("?"))`);
+    assert.equal(outcome?.stdout, 'UTC a b c d e f\n');
+  });
+
+  it('has its own temporary folder, even if a library has looked for one', async () => {
+    const files = {
+      'site-packages/early.py': 'import tempfile\ntempfile.gettempdir()',
+      'node.py': 'import early, tempfile\ntempfile.NamedTemporaryFile()\nprint("written")',
+    };
+    await withFiles(files, async (folder) => {
+      const env = { PYTHONPATH: join(folder, 'site-packages') };
+      const [outcome] = await simulated({ folder, command: [pythonWith() ?? '', 'node.py'], env });
+      assert.equal(outcome?.stdout, 'written\n');
+    });
   });
 
   it('sees a clock fault in wall time only', async () => {

@@ -17,6 +17,7 @@ export interface Program {
   readonly folder: string;
   readonly command: readonly string[];
   readonly stdin?: string;
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 export interface Outcome {
@@ -54,10 +55,10 @@ export function missingPython(...modules: readonly string[]): readonly string[] 
  * opens, which ends the run after a minute.
  */
 export async function simulated(program: Program, seeds: readonly number[] = [1]): Promise<Outcome[]> {
-  const { folder, command, stdin = '' } = program;
+  const { folder, command, stdin = '', env = {} } = program;
   const simulator = new ProgramSimulator({
     ...{ folder, isResizable: false, readyMs: 60_000 },
-    programOf: () => ({ command, stdin }),
+    programOf: () => ({ command, stdin, env }),
     connect: (parts) =>
       new SocketTransport(parts, new Map([[node, { host: '127.0.0.1', address: '127.0.0.1', port: 1 }]])),
   });
@@ -84,8 +85,15 @@ export async function simulated(program: Program, seeds: readonly number[] = [1]
 }
 
 /** Rejects unless the program exits with code 0. */
-export function printedForReal({ folder, command: [python = '', ...args], stdin }: Program): Promise<string> {
-  const env = { PATH: process.env['PATH'], PYTHONUNBUFFERED: '1', PYTHONDONTWRITEBYTECODE: '1' };
+export function printedForReal(program: Program): Promise<string> {
+  const { folder, command, stdin } = program;
+  const [python = '', ...args] = command;
+  const env = {
+    PATH: process.env['PATH'],
+    PYTHONUNBUFFERED: '1',
+    PYTHONDONTWRITEBYTECODE: '1',
+    ...program.env,
+  };
   return new Promise((resolve, reject) => {
     const child = execFile(python, args, { cwd: folder, env, timeout: 60_000 }, (error, stdout) =>
       error === null ? resolve(stdout) : reject(new Error(error.message)),

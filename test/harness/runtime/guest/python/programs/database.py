@@ -41,6 +41,24 @@ for moment in "at", "'now'", "datetime()":
     print(abs(int(main.execute(f"SELECT strftime('%s', {moment}) FROM t").fetchone()[0]) - time.time()) < 30)
 print(main.execute("SELECT date('2020-01-31', '+1 day'), typeof(random())").fetchone()[:])
 
+reading = threading.Event()
+
+
+def read():
+    rows = sqlite3.connect(path).execute("SELECT n FROM t")
+    reading.set()
+    time.sleep(0.1)
+    rows.fetchall()
+
+
+threading.Thread(target=read).start()
+reading.wait()
+main.executescript("PRAGMA busy_timeout = 9000; BEGIN; INSERT INTO t (n) VALUES ('a;b'); COMMIT; -- once;")
+main.executescript("""
+    CREATE TRIGGER copy AFTER DELETE ON t BEGIN INSERT INTO t (n) VALUES (-old.n); END;;
+    DELETE FROM t WHERE n = 1""")
+print([row["n"] for row in main.execute("SELECT n FROM t")], main.in_transaction, repr(main.isolation_level))
+
 flags = []
 threading.Timer(0.05, flags.append, [True]).start()
 while not flags:

@@ -49,9 +49,15 @@ class Sized(typing.Protocol):
     def size(self): ...
 
 
+@typing.runtime_checkable
+class Growing(typing.Protocol):
+    def append(self, item): ...
+
+
 plain = Plain()
 print(len({plain, plain, Plain(), copy.copy(plain), Slotted(), Slotted()}), vars(plain))
 print(Key("a") in {"a"}, Version(1) in {Version(1)}, Role.LEADER in {Role("leader")}, Pair(1) in {(1,)})
+print(isinstance([], Growing), isinstance((), Growing))
 attempt("compared", lambda: hash(Compared()))
 attempt("record", lambda: hash(Record(1)))
 attempt("lock", lambda: pickle.dumps(threading.Lock()))

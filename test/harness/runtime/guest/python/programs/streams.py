@@ -1,4 +1,6 @@
 """TCP and UDP with blocking calls."""
+import fcntl
+import os
 import socket
 import struct
 import sys
@@ -77,6 +79,40 @@ if sys.platform == "linux":
     client.sendall(b"late")
     reader.join()
     print(client.recv(1))
+
+    old = socket.create_server(("127.0.0.1", 0))
+    place = old.getsockname()
+    acceptor = threading.Thread(target=attempt, args=["shut down meanwhile", old.accept])
+    acceptor.start()
+    time.sleep(0.5)
+    old.shutdown(socket.SHUT_RDWR)
+    old.close()
+    new, rival = socket.socket(), socket.socket()
+    for each in new, rival:
+        each.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        each.bind(place)
+    acceptor.join()
+    new.listen()
+    attempt("second listener", rival.listen)
+    rival.close()
+    print(socket.create_connection(place).getsockname() == new.accept()[1])
+
+    late, eager = socket.socket(), socket.socket()
+    late.bind(("127.0.0.1", 0))
+    eager.setblocking(False)
+    for step in range(5):
+        if step == 2:
+            late.listen()
+        attempt("connect again", lambda: eager.connect(late.getsockname()))
+        time.sleep(0.05)
+    print(eager.send(b"x"))
+
+client = socket.create_connection(address, source_address=("127.0.0.1", 0))
+print(listener.accept()[1] == client.getsockname())
+
+client, server = connect()
+fcntl.fcntl(server, fcntl.F_SETFL, os.O_NONBLOCK)
+attempt("non-blocking descriptor", lambda: server.recv(1))
 
 one, other = socket.socketpair()
 one.sendall(b"paired")

@@ -90,6 +90,21 @@ in_thread(count)
 print(vars(counter))
 
 
+class Session(threading.local):
+    def __init__(self):
+        self.owner = threading.current_thread().name
+        time.sleep(0.05)
+
+
+session, owners = Session(), []
+users = [threading.Thread(name=name, target=lambda: owners.append(session.owner)) for name in "ab"]
+for user in users:
+    user.start()
+for user in users:
+    user.join()
+print(sorted(owners))
+
+
 class Worker(threading.Thread):
     def __init__(self):
         super().__init__()
