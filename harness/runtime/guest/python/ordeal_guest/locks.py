@@ -47,6 +47,12 @@ class Permits:
         else:
             self._free += 1
 
+    def release(self) -> None:
+        raise NotImplementedError
+
+    def __exit__(self, *_: object) -> None:
+        self.release()
+
 
 def _seconds_of(blocking: bool, timeout: float) -> float | None:
     if timeout == -1:
@@ -58,7 +64,22 @@ def _seconds_of(blocking: bool, timeout: float) -> float | None:
     return timeout
 
 
-class Lock(Permits):
+class _Mutex(Permits):
+    _real_name: str
+
+    def locked(self) -> bool:
+        return not self._free
+
+    def __reduce__(self) -> Any:
+        raise TypeError(f"cannot pickle '{self._real_name}' object")
+
+    def __repr__(self) -> str:
+        return f"<{'unlocked' if self._free else 'locked'} {self._real_name} object>"
+
+
+class Lock(_Mutex):
+    _real_name = "_thread.lock"
+
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if self._free and timeout == -1:
             self._free = 0
@@ -70,27 +91,16 @@ class Lock(Permits):
             raise RuntimeError("release unlocked lock")
         self._give()
 
-    def locked(self) -> bool:
-        return not self._free
-
     __enter__ = acquire
-
-    def __exit__(self, *_: object) -> None:
-        self.release()
 
     def _at_fork_reinit(self) -> None:
         Permits.__init__(self)
 
-    def __reduce__(self) -> Any:
-        raise TypeError("cannot pickle '_thread.lock' object")
 
-    def __repr__(self) -> str:
-        return f"<{'unlocked' if self._free else 'locked'} _thread.lock object>"
-
-
-class RLock(Permits):
+class RLock(_Mutex):
     """The methods with an underscore are those that `threading.Condition` calls."""
 
+    _real_name = "_thread.RLock"
     _owner: kernel.Strand | None = None
     _depth = 0
 
@@ -110,13 +120,7 @@ class RLock(Permits):
             self._owner = None
             self._give()
 
-    def locked(self) -> bool:
-        return not self._free
-
     __enter__ = acquire
-
-    def __exit__(self, *_: object) -> None:
-        self.release()
 
     def _is_owned(self) -> bool:
         return self._owner is kernel.current
@@ -136,12 +140,6 @@ class RLock(Permits):
     def _at_fork_reinit(self) -> None:
         Permits.__init__(self)
         self._owner, self._depth = None, 0
-
-    def __reduce__(self) -> Any:
-        raise TypeError("cannot pickle '_thread.RLock' object")
-
-    def __repr__(self) -> str:
-        return f"<{'unlocked' if self._free else 'locked'} _thread.RLock object>"
 
 
 class SemLock(Permits):
@@ -175,9 +173,6 @@ class SemLock(Permits):
             self._give()
 
     __enter__ = acquire
-
-    def __exit__(self, *_: object) -> None:
-        self.release()
 
     def _is_mine(self) -> bool:
         return self._depth > 0 and self._owner is kernel.current

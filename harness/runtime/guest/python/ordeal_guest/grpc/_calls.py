@@ -171,3 +171,19 @@ class StreamingMethod:
         refuse(f"gRPC streams ({self._path})")
 
     with_call = future = __call__
+
+
+class BaseChannel:
+    _state: ChannelState
+    _callable_type: Any
+
+    def unary_unary(
+        self,
+        method: str,
+        request_serializer: Codec = None,
+        response_deserializer: Codec = None,
+        _registered_method: bool = False,
+    ) -> Any:
+        return self._callable_type(Method(self._state, method, request_serializer, response_deserializer))
+
+    unary_stream = stream_unary = stream_stream = StreamingMethod

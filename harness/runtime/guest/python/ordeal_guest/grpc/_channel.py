@@ -7,11 +7,11 @@ from types import TracebackType
 from typing import Any
 
 from . import _wire
-from ._calls import ChannelState, Method, Rpc, StreamingMethod
+from ._calls import BaseChannel, ChannelState, Method, Rpc
 from ._settings import GivenOptions
 from ._threads import LOCK, Callbacks, Timer
 from ._types import (
-    Call, ChannelConnectivity, Codec, Future, FutureCancelledError, FutureTimeoutError, RpcError, StatusCode,
+    Call, ChannelConnectivity, Future, FutureCancelledError, FutureTimeoutError, RpcError, StatusCode,
 )
 
 _Subscriber = Callable[[ChannelConnectivity], object]
@@ -183,21 +183,12 @@ class UnaryUnaryMultiCallable:
         return rpc
 
 
-class Channel:
+class Channel(BaseChannel):
+    _callable_type = UnaryUnaryMultiCallable
+
     def __init__(self, target: str, options: GivenOptions = None, compression: object = None) -> None:
         self._subscriptions: list[tuple[_Subscriber, _Subscriber]] = []
         self._state = ChannelState(target, options)
-
-    def unary_unary(
-        self,
-        method: str,
-        request_serializer: Codec = None,
-        response_deserializer: Codec = None,
-        _registered_method: bool = False,
-    ) -> UnaryUnaryMultiCallable:
-        return UnaryUnaryMultiCallable(Method(self._state, method, request_serializer, response_deserializer))
-
-    unary_stream = stream_unary = stream_stream = StreamingMethod
 
     def subscribe(self, callback: _Subscriber, try_to_connect: bool | None = None) -> None:
         callbacks, subchannel = self._state.callbacks, self._state.subchannel

@@ -8,10 +8,10 @@ from typing import Any
 
 from ...refusals import refuse
 from .. import _wire
-from .._calls import ChannelState, Method, Rpc, StreamingMethod
+from .._calls import BaseChannel, ChannelState, Method, Rpc
 from .._settings import GivenOptions
 from .._threads import LOCK
-from .._types import ChannelConnectivity, Codec, StatusCode
+from .._types import ChannelConnectivity, StatusCode
 from ._types import AioRpcError, Metadata, UsageError, post
 
 
@@ -133,7 +133,9 @@ class UnaryUnaryMultiCallable:
         return UnaryUnaryCall(rpc)
 
 
-class Channel:
+class Channel(BaseChannel):
+    _callable_type = UnaryUnaryMultiCallable
+
     def __init__(
         self,
         target: str,
@@ -144,17 +146,6 @@ class Channel:
         if interceptors:
             refuse("gRPC interceptors")
         self._state = ChannelState(target, options)
-
-    def unary_unary(
-        self,
-        method: str,
-        request_serializer: Codec = None,
-        response_deserializer: Codec = None,
-        _registered_method: bool = False,
-    ) -> UnaryUnaryMultiCallable:
-        return UnaryUnaryMultiCallable(Method(self._state, method, request_serializer, response_deserializer))
-
-    unary_stream = stream_unary = stream_stream = StreamingMethod
 
     def get_state(self, try_to_connect: bool = False) -> ChannelConnectivity:
         if self._state.is_closed:
