@@ -175,6 +175,7 @@ def install() -> None:
 
     _divert(os, "read", lambda descriptor, size: get(descriptor).read(size))
     _divert(os, "write", write)
+    _divert(os, "writev", lambda descriptor, buffers: write(descriptor, b"".join(buffers)))
     _divert(os, "close", close)
     _divert(os, "dup", lambda descriptor: add(get(descriptor)))
     _divert(os, "fstat", lambda descriptor: os.stat_result((get(descriptor).file_type | 0o600, *[0] * 9)))

@@ -73,10 +73,10 @@ def _patch_asyncio(asyncio: Any) -> None:
     def scheduling_in_order(real: Callable[..., object]) -> Callable[..., object]:
         """The real function puts coroutines in a set before it schedules them."""
 
-        def call(work: Iterable[object], **options: object) -> object:
-            if asyncio.isfuture(work) or asyncio.iscoroutine(work):
-                return real(work, **options)
-            return real([asyncio.ensure_future(one) for one in dict.fromkeys(work)], **options)
+        def call(fs: Iterable[object], **options: object) -> object:
+            if asyncio.isfuture(fs) or asyncio.iscoroutine(fs):
+                return real(fs, **options)
+            return real([asyncio.ensure_future(one) for one in dict.fromkeys(fs)], **options)
 
         return call
 

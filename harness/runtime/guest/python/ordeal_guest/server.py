@@ -15,7 +15,7 @@ from .settings import ServerSettings
 _fork, _exit, _read, _write, _dup2, _open = os.fork, os._exit, os.read, os.write, os.dup2, os.open
 _mkfifo, _access = os.mkfifo, os.access
 
-# These bind what is about to be replaced. A `.pth` file may have imported them already.
+# These bind what is about to be replaced. A `.pth` file or our own imports may have loaded them already.
 _IMPORTED_TOO_EARLY = {"socket", "selectors", "ssl", "subprocess", "logging", "queue", "shutil", "tempfile"}
 
 
@@ -60,12 +60,12 @@ def _prepare(settings: ServerSettings) -> Callable[[], NoReturn]:
 
 def _simulate_system() -> None:
     """The order matters: a module of the standard library binds what it needs when it is first imported."""
-    for name in list(sys.modules):
-        if name.partition(".")[0] in _IMPORTED_TOO_EARLY:
-            del sys.modules[name]
     from . import clocks, descriptors, files, libraries, locks, ordering, polling, preemption
     from . import randomness, refusals, signals, sockets, stdio, threads
 
+    for name in list(sys.modules):
+        if name.partition(".")[0] in _IMPORTED_TOO_EARLY:
+            del sys.modules[name]
     for part in (clocks, locks, threads, randomness, ordering, signals, descriptors, stdio, polling, sockets):
         part.install()
     for part in (refusals, libraries, files, preemption):

@@ -17,32 +17,23 @@ _BUSY_TIMEOUT = re.compile(r"\s*pragma\s+busy_timeout\s*[=(]\s*(\d+)", re.IGNORE
 _NOW = {"current_timestamp": "%Y-%m-%d %H:%M:%S", "current_date": "%Y-%m-%d", "current_time": "%H:%M:%S"}
 # The functions that take a time, and its position. It defaults to "now".
 _TIME_AT = {"date": 0, "time": 0, "datetime": 0, "julianday": 0, "unixepoch": 0, "strftime": 1}
-_PARAMETERS = "database", "timeout", "detect_types", "isolation_level", "check_same_thread", "factory"
+_PARAMETERS = (
+    *("database", "timeout", "detect_types", "isolation_level", "check_same_thread"),
+    *("factory", "cached_statements", "uri"),
+)
 
 
 def patch(sqlite3: Any) -> None:
+    """The classes are replaced, so that a program's subclasses and their calls of `super` wait too."""
     real_connect = sqlite3.connect
-
-    @functools.lru_cache(maxsize=None)
-    def plain() -> Any:
-        return real_connect(":memory:", check_same_thread=False)
+    cursor_type = _waiting_cursor(sqlite3.Cursor)
+    connection_type = _waiting_connection(sqlite3.Connection, cursor_type)
 
     def connect(*args: Any, **options: Any) -> Any:
-        options.update(zip((*_PARAMETERS, "cached_statements", "uri"), args))
-        factory = _waiting_connection(options.get("factory", sqlite3.Connection))
-        connection = real_connect(**{**options, "timeout": 0, "check_same_thread": False, "factory": factory})
-        connection._wait_seconds = options.get("timeout", 5.0)
-        connection._owner = kernel.current.ident if options.get("check_same_thread", True) else None
-        _add_functions(connection, plain)
-        try:
-            # A kill leaves the real files intact, so waiting for the real disk would only cost time.
-            sqlite3.Cursor(connection).execute("PRAGMA synchronous = OFF")
-        except sqlite3.DatabaseError:
-            pass
-        return connection
+        return real_connect(**{"factory": connection_type, **dict(zip(_PARAMETERS, args)), **options})
 
-    replace(sqlite3, connect=connect)
-    replace(sqlite3.dbapi2, connect=connect)
+    for module in sqlite3, sqlite3.dbapi2:
+        replace(module, connect=connect, Connection=connection_type, Cursor=cursor_type)
 
 
 def _attempt(connection: Any, call: Callable[[], Any]) -> Any:
@@ -87,7 +78,6 @@ def _without_implicit_transactions(connection: Any) -> Iterator[None]:
             connection.isolation_level = level
 
 
-@functools.lru_cache(maxsize=None)
 def _waiting_cursor(base: Any) -> Any:
     def execute(cursor: Any, sql: str, parameters: Any = ()) -> Any:
         if found := _BUSY_TIMEOUT.match(sql):
@@ -113,10 +103,23 @@ def _waiting_cursor(base: Any) -> Any:
     return type(base.__name__, (base,), {**members, "__module__": base.__module__})
 
 
-@functools.lru_cache(maxsize=None)
-def _waiting_connection(base: Any) -> Any:
-    def cursor(connection: Any, factory: Any = None) -> Any:
-        return base.cursor(connection, _waiting_cursor(factory or sys.modules["sqlite3"].Cursor))
+def _waiting_connection(base: Any, cursor_type: Any) -> Any:
+    @functools.lru_cache(maxsize=None)
+    def plain() -> Any:
+        return base(":memory:", check_same_thread=False)
+
+    def initialize(connection: Any, *args: Any, **options: Any) -> None:
+        options.update(zip(_PARAMETERS, args))
+        base.__init__(connection, **{**options, "timeout": 0, "check_same_thread": False})
+        connection._wait_seconds = options.get("timeout", 5.0)
+        connection._owner = kernel.current.ident if options.get("check_same_thread", True) else None
+        _add_functions(connection, plain)
+        with contextlib.suppress(connection.DatabaseError):
+            # A kill leaves the real files intact, so waiting for the real disk would only cost time.
+            cursor_type.__base__(connection).execute("PRAGMA synchronous = OFF")
+
+    def cursor(connection: Any, factory: Any = cursor_type) -> Any:
+        return base.cursor(connection, factory)
 
     def commit(connection: Any) -> None:
         _attempt(connection, lambda: base.commit(connection))
@@ -135,14 +138,7 @@ def _waiting_connection(base: Any) -> Any:
 
     members: dict[str, Any] = {"cursor": cursor, "commit": commit, "__exit__": leave}
     members.update((name, on_new_cursor(name)) for name in ("execute", "executemany", "executescript"))
-    # A program's own subclass keeps its methods, and may use the connection before `connect` has returned.
-    own = {name: member for name, member in members.items() if not _overrides(base, name)}
-    defaults = {"_owner": None, "_wait_seconds": 5.0, "__module__": base.__module__}
-    return type(base.__name__, (base,), {**own, **defaults})
-
-
-def _overrides(base: Any, name: str) -> bool:
-    return getattr(base, name) is not getattr(sys.modules["sqlite3"].Connection, name)
+    return type(base.__name__, (base,), {**members, "__init__": initialize, "__module__": base.__module__})
 
 
 def _add_functions(connection: Any, plain: Callable[[], Any]) -> None:

@@ -42,13 +42,17 @@ describe('a Python program in the simulator', function () {
     needs(this, missingPython());
   });
 
-  async function exitCodeOf(mistakes: readonly string[], flags: string): Promise<number | null> {
+  async function exitCodeOf(
+    mistakes: readonly string[],
+    flags: string,
+    source = counter,
+  ): Promise<number | null> {
     const run = [pythonWith(), 'node.py', '{port}', '{dataDir}', ...mistakes];
     writeFileSync(
       join(folder(), 'submission.json'),
       JSON.stringify({ name: 'counter', model: 'crdt', nodes: 1, run }),
     );
-    writeFileSync(join(folder(), 'node.py'), counter);
+    writeFileSync(join(folder(), 'node.py'), source);
     const fixed = ['--submission', folder(), '--jobs', '1', '--no-shrink', '--guarantee', 'no-lost-writes'];
     return (await runCommand(['sim', ...fixed, ...flags.split(' ')])).code;
   }
@@ -63,6 +67,11 @@ describe('a Python program in the simulator', function () {
     assert.equal(await exitCodeOf(['no-fsync'], flags('disk')), 1);
     assert.equal(await exitCodeOf(['no-fsync'], flags('kill')), 0);
     assert.equal(await exitCodeOf([], flags('disk')), 0);
+  });
+
+  it('is refused a power loss if it imports a store that syncs in C', async () => {
+    const source = counter.replace('os, sys', 'os, shelve, sys');
+    assert.equal(await exitCodeOf([], '--faults disk --seed 1 --seeds 1', source), 254);
   });
 
   it("finds none of an earlier seed's files", async () => {

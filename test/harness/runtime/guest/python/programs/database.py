@@ -41,6 +41,19 @@ for moment in "at", "'now'", "datetime()":
     print(abs(int(main.execute(f"SELECT strftime('%s', {moment}) FROM t").fetchone()[0]) - time.time()) < 30)
 print(main.execute("SELECT date('2020-01-31', '+1 day'), typeof(random())").fetchone()[:])
 
+
+class Own(sqlite3.Connection):
+    def execute(self, *args):
+        return super().execute(*args)
+
+
+for other in Own(path), sqlite3.Connection(path), sqlite3.connect(path, factory=Own):
+    rival = sqlite3.connect(path, check_same_thread=False)
+    rival.execute("UPDATE t SET n = n")
+    threading.Timer(0.05, rival.commit).start()
+    with other:
+        print(type(other).__name__, other.execute("UPDATE t SET n = n").rowcount)
+
 reading = threading.Event()
 
 

@@ -4,6 +4,7 @@ import multiprocessing
 import os
 import pathlib
 import platform
+import shutil
 import socket
 import tempfile
 import threading
@@ -27,5 +28,8 @@ with tempfile.TemporaryDirectory() as folder:
         waiter.join()
         attempt("region", lambda: fcntl.lockf(held, fcntl.LOCK_EX, 1, 0))
     print([one.name for one in pathlib.Path(folder).rglob("l*")], [rest for _, *rest in os.walk(folder)])
+    path.write_text("copied")
+    print(pathlib.Path(shutil.copytree(path.parent, f"{folder}/copy"), "lock").read_text())
 print(os.path.exists(folder))
+os.writev(1, [b"two ", b"parts\n"])
 print("done")
