@@ -8,17 +8,20 @@ import sys
 import types
 from typing import Any, Callable, Sequence
 
-from . import patching, program
+from . import green, host, patching, program
 from .patching import replace, replace_existing, when_imported
 from .refusals import refuse
 
 # Modules of this package that are imported in the place of a library.
 STAND_INS = {"grpc": "grpc"}
-# Their C code opens sockets, starts threads or switches stacks.
+# Their C code opens sockets, starts threads or switches stacks. But see `_announces_gevent`.
 NATIVE = {
     *("aiodns", "confluent_kafka", "eventlet", "gevent", "MySQLdb", "psycopg", "psycopg2", "pycares"),
     *("pycurl", "pynng", "uvloop", "watchfiles", "zmq"),
 }
+_GEVENT_IMPORTS = [f"{word} {name}" for word in ("import", "from", ",") for name in ("gevent", "grequests")]
+
+_is_gevent_real = False
 
 
 class _Refused(type):
@@ -42,13 +45,22 @@ class _Finder(importlib.abc.MetaPathFinder, importlib.abc.Loader):
         self, name: str, path: Sequence[str] | None, target: types.ModuleType | None = None
     ) -> importlib.machinery.ModuleSpec | None:
         top = name.partition(".")[0]
+        if not host.is_connected() and _importer().f_globals is vars(program) and _announces_gevent():
+            # A library keeps what it imports, so it matters whether that happens before `patch_all`.
+            raise ImportError(f"{name} is left for the program to import")
+        if _is_gevent_real and top in ("gevent", "grpc"):
+            if ("grpc" if top == "gevent" else "gevent") in sys.modules:
+                refuse("gRPC together with gevent")
+            if top == "gevent" and not name.startswith(green.NATIVE_PARTS):
+                return None
         if top not in NATIVE and top not in STAND_INS:
             return None
         installed = importlib.machinery.PathFinder.find_spec(top)
         if installed is None or patching.is_own_file(installed.origin or ""):
             return None
         # Libraries such as uvicorn and aiohttp try these, and do without them.
-        if top in ("uvloop", "aiodns", "watchfiles") and not _is_imported_by_program():
+        is_optional = top in ("uvloop", "aiodns", "watchfiles")
+        if is_optional and not patching.is_own_file(_importer().f_code.co_filename):
             raise ModuleNotFoundError(f"No module named {name!r}", name=name)
         return importlib.machinery.ModuleSpec(name, self, is_package=True)
 
@@ -60,11 +72,20 @@ class _Finder(importlib.abc.MetaPathFinder, importlib.abc.Loader):
             setattr(module, "__getattr__", lambda member: refused_member(name, member))
 
 
-def _is_imported_by_program() -> bool:
+def _announces_gevent() -> bool:
+    """Decided before any library is imported. If only a library asks for gevent, it is too late."""
+    global _is_gevent_real
+    is_mentioned = any(map(program.mentions, _GEVENT_IMPORTS))
+    _is_gevent_real = is_mentioned and importlib.machinery.PathFinder.find_spec("gevent") is not None
+    return _is_gevent_real
+
+
+def _importer() -> types.FrameType:
+    machinery = "importlib", "_frozen", patching.__name__
     frame = sys._getframe(2)
-    while frame.f_back is not None and frame.f_globals["__name__"].startswith(("importlib", "_frozen")):
+    while frame.f_back is not None and frame.f_globals.get("__name__", "").startswith(machinery):
         frame = frame.f_back
-    return patching.is_own_file(frame.f_code.co_filename)
+    return frame
 
 
 def _run_without_reloader(main: Callable[[], object], *_: object, **__: object) -> None:
@@ -84,6 +105,7 @@ def install() -> None:
     # `platform.platform` would run `uname -p`.
     when_imported("platform", lambda module: replace(module._Processor, get=module.machine))
     sys.meta_path.insert(0, _Finder())
+    green.install()
     when_imported("werkzeug._reloader", lambda it: replace(it, run_with_reloader=_run_without_reloader))
     # The debugger's PIN is derived from this, which on macOS takes a subprocess.
     when_imported("werkzeug.debug", lambda module: replace_existing(module, get_machine_id=lambda: b"ordeal"))

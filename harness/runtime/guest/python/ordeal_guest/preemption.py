@@ -64,6 +64,11 @@ def start(preempts: bool) -> None:
         _refuel()
 
 
+def stop() -> None:
+    """For the rest of this life, threads are switched only where they wait."""
+    vars(builtins)[_IS_ON] = False
+
+
 def preempts() -> bool:
     return bool(vars(builtins)[_IS_ON])
 

@@ -22,6 +22,9 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   'plain_requests.py': ['requests'],
   'flask_web.py': ['flask', 'requests'],
   'async_web.py': ['aiohttp', 'fastapi', 'uvicorn'],
+  'green_threads.py': ['gevent'],
+  'green_web.py': ['gevent', 'flask', 'requests'],
+  'green_hubs.py': ['gevent'],
 };
 
 describe('a Python guest', function () {
