@@ -19,7 +19,6 @@ NATIVE = {
     *("aiodns", "confluent_kafka", "eventlet", "gevent", "MySQLdb", "psycopg", "psycopg2", "pycares"),
     *("pycurl", "pynng", "uvloop", "watchfiles", "zmq"),
 }
-_GEVENT_IMPORTS = [f"{word} {name}" for word in ("import", "from", ",") for name in ("gevent", "grequests")]
 
 _is_gevent_real = False
 
@@ -75,8 +74,8 @@ class _Finder(importlib.abc.MetaPathFinder, importlib.abc.Loader):
 def _announces_gevent() -> bool:
     """Decided before any library is imported. If only a library asks for gevent, it is too late."""
     global _is_gevent_real
-    is_mentioned = any(map(program.mentions, _GEVENT_IMPORTS))
-    _is_gevent_real = is_mentioned and importlib.machinery.PathFinder.find_spec("gevent") is not None
+    is_imported = program.imports("gevent") or program.imports("grequests")
+    _is_gevent_real = is_imported and importlib.machinery.PathFinder.find_spec("gevent") is not None
     return _is_gevent_real
 
 
