@@ -9,6 +9,7 @@ import builtins
 import collections
 import sys
 import threading
+import types
 import weakref
 
 from . import kernel
@@ -28,6 +29,8 @@ IDLE_LAPS_MIN = 5_000
 LAPS_PER_NAP = 100_000
 
 _LAP, _TICK, _IS_ON = "__ordeal_lap__", "__ordeal_tick__", "__ordeal_preempts__"
+# `inspect.CO_OPTIMIZED`
+_HAS_FAST_LOCALS = 1
 _SCALARS = int, bool, str, bytes
 _SIZED = list, dict, set, tuple, bytearray, collections.deque
 
@@ -149,13 +152,21 @@ def _lap() -> None:
     if stretch is None:
         return
     stretch.laps += LAPS_PER_CHECK
-    frame = sys._getframe(1)
-    variables = [frame.f_code, *map(_summary, frame.f_locals.values())]
+    variables = _variables_of(sys._getframe(1))
     stretch.idle_laps = stretch.idle_laps + LAPS_PER_CHECK if variables == stretch.variables else 0
     stretch.variables = variables
     if stretch.idle_laps >= IDLE_LAPS_MIN or stretch.laps % LAPS_PER_NAP == 0:
         kernel.nap()
         stretch.turn = kernel.current.turn
+
+
+def _variables_of(frame: types.FrameType) -> list[object]:
+    snapshot = frame.f_locals
+    variables = [frame.f_code, *map(_summary, snapshot.values())]
+    # Before 3.13 the frame keeps this copy, and so would keep open a socket that the program has dropped.
+    if sys.version_info < (3, 13) and frame.f_code.co_flags & _HAS_FAST_LOCALS:
+        snapshot.clear()
+    return variables
 
 
 def _summary(value: object) -> object:

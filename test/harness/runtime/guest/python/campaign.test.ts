@@ -1,6 +1,7 @@
 /** Whole `sim` commands on Python programs. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import type { SimResult } from '../../../../../harness/engine/sim/result.ts';
 import { runCommand, type CommandResult } from '../../../../command.ts';
 import { needs } from '../../../../programs.ts';
 import { missingPython, pythonWith, withFiles } from './running.ts';
@@ -83,11 +84,12 @@ describe('sim with a Python program', function () {
       '--no-shrink',
       '--json',
     ];
-    const run = async (...more: string[]) => JSON.parse((await runCommand([...flags, ...more])).stdout);
+    const run = async (...more: string[]) =>
+      JSON.parse((await runCommand([...flags, ...more])).stdout) as SimResult;
     const [one, three] = [await run('--jobs', '1'), await run('--jobs', '3')];
     assert.equal(one.failures.length, 5);
-    assert.equal(one.failures.at(-1).seed, one.seeds);
-    assert.match(one.caveats.at(-1), /stopped after 5 failures; --seeds 100/);
+    assert.equal(one.failures.at(-1)?.seed, one.seeds);
+    assert.match(one.caveats?.at(-1) ?? '', /stopped after 5 failures; --seeds 100/);
     assert.equal(three.hash, one.hash);
     assert.equal((await run('--seeds', String(one.seeds + 2))).seeds, one.seeds + 2);
   });

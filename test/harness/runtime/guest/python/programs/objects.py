@@ -65,4 +65,17 @@ print(pickle.loads(pickle.dumps(Version(2))))
 reference = weakref.ref(plain)
 del plain
 print(reference())
+
+
+def count_survivors():
+    survivors = laps = 0
+    latest = Plain()
+    while laps < 300:
+        earlier, latest = weakref.ref(latest), Plain()
+        survivors += earlier() is not None
+        laps += 1
+    return survivors
+
+
+print(count_survivors())
 print("done")
