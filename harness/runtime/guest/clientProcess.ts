@@ -15,7 +15,7 @@ export class ClientProcess {
   private readonly shared: Shared;
   private guest: ClientGuest | undefined;
 
-  constructor(create: (machine: Machine) => ClientGuest, shared: Shared) {
+  constructor(create: (machine: Machine) => ClientGuest, shared: Shared, nodes: readonly VirtualProcess[]) {
     this.shared = shared;
     this.process = new VirtualProcess({
       ...{ ...shared, node, script: '', args: [], env: {}, stdin: undefined, trace: undefined },
@@ -23,6 +23,10 @@ export class ClientProcess {
       preempts: false,
       losesPower: false,
       excusesExit: () => false,
+      mounts: {
+        peekOf: (name) => nodes.find((one) => one.node === name)?.peek,
+        refuse: () => shared.turns.unsupported("an adapter that changes a node's files"),
+      },
     });
   }
 

@@ -11,7 +11,7 @@ import { basename, dirname, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 
 export class VirtualFile {
-  size: number;
+  private size: number;
   private bytes: Buffer;
   /**
    * The durable content is the first `syncedSize` bytes. Before any of them changes, they are copied to

@@ -1,6 +1,7 @@
 /** The interface between the simulator and a language. A guest is one incarnation of a user's program, in virtual time. */
 import type { Prng } from '../../base/prng.ts';
 import type { VirtualFiles } from './files.ts';
+import type { Peek } from './nodeFolders.ts';
 import type { Sockets } from './sockets/sockets.ts';
 import type { WatchdogReport } from './watchdog.ts';
 
@@ -40,6 +41,8 @@ export interface Guest {
   ended?(): void;
   /** For a guest that keeps its files itself: undoes unsynced writes after `ended`. Returns how many files lost data. */
   losePower?(): number;
+  /** For a guest that keeps its files itself. It also works after `ended`. */
+  readonly peek?: Peek;
   /** An error escaped from the program's code, or one of its promises was rejected without a handler. */
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
 }

@@ -72,10 +72,14 @@ export class ProgramSimulator {
       );
       client =
         createClient &&
-        new ClientProcess((machine) => createClient(machine, config), {
-          ...shared,
-          prng: prng.fork('adapter'),
-        });
+        new ClientProcess(
+          (machine) => createClient(machine, config),
+          {
+            ...shared,
+            prng: prng.fork('adapter'),
+          },
+          processes,
+        );
       return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait, client });
     });
     const { scheduler } = simulation;

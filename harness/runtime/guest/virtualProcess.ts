@@ -7,6 +7,7 @@ import type { Trace } from '../sim/trace.ts';
 import type { VirtualNode } from '../sim/virtualCluster.ts';
 import { VirtualFiles } from './files.ts';
 import type { Guest, Launch, Machine } from './machine.ts';
+import { NodeFolders, peekInto, type MountedNodes, type Peek } from './nodeFolders.ts';
 import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
 
@@ -23,6 +24,8 @@ export interface ProcessSetup
   readonly trace: Trace | undefined;
   /** Whether an exit now is caused by a probe, which is no part of the test. The process is then restarted. */
   readonly excusesExit: () => boolean;
+  /** For a client: the nodes whose folders it may read. */
+  readonly mounts?: MountedNodes;
 }
 
 /** The state of one incarnation, from a start to the next exit. */
@@ -57,8 +60,15 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   constructor(setup: ProcessSetup) {
     this.node = setup.node;
     this.setup = setup;
-    this.files = new VirtualFiles(setup.workingDirectory, [dataDirectory, '/tmp']);
+    const { workingDirectory: folder, mounts } = setup;
+    const scratch = [dataDirectory, '/tmp'];
+    this.files = mounts ? new NodeFolders(folder, scratch, mounts) : new VirtualFiles(folder, scratch);
   }
+
+  readonly peek: Peek = (folder, rest) => {
+    if (this.lastGuest?.peek !== undefined) return this.lastGuest.peek(folder, rest);
+    return peekInto(this.files, (folder === 'data' ? dataDirectory : this.setup.workingDirectory) + rest);
+  };
 
   start(ready: (problem: string | null) => void): void {
     if (this.instance?.isTerminating === false) return ready(null);

@@ -9,6 +9,7 @@ import type { Submission } from '../../contract/submission.ts';
 import { VirtualGrpcClient } from '../../runtime/guest/grpc/grpcClient.ts';
 import type { LibraryGuest } from '../../runtime/guest/javascript/libraryGuest.ts';
 import type { Machine } from '../../runtime/guest/machine.ts';
+import { mountOf } from '../../runtime/guest/nodeFolders.ts';
 import type { ClientGuest, VirtualProgram } from '../../runtime/guest/transport.ts';
 import type { GrpcMethods } from '../../runtime/process/grpcCall.ts';
 import { protoMethods } from '../../runtime/process/grpcMethods.ts';
@@ -49,8 +50,10 @@ function clientOf(
   const deployment = submissionDeployment(manifest, config.nodes, config.options);
   const grpc = methods && grpcOn(machine, methods);
   const nodes = new Map<NodeId, AdapterNode>();
-  for (const [node, place] of placesOf(deployment))
-    nodes.set(node, withoutFiles(adapterNode({ ...place, host: place.address }, '', grpc), machine));
+  for (const [node, place] of placesOf(deployment)) {
+    const seen = { ...place, host: place.address, dataDirectory: mountOf(node, 'data') };
+    nodes.set(node, adapterNode(seen, mountOf(node, 'program'), grpc));
+  }
   const timers = timersOf(machine);
   let client: UserClient<unknown, AdapterNode> | undefined;
 
@@ -105,12 +108,6 @@ function grpcOn(machine: Machine, methods: GrpcMethods): GrpcService {
         new Promise((resolve) => client.send({ host, address: host, port }, request, timeoutMs, resolve)),
     },
   };
-}
-
-/** Each guest has its own file system. */
-function withoutFiles(node: AdapterNode, machine: Machine): AdapterNode {
-  const hidden = { enumerable: false, get: () => machine.unsupported("an adapter that uses a node's files") };
-  return Object.defineProperties(node, { folder: hidden, dataDir: hidden });
 }
 
 /** The default connection, as in a real run. */

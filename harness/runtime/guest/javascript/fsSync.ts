@@ -106,7 +106,7 @@ export class SyncFs {
     }
     const [open, file] = this.#file(fd, 'write');
     if ((open.flags & (O_WRONLY | O_RDWR)) === 0) fail('EBADF', 'write');
-    const at = open.flags & O_APPEND ? file.size : (position ?? open.position);
+    const at = open.flags & O_APPEND ? file.content.length : (position ?? open.position);
     file.write(buffer, at);
     if (position === null) open.position = at + buffer.length;
     if (open.flags & (O_SYNC | O_DSYNC)) file.sync();
@@ -310,7 +310,7 @@ function bitsOf(mode: unknown): number {
 function statsOf(entry: Entry, machine: Machine): object {
   const isFile = entry !== 'directory';
   const stats = {
-    size: isFile ? entry.size : 0,
+    size: isFile ? entry.content.length : 0,
     mode: isFile ? constants.S_IFREG | (permissions.get(entry) ?? 0o644) : constants.S_IFDIR | 0o755,
     uid: userId,
     gid: userId,

@@ -2,6 +2,7 @@
 import { cpSync, lstatSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Machine } from '../machine.ts';
+import { peekOnDisk, type Peek } from '../nodeFolders.ts';
 import { dataDirectory } from '../virtualProcess.ts';
 import { DurableFiles } from './durableFiles.ts';
 import type { EffectHandlers, ServerSettings } from './protocol.ts';
@@ -42,6 +43,8 @@ export class NodeFiles {
     }
     this.durable = disks.get(root);
   }
+
+  readonly peek: Peek = (name, rest) => peekOnDisk((name === 'data' ? this.data : this.folder) + rest);
 
   /** An argument or a variable, as the program gets it. */
   translate(text: string): string {

@@ -1,6 +1,7 @@
 /** One life of a Python node. Each event is a step: the process runs until all its threads wait, while this one blocks. */
 import { dirname } from 'node:path';
 import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import type { Peek } from '../nodeFolders.ts';
 import { dataDirectory } from '../virtualProcess.ts';
 import { explainDeath } from './death.ts';
 import { NodeFiles } from './files.ts';
@@ -74,6 +75,8 @@ export class PythonGuest implements Guest {
   ended(): void {
     this.endLife();
   }
+
+  readonly peek: Peek = (folder, rest) => this.files.peek(folder, rest);
 
   losePower(): number {
     return this.files.losePower();

@@ -4,6 +4,8 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand, type CommandResult } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { needs } from '../../../programs.ts';
+import { missingPython } from '../../runtime/guest/python/running.ts';
 
 /** A line protocol over TCP. Every node forwards to the first, unless it is told to read from its own memory. */
 const store = `
@@ -89,11 +91,39 @@ describe('sim with a submission', () => {
     assert.match(stderr, /the setup of lines did not succeed within 1 s:\n.*the store is not open/);
   });
 
-  it("rejects an adapter that reads a node's files", async () => {
-    const { code, stderr } = await sim({}, adapter.replace("'OPEN'", "'OPEN ' + node.folder"));
-    assert.equal(code, 254, stderr);
-    assert.match(stderr, /does not support an adapter that uses a node's files[^]*jepsen/);
+  it("lets an adapter read a node's files", async () => {
+    const reading = (name: string) =>
+      `import { readFileSync } from 'node:fs';${adapter}`.replace(
+        "'OPEN'",
+        `readFileSync(node.folder + '/${name}', 'utf8').match(/OPEN/)[0]`,
+      );
+    const { code, stdout, stderr } = await sim({}, reading('store.mjs'));
+    assert.equal(code, 0, stdout + stderr);
+    assert.match((await sim({ readySeconds: 1 }, reading('absent'))).stderr, /ENOENT/);
   });
+
+  it('sees the log of a Python node grow', async function () {
+    needs(this, missingPython());
+    const flags = ['--seeds', '2', '--seed', '1', '--faults', 'none', '--json'];
+    const { code, stdout } = await runCommand([
+      'sim',
+      '--submission',
+      'test/submissions/shape-log',
+      ...flags,
+    ]);
+    assert.equal(code, 0, stdout);
+  });
+
+  for (const name of ['store.mjs', 'new'])
+    it(`rejects an adapter that writes to a node's file: ${name}`, async () => {
+      const writing = `import { appendFileSync } from 'node:fs';${adapter}`;
+      const { code, stderr } = await sim(
+        {},
+        writing.replace("'OPEN'", `appendFileSync(node.folder + '/${name}', 'x')`),
+      );
+      assert.equal(code, 254, stderr);
+      assert.match(stderr, /does not support an adapter that changes a node's files[^]*jepsen/);
+    });
 });
 
 describe('sim with a message loop', () => {
