@@ -23,4 +23,19 @@ export interface NodeState {
   readonly state: Json;
   /** A short summary, if the model provides one. */
   readonly summary?: string;
+  /** The state in Raft's terms, if the system implements Raft. */
+  readonly raft?: RaftState;
+}
+
+/** A field is absent if the node does not report it. */
+export interface RaftState {
+  readonly role?: 'leader' | 'candidate' | 'follower';
+  readonly term?: number;
+  /** As the node names the candidate; null if it has not voted in this term. */
+  readonly votedFor?: string | number | null;
+  readonly commit?: number;
+  /** The term of each entry, from index `logFrom`. */
+  readonly log?: readonly number[];
+  /** Default: 1. It is higher after a snapshot, or if only the end of a long log was kept. */
+  readonly logFrom?: number;
 }

@@ -8,7 +8,7 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import { MalformedHistory, operationsOf, type Op, type Operation } from '../../harness/contract/event.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import type { Results } from '../../harness/contract/results.ts';
-import type { SimTrace } from '../../harness/contract/trace.ts';
+import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { FindMessages } from '../messages/transit.ts';
 import { bandsOf, type Band } from './bands.ts';
@@ -40,6 +40,8 @@ interface HistoryInput {
   readonly messages?: FindMessages;
   /** The trace of a simulated run. Replaces the message log. */
   readonly trace?: SimTrace;
+  /** The sampled states of a real run, sorted by time. A simulated run has them in its trace. */
+  readonly states?: readonly NodeState[];
 }
 
 export interface ReportInput extends HistoryInput {
