@@ -1,6 +1,8 @@
 /** The description of a system under test, which every kind of target provides. */
 import type { NodeId } from '../base/ids.ts';
+import type { Json } from '../base/json.ts';
 import type { Claim } from './claim.ts';
+import type { RaftState } from './trace.ts';
 import type { WireRequest } from './wire.ts';
 
 /** An option of a model (`--set name=value`). Values are strings on the command line and typed after parsing. */
@@ -121,4 +123,6 @@ export interface System {
 export interface Descriptions {
   message?(message: unknown): string | undefined;
   status(status: unknown): string | undefined;
+  /** Set if the model implements Raft. Takes a status as JSON. */
+  raft?(status: Json): RaftState | undefined;
 }

@@ -5,7 +5,7 @@ import type { MessageRecord } from './messageRecord.ts';
 export interface SimTrace {
   readonly messages: readonly MessageRecord[];
   readonly logs: readonly NodeLog[];
-  /** Recorded only for reference models. */
+  /** Empty for a program that does not serve its state. */
   readonly states: readonly NodeState[];
 }
 
@@ -16,7 +16,7 @@ export interface NodeLog {
   readonly text: string;
 }
 
-/** A line of states.jsonl: a node's state from the moment it became durable. */
+/** A line of states.jsonl: a node's state, from the moment it was sampled or, in a simulated reference model, became durable. */
 export interface NodeState {
   readonly timeNs: number;
   readonly node: string;

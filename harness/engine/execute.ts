@@ -2,6 +2,7 @@
 import { nsPerMs, type Op } from '../contract/event.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
+import type { NodeState } from '../contract/trace.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
 import { driveRun } from '../runtime/process/processDriver.ts';
@@ -29,6 +30,8 @@ export interface Execution {
   /** Why the history could not be written, such as a full disk. The run ended at that point. */
   readonly writeError: Error | undefined;
   readonly output: NodeOutput;
+  /** The sampled states, if the nodes serve any. */
+  readonly states?: readonly NodeState[];
   /** Counts of the links' effects on messages. */
   readonly linkProbes: Readonly<Record<string, number>>;
 }
@@ -61,7 +64,7 @@ export async function execute(
   try {
     const { cluster } = system;
     const client = await system.connect();
-    const run = runnerOf(plan);
+    const run = runnerOf(plan, { sampling: 'polled' });
     const preflight = target.preflight?.(run, plan, folder.paths);
     let nextViewNs = 0;
     const { interrupted, durationMs } = await driveRun({
@@ -86,9 +89,11 @@ export async function execute(
     const view = { ...last, warnings: [...last.warnings, ...((await system.warnings?.()) ?? [])] };
     const traffic = await cluster.traffic();
     tryWrite(() => writer.close());
+    const states = run.states?.log.states ?? [];
+    tryWrite(() => folder.writeStates(states));
     const problem = interrupted || writeError ? null : preflight?.diagnose(history, cluster);
     if (problem) return { history, problem };
-    return { history, view, interrupted, writeError, output, linkProbes: linkProbes(traffic) };
+    return { history, view, interrupted, writeError, output, states, linkProbes: linkProbes(traffic) };
   } finally {
     tryWrite(() => writer.close());
     await system.close();

@@ -23,9 +23,10 @@ export function deadlineMsOf({ target, model, config }: Plan): number {
 /** `clients` overrides how the target's clients behave. */
 export function runnerOf(
   { target, config, model, workload, profile }: Plan,
-  clients: Pick<RunnerOptions, 'profile' | 'timings'> = {},
+  clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling'> = {},
 ): Runner {
-  const options = { config, workload, model, profile, ...target.runnerOptions?.(config), ...clients };
+  const { state } = target;
+  const options = { config, workload, model, profile, state, ...target.runnerOptions?.(config), ...clients };
   const test = directedTestNamed(config.test ?? '');
   return test === undefined ? new Runner(options) : directedRun(test, options);
 }

@@ -72,7 +72,7 @@ function uncheckedResults(
 export async function writeResults(
   { config, model, workload }: Pick<Plan, 'config' | 'model' | 'workload'>,
   folder: RunFolder,
-  outcome: Pick<Execution, 'history' | 'output'> | RunFailure,
+  outcome: Pick<Execution, 'history' | 'output' | 'states'> | RunFailure,
   results: Results,
   trace?: SimTrace,
 ): Promise<void> {
@@ -87,6 +87,7 @@ export async function writeResults(
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
       ...('output' in outcome && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),
+      ...('states' in outcome && outcome.states.length > 0 && { states: outcome.states }),
       ...(trace !== undefined && { trace }),
     }),
   );

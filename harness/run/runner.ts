@@ -11,6 +11,7 @@
  * deterministic: the same reports produce the same commands.
  */
 import type { ConvergenceTiming } from '../contract/claim.ts';
+import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
@@ -21,6 +22,7 @@ import type { RunConfig } from '../contract/config.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
+import type { StateSource } from '../contract/state.ts';
 import { faultyPhase } from '../faults/schedule.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
@@ -30,11 +32,15 @@ import { FollowUps, followUpsMs } from './followUps.ts';
 import { probeOf, Recovery } from './recovery.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { sessionsFor, settlingFor } from './sessions.ts';
+import { StatePolls } from './state/statePolls.ts';
+import { StateWatch } from './state/stateWatch.ts';
 import { type TimerName, RuntimePort } from './runtimePort.ts';
 
 export class Runner implements Run {
   readonly firstWrite: FirstWrite | undefined;
   readonly followUpsMs: number;
+  readonly states: StateWatch | undefined;
+  private readonly statePolls: StatePolls | undefined;
   private readonly options: RunnerOptions;
   private readonly config: RunConfig;
   private readonly timings: RunTimings;
@@ -126,15 +132,30 @@ export class Runner implements Run {
     const { clients, faults, settling } = this;
     const members = all.filter((node) => !fronts.includes(node));
     this.director = options.lead?.({ port, clients, faults, requests, members, entrances, settling });
+    const state = options.sampling && options.state;
+    this.states = state && new StateWatch(state);
+    this.statePolls = options.sampling === 'polled' && state ? this.pollsFor(state, fronts) : undefined;
+  }
+
+  private pollsFor({ request }: StateSource, fronts: readonly NodeId[]): StatePolls {
+    return new StatePolls({
+      request,
+      nodes: () => this.faults.nodes.filter((node) => !fronts.includes(node)),
+      requests: this.requests,
+      onSample: (sample) => this.states?.add(sample, this.port.nowNs),
+    });
   }
 
   on(report: Report, nowNs: number): readonly Command[] {
     if (this.phase === 'done') return [];
     this.port.advance(nowNs);
+    this.statePolls?.onReport(report);
     this.handle(report);
     this.fireTimers();
     this.advance();
-    return this.port.take();
+    const commands = this.port.take();
+    if (this.states !== undefined) for (const command of commands) this.statePolls?.onCommand(command);
+    return commands;
   }
 
   get isProbing(): boolean {
@@ -191,6 +212,7 @@ export class Runner implements Run {
     port.start();
     port.timers.set('phase', port.atMs(faultyPhase(this.config.timeLimitSeconds).startMs));
     this.faults.start();
+    if (this.statePolls !== undefined) port.timers.set('state', port.nowNs);
   }
 
   /** Handles every timer that is due. */
@@ -208,6 +230,8 @@ export class Runner implements Run {
       case 'recovery':
         if (this.phase === 'recovery') timers.set('recovery', this.recovery.poll(nowNs));
         return;
+      case 'state':
+        return timers.set('state', this.statePolls?.poll(nowNs) ?? null);
       case 'generator':
         return;
       default:

@@ -5,6 +5,7 @@ import type { Front, MembershipRequests, System, OptionValues } from '../contrac
 import type { RunConfig } from '../contract/config.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { StateSource } from '../contract/state.ts';
 import type { Director, DirectedRun } from './director.ts';
 
 export interface RunnerOptions {
@@ -29,6 +30,10 @@ export interface RunnerOptions {
   /** The service's API. Defaults to the built-in key–value profile. */
   readonly profile?: ApiProfile;
   readonly timings?: Partial<RunTimings>;
+  /** Where the nodes serve their state. It is sampled only if `sampling` is set too. */
+  readonly state?: StateSource | undefined;
+  /** Whether the run polls for samples, or the runtime reports them. */
+  readonly sampling?: 'polled' | 'reported';
   /** Drives the run until healing, in place of the workload's generator and the schedule. */
   readonly lead?: (run: DirectedRun) => Director;
 }

@@ -10,7 +10,7 @@ import type { ClusterAction, Command } from '../contract/runtime.ts';
 import { Timers } from './timers.ts';
 
 /** Client timers are identified by thread number, and the others by name. */
-export type TimerName = number | FaultTimer | 'phase' | 'generator' | 'recovery';
+export type TimerName = number | FaultTimer | 'phase' | 'generator' | 'recovery' | 'state';
 export type FaultTimer = 'nemesis' | 'perform' | 'leader' | 'members';
 
 export class RuntimePort<Name = TimerName> {

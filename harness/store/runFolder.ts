@@ -5,6 +5,7 @@
  *     config.json     everything needed to reproduce the run
  *     history.jsonl   the history, written as the run proceeds
  *     messages.jsonl  the message log of a Maelstrom program
+ *     states.jsonl    the nodes' states, if they serve any
  *     results.json    the verdict
  *     report.html     the verdict, explained
  *     nodes/<id>/     output and data of each node
@@ -24,6 +25,7 @@ import type { RunConfig } from '../contract/config.ts';
 import { textOf } from '../text/encoding.ts';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import { describeTarget, type TargetConfig } from '../contract/target.ts';
+import type { NodeState } from '../contract/trace.ts';
 import { HistoryWriter } from '../history/historyWriter.ts';
 import { makeFolder } from './makeFolder.ts';
 import type { Results } from '../contract/results.ts';
@@ -71,6 +73,13 @@ export class RunFolder {
 
   writeResults(results: Results): void {
     writeAtomically(this.paths.results, `${JSON.stringify(results, null, 2)}\n`);
+  }
+
+  /** Writes no file if there are none. */
+  writeStates(states: readonly NodeState[]): void {
+    if (states.length === 0) return;
+    const lines = states.map((state) => `${JSON.stringify(state)}\n`);
+    writeAtomically(join(this.paths.folder, 'states.jsonl'), lines.join(''));
   }
 
   writeReport(html: string): void {

@@ -12,6 +12,7 @@ import type { Op } from '../contract/event.ts';
 import type { Problem, Results } from '../contract/results.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import type { StateSource } from '../contract/state.ts';
 import type { Run } from '../contract/runtime.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { RunPaths } from '../store/runFolder.ts';
@@ -45,6 +46,8 @@ export interface SystemUnderTest<Model extends System = System> {
   readonly startupMs?: number;
   /** The optional operations that the system is known to implement. Default: every operation in its profile. */
   readonly offered?: readonly ActionKind[];
+  /** Set if its nodes serve their state. */
+  readonly state?: StateSource | undefined;
 
   /** The system's client API. */
   profile(options: OptionValues): ApiProfile;

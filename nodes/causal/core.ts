@@ -160,6 +160,7 @@ export class CausalCore extends GossipCore<CausalProtocol> {
     this.out.persist(this.recordOf(state));
     this.journaled += state.entries.length;
     this.out.probe('state-joined');
+    this.out.log("caught up from a peer's whole state");
     this.buffer.dropApplied(this.replica.applied);
     this.applyBuffered();
   }

@@ -59,6 +59,7 @@ export class Waiting {
   private reject(id: RequestId): void {
     this.out.probe('session-refused');
     const why = 'this node has not caught up with the session';
+    this.out.log(`refused a request: ${why}`);
     this.out.reply(id, { type: 'refused', error: 'temporarily-unavailable', why });
   }
 }

@@ -85,6 +85,7 @@ export class Escrow {
     if (rules.recordsTransfers) objects.take(key, after, transfer);
     out.send(from, { type: 'rights', key, state: after });
     out.probe('rights-given');
+    out.log(`gave ${from} rights to ${key}`);
   }
 
   onRights(from: NodeId, { key, state }: Extract<Message, { type: 'rights' }>): void {

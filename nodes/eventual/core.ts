@@ -145,7 +145,10 @@ export class EventualCore extends GossipCore<EventualProtocol> {
       const local = this.store.versionsOf(key);
       const versions = this.rules.merge(local, remote, this.self);
       if (versions === local) continue;
-      if (local.length > 0 && versions.length > 1) this.out.probe('siblings-met');
+      if (local.length > 0 && versions.length > 1) {
+        this.out.probe('siblings-met');
+        this.out.log(`kept ${versions.length} concurrent versions of ${key}`);
+      }
       this.change(key, versions);
     }
   }

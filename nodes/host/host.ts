@@ -62,6 +62,9 @@ export class Host<P extends Protocol> {
     probes: {},
   };
 
+  /** Receives the core's decisions. */
+  onDecision: ((decision: string) => void) | undefined;
+
   private readonly parts: HostParts<P>;
   private readonly timers: Timers<P['timer']>;
   private readonly commit = new OutputCommit<Batch<P>>();
@@ -151,6 +154,8 @@ export class Host<P extends Protocol> {
     const now = this.parts.clock();
     const effects = core.step(event, now);
     this.count(event, effects.probes);
+    if (effects.decisions !== undefined)
+      for (const decision of effects.decisions) this.onDecision?.(decision);
     // Timers are not output, so they take effect immediately. An election must not wait for the disk.
     for (const { timer, delayMs } of effects.timers) {
       if (delayMs === null) this.timers.cancel(timer);

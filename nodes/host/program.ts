@@ -4,6 +4,7 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import type { NodeModel } from '../kernel/model.ts';
+import { decisionLog } from './decisionLog.ts';
 import { folderDisk } from './disk.ts';
 import { FlagsError, parseFlags, usage, type NodeFlags } from './flags.ts';
 import { JournalCorrupt } from './journalFormat.ts';
@@ -52,6 +53,10 @@ async function run({ folder, exitWithStdin, ...flags }: NodeFlags): Promise<void
   const { self, port } = { ...flags, port: node.port };
   process.stdout.write(
     `${JSON.stringify({ ready: true, node: self, port, incarnation: node.incarnation })}\n`,
+  );
+  node.host.onDecision = decisionLog(
+    (text) => process.stdout.write(text),
+    () => performance.now(),
   );
 }
 

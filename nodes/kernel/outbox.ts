@@ -12,6 +12,7 @@ export class Outbox<P extends Protocol> {
   private replies: { id: RequestId; response: P['response'] }[] = [];
   private timers: { timer: P['timer']; delayMs: number | null }[] = [];
   private probes: string[] = [];
+  private decisions: string[] | undefined;
 
   /** Appends a record that must be durable before any output of this step is released. */
   persist(record: P['record']): void {
@@ -45,9 +46,14 @@ export class Outbox<P extends Protocol> {
     this.probes.push(name);
   }
 
+  /** Adds a line to the node's log. It is for decisions, not for every request or heartbeat. */
+  log(decision: string): void {
+    (this.decisions ??= []).push(decision);
+  }
+
   /** Returns all effects collected since the last call, and empties the outbox. */
   drain(): Effects<P> {
-    const { journal, compacted, sends, replies, timers, probes } = this;
+    const { journal, compacted, sends, replies, timers, probes, decisions } = this;
     // Most steps have few kinds of effects, so reallocate only the arrays that were used.
     if (journal.length > 0) this.journal = [];
     if (sends.length > 0) this.sends = [];
@@ -61,8 +67,8 @@ export class Outbox<P extends Protocol> {
       timers: timers.length > 0 ? timers : none,
       probes: probes.length > 0 ? probes : none,
     };
-    if (compacted === undefined) return effects;
-    this.compacted = undefined;
-    return { compacted, ...effects };
+    if (compacted === undefined && decisions === undefined) return effects;
+    this.compacted = this.decisions = undefined;
+    return { ...(compacted && { compacted }), ...effects, ...(decisions && { decisions }) };
   }
 }

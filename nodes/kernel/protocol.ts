@@ -59,6 +59,8 @@ export interface Effects<P extends Protocol> {
   readonly timers: readonly { readonly timer: P['timer']; readonly delayMs: number | null }[];
   /** Names of notable events in this step (an election, a truncation, …), counted by the host. */
   readonly probes: readonly string[];
+  /** The decisions of this step, one short line each, for the node's log. Absent if there are none. */
+  readonly decisions?: readonly string[];
 }
 
 export interface ProtocolCore<P extends Protocol> {

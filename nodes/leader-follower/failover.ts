@@ -23,7 +23,10 @@ type PromiseResponse = Extract<Message, { type: 'promise' }>;
 /** Handles the leader timeout. */
 export function onLeaderTimeout(replica: Replica): void {
   const { rules, epoch, self } = replica;
-  if (replica.leader !== null && replica.leader !== self) replica.out.probe('leader-fell-silent');
+  if (replica.leader !== null && replica.leader !== self) {
+    replica.out.probe('leader-fell-silent');
+    replica.out.log(`epoch ${epoch}: no word from the leader ${replica.leader}`);
+  }
   replica.alive = [self];
   // A node without peers belongs to no cluster yet, unless it is node 1.
   const isAlone = replica.peers.length === 0 && self !== firstLeader;
@@ -83,6 +86,7 @@ function countPromises(replica: Replica, { epoch, binding, ends }: Tally): void 
     // Promise first, so that this node's promise is durable before it requests any others.
     enterEpoch(replica, epoch);
     replica.out.probe('takeover-begun');
+    replica.out.log(`epoch ${epoch}: started a takeover`);
     requestPromises(replica, epoch, true);
     return;
   }
@@ -94,6 +98,7 @@ function countPromises(replica: Replica, { epoch, binding, ends }: Tally): void 
     return;
   }
   replica.out.probe('another-log-was-more-advanced');
+  replica.out.log(`epoch ${epoch}: nominated ${chosen}, whose log is the most advanced`);
   replica.out.send(chosen, { type: 'lead', epoch });
 }
 

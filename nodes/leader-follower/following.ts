@@ -22,6 +22,7 @@ export function onLeaderMessage(replica: Replica, from: NodeId, message: Append 
   if (!replica.rules.acceptsLeader(message.epoch, replica.epoch)) {
     replica.out.send(from, { type: 'fenced', epoch: replica.epoch });
     replica.out.probe('leader-fenced');
+    replica.out.log(`epoch ${replica.epoch}: rejected ${from}, the leader of epoch ${message.epoch}`);
     return;
   }
   if (message.epoch > replica.epoch) enterEpoch(replica, message.epoch);
@@ -73,6 +74,7 @@ function acceptEntries(replica: Replica, entries: readonly Entry[]): void {
 function truncate(replica: Replica, from: Index): void {
   replica.log.truncateFrom(from);
   replica.out.probe('log-truncated');
+  replica.out.log(`epoch ${replica.epoch}: deleted the entries from index ${from}`);
   replica.journaledShownIndex = Math.min(replica.journaledShownIndex, from - 1);
   if (replica.appliedIndex < from) return;
   restore(replica, stateAt(replica, from - 1));
@@ -90,6 +92,7 @@ function onInstall(replica: Replica, from: NodeId, { snapshot, round }: Install)
     restore(replica, stateAt(replica, index));
     compactJournal(replica);
     replica.out.probe('snapshot-installed');
+    replica.out.log(`epoch ${epoch}: installed a snapshot at index ${index}`);
   }
   replica.safeIndex = Math.max(replica.safeIndex, index);
   replica.shownIndex = Math.max(replica.shownIndex, index);

@@ -41,7 +41,9 @@ function updateAlive(replica: Replica, { followers }: Leadership): void {
   const sinceMs = now.monotonicMs - options.heartbeatTimeout;
   const alive = [self, ...replica.peers.filter((peer) => (followers.get(peer)?.lastHeardMs ?? 0) > sinceMs)];
   if (alive.length < replica.alive.length) replica.out.probe('follower-fell-silent');
-  if (alive.join() !== replica.alive.join()) replica.alive = alive;
+  if (alive.join() === replica.alive.join()) return;
+  replica.alive = alive;
+  replica.out.log(`epoch ${replica.epoch}: in contact with ${alive.slice(1).join(', ') || 'no follower'}`);
 }
 
 function hasQuorumContact({ now, options }: Replica, { followers }: Leadership): boolean {

@@ -42,6 +42,7 @@ export function becomeLeader(replica: Replica): void {
   replica.out.cancelTimer('silence');
   replica.out.setTimer('heartbeat', options.heartbeatInterval);
   replica.out.probe('leadership-began');
+  replica.out.log(`epoch ${epoch}: became the leader`);
 }
 
 /** Steps down, whether or not a later epoch is known, and responds to all pending requests. */
@@ -54,6 +55,7 @@ export function stepDown(replica: Replica): void {
   replica.alive = [replica.self];
   replica.out.cancelTimer('heartbeat');
   replica.out.probe('leader-stepped-down');
+  replica.out.log(`epoch ${replica.epoch}: stepped down`);
   resetLeaderTimer(replica);
   for (const { id, form } of leadership.writes.values()) {
     // The entry may already be on other nodes, so the next leader may or may not keep it.

@@ -115,6 +115,13 @@ export class Log<E extends LogEntry> {
 /** The maximum number of entries in a view's JSON form. A whole log may be too long for one string. */
 const shownEntriesMax = 20;
 
+export interface LogJson<E> {
+  readonly baseIndex: Index;
+  readonly baseTerm: Term;
+  readonly length: number;
+  readonly lastEntries: readonly E[];
+}
+
 /** A point-in-time view of a log. The shared array may have grown since, so only its first `length` entries count. */
 export class LogView<E extends LogEntry> {
   readonly baseIndex: Index;
@@ -171,7 +178,7 @@ export class LogView<E extends LogEntry> {
   }
 
   /** Serializes the view's last entries, excluding any that were appended to the shared array later. */
-  toJSON(): object {
+  toJSON(): LogJson<E> {
     const { baseIndex, baseTerm, length } = this;
     const lastEntries = this.shared.slice(Math.max(0, length - shownEntriesMax), length);
     return { baseIndex, baseTerm, length, lastEntries };

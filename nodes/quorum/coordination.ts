@@ -159,7 +159,9 @@ function repair(replica: Replica, coordination: Coordination, version: Version):
   }
   const lagging = [...coordination.held].filter(([, held]) => !covers(held, version));
   for (const [node] of lagging) storeAt(replica, coordination, node);
-  if (lagging.length > 0) replica.out.probe('read-repaired');
+  if (lagging.length === 0) return;
+  replica.out.probe('read-repaired');
+  replica.out.log(`read repair of ${coordination.key} at ${lagging.map(([node]) => node).join(', ')}`);
 }
 
 function enterStore(replica: Replica, coordination: Coordination, version: Version): void {
@@ -269,7 +271,9 @@ function chooseStandIns(replica: Replica, coordination: Coordination, missing: r
   const others = replica.ring.preferenceList(key).filter((node) => !isReplica(replica, node, key));
   for (const [at, node] of missing.entries()) {
     const standIn = others[at];
-    if (standIn !== undefined) standIns.set(standIn, node);
+    if (standIn === undefined) continue;
+    standIns.set(standIn, node);
+    replica.out.log(`${standIn} stands in for ${node}, for ${key}`);
   }
   if (missing.length > 0 && others.length > 0) replica.out.probe('stand-in-asked');
 }

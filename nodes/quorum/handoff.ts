@@ -26,5 +26,6 @@ export function onDelivered(replica: Replica, node: NodeId, key: string, timesta
   changes.push({ type: 'delivered', node, key, timestamp: result.dropped });
   if (!result.isReady || !options.handoff) return;
   replica.out.probe('hints-handed-over');
+  replica.out.log(`handed a batch of hints over to ${node}`);
   deliverHints(replica, node);
 }

@@ -85,6 +85,7 @@ export function advanceChange(raft: Raft, leadership: Leadership): void {
     leadership.change = null;
     raft.out.reply(change.id, { type: 'members', members: raft.membership.members });
     raft.out.probe('membership-changed');
+    raft.out.log(`term ${raft.term}: the members are now ${raft.membership.members.join(', ')}`);
   }
 }
 

@@ -152,6 +152,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
       rejectStaleLeader(raft, from);
       return;
     }
+    if (raft.leader !== from) raft.out.log(`term ${raft.term}: following ${from}`);
     if (raft.role !== 'follower') becomeFollower(raft, raft.term, from);
     raft.leader = from;
     raft.leaderContactMs = raft.now.monotonicMs;

@@ -1,5 +1,8 @@
 /** Formats log entries, messages and states for invariant violations and diagrams, in the terms of the Raft paper. */
+import { raftSummary } from '../../harness/contract/state.ts';
 import type { Descriptions } from '../../harness/contract/system.ts';
+import type { RaftState } from '../../harness/contract/trace.ts';
+import type { LogJson } from '../log/log.ts';
 import { describeCommand, describeOperation } from '../machines/describe.ts';
 import type { Entry, Message, Status } from './messages.ts';
 
@@ -8,9 +11,6 @@ export function describeEntry({ index, term, command }: Entry): string {
   if (command.type === 'members') return `${index}/${term} members ${command.members.join(',')}`;
   return `${index}/${term} ${command.type === 'operation' ? describeCommand(command) : command.type}`;
 }
-
-/** The log is shown as the terms of its last entries, as in the paper's figures. */
-const termsShown = 5;
 
 export const describe: Descriptions = {
   message(given) {
@@ -29,10 +29,21 @@ export const describe: Descriptions = {
     return `${entries.length === 0 ? 'heartbeat' : `AppendEntries [${entries.join(', ')}]`}, commit ${message.commitIndex}`;
   },
   status(given) {
-    const { role, term, log, commitIndex } = given as Partial<Status>;
+    if (!Object.hasOwn(given as object, 'log')) return undefined;
+    const { role, term, log, commitIndex: commit } = given as Status;
+    return `${role}, ${raftSummary({ ...termsOf(log.toJSON()), term, commit })}`;
+  },
+  raft(given) {
+    const { role, term, votedFor, log, commitIndex: commit } = given as unknown as StatusJson;
     if (log === undefined) return undefined;
-    const terms = log.entries.slice(-termsShown).map((entry) => entry.term);
-    const earlier = log.lastIndex > terms.length ? ['…'] : [];
-    return `${role}, term ${term}, log [${[...earlier, ...terms].join(' ')}], commit ${commitIndex}`;
+    // A pre-candidate has not started an election: it keeps its term and its vote.
+    return { role: role === 'pre-candidate' ? 'follower' : role, term, votedFor, commit, ...termsOf(log) };
   },
 };
+
+/** A proxy's status has no log. */
+type StatusJson = Omit<Status, 'log'> & { readonly log?: LogJson<Entry> };
+
+function termsOf({ baseIndex, length, lastEntries }: LogJson<Entry>): Pick<RaftState, 'log' | 'logFrom'> {
+  return { log: lastEntries.map(({ term }) => term), logFrom: baseIndex + length - lastEntries.length + 1 };
+}

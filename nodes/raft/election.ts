@@ -24,6 +24,7 @@ export function onElectionTimeout(raft: Raft): void {
   resetElectionTimer(raft);
   if (!mayCampaign(raft)) return;
   if (raft.role === 'pre-candidate') raft.out.probe('pre-vote-lost');
+  else raft.out.log(`term ${raft.term}: election timeout, asking for pre-votes`);
   campaign(raft, { preVote: true, transfer: false });
 }
 
@@ -91,6 +92,16 @@ export function onRequestVote(raft: Raft, from: NodeId, message: RequestVote): v
     setHardState(raft, raft.term, from);
     resetElectionTimer(raft);
   }
+  const refusal = ignored
+    ? 'it has a leader'
+    : message.term < raft.term
+      ? `term ${message.term} is over`
+      : isUpToDate
+        ? `it voted for ${raft.votedFor}`
+        : `the log of ${from} is behind`;
+  raft.out.log(
+    `term ${raft.term}: ${granted ? `voted for ${from}` : `denied ${from} its vote, because ${refusal}`}`,
+  );
   raft.out.send(from, { type: 'vote', term: raft.term, granted, preVote: false });
 }
 

@@ -119,6 +119,9 @@ export function receiveEntries(raft: Raft, from: NodeId, message: AppendEntries)
   const first = rules.firstNewEntry(log, entries);
   if (first !== null) {
     if (first.index <= log.lastIndex) {
+      raft.out.log(
+        `term ${raft.term}: deleted entries ${first.index} to ${log.lastIndex}, to follow ${from}`,
+      );
       log.truncateFrom(first.index);
       raft.membership.truncateFrom(first.index);
       raft.out.probe('log-truncated');

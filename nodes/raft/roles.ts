@@ -23,6 +23,8 @@ export function resetElectionTimer(raft: Raft): void {
 export function becomeFollower(raft: Raft, term: Term, leader: NodeId | null): void {
   assert(term >= raft.term, 'terms never decrease');
   const { leadership } = raft;
+  const why =
+    term > raft.term ? 'because a later term has begun' : 'because it lost its majority or left the cluster';
   if (term > raft.term) setHardState(raft, term, null);
   raft.role = 'follower';
   raft.leader = leader;
@@ -30,6 +32,7 @@ export function becomeFollower(raft: Raft, term: Term, leader: NodeId | null): v
   raft.leadership = null;
   if (leadership === null) return;
   raft.out.probe('leader-stepped-down');
+  raft.out.log(`term ${term}: stepped down, ${why}`);
   raft.out.cancelTimer('heartbeat');
   resetElectionTimer(raft);
   failPendingRequests(raft, leadership);
@@ -76,6 +79,7 @@ export function becomeCandidate(raft: Raft): void {
   raft.leader = null;
   raft.votes = new Set([raft.self]);
   raft.out.probe('election-started');
+  raft.out.log(`term ${raft.term}: started an election`);
 }
 
 /** Becomes leader, and appends a no-op to establish the commit index (§6.4). The first heartbeat round carries it. */
@@ -108,4 +112,5 @@ export function becomeLeader(raft: Raft): void {
   raft.out.cancelTimer('election');
   raft.out.setTimer('heartbeat', raft.options.heartbeatMs);
   raft.out.probe('election-won');
+  raft.out.log(`term ${raft.term}: elected by ${[...raft.votes].join(', ')}`);
 }

@@ -32,6 +32,7 @@ export function maybeCompact(raft: Raft): void {
   log.compactTo(Math.max(log.baseIndex, appliedIndex - Math.floor(options.snapshotEntries / 2)));
   compactJournal(raft, raft.snapshot);
   raft.out.probe('log-compacted');
+  raft.out.log(`term ${raft.term}: took a snapshot at index ${appliedIndex}`);
 }
 
 /** Rewrites the journal as the snapshot, the hard state, the remaining log and the commit index. */
@@ -135,6 +136,7 @@ function install(raft: Raft, snapshot: Snapshot): void {
   raft.membership.append(kept);
   compactJournal(raft, snapshot);
   raft.out.probe('snapshot-installed');
+  raft.out.log(`term ${raft.term}: installed a snapshot at index ${index}`);
 }
 
 /** Restores the state machine, sessions, configuration and commit index. The caller updates the log. */

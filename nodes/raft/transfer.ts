@@ -66,4 +66,5 @@ export function resolveTransfer(raft: Raft): void {
   raft.out.cancelTimer('transfer');
   raft.out.reply(transferClient.id, { type: 'transferred', leader });
   raft.out.probe('leadership-transferred');
+  raft.out.log(`term ${raft.term}: transferred leadership to ${leader}`);
 }

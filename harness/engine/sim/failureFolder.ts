@@ -53,7 +53,7 @@ export async function writeRunFolder(
   for (const op of history) writer.append(op);
   writer.close();
   writeLines(paths.messages, run.messages);
-  if (run.states.length > 0) writeLines(join(paths.folder, 'states.jsonl'), run.states);
+  folder.writeStates(run.states);
   const stored: ScenarioFile = { version: 1, options: portableOptions(options, run), scenario };
   writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
 

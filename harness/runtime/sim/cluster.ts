@@ -103,6 +103,7 @@ export class SimCluster implements VirtualCluster {
       stepping: observer.stepping.bind(observer),
       released: observer.released.bind(observer),
       probe: observer.probe.bind(observer),
+      decided: (node, decision) => setup.trace?.log(node, 'stdout', `${decision}\n`),
       failed: observer.failed.bind(observer),
     };
     const create = (id: NodeId): void => void this.hosts.set(id, new SimHost(this.hostSetup(id), this.ports));

@@ -40,6 +40,7 @@ export interface HostPorts {
    */
   released(node: NodeId, incarnation: number, status: unknown): void;
   probe(name: string): void;
+  decided?(node: NodeId, decision: string): void;
   /** The core threw. The node is down. */
   failed(node: NodeId, error: unknown): void;
 }
@@ -267,6 +268,8 @@ export class SimHost implements VirtualNode {
       else instance.timers.set(timer, delayMs);
     }
     for (const probe of effects.probes) this.ports.probe(probe);
+    if (effects.decisions !== undefined)
+      for (const line of effects.decisions) this.ports.decided?.(this.id, line);
     const batch: Batch = { sends: effects.sends, replies: effects.replies, status };
     const hasRecords = effects.compacted !== undefined || effects.journal.length > 0;
     const isFree = instance.commit.add(batch, hasRecords);

@@ -49,7 +49,14 @@ export class Trace {
     if (this.states.length === entriesMax || JSON.stringify(previous?.state) === JSON.stringify(state))
       return;
     const summary = this.describe?.status(status);
-    this.states.push({ timeNs: this.sinceNs(), node, state, ...(summary && { summary }) });
+    const raft = this.describe?.raft?.(state);
+    this.states.push({
+      timeNs: this.sinceNs(),
+      node,
+      state,
+      ...(summary && { summary }),
+      ...(raft && { raft }),
+    });
   }
 
   log(node: string, stream: NodeLog['stream'], text: string): void {

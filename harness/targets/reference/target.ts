@@ -4,6 +4,7 @@ import { rosterOf } from '../../contract/roster.ts';
 import { processProgram } from '../../build/processes.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
+import type { StateSource } from '../../contract/state.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import { startCluster } from '../../runtime/process/processCluster.ts';
 import { nodeLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
@@ -22,6 +23,7 @@ export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeMode
     access: { isHosted: true, peers: 'given' },
     isSimulatable: true,
     toleratesDuplicates: true,
+    state: stateOf(model),
     profile: (options) => clientProfileOf(model, options),
     describe: (options) => ({ bug: chosenBug(model, options, settings.bug) }),
     async start(config, { folder, signal }) {
@@ -36,5 +38,16 @@ export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeMode
       });
       return { cluster, connect: () => clientOf(config.options), close: () => cluster.close() };
     },
+  };
+}
+
+function stateOf({ describe }: NodeModel): StateSource {
+  return {
+    request: { method: 'GET', path: '/status' },
+    name: 'GET /status',
+    within: 'status',
+    ...(describe?.raft && {
+      raft: { read: (status) => ({ raft: describe.raft?.(status) ?? {} }), isDurable: true },
+    }),
   };
 }

@@ -1,0 +1,55 @@
+/** How a run samples the state of its nodes. */
+import type { NodeId } from '../base/ids.ts';
+import type { Json } from '../base/json.ts';
+import type { WireOutcome } from './runtime.ts';
+import type { RaftState } from './trace.ts';
+import type { WireRequest } from './wire.ts';
+
+export interface StateSource {
+  readonly request: WireRequest;
+  /** For warnings, such as `GET /state`. */
+  readonly name: string;
+  /** The field of the response that holds the state. Default: the whole response. */
+  readonly within?: string;
+  /** Set if the system implements Raft. */
+  readonly raft?: {
+    read(state: Json): RaftReading;
+    /** Whether a node keeps its term, vote and log across a restart. */
+    readonly isDurable: boolean;
+  };
+}
+
+export interface StateSample {
+  readonly node: NodeId;
+  /** Changes with each restart of the node. */
+  readonly life: number;
+  /** The state is from a moment between this time and the report's. */
+  readonly askedNs: number;
+  readonly outcome: WireOutcome;
+  /** The runtime saw to it that no update was under way. Otherwise the fields may be from different moments. */
+  readonly isAtomic: boolean;
+}
+
+export interface RaftReading {
+  readonly raft: RaftState;
+  /** The log started with a placeholder, which `raft` omits and `commit` may or may not count. */
+  readonly hasPlaceholder?: boolean;
+  /** The fields that were left out because they are malformed, one clause each. */
+  readonly problems?: readonly string[];
+}
+
+/** One line in the terms of the Raft paper, such as `leader, term 3, log [1 1 3], commit 2`. */
+export function raftSummary({ role, term, log, logFrom = 1, commit }: RaftState): string {
+  const terms = log?.slice(-termsShown) ?? [];
+  const earlier = logFrom - 1 + (log?.length ?? 0) > terms.length ? ['…'] : [];
+  return [
+    role,
+    term !== undefined && `term ${term}`,
+    log !== undefined && `log [${[...earlier, ...terms].join(' ')}]`,
+    commit !== undefined && `commit ${commit}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+const termsShown = 5;
