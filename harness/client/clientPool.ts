@@ -35,7 +35,7 @@ export interface ClientPoolOptions {
   readonly prng: Prng;
   readonly record: (op: Op) => void;
   /** Sends a request. Returns the id with which its outcome will be delivered. */
-  readonly send: (node: NodeId, request: WireRequest, timeoutMs: number) => number;
+  readonly send: (node: NodeId, request: WireRequest, timeoutMs: number, process?: number) => number;
   /** Schedules `onTimer` for a thread. */
   readonly setTimer: (thread: number, atNs: number | null) => void;
 }
@@ -216,7 +216,8 @@ export class ClientPool {
       this.options;
     const home = homeOf(thread, nodes);
     const send = (node: NodeId, request: WireRequest, timeoutMs: number): number => {
-      const id = this.options.send(node, request, timeoutMs);
+      const process = this.diverted > 0 ? undefined : this.threads[thread]?.dispatch?.process;
+      const id = this.options.send(node, request, timeoutMs, process);
       this.senders.set(id, thread);
       if (request.requestId !== undefined) this.replayableRequest = request;
       return id;

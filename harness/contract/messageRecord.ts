@@ -1,4 +1,4 @@
-/** A line of messages.jsonl: what happened to a message in a Maelstrom run or a simulated run. */
+/** A line of messages.jsonl: what happened to a message in a real or a simulated run. */
 import type { Json } from '../base/json.ts';
 
 export interface MessageRecord {
@@ -17,4 +17,16 @@ export interface MessageRecord {
   readonly message: Json;
   /** A short summary, if the reference model provides one. */
   readonly label?: string;
+}
+
+/** An interval on the history's clock, including both ends. */
+export interface Span {
+  readonly fromNs: number;
+  readonly toNs: number;
+}
+
+/** coverage.json: how much of a real run's traffic is in messages.jsonl. */
+export interface MessageCoverage {
+  /** The times in which everything that happened on the links is logged, with its whole content. Sorted. */
+  readonly complete: readonly Span[];
 }

@@ -109,6 +109,8 @@ export type Command =
       readonly node: NodeId;
       readonly request: WireRequest;
       readonly timeoutMs: number;
+      /** The sender, if it is a process of the history. */
+      readonly process?: number;
     }
   /** Performs the actions. A `performed` report with this id follows once they have taken effect. */
   | { readonly kind: 'perform'; readonly id: number; readonly actions: readonly ClusterAction[] }

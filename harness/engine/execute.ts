@@ -4,6 +4,7 @@ import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
 import type { NodeState } from '../contract/trace.ts';
 import type { RunFolder } from '../store/runFolder.ts';
+import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
 import { driveRun } from '../runtime/process/processDriver.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
@@ -44,6 +45,7 @@ export async function execute(
   folder: RunFolder,
   observer: RunObserver,
   context: Omit<StartContext, 'folder'>,
+  capture?: ClientCapture,
 ): Promise<Execution | RunFailure> {
   const { target, config } = plan;
   const history: Op[] = [];
@@ -71,6 +73,7 @@ export async function execute(
       run: preflight?.run ?? run,
       cluster,
       client,
+      capture,
       signal: AbortSignal.any([context.signal, writeFailed.signal]),
       deadlineMs: deadlineMsOf(plan),
       record: (op) => {

@@ -1,8 +1,10 @@
 /** Looks up messages in a run's messages.jsonl. The file may be large, so only matching lines are parsed. */
 import { readFileSync } from 'node:fs';
-import type { MessageRecord } from '../contract/messageRecord.ts';
+import { dirname } from 'node:path';
+import type { MessageRecord, Span } from '../contract/messageRecord.ts';
 import type { FindMessages } from '../../reports/messages/transit.ts';
 import { orElse } from '../base/orElse.ts';
+import { readCoverage } from '../store/runFolder.ts';
 
 /** A diagram with more messages than this would be unreadable. */
 const messagesMax = 20_000;
@@ -12,7 +14,7 @@ const timeOffset = '{"timeNs":'.length;
 export function messagesIn(file: string): FindMessages | undefined {
   const text = orElse(() => readFileSync(file, 'utf8'), undefined);
   if (text === undefined) return undefined;
-  return (fromNs, toNs, isWanted) => {
+  const find: FindMessages = (fromNs, toNs, isWanted) => {
     const found: MessageRecord[] = [];
     for (let start = firstLineFrom(text, fromNs), end = 0; found.length < messagesMax; start = end + 1) {
       end = text.indexOf('\n', start);
@@ -24,6 +26,22 @@ export function messagesIn(file: string): FindMessages | undefined {
     }
     return found;
   };
+  const spans = readCoverage(dirname(file))?.complete;
+  if (spans === undefined) return find;
+  return Object.assign(find, {
+    isComplete: (fromNs: number, toNs: number) => isComplete(text, spans, { fromNs, toNs }),
+  });
+}
+
+/** A search stops at `messagesMax`, so an interval with more lines is not complete either. */
+function isComplete(text: string, spans: readonly Span[], { fromNs, toNs }: Span): boolean {
+  if (!spans.some((span) => span.fromNs <= fromNs && toNs <= span.toNs)) return false;
+  let start = firstLineFrom(text, fromNs);
+  for (let count = 0; count < messagesMax; count++) {
+    start = text.indexOf('\n', start) + 1;
+    if (start === 0 || timeIn(text, start) > toNs) return true;
+  }
+  return false;
 }
 
 /** Binary search for the offset of the first line at or after `fromNs`. Lines are sorted by time. */

@@ -3,14 +3,16 @@ import { en } from '../../reports/story/en.ts';
 import { explainRun } from '../../reports/story/explanation.ts';
 import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
-import { createRunFolder } from '../store/runFolder.ts';
+import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
 import { execute, type RunFailure, type RunObserver } from './execute.ts';
+import { MessageCapture, messageLogBytes } from './messageCapture.ts';
+import type { Plan } from './plan.ts';
 import { planTest } from './planTest.ts';
 import { resultsOf, writeResults } from './results.ts';
 import { spellFor } from './spelling.ts';
 
-export interface RunContext extends Omit<StartContext, 'folder'> {
+export interface RunContext extends Omit<StartContext, 'folder' | 'capture'> {
   readonly onProgress: (progress: RunProgress) => void;
   /** How the user started Ordeal, which determines the form of the command to reproduce the run. */
   readonly launcher: string;
@@ -18,7 +20,8 @@ export interface RunContext extends Omit<StartContext, 'folder'> {
 
 /** With `network: 'netns'`, this process must already be inside its namespaces. */
 export async function run(settings: RunSettings, context: RunContext): Promise<RunResult> {
-  const { onProgress, launcher, signal, runOnHost } = context;
+  const { onProgress, signal } = context;
+  const logBytes = messageLogBytes();
   const plan = await unlessAborted(planTest(settings), signal);
   const { config } = plan;
   const folder = createRunFolder(config, {
@@ -27,20 +30,36 @@ export async function run(settings: RunSettings, context: RunContext): Promise<R
   });
   folder.writeConfig(config);
   onProgress({ kind: 'planned', config, folder: folder.paths.folder });
+  const capture = MessageCapture.open(folder, logBytes);
+  try {
+    return await runIn(folder, plan, context, capture);
+  } finally {
+    capture?.close();
+  }
+}
 
+async function runIn(
+  folder: RunFolder,
+  plan: Plan,
+  { onProgress, launcher, signal, runOnHost }: RunContext,
+  capture: MessageCapture | undefined,
+): Promise<RunResult> {
   const observer: RunObserver = {
     onRecord: (op) => {
       if (op.process === 'nemesis') onProgress({ kind: 'fault', op });
     },
     onView: (view) => onProgress({ kind: 'status', view }),
   };
-  const outcome = await execute(plan, folder, observer, { signal, runOnHost }).catch(startFailure);
+  const start = { signal, runOnHost, capture: capture?.links };
+  const outcome = await execute(plan, folder, observer, start, capture?.clients).catch(startFailure);
   const execution = 'problem' in outcome ? undefined : outcome;
 
   if (execution) onProgress({ kind: 'checking' });
   const checked = resultsOf(plan, outcome);
   const results = { ...checked, repro: spellFor(launcher, checked.repro) };
   const result = { ...results, folder: folder.paths.folder };
+  // The verdict does not depend on the log, so a log that cannot be written is left out.
+  await capture?.writeLog(plan, outcome.history, results).catch(() => undefined);
   // The verdict is reported even if it cannot be stored.
   const [written] = await Promise.allSettled([writeResults(plan, folder, outcome, results)]);
   const explanation = explainRun(en, outcome.history, results);

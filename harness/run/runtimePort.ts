@@ -63,9 +63,16 @@ export class RuntimePort<Name = TimerName> {
   }
 
   /** Sends a request and returns the id under which its outcome is reported. */
-  send(node: NodeId, request: WireRequest, timeoutMs: number): number {
+  send(node: NodeId, request: WireRequest, timeoutMs: number, process?: number): number {
     const id = this.nextId++;
-    this.commands.push({ kind: 'send', id, node, request, timeoutMs });
+    this.commands.push({
+      kind: 'send',
+      id,
+      node,
+      request,
+      timeoutMs,
+      ...(process !== undefined && { process }),
+    });
     return id;
   }
 

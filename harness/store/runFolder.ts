@@ -4,7 +4,8 @@
  *   runs/<time>-<model>-<workload>-<seed>/
  *     config.json     everything needed to reproduce the run
  *     history.jsonl   the history, written as the run proceeds
- *     messages.jsonl  the message log of a Maelstrom program
+ *     messages.jsonl  the messages between nodes, and those of clients
+ *     coverage.json   the times for which that log is complete
  *     states.jsonl    the nodes' states, if they serve any
  *     results.json    the verdict
  *     report.html     the verdict, explained
@@ -28,6 +29,7 @@ import { describeTarget, type TargetConfig } from '../contract/target.ts';
 import type { NodeState } from '../contract/trace.ts';
 import { HistoryWriter } from '../history/historyWriter.ts';
 import { makeFolder } from './makeFolder.ts';
+import type { MessageCoverage } from '../contract/messageRecord.ts';
 import type { Results } from '../contract/results.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 
@@ -37,6 +39,7 @@ export interface RunPaths {
   readonly config: string;
   readonly history: string;
   readonly messages: string;
+  readonly coverage: string;
   readonly results: string;
   readonly report: string;
   readonly nodes: string;
@@ -49,6 +52,7 @@ export function runPaths(folder: string): RunPaths {
     config: join(root, 'config.json'),
     history: join(root, 'history.jsonl'),
     messages: join(root, 'messages.jsonl'),
+    coverage: join(root, 'coverage.json'),
     results: join(root, 'results.json'),
     report: join(root, 'report.html'),
     nodes: join(root, 'nodes'),
@@ -80,6 +84,12 @@ export class RunFolder {
     if (states.length === 0) return;
     const lines = states.map((state) => `${JSON.stringify(state)}\n`);
     writeAtomically(join(this.paths.folder, 'states.jsonl'), lines.join(''));
+  }
+
+  /** The coverage comes first, because a log without one is taken to have no gaps. */
+  writeMessages(lines: string, coverage: MessageCoverage): void {
+    writeAtomically(this.paths.coverage, `${JSON.stringify(coverage)}\n`);
+    writeAtomically(this.paths.messages, lines);
   }
 
   writeReport(html: string): void {
@@ -146,6 +156,18 @@ export function readResults(folder: string): Results | undefined {
     return schemaProblems('results', results).length === 0 ? (results as Results) : undefined;
   } catch {
     return undefined;
+  }
+}
+
+/** Undefined if the run has none. A malformed one covers nothing. */
+export function readCoverage(folder: string): MessageCoverage | undefined {
+  try {
+    const coverage: unknown = JSON.parse(textOf(readFileSync(runPaths(folder).coverage)));
+    return schemaProblems('coverage', coverage).length === 0
+      ? (coverage as MessageCoverage)
+      : { complete: [] };
+  } catch (error) {
+    return codeOf(error) === 'ENOENT' ? undefined : { complete: [] };
   }
 }
 

@@ -18,6 +18,8 @@ import type { Workload } from '../generator/workload.ts';
 import type { RunPaths } from '../store/runFolder.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import type { VirtualProgram } from '../runtime/guest/transport.ts';
+import type { Protocol } from '../runtime/guest/sockets/decoding.ts';
+import type { CaptureFile } from '../runtime/process/capture/captureFile.ts';
 import type { RunJob } from '../runtime/process/job.ts';
 import type { NodeClient } from '../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../runtime/process/processCluster.ts';
@@ -69,6 +71,8 @@ export interface SystemUnderTest<Model extends System = System> {
   start(config: RunConfig, context: StartContext): Promise<RunningSystem>;
   /** Prepares a user's program to run in virtual time. */
   virtual?(): Promise<VirtualProgram>;
+  /** The protocols to decode in the message log, besides HTTP. Default: gRPC, with numbered fields. */
+  readonly peerProtocols?: () => Promise<readonly Protocol[]>;
   /** Overrides for the runner: timeouts, a fixed leader, and the subset of nodes that clients use. */
   runnerOptions?(config: RunConfig): Pick<RunnerOptions, 'timings' | 'leader' | 'entrances'>;
   /** For programs that might not implement their declared protocol. */
@@ -98,6 +102,8 @@ export interface StartContext {
   readonly signal: AbortSignal;
   /** Runs a job on the host's network, which a build needs. Present only inside namespaces, which have no route out. */
   readonly runOnHost?: RunJob | undefined;
+  /** Receives what crosses the links between nodes. */
+  readonly capture?: CaptureFile | undefined;
 }
 
 /** Usually a `ProcessCluster`. Differs if the target extends the cluster's actions or did not start the nodes. */

@@ -82,6 +82,7 @@ function isComplete(
   blamed: TimedOperation,
   find: FindMessages,
 ): boolean {
+  if (find.isComplete?.(fromNs, blamed.endNs) === false) return false;
   const mayContain = mayCarry(subject);
   const isAmbiguous = (line: string): boolean =>
     line.includes('"fate":"arrived"') && (line.includes('"message":"') || mayContain(line));

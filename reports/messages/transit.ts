@@ -12,11 +12,14 @@ export interface Transit extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 
 }
 
 /** The log entries between two times whose raw line passes the filter. */
-export type FindMessages = (
-  fromNs: number,
-  toNs: number,
-  isWanted: (line: string) => boolean,
-) => readonly MessageRecord[];
+export interface FindMessages {
+  (fromNs: number, toNs: number, isWanted: (line: string) => boolean): readonly MessageRecord[];
+  /**
+   * Whether a search between these times finds everything that happened on the links, with its whole content. Absent
+   * if the log does not record its gaps, as in a Maelstrom run.
+   */
+  readonly isComplete?: (fromNs: number, toNs: number) => boolean;
+}
 
 /** One transit per message, in send order. */
 export function transitsOf(lines: readonly MessageRecord[]): readonly Transit[] {

@@ -11,6 +11,7 @@ import benchPorcupineSchema from './benchPorcupine.schema.json' with { type: 'js
 import benchSimSchema from './benchSim.schema.json' with { type: 'json' };
 import checkSchema from './check.schema.json' with { type: 'json' };
 import configSchema from './config.schema.json' with { type: 'json' };
+import coverageSchema from './coverage.schema.json' with { type: 'json' };
 import gradebookSchema from './gradebook.schema.json' with { type: 'json' };
 import historySchema from './history.schema.json' with { type: 'json' };
 import mappingSchema from './mapping.schema.json' with { type: 'json' };
@@ -33,6 +34,7 @@ const schemas = {
   benchSim: benchSimSchema,
   check: checkSchema,
   config: configSchema,
+  coverage: coverageSchema,
   gradebook: gradebookSchema,
   history: historySchema,
   mapping: mappingSchema,

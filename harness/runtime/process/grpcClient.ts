@@ -22,6 +22,7 @@ import {
 } from './grpcCall.ts';
 import { responseBytesMax } from './responseParser.ts';
 import { HttpClient } from './httpClient.ts';
+import type { ClientProtocol } from './capture/clientCapture.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 
 export class GrpcClient implements NodeClient {
@@ -31,6 +32,10 @@ export class GrpcClient implements NodeClient {
 
   constructor(methods: GrpcMethods) {
     this.methods = methods;
+  }
+
+  protocolOf({ path }: WireRequest): ClientProtocol {
+    return this.methods.has(path) ? 'grpc' : 'http';
   }
 
   /** All calls to a node share one connection. */

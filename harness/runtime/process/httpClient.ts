@@ -39,6 +39,10 @@ export class HttpClient implements NodeClient {
   private readonly pools = new Map<string, Pool>();
   private readonly all = new Set<Connection>();
 
+  protocolOf(): 'http' {
+    return 'http';
+  }
+
   /** Sends one request. Always resolves with its outcome, shortly after `timeoutMs` at the latest. */
   send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
     return new Promise((resolve) => {

@@ -1,12 +1,15 @@
 /** A client that makes one attempt per request and reports its outcome. */
 import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
+import type { ClientProtocol } from './capture/clientCapture.ts';
 
 export interface NodeClient {
   /** Receives the run's start time, from `process.hrtime`. */
   start?(startedNs: bigint): void;
   /** Always resolves, shortly after `timeoutMs` at the latest. */
   send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome>;
+  /** How a request travels. Absent if requests only stand for calls of a client library. */
+  protocolOf?(request: WireRequest): ClientProtocol;
   /** Closes every connection; requests in flight end as broken. */
   close(): void;
 }

@@ -12,6 +12,7 @@ import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { ClusterAction, Damage } from '../../contract/runtime.ts';
 import { processProgram } from '../../build/processes.ts';
+import type { CaptureFile } from './capture/captureFile.ts';
 import { freePort, isPortFree } from './freePort.ts';
 import type { LinkTraffic } from './links/link.ts';
 import { LinkedNodes } from './links/linkedNodes.ts';
@@ -45,6 +46,8 @@ export interface ClusterOptions {
   readonly network?: NodeNetwork;
   /** How nodes reach each other. Closed with the cluster. Default: link proxies. */
   readonly wiring?: (supervisor: SupervisorClient) => Wiring;
+  /** Receives what crosses the links. */
+  readonly capture?: CaptureFile | undefined;
   /** Runs each node in a sandbox. */
   readonly sandbox?: Sandbox;
   /** Node i listens on basePort + i − 1; free ports are chosen when absent. */
@@ -103,6 +106,7 @@ export class ProcessCluster implements DrivenCluster {
       program: await processProgram('supervisor'),
       seed: String(options.seed),
       ...(options.latency !== undefined && { latency: options.latency }),
+      capture: options.capture,
       mark: cluster.mark,
       logFile: join(folder, 'supervisor.log'),
       onExit: (exit) => cluster.onExit(exit),

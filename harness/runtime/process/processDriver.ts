@@ -7,6 +7,7 @@ import { assertNever } from '../../base/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Op } from '../../contract/event.ts';
 import type { ClusterAction, Command, Report, Run } from '../../contract/runtime.ts';
+import type { ClientCapture } from './capture/clientCapture.ts';
 import { PreciseTimer } from './preciseTimer.ts';
 import { awaitFirstWrite } from './firstWriteWait.ts';
 import { HttpClient } from './httpClient.ts';
@@ -37,6 +38,8 @@ export interface DriverOptions {
   readonly cluster: DrivenCluster;
   /** Closed with the run. Default: an HTTP client. */
   readonly client?: NodeClient;
+  /** Receives the requests of the history's clients, and their outcomes. */
+  readonly capture?: ClientCapture | undefined;
   /** Receives every history event. An invocation is recorded before its request is sent. */
   readonly record: (op: Op) => void;
   /** The run is interrupted at this deadline, extended by its `followUpsMs`, and abandoned `interruptGraceMs` later. */
@@ -119,6 +122,7 @@ class ProcessDriver {
     });
     options.signal?.addEventListener('abort', this.onAbort);
     this.client.start?.(this.startedNs);
+    if (options.capture) options.capture.startedNs = Number(this.startedNs);
     this.report({ kind: 'start' });
     for (const report of missed) this.report(report);
     if (options.signal?.aborted === true) this.onAbort();
@@ -168,11 +172,8 @@ class ProcessDriver {
     switch (command.kind) {
       case 'record':
         return this.options.record(command.op);
-      case 'send': {
-        const { id, node, request, timeoutMs } = command;
-        const sent = this.client.send(this.options.cluster.endpoint(node), request, timeoutMs);
-        return this.await(sent, (outcome) => ({ kind: 'outcome', id, outcome }));
-      }
+      case 'send':
+        return this.send(command);
       case 'perform': {
         const { id, actions } = command;
         const performed = this.options.cluster.perform(actions);
@@ -198,6 +199,17 @@ class ProcessDriver {
       default:
         return assertNever(command);
     }
+  }
+
+  private send({ id, node, request, timeoutMs, process }: Extract<Command, { kind: 'send' }>): void {
+    const { cluster, capture } = this.options;
+    const protocol = this.client.protocolOf?.(request);
+    const note =
+      protocol && process !== undefined ? capture?.request(process, node, protocol, request) : undefined;
+    this.await(this.client.send(cluster.endpoint(node), request, timeoutMs), (outcome) => {
+      note?.(outcome);
+      return { kind: 'outcome', id, outcome };
+    });
   }
 
   private await<T>(promise: Promise<T>, toReport: (value: T) => Report): void {

@@ -10,6 +10,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { assertNever } from '../../base/assert.ts';
 import { createPrng } from '../../base/prng.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
+import { CaptureWriter } from './capture/captureFile.ts';
 import type { WritePredicate } from './links/datagrams.ts';
 import { Mesh } from './links/mesh.ts';
 import { RealTime } from './links/realTime.ts';
@@ -32,6 +33,8 @@ import { within } from './supervisor/processGroup.ts';
 
 /** How long the final sweep waits for the groups to die. */
 const sweepMs = 3_000;
+/** The capture file is passed after the standard streams. Node marks it close-on-exec, so nodes do not inherit it. */
+const captureDescriptor = 3;
 
 class Supervisor {
   private readonly mesh: Mesh;
@@ -174,14 +177,18 @@ function raisePriority(): void {
 
 async function main(): Promise<void> {
   raisePriority();
-  const [, , seed = '0', mark = '', latencyText = 'null'] = process.argv;
+  const [, , seed = '0', mark = '', latencyText = 'null', captureFolder] = process.argv;
   const latency = JSON.parse(latencyText) as NetworkLatency | null;
   const newSwitchboard = (): Switchboard => {
     const time = new RealTime(latency !== null);
     return new Switchboard({ prng: createPrng(seed).fork('switchboard'), time, latency });
   };
   const writePredicates = await loadWritePredicates(latency);
-  const supervisor = new Supervisor(new Mesh(seed, latency), mark, writePredicates, newSwitchboard);
+  const capture =
+    captureFolder === undefined
+      ? undefined
+      : new CaptureWriter({ descriptor: captureDescriptor, folder: captureFolder });
+  const supervisor = new Supervisor(new Mesh(seed, latency, capture), mark, writePredicates, newSwitchboard);
   const end = (exitCode: number): void => {
     void supervisor.sweep().finally(() => process.exit(exitCode));
   };

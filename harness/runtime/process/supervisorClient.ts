@@ -9,6 +9,7 @@ import { assertNever } from '../../base/assert.ts';
 import type { ObservedMessage } from '../../contract/breakpoint.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
+import type { CaptureFile } from './capture/captureFile.ts';
 import {
   lineReader,
   lineWriter,
@@ -28,6 +29,7 @@ export interface SupervisorOptions {
   readonly program: string;
   readonly seed: string;
   readonly latency?: NetworkLatency;
+  readonly capture?: CaptureFile | undefined;
   /** Unique among all clusters on this machine. */
   readonly mark: string;
   /** Receives the supervisor's stderr, which is empty unless it crashes. */
@@ -65,11 +67,12 @@ export class SupervisorClient {
   private constructor(options: SupervisorOptions) {
     this.options = options;
     const log = openSync(options.logFile, 'a');
-    const { program, seed, mark, latency = null } = options;
-    this.child = spawn(process.execPath, [program, seed, mark, JSON.stringify(latency)], {
+    const { program, seed, mark, latency = null, capture } = options;
+    const args = [program, seed, mark, JSON.stringify(latency), ...(capture ? [capture.folder] : [])];
+    this.child = spawn(process.execPath, args, {
       detached: true,
       env: { PATH: process.env['PATH'] ?? '' },
-      stdio: ['pipe', 'pipe', log],
+      stdio: ['pipe', 'pipe', log, ...(capture ? [capture.descriptor] : [])],
     }) as ChildProcessByStdio<Writable, Readable, null>;
     closeSync(log);
     this.started = new Promise((resolve) => (this.onReady = resolve));

@@ -43,7 +43,8 @@ export class Journal {
 
   note(fate: MessageRecord['fate'], { from, to, sentNs, line }: Envelope): void {
     if (this.file === undefined) return;
-    const message = line.length <= messageLengthMax ? line : JSON.stringify(withoutMiddle(line));
+    const message =
+      line.length <= messageLengthMax ? line : JSON.stringify(withoutMiddle(line, messageLengthMax));
     this.lines += `{"timeNs":${this.nowNs()},"from":"${from}","to":"${to}","sentNs":${sentNs},"fate":"${fate}","message":${message}}\n`;
     if (this.lines.length >= flushAtLength) this.flush();
     else this.timer ??= setTimeout(() => this.flush(), flushAfterMs).unref();
@@ -73,6 +74,6 @@ export class Journal {
   }
 }
 
-function withoutMiddle(line: string): string {
-  return `${line.slice(0, prefixLength)} … ${line.slice(prefixLength - messageLengthMax)}`;
+export function withoutMiddle(line: string, lengthMax: number): string {
+  return `${line.slice(0, prefixLength)} … ${line.slice(prefixLength - lengthMax)}`;
 }

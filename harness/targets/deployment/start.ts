@@ -56,6 +56,7 @@ export async function startDeployment(
     ...{ nodes: membersOf(deployment).length, folder, seed: config.seed, signal: context.signal },
     ...(config.latency !== undefined && { latency: networkNamed(config.latency) }),
     ...(installation?.sandbox && { sandbox: installation.sandbox }),
+    capture: context.capture,
     readyMs: listenMsOf(deployment),
     prepare: ({ node }) => lifecycle.hook('prepare', node),
     program: (place) => programOf(lifecycle.nodes.at(place.node), place, { fixed, preload, installation }),

@@ -26,13 +26,14 @@ export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeMode
     state: stateOf(model),
     profile: (options) => clientProfileOf(model, options),
     describe: (options) => ({ bug: chosenBug(model, options, settings.bug) }),
-    async start(config, { folder, signal }) {
+    async start(config, { folder, signal, capture }) {
       const cluster = await startCluster({
         nodes: rosterOf(model, config.options, config.nodes).all.length,
         program: referenceProgram({ program: await processProgram('node'), model, config }),
         folder,
         seed: config.seed,
         signal,
+        capture,
         ...linkOptions(config),
         ...(config.sandbox === true && { sandbox: sandboxFor(folder, nodeLimits) }),
       });

@@ -74,6 +74,7 @@ export function submissionTarget(
     start: (config, context) =>
       start({ submission, adapter, model, profile: profile(config.options) }, config, context),
     virtual: async () => (await import('./virtual.ts')).virtualSubmission(submission),
+    peerProtocols: async () => (await import('./virtual.ts')).dialectOf(submission).protocols ?? [],
     runnerOptions: () => ({
       timings: {
         ...(manifest.timeoutMs !== undefined && clientTimings(manifest.timeoutMs)),

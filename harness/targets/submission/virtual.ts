@@ -28,7 +28,7 @@ export function virtualSubmission(submission: Submission): VirtualProgram {
   };
 }
 
-function dialectOf(submission: Submission): Dialect {
+export function dialectOf(submission: Submission): Dialect {
   const { transport, proto, options } = submission.manifest;
   if (proto !== undefined) return grpcDialect({ folder: protoFolder(submission), file: proto });
   if ((transport ?? options?.['transport']) === 'grpc') return grpcDialect(undefined);

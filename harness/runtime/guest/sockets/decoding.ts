@@ -17,12 +17,30 @@ export type Protocol = (firstBytes: Buffer) => Decoder | undefined;
 const requestLine = /^([A-Z]{3,7} \S+) HTTP\/1\.[01]\r?\n/;
 const startLineBytesMax = 2048;
 const textLengthMax = 2000;
+const size = /^\d+ bytes$/;
+const userInfo = /:\/\/[^\s"/?#\\]{1,512}@/g;
+/** Headers are never decoded, but those of pipelined or unusual messages can end up in a text. */
+const credentialHeader = /^([\w-]{0,40}(?:auth|cookie|token|secret|password|api-?key)[\w-]{0,40}:).*/gim;
 
 /** A short name for a burst, which needs no knowledge of earlier ones. */
 export function nameOf(bytes: Buffer): string {
   const start = bytes.toString('latin1', 0, startLineBytesMax);
   const status = statusOf(start.slice(0, 13).trimEnd());
-  return requestLine.exec(start)?.[1] ?? (Number.isNaN(status) ? `${bytes.length} bytes` : `HTTP ${status}`);
+  const request = requestLine.exec(start)?.[1];
+  if (request !== undefined) return withoutUserInfo(request);
+  return Number.isNaN(status) ? `${bytes.length} bytes` : `HTTP ${status}`;
+}
+
+/** Removes `user:password@` from every URL in a text. */
+export function withoutUserInfo(text: string): string {
+  return text.replaceAll(userInfo, '://');
+}
+
+/** Whether a decoded message has all of its content, with no part replaced by a size. */
+export function isWhole(message: Json): boolean {
+  const { type, body, also, omittedBytes } = fieldsOf(message);
+  const isOnlySize = body === undefined && typeof type === 'string' && size.test(type);
+  return !isOnlySize && omittedBytes === undefined && !/"\d+ bytes"/.test(JSON.stringify([body, also]));
 }
 
 /** A burst on one line, as far as it can be decoded alone. */
@@ -33,18 +51,31 @@ export function lineOf(bytes: Buffer): string {
 export const http: Protocol = (firstBytes) => {
   if (!requestLine.test(firstBytes.toString('latin1', 0, startLineBytesMax))) return undefined;
   let request = '';
+  /** For a sender that is in the middle of a head, its last bytes. */
+  const heads = new Map<string, Buffer>();
   return (bytes, sender) => {
     const type = nameOf(bytes);
-    const headBytes = bytes.indexOf(headEnd);
     const context = sender === 'server' && { request };
+    const before = heads.get(sender);
     // The rest of a streamed body, or whatever follows an upgrade.
-    if (type.endsWith(' bytes') || headBytes < 0) return { ...undecoded(bytes), ...context };
-    if (sender === 'client') request = type;
-    const rest = bytes.subarray(headBytes + headEnd.length);
-    const chunks =
-      parseHead(bytes.toString('latin1', 0, headBytes)).body === 'chunked' && readChunks(rest, 0);
+    if (size.test(type) && before === undefined) return { ...undecoded(bytes), ...context };
+    if (sender === 'client' && before === undefined) request = type;
+    const text = before === undefined ? bytes : Buffer.concat([before, bytes]);
+    const headBytes = text.indexOf(headEnd);
+    if (headBytes < 0) {
+      heads.set(sender, text.subarray(-headEnd.length));
+      return { type, ...context };
+    }
+    heads.delete(sender);
+    const rest = text.subarray(headBytes + headEnd.length);
+    const chunks = parseHead(text.toString('latin1', 0, headBytes)).body === 'chunked' && readChunks(rest, 0);
     const body = chunks && 'body' in chunks ? Buffer.from(chunks.body) : rest;
-    return { type, ...context, ...bodyOf(body) };
+    return {
+      type,
+      ...context,
+      ...bodyOf(body),
+      ...(body.length > 0 && !isUtf8(body) && { omittedBytes: body.length }),
+    };
   };
 };
 
@@ -55,10 +86,14 @@ export function undecoded(bytes: Buffer): JsonObject {
   return { type: typeof type === 'string' ? type : `${bytes.length} bytes`, ...content };
 }
 
-function bodyOf(bytes: Buffer): { readonly body?: Json } {
+function bodyOf(bytes: Buffer): { readonly body?: Json; readonly omittedBytes?: number } {
   if (bytes.length === 0 || !isUtf8(bytes)) return {};
   const text = bytes.toString();
-  return { body: orElse(() => JSON.parse(text) as Json, text.slice(0, textLengthMax)) };
+  const json = orElse(() => JSON.parse(withoutUserInfo(text)) as Json, undefined);
+  if (json !== undefined) return { body: json };
+  const body = withoutUserInfo(text).replaceAll(credentialHeader, '$1 …');
+  if (body.length <= textLengthMax) return { body };
+  return { body: body.slice(0, textLengthMax), omittedBytes: Buffer.byteLength(body.slice(textLengthMax)) };
 }
 
 /** Picks the first protocol that recognises the connection's first bytes. */

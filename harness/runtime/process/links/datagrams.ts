@@ -13,6 +13,7 @@ import type { LinkRule } from '../../../contract/runtime.ts';
 import type { MessageGate } from '../../messageGate.ts';
 import { SimNetwork, type OnFault } from '../../sim/network.ts';
 import { quietPersonality } from '../../sim/personality.ts';
+import type { CaptureWriter } from '../capture/captureFile.ts';
 import { PeerSender, messagesIn } from './peerSender.ts';
 import type { Frame } from './frameParser.ts';
 import { headEnd } from './httpHead.ts';
@@ -25,6 +26,7 @@ export interface DatagramParts {
   readonly travel: NetworkLatency;
   readonly prng: Prng;
   readonly time: RealTime;
+  readonly capture: CaptureWriter | undefined;
   readonly portOf: (node: NodeId) => number;
   readonly onDelivered: (from: NodeId, to: NodeId) => void;
   readonly onFault: OnFault;
@@ -42,15 +44,22 @@ export class Datagrams {
   private readonly network: SimNetwork;
   private readonly senders = new Map<string, PeerSender>();
   private readonly writePredicates = new Map<NodeId, WritePredicate>();
+  private readonly captured = new WeakMap<object, number>();
 
   constructor(parts: DatagramParts) {
     this.parts = parts;
     const deliver = (from: NodeId, to: NodeId, message: unknown): void => {
       parts.onDelivered(from, to);
-      this.sender(from, to).enqueue(message);
+      this.sender(from, to).enqueue({ message, captured: this.capturedAs(message) });
+    };
+    const onFault: OnFault = (from, to, what, message) => {
+      const captured = this.capturedAs(message);
+      if (what === 'duplicated') parts.capture?.copied(captured);
+      else parts.capture?.note(what, captured);
+      parts.onFault(from, to, what, message);
     };
     const personality = { ...quietPersonality.network, travel: parts.travel };
-    this.network = new SimNetwork(parts.time.scheduler, personality, parts.prng, deliver, parts.onFault);
+    this.network = new SimNetwork(parts.time.scheduler, personality, parts.prng, deliver, onFault);
   }
 
   /** Registers a reference node, whose batches can be split. */
@@ -83,10 +92,19 @@ export class Datagrams {
 
   private send(from: NodeId, to: NodeId, messages: readonly unknown[]): void {
     const stores = this.writePredicates.get(from);
+    const { capture } = this.parts;
     this.parts.time.now(() => {
-      for (const message of messages)
+      for (const message of messages) {
+        if (capture && message instanceof Object)
+          this.captured.set(message, capture.sentJson(from, to, message));
         this.network.send(from, to, message, stores?.(message) === true ? 'write' : 'other');
+      }
     });
+  }
+
+  /** The message's number in the capture; 0 if it has none. */
+  private capturedAs(message: unknown): number {
+    return this.captured.get(message as object) ?? 0;
   }
 
   private sender(from: NodeId, to: NodeId): PeerSender {
@@ -94,7 +112,12 @@ export class Datagrams {
     let sender = this.senders.get(key);
     if (sender === undefined) {
       const port = (): number => this.parts.portOf(to);
-      sender = new PeerSender({ from, port, onMessages: (messages) => this.send(to, from, messages) });
+      sender = new PeerSender({
+        from,
+        port,
+        capture: this.parts.capture,
+        onMessages: (messages) => this.send(to, from, messages),
+      });
       this.senders.set(key, sender);
     }
     return sender;

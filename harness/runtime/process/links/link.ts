@@ -9,6 +9,7 @@ import type { Leg, Legs } from '../../../contract/latency.ts';
 import { openLink, type LinkRule } from '../../../contract/runtime.ts';
 import { sampleUs } from '../../../latency/sample.ts';
 import type { MessageGate } from '../../messageGate.ts';
+import type { CaptureWriter, Fate } from '../capture/captureFile.ts';
 import type { RealTime } from './realTime.ts';
 
 /** A link's traffic counters. A fault that changed none of them had no effect. */
@@ -41,6 +42,7 @@ export interface LinkParts {
   readonly time: RealTime;
   /** The base latency, before any fault; null for none. */
   readonly legs: Legs | null;
+  readonly capture?: CaptureWriter | undefined;
 }
 
 export class DirectedLink {
@@ -48,6 +50,7 @@ export class DirectedLink {
   readonly to: NodeId;
   readonly prng: Prng;
   readonly time: RealTime;
+  readonly capture: CaptureWriter | undefined;
   private readonly legs: Legs | null;
   /** A separate random stream, so that faults do not change the base latencies. */
   private readonly travelPrng: Prng;
@@ -59,12 +62,13 @@ export class DirectedLink {
   private busyUntilMs = 0;
   private readonly watchers = new Set<RuleWatcher>();
 
-  constructor({ from, to, prng, time, legs }: LinkParts) {
+  constructor({ from, to, prng, time, legs, capture }: LinkParts) {
     this.from = from;
     this.to = to;
     this.prng = prng;
     this.time = time;
     this.legs = legs;
+    this.capture = capture;
     this.travelPrng = prng.fork('travel');
     this.traffic = {
       from,
@@ -106,6 +110,11 @@ export class DirectedLink {
   countDelivered(isLate = false): void {
     this.traffic.passed += 1;
     if (isLate || this.current.delayMs + this.current.jitterMs > 0) this.traffic.delayed += 1;
+  }
+
+  /** Records a message's fate, if the message was captured. */
+  note(fate: Fate, { captured }: { readonly kind: string; readonly captured?: number | undefined }): void {
+    if (captured !== undefined) this.capture?.note(fate, captured);
   }
 
   /** Samples the base latency of the next message. */

@@ -7,9 +7,10 @@
  */
 import { connect, type Socket } from 'node:net';
 import type { MessageLabel } from '../../../contract/breakpoint.ts';
+import type { Fate, Sender } from '../capture/captureFile.ts';
 import { responseParser, requestParser, type Frame, type FrameParser } from './frameParser.ts';
 import type { DirectedLink } from './link.ts';
-import { MessageStream, type Item } from './messageStream.ts';
+import { MessageStream, type FrameItem, type Item } from './messageStream.ts';
 
 /**
  * HTTP clients send the whole header soon after connecting. A header that stays incomplete is another
@@ -26,7 +27,7 @@ export interface ConnectionContext {
   /** The peer's current port. */
   readonly targetPort: () => number;
   /** Delivers a request on a new connection and discards the response. */
-  readonly sendDetached: (request: Buffer) => void;
+  readonly sendDetached: (request: FrameItem) => void;
   /** Consumes a batch of datagrams and returns the immediate response; null for other requests. */
   readonly intercept: (request: Frame) => string | null;
   readonly onClosed: (connection: LinkConnection) => void;
@@ -43,6 +44,10 @@ export class LinkConnection {
   private readonly responseFrames: FrameParser;
   /** Methods of delivered requests that have no final response yet. */
   private readonly methods: string[] = [];
+  /** The connection's number in the capture. */
+  private readonly captured: number;
+  /** Requests that wait for `upstream` to connect. They are lost if the peer is down. */
+  private readonly unsent: FrameItem[] = [];
   private lastRequest: Frame | undefined;
   private isClosed = false;
   private silenceTimer: NodeJS.Timeout | undefined;
@@ -50,6 +55,8 @@ export class LinkConnection {
   constructor(client: Socket, context: ConnectionContext) {
     this.client = client;
     this.context = context;
+    const { capture, from, to } = context.outbound;
+    this.captured = capture?.opened(from, to) ?? 0;
     this.responseFrames = responseParser(() => this.methods.shift());
     this.requests = new MessageStream(context.outbound, 'requests', {
       deliver: (item) => this.deliverRequest(item),
@@ -83,6 +90,7 @@ export class LinkConnection {
     else this.client.destroy();
     // Flush the data that was delivered before the connection broke.
     this.upstream?.destroySoon();
+    this.context.outbound.capture?.closed(this.captured);
     this.context.onClosed(this);
   }
 
@@ -108,13 +116,13 @@ export class LinkConnection {
     socket.on('data', (chunk: Buffer) => {
       const complete = frames.push(chunk);
       if (frames.opaque) this.becomeOpaque();
-      for (const frame of complete) if (!isIntercepted(frame)) incoming.push({ kind: 'frame', frame });
+      for (const frame of complete) if (!isIntercepted(frame)) this.push(incoming, frame);
       clearTimeout(headerTimer);
       if (frames.waitsForHead) headerTimer = setTimeout(() => this.becomeOpaque(), headerTimeoutMs);
     });
     socket.on('end', () => {
       hasEnded = true;
-      for (const frame of frames.becomeOpaque()) incoming.push({ kind: 'frame', frame });
+      for (const frame of frames.becomeOpaque()) this.push(incoming, frame);
       incoming.push({ kind: 'end' });
     });
     socket.on('drain', () => outgoing.resume());
@@ -127,18 +135,26 @@ export class LinkConnection {
     });
   }
 
+  private push(stream: MessageStream, frame: Frame): void {
+    if (this.isClosed) return;
+    const sender: Sender = stream === this.requests ? 'client' : 'server';
+    const form = frame.opaque ? 'chunk' : 'http';
+    const captured = this.context.outbound.capture?.sent(this.captured, sender, form, frame.bytes);
+    stream.push({ kind: 'frame', frame, captured });
+  }
+
   /** Both directions lose framing together, because responses can no longer be matched to requests. */
   private becomeOpaque(): void {
     for (const frame of this.requestFrames.opaque ? [] : this.requestFrames.becomeOpaque())
-      this.requests.push({ kind: 'frame', frame });
+      this.push(this.requests, frame);
     for (const frame of this.responseFrames.opaque ? [] : this.responseFrames.becomeOpaque())
-      this.responses.push({ kind: 'frame', frame });
+      this.push(this.responses, frame);
   }
 
   private deliverRequest(item: Item): boolean {
     switch (item.kind) {
       case 'frame':
-        return this.forward(item.frame);
+        return this.forward(item);
       case 'end':
         if (this.upstream === undefined) this.close(false);
         else this.upstream.end();
@@ -149,19 +165,25 @@ export class LinkConnection {
     }
   }
 
-  private forward(frame: Frame): boolean {
-    const { rule, prng, traffic } = this.context.outbound;
+  private forward(item: FrameItem): boolean {
+    const { frame, captured } = item;
+    const { outbound } = this.context;
+    const { rule, prng, traffic } = outbound;
     if (!frame.opaque && rule.duplicateRatio > 0 && prng.chance(rule.duplicateRatio)) {
       traffic.duplicated += 1;
-      this.context.sendDetached(frame.bytes);
+      if (captured !== undefined) outbound.capture?.copied(captured);
+      this.context.sendDetached(item);
     }
     const upstream = (this.upstream ??= this.openUpstream());
     if (upstream.readableEnded || upstream.destroyed) {
       // The peer closed the connection while the message was held. `hold` guarantees delivery, so use a new
       // connection.
-      if (!frame.opaque) this.context.sendDetached(frame.bytes);
+      if (frame.opaque) outbound.note('dropped', item);
+      else this.context.sendDetached(item);
       return true;
     }
+    if (upstream.connecting) this.unsent.push(item);
+    else outbound.note('arrived', item);
     this.lastRequest = frame;
     if (!frame.opaque) this.methods.push(frame.method);
     return upstream.write(frame.bytes);
@@ -169,8 +191,12 @@ export class LinkConnection {
 
   private deliverResponse(item: Item): boolean {
     switch (item.kind) {
-      case 'frame':
+      case 'frame': {
+        // An HTTP client that ends its side has given up. In other protocols, that may only end the request.
+        const isGone = this.client.destroyed || (this.client.readableEnded && !item.frame.opaque);
+        this.context.back.note(isGone ? 'dropped' : 'arrived', item);
         return this.client.write(item.frame.bytes);
+      }
       case 'end':
         this.client.end();
         return true;
@@ -183,7 +209,10 @@ export class LinkConnection {
   private openUpstream(): Socket {
     const upstream = connect({ port: this.context.targetPort(), host: '127.0.0.1', allowHalfOpen: true });
     this.attach(upstream, this.responseFrames, this.responses, this.requests);
-    return upstream;
+    const settle = (fate: Fate) => (): void => {
+      for (const item of this.unsent.splice(0)) this.context.outbound.note(fate, item);
+    };
+    return upstream.once('connect', settle('arrived')).once('close', settle('dropped'));
   }
 }
 

@@ -4,6 +4,7 @@ import { listenOnFreePort, listenOnPort, releasePort } from '../freePort.ts';
 import { closesConnections, type DirectedLink, type RuleWatcher } from './link.ts';
 import type { Frame } from './frameParser.ts';
 import { LinkConnection, type ConnectionContext } from './linkConnection.ts';
+import type { FrameItem } from './messageStream.ts';
 
 /** The timeout of a request that is sent on a separate connection. */
 const detachedTimeoutMs = 5_000;
@@ -74,7 +75,10 @@ export class LinkProxy implements RuleWatcher {
 
   private accept(socket: Socket): void {
     if (closesConnections(this.outbound.rule)) {
-      this.outbound.traffic.reset += 1;
+      const { traffic, capture, from, to } = this.outbound;
+      traffic.reset += 1;
+      // Nothing is sent on such a connection, so the log would not show that the node tried.
+      capture?.note('dropped', capture.sentJson(from, to, { type: 'connection reset' }));
       socket.on('error', () => socket.destroy());
       socket.resetAndDestroy();
       return;
@@ -91,16 +95,22 @@ export class LinkProxy implements RuleWatcher {
     );
   }
 
-  private sendDetached(request: Buffer): void {
+  private sendDetached(request: FrameItem): void {
     const socket = connect({ port: this.targetPort(), host: '127.0.0.1' });
     this.detached.add(socket);
     const deadline = setTimeout(() => socket.destroy(), detachedTimeoutMs);
+    let hasConnected = false;
+    socket.on('connect', () => {
+      hasConnected = true;
+      this.outbound.note('arrived', request);
+    });
     socket.on('data', () => socket.end());
     socket.on('error', () => socket.destroy());
     socket.on('close', () => {
+      if (!hasConnected) this.outbound.note('dropped', request);
       clearTimeout(deadline);
       this.detached.delete(socket);
     });
-    socket.write(request);
+    socket.write(request.frame.bytes);
   }
 }

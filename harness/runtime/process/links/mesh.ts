@@ -8,6 +8,7 @@ import type { NetworkLatency } from '../../../contract/latency.ts';
 import type { LinkRule } from '../../../contract/runtime.ts';
 import { legsBetween } from '../../../latency/networks.ts';
 import type { MessageGate } from '../../messageGate.ts';
+import type { CaptureWriter } from '../capture/captureFile.ts';
 import { Datagrams, type WritePredicate } from './datagrams.ts';
 import { DirectedLink, type LinkTraffic } from './link.ts';
 import { LinkProxy } from './linkProxy.ts';
@@ -30,13 +31,15 @@ export class Mesh {
   private readonly prng: Prng;
   private readonly latency: NetworkLatency | null;
   private readonly time: RealTime;
+  private readonly capture: CaptureWriter | undefined;
   /** Null without `--latency`, when requests are forwarded unchanged. */
   private readonly datagrams: Datagrams | null;
   private readonly portOf = new Map<NodeId, number>();
   private readonly links = new Map<string, DirectedLink>();
   private readonly proxies = new Map<string, LinkProxy>();
 
-  constructor(seed: string, latency: NetworkLatency | null = null) {
+  constructor(seed: string, latency: NetworkLatency | null = null, capture?: CaptureWriter) {
+    this.capture = capture;
     this.prng = createPrng(seed).fork('links');
     this.latency = latency;
     this.time = new RealTime(latency !== null);
@@ -97,6 +100,8 @@ export class Mesh {
   }
 
   close(): void {
+    // What the shutdown drops was not lost to a fault.
+    this.capture?.close();
     this.time.stop();
     this.datagrams?.close();
     for (const proxy of this.proxies.values()) proxy.close();
@@ -107,6 +112,7 @@ export class Mesh {
       travel,
       prng: this.prng.fork('datagrams'),
       time: this.time,
+      capture: this.capture,
       portOf: (node) => this.port(node),
       onDelivered: (from, to) => this.link(from, to).countDelivered(),
       onFault: (from, to, what) => (this.link(from, to).traffic[what] += 1),
@@ -126,7 +132,8 @@ export class Mesh {
     const known = this.links.get(key);
     if (known !== undefined) return known;
     const legs = this.latency === null ? null : legsBetween(this.latency, from, to);
-    const link = new DirectedLink({ from, to, prng: this.prng.fork(key), time: this.time, legs });
+    const { time, capture } = this;
+    const link = new DirectedLink({ from, to, prng: this.prng.fork(key), time, legs, capture });
     this.links.set(key, link);
     return link;
   }

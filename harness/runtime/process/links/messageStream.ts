@@ -10,7 +10,14 @@ import type { MessageGate } from '../../messageGate.ts';
 import type { Frame } from './frameParser.ts';
 
 /** Messages, followed by an orderly end or a broken connection. */
-export type Item = { readonly kind: 'frame'; readonly frame: Frame } | { readonly kind: 'end' | 'break' };
+export type Item = FrameItem | { readonly kind: 'end' | 'break' };
+
+export interface FrameItem {
+  readonly kind: 'frame';
+  readonly frame: Frame;
+  /** Its number in the link's capture. The outlet notes the fate of what is delivered to it. */
+  readonly captured?: number | undefined;
+}
 
 /** The destination of a stream. */
 export interface Outlet {
@@ -63,7 +70,7 @@ export class MessageStream implements RuleWatcher {
   }
 
   push(item: Item): void {
-    if (this.isClosed) return;
+    if (this.isClosed) return this.link.note('dropped', item);
     const bytes = item.kind === 'frame' ? item.frame.bytes.length : 0;
     const jitterShare = this.link.rule.jitterMs > 0 ? this.link.prng.next() : 0;
     const travelMs = item.kind === 'frame' ? this.link.travelMs(this.legOf(item.frame)) : 0;
@@ -82,7 +89,7 @@ export class MessageStream implements RuleWatcher {
   /** Discards the queue and stops delivery. */
   close(): void {
     this.isClosed = true;
-    this.queue.length = 0;
+    for (const { item } of this.queue.splice(0)) this.link.note('dropped', item);
     this.link.unwatch(this);
   }
 
@@ -147,10 +154,9 @@ export class MessageStream implements RuleWatcher {
 
   private hold(): void {
     // Everything ahead of a held message is already held.
-    for (let at = this.queue.length - 1; at >= 0; at--) {
-      const queued = this.queue[at];
-      if (queued === undefined || queued.held) return;
+    for (const queued of this.queue.slice(this.queue.findLastIndex(({ held }) => held) + 1)) {
       queued.held = true;
+      this.link.note('held', queued.item);
       if (queued.item.kind === 'frame') this.link.traffic.held += 1;
     }
   }

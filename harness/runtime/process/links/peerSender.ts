@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../../base/ids.ts';
 import { PeerConnection } from '../../../../nodes/host/peerConnection.ts';
+import { captureNowNs, type CaptureWriter, type Fate } from '../capture/captureFile.ts';
 
 const limits = {
   /** A paused node can tie up this many connections; further messages are queued. */
@@ -15,8 +16,15 @@ const limits = {
   backoffMs: 20,
 } as const;
 
+export interface Datagram {
+  readonly message: unknown;
+  /** Its number in the capture. */
+  readonly captured: number;
+}
+
 export interface PeerSenderParts {
   readonly from: NodeId;
+  readonly capture: CaptureWriter | undefined;
   /** The node's current port. */
   readonly port: () => number;
   /** Receives the messages that the node sends back in its responses. */
@@ -26,8 +34,9 @@ export interface PeerSenderParts {
 export class PeerSender {
   private readonly parts: PeerSenderParts;
   private readonly connections = new Set<PeerConnection>();
+  private readonly proven = new WeakSet<PeerConnection>();
   private idle: PeerConnection[] = [];
-  private waiting: unknown[] = [];
+  private waiting: Datagram[] = [];
   private isFlushScheduled = false;
   private backoffUntilMs = 0;
 
@@ -35,9 +44,9 @@ export class PeerSender {
     this.parts = parts;
   }
 
-  enqueue(message: unknown): void {
-    if (performance.now() < this.backoffUntilMs) return;
-    this.waiting.push(message);
+  enqueue(datagram: Datagram): void {
+    if (performance.now() < this.backoffUntilMs) return this.note('dropped', [datagram]);
+    this.waiting.push(datagram);
     if (this.isFlushScheduled) return;
     this.isFlushScheduled = true;
     queueMicrotask(() => {
@@ -52,7 +61,7 @@ export class PeerSender {
   }
 
   private flush(): void {
-    this.waiting.splice(0, this.waiting.length - limits.waitingMax);
+    this.note('dropped', this.waiting.splice(0, this.waiting.length - limits.waitingMax));
     while (this.waiting.length > 0) {
       const connection = this.connection();
       if (connection === null) return;
@@ -61,17 +70,28 @@ export class PeerSender {
   }
 
   /** Undelivered messages are lost (host law 4). */
-  private post(connection: PeerConnection, messages: readonly unknown[]): void {
+  private post(connection: PeerConnection, datagrams: readonly Datagram[]): void {
+    const messages = datagrams.map(({ message }) => message);
+    const postedNs = captureNowNs();
+    // A connection that has carried a response and is still open leads to a live node, which may die before it responds.
+    const isProven = this.proven.has(connection);
+    if (isProven) this.note('arrived', datagrams, postedNs);
     connection.request('/peer', JSON.stringify({ from: this.parts.from, messages }), (response) => {
+      if (!isProven) this.note(response === null ? 'dropped' : 'arrived', datagrams, postedNs);
       if (response === null) {
         this.backoffUntilMs = performance.now() + limits.backoffMs;
-        this.waiting = [];
+        this.note('dropped', this.waiting.splice(0));
         return;
       }
+      this.proven.add(connection);
       this.idle.push(connection);
       this.parts.onMessages(messagesIn(response) ?? []);
       this.flush();
     });
+  }
+
+  private note(fate: Fate, datagrams: readonly Datagram[], timeNs?: number): void {
+    for (const { captured } of datagrams) this.parts.capture?.note(fate, captured, timeNs);
   }
 
   /** An idle or new connection; null if the maximum number of connections are busy. */
