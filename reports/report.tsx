@@ -8,7 +8,7 @@ import { describeTarget } from '../harness/contract/target.ts';
 import { anomaliesOf } from './data/anomalies.ts';
 import { faultPlotsOf, type FaultPlot } from './data/faultPlots.ts';
 import { visible } from './data/text.ts';
-import { viewOf, type HistoryView, type ReportInput } from './data/view.ts';
+import { statesOf, viewOf, type HistoryView, type ReportInput } from './data/view.ts';
 import { pack } from './explorer/pack.ts';
 import { Explorer } from './explorer/panel.tsx';
 import { explorerStyle } from './explorer/style.ts';
@@ -16,8 +16,10 @@ import bundle from './page/bundle.json' with { type: 'json' };
 import { documentOf } from './page/document.ts';
 import { Navigation } from './page/navigation.tsx';
 import { style } from './page/style.ts';
-import { SlowestOperation } from './messages/panel.tsx';
-import { StoryPanel, storyStyle } from './messages/storyPanel.tsx';
+import { slowestStory, violationStory } from './messages/panel.tsx';
+import { storyStyle } from './messages/style.ts';
+import { nodeStateStyle } from './state/nodeState.tsx';
+import { Nodes, nodesStyle } from './state/panel.tsx';
 import { Faults } from './panels/faults.tsx';
 import { Checks } from './panels/checks.tsx';
 import { EnvironmentPanel } from './panels/environment.tsx';
@@ -61,7 +63,7 @@ export function renderPage(
   view: HistoryView,
   { title, facts, plannedFaults = [], runPanels }: Source,
 ): string {
-  const { results, trace } = view;
+  const { results } = view;
   const anomalies = anomaliesOf(view);
   const explanation =
     results.valid === false && !results.internalFailure ? explainFirst(en, results, anomalies) : undefined;
@@ -73,8 +75,13 @@ export function renderPage(
   const isChecked = results.problem === undefined;
   const isRun = runPanels !== undefined;
   const hasTimeline = view.isTimed && view.operations.length > 0;
+  const isViolated = anomalies.length > 0 || results.internalFailure !== undefined;
+  const story = isViolated ? violationStory(view, anomalies[0], faults) : null;
+  const slowest = isChecked && !isViolated ? slowestStory(view, faults) : null;
   const sections = {
     violations: anomalies.length > 0,
+    story: story !== null,
+    nodes: statesOf(view).length > 0,
     history: isChecked,
     overview: isChecked && hasTimeline,
     checks: isChecked,
@@ -88,13 +95,14 @@ export function renderPage(
       <Navigation valid={results.valid} headline={headline({ view, explanation })} sections={sections} />
       <main>
         <VerdictHeader view={view} explanation={explanation} facts={facts} isRun={isRun} />
-        {trace && <StoryPanel view={view} trace={trace} found={anomalies[0]} faults={faults} />}
         <Violations view={view} anomalies={anomalies} faults={faults} />
+        {story}
+        {sections.nodes && <Nodes view={view} faults={faults} />}
         {isChecked && (
           <>
-            {anomalies.length === 0 && <SlowestOperation view={view} faults={faults} />}
             <Explorer view={view} />
             {hasTimeline && <Overview view={view} anomalies={anomalies} faults={faults} />}
+            {slowest}
             <Checks view={view} anomalies={anomalies} />
           </>
         )}
@@ -106,7 +114,7 @@ export function renderPage(
   return documentOf({
     title: visible(`${headline({ view, explanation })} · ${title}`),
     body,
-    style: style + explorerStyle + (trace ? storyStyle : ''),
+    style: style + explorerStyle + nodeStateStyle + nodesStyle + (story || slowest ? storyStyle : ''),
     ownScript: bundle.script,
     ...(isChecked && { packed: pack({ view, anomalies, faults }) }),
   });

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Validity } from '../harness/contract/verdict.ts';
 import { plural } from './data/format.ts';
-import { visible } from './data/text.ts';
+import { truncated, visible } from './data/text.ts';
 import { sorting } from './grade/sorting.ts';
 import { style } from './grade/style.ts';
 import { documentOf } from './page/document.ts';
@@ -19,6 +19,11 @@ export interface RunSummary {
   /** The first reason why the run is not valid. */
   readonly reason: string | null;
   readonly target: string;
+  /** The options that were set, as `name=value`. */
+  readonly options: readonly string[];
+  /** The planted bug, if any. */
+  readonly bug: string | null;
+  readonly runtime: 'process' | 'sim';
   readonly workload: string;
   /** Name of the directed test, if any. */
   readonly test: string | null;
@@ -45,8 +50,19 @@ export function timeLabel({ time }: RunSummary): string {
   return time.slice(0, 19).replace('T', ' ');
 }
 
-const headings = ['Time (UTC)', 'Verdict', 'Target', 'Workload or test', 'Faults', 'Seed', 'Reason'];
-const reasonStyle = '.matrix{width:100%}.matrix td:last-child{white-space:normal;min-width:10rem}';
+const headings = [
+  'Time (UTC)',
+  'Verdict',
+  'Target',
+  'Bug and options',
+  'Runtime',
+  'Workload or test',
+  'Faults',
+  'Seed',
+  'Reason',
+];
+const reasonStyle =
+  '.matrix{width:100%}.matrix td:is(:last-child,:nth-child(4)){white-space:normal;min-width:10rem}';
 
 /** `runs` must be sorted newest first. */
 export function renderRunIndex(runs: readonly RunSummary[]): string {
@@ -93,10 +109,12 @@ function Row({ run }: { readonly run: RunSummary }): JSX.Element {
         {verdict.label}
       </td>
       <td>{visible(run.target, 40)}</td>
+      <td>{visible([...(run.bug === null ? [] : [`bug ${run.bug}`]), ...run.options].join(', '), 200)}</td>
+      <td>{run.runtime === 'sim' ? 'simulated' : 'processes'}</td>
       <td>{visible(run.test ?? run.workload, 40)}</td>
       <td>{visible(run.faults.join(', ') || 'none', 60)}</td>
       <td data-value={run.seed}>{run.seed}</td>
-      <td title={visible(reason, 400)}>{visible(reason.split(/: | \(/)[0] ?? '', 100)}</td>
+      <td title={visible(reason, 400)}>{truncated(reason, 110)}</td>
     </tr>
   );
 }

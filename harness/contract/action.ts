@@ -115,3 +115,6 @@ const observers: ReadonlySet<ActionKind> = new Set([
 export function isObserver(kind: ActionKind): boolean {
   return observers.has(kind);
 }
+
+/** The key that Ordeal reads to see whether a node responds. No workload uses it. */
+export const probeKey = 'recovery-probe';

@@ -13,6 +13,7 @@ import { History } from '../history/columns/history.ts';
 import { partitioned } from '../history/partitioned.ts';
 import { failureWarnings } from '../results/failureWarnings.ts';
 import { checkRun, meaningsOf } from '../results/checkRun.ts';
+import { changedOptions } from '../results/repro.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import { linkWarnings } from '../runtime/process/linkReport.ts';
@@ -84,6 +85,7 @@ export async function writeResults(
     renderReport({
       ...{ config, results, history: outcome.history, environment: environment() },
       ...(results.problem === undefined && explorerInput(outcome.history, workload, results)),
+      changedOptions: changedOptions(config, model),
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
       ...('output' in outcome && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),

@@ -1,10 +1,12 @@
 /** Lists the runs stored in a folder, and writes their index page. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { modelNamed } from '../../nodes/index.ts';
 import { indexTitle, renderRunIndex, type RunSummary } from '../../reports/runIndex.tsx';
 import { UsageError } from '../contract/exit.ts';
 import { orElse } from '../base/orElse.ts';
 import { describeTarget } from '../contract/target.ts';
+import { changedOptions } from '../results/repro.ts';
 import { readConfig, readResults, runPaths, startTimeOf, writeAtomically } from '../store/runFolder.ts';
 
 /** Newest first. Links such as `latest`, and folders without a valid config.json, are left out. */
@@ -26,6 +28,9 @@ function summaryOf(out: string, name: string): RunSummary | undefined {
     valid: results?.valid ?? null,
     reason: results?.reasons[0] ?? null,
     target: describeTarget(config).name,
+    options: changedOptions(config, modelNamed(config.model)),
+    bug: config.bug,
+    runtime: existsSync(join(paths.folder, 'scenario.json')) ? 'sim' : 'process',
     workload: config.workload,
     test: config.test ?? null,
     faults: config.faults,

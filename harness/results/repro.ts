@@ -52,7 +52,7 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
     config.sandbox === true ? '--sandbox' : '',
     flag('latency', config.latency ?? null),
     ...unlessDirected(...faultFlags(config, defaults, flagOrDefault)),
-    ...optionFlags(config, defaults),
+    ...changedOptions(config, defaults).map((option) => `--set ${shellQuote(option)}`),
     flag('guarantee', config.guarantee),
     flag('bug', config.bug),
     ...unlessDirected(flag('seed', config.seed)),
@@ -84,10 +84,14 @@ function flag(
   return value === defaultValue ? '' : `--${name} ${shellQuote(String(value))}`;
 }
 
-function optionFlags({ options, nodes, workload }: RunConfig, model: ModelDefaults | undefined): string[] {
+/** The options that differ from the model's defaults, as `name=value`. */
+export function changedOptions(
+  { options, nodes, workload }: RunConfig,
+  model: ModelDefaults | undefined,
+): string[] {
   const defaults = model === undefined ? {} : { ...defaultOptions(model), ...model.defaultsFor?.(workload) };
   const sizedDefaults = model?.sized?.(defaults, nodes) ?? defaults;
   return Object.entries(options)
     .filter(([name, value]) => sizedDefaults[name] !== value)
-    .map(([name, value]) => `--set ${shellQuote(`${name}=${value}`)}`);
+    .map(([name, value]) => `${name}=${value}`);
 }

@@ -11,7 +11,7 @@ import { attemptOutcome, type AttemptOutcome } from '../client/outcome.ts';
 import { toWire } from '../client/profile.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
-import type { Action, Service } from '../contract/action.ts';
+import { probeKey, type Action, type Service } from '../contract/action.ts';
 import type { NemesisEvent } from '../contract/event.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
@@ -30,7 +30,6 @@ export interface RecoveryOptions {
   readonly attemptTimeoutMs?: number;
 }
 
-const probeKey = 'recovery-probe';
 const probeTimeoutMs = 500;
 const pauseMs = 50;
 /**

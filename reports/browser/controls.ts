@@ -31,7 +31,9 @@ export function startExplorer(model: Model): (link: string) => void {
 
   if (parseLink(location.hash)) open(location.hash);
   else {
-    showViolation(scene, explorer.blamed[0]);
+    const [blamed] = explorer.blamed;
+    if (blamed === undefined) scene.arrange(noFilter, scene.isToScale, firstServed(model));
+    else showViolation(scene, blamed);
     explorer.draw();
   }
   addEventListener('hashchange', () => open(location.hash));
@@ -60,6 +62,13 @@ export function startExplorer(model: Model): (link: string) => void {
 function rowOfEvent({ rows }: Model, event: string | null | undefined): Row | undefined {
   const index = event ? Number(event) : NaN;
   return rows.find(({ id, end, outcome }) => id === index || (end === index && outcome !== 'open'));
+}
+
+/** The first success after the cluster has started. An earlier one may have waited while others failed. */
+function firstServed({ rows }: Model): Row | undefined {
+  const succeeded = rows.filter(({ outcome }) => outcome === 'ok');
+  const servingFrom = succeeded.reduce((first, { end }) => Math.min(first, end), Infinity);
+  return succeeded.find(({ id }) => id > servingFrom) ?? succeeded[0];
 }
 
 /** Filters to the violation's key, unless the proof involves other keys. */

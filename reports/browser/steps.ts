@@ -1,28 +1,33 @@
-/** Steps through the space–time diagram of a simulated failure. The nth arrow corresponds to the nth pane. */
+/** Steps through the sequence diagram. Each part of the pane names the first and last step for which it is shown. */
 import { byId, clamp } from './dom.ts';
 
 export function startSteps(story: HTMLElement): void {
-  const arrows = [...story.querySelectorAll<SVGElement>('.message')];
-  const panes = [...byId('story-steps').children] as HTMLElement[];
+  const rows = [...story.querySelectorAll<HTMLElement>('.message')];
+  const parts = story.querySelectorAll<HTMLElement>('[data-from]');
   let current = -1;
 
   const show = (step: number): void => {
-    current = clamp(step, 0, arrows.length - 1);
-    for (const [at, arrow] of arrows.entries()) {
-      arrow.classList.toggle('current', at === current);
-      arrow.classList.toggle('later', at > current);
-      (panes[at] as HTMLElement).hidden = at !== current;
-    }
+    current = step;
+    for (const [at, row] of rows.entries()) row.classList.toggle('current', at === step);
+    for (const part of parts)
+      part.hidden = step < Number(part.dataset['from']) || step > Number(part.dataset['to']);
+  };
+  const move = (by: number): void => {
+    show(clamp(current < 0 && by < 0 ? Infinity : current + by, 0, rows.length - 1));
+    rows[current]?.scrollIntoView({ block: 'center' });
   };
 
-  for (const [at, arrow] of arrows.entries()) arrow.onclick = () => show(at);
+  for (const [at, row] of rows.entries()) row.onclick = () => show(at);
+  byId('step-back').onclick = () => move(-1);
+  byId('step-on').onclick = () => move(1);
   document.addEventListener('keydown', (event) => {
-    const step = { ArrowRight: current + 1, ArrowLeft: current < 0 ? Infinity : current - 1 }[event.key];
+    const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     // Other panels use the same keys when they have focus.
     const isOurs = event.target === document.body || story.contains(event.target as Node);
-    if (step === undefined || !isOurs || event.altKey || event.metaKey) return;
+    if (by === undefined || !isOurs || event.altKey || event.metaKey) return;
     event.preventDefault();
-    show(step);
-    arrows[current]?.scrollIntoView({ block: 'center', inline: 'nearest' });
+    move(by);
   });
+  byId('story-steps').hidden = false;
+  show(-1);
 }

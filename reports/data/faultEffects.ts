@@ -3,7 +3,7 @@
  * active.
  */
 import type { Band } from './bands.ts';
-import type { ReportView } from './view.ts';
+import type { HistoryData, ReportView } from './view.ts';
 
 export interface Progress {
   readonly activeNs: number;
@@ -17,10 +17,19 @@ export function progressDuring(view: ReportView, bands: readonly Band[]): Progre
   return progressIn(view, union(bands));
 }
 
-/** Client progress while no fault was active. */
+/** When the first operation succeeded; 0 if none did. Until then, the cluster may have been electing its first leader. */
+export function servingFromNs({ operations }: Pick<HistoryData, 'operations'>): number {
+  const firstNs = operations.reduce(
+    (ns, one) => (one.outcome === 'ok' ? Math.min(ns, one.endNs) : ns),
+    Infinity,
+  );
+  return firstNs === Infinity ? 0 : firstNs;
+}
+
+/** Client progress while no fault was active, from the first success on. */
 export function progressWithoutFaults(view: ReportView): Progress {
   const quiet: Span[] = [];
-  let fromNs = 0;
+  let fromNs = servingFromNs(view);
   for (const span of union(view.bands)) {
     if (span.fromNs > fromNs) quiet.push({ fromNs, toNs: span.fromNs });
     fromNs = Math.max(fromNs, span.toNs);

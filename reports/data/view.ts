@@ -48,6 +48,8 @@ export interface ReportInput extends HistoryInput {
   readonly config: RunConfig;
   readonly results: Results;
   readonly environment: Environment;
+  /** The options that were set, as `name=value`. Default: those that the repro command names. */
+  readonly changedOptions?: readonly string[];
   /** A user's spec may describe operations in its own way. */
   readonly spec?: SequentialSpec | undefined;
 }
@@ -91,6 +93,18 @@ export type ReportView = ReportInput & HistoryView;
 
 export function viewOf(input: ReportInput): ReportView {
   return { ...input, ...historyDataOf(input.history, input.spec && describerOf(input.spec)), isTimed: true };
+}
+
+/** The recorded states of a real or simulated run. */
+export function statesOf({ trace, states }: Pick<HistoryView, 'trace' | 'states'>): readonly NodeState[] {
+  return trace?.states ?? states ?? [];
+}
+
+const shortRunOperationsMax = 40;
+
+/** A short run, such as a shrunk one, can be drawn whole, and has too few operations for statistics. */
+export function isShortRun({ operations }: Pick<HistoryData, 'operations'>): boolean {
+  return operations.length <= shortRunOperationsMax;
 }
 
 export function historyDataOf(

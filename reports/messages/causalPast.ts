@@ -1,12 +1,12 @@
 /**
- * Selects the relevant messages of a simulated run: those sent in the causal past of the violation (Lamport 1978),
- * with repeated heartbeats and gossip collapsed.
+ * Finds the messages that were sent in the causal past of a violation (Lamport 1978), and collapses repeated
+ * heartbeats and gossip.
  */
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { isClient } from './transit.ts';
 
-export interface Delivery extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 'label'> {
+export interface Delivery extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 'label' | 'message'> {
   /** When the message arrived, or was stopped by a fault. */
   readonly timeNs: number;
   readonly hasArrived: boolean;
@@ -25,7 +25,8 @@ export function deliveriesOf(messages: readonly MessageRecord[]): readonly Deliv
   const idOf = ({ from, to, sentNs, message }: MessageRecord): string =>
     JSON.stringify([from, to, sentNs, message]);
   const between = messages.filter(({ from, to }) => !isClient(from) && !isClient(to));
-  const released = new Set(between.filter(({ fate }) => fate !== 'held').map(idOf));
+  const hasHeld = between.some(({ fate }) => fate === 'held');
+  const released = new Set(between.filter(({ fate }) => hasHeld && fate !== 'held').map(idOf));
   return between
     .filter((one) => one.fate !== 'held' || !released.has(idOf(one)))
     .map(({ fate, message, ...delivery }) => {
@@ -33,6 +34,7 @@ export function deliveriesOf(messages: readonly MessageRecord[]): readonly Deliv
       const { dest, body = null } = fieldsOf(message);
       return {
         ...delivery,
+        message,
         hasArrived: fate === 'arrived',
         content: dest === undefined ? message : body,
         repeats: 0,
@@ -60,11 +62,12 @@ export const counterFields = /^(msg_id|in_reply_to|id|round|ticket)$/;
 /**
  * Folds each message into the previous message of the same type on the same link, if they differ only in counters and
  * had the same fate. Folding restarts at each client request or fault (`breaksNs`), so that the resulting messages
- * are shown.
+ * are shown. Only the parts that `partOf` returns are compared.
  */
 export function foldRepeats(
   deliveries: readonly Delivery[],
   breaksNs: readonly number[],
+  partOf: (content: Json) => Json = (content) => content,
 ): readonly Delivery[] {
   const kept: Delivery[] = [];
   const last = new Map<string, { readonly at: number; readonly text: string }>();
@@ -72,7 +75,7 @@ export function foldRepeats(
     const { from, to, sentNs, hasArrived, content } = delivery;
     const epoch = breaksNs.filter((timeNs) => timeNs <= sentNs).length;
     const kind = JSON.stringify([from, to, fieldsOf(content)['type']]);
-    const text = JSON.stringify([epoch, hasArrived, content], (name, value: Json) =>
+    const text = JSON.stringify([epoch, hasArrived, partOf(content)], (name, value: Json) =>
       counterFields.test(name) ? undefined : value,
     );
     const previous = last.get(kind);

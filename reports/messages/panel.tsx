@@ -1,72 +1,134 @@
-/** The message diagram of the first violation, or of the slowest operation if the run has no violation. */
-import type { JSX } from 'preact';
+/** The stepped diagram of the first violation, or of the slowest operation if there is none, for any kind of run. */
+import type { ComponentChildren, JSX } from 'preact';
+import type { NodeState } from '../../harness/contract/trace.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
+import { servingFromNs } from '../data/faultEffects.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { duration } from '../data/format.ts';
+import { duration, plural } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
-import type { HistoryView } from '../data/view.ts';
+import { isShortRun, statesOf, type HistoryView } from '../data/view.ts';
 import { NodeOutput } from '../panels/printed.tsx';
+import { logLegend } from '../state/nodeState.tsx';
 import { observationOf } from '../story/observations.ts';
 import { MessageDiagram } from './diagram.tsx';
 import { findingOf } from './finding.ts';
-import { pictureOf } from './picture.ts';
+import { select, selectTraced, type Selection } from './selection.ts';
+import { Stepper } from './stepper.tsx';
+import { atSteps, storyOf, type AtStep, type Story } from './story.ts';
 import { traceOf, traceOfSlowest, type Trace } from './trace.ts';
+import type { FindMessages } from './transit.ts';
 
-interface MessagesProps {
-  readonly view: HistoryView;
-  readonly faults: ReadonlyMap<string, FaultPlot>;
-}
+type Faults = ReadonlyMap<string, FaultPlot>;
 
-export function ViolationMessages({
-  view,
-  found,
-  faults,
-}: MessagesProps & { readonly found: FoundAnomaly }): JSX.Element | null {
-  const { messages, operations, bands } = view;
-  if (messages === undefined) return null;
-  const trace = traceOf(found, { operations, bands, find: messages });
-  if (trace.operations.length === 0) return null;
-  const finding = findingOf(trace, messages);
+/** Returns null if there is nothing to draw. */
+export function violationStory(
+  view: HistoryView,
+  found: FoundAnomaly | undefined,
+  faults: Faults,
+): JSX.Element | null {
+  const find = finderOf(view);
+  if (find === undefined) return null;
+  const run = { ...view, find };
+  const trace = found && view.results.internalFailure === undefined ? traceOf(found, run) : undefined;
+  const selection = select(run, found, trace);
+  const story = storyOf(run, selection, trace ?? {});
+  if (story.lanes.length === 0) return null;
+  const finding = trace && view.messages && findingOf(trace, find);
   return (
-    <>
-      <h4>Messages between the nodes</h4>
+    <section id="story" tabindex={0}>
+      <h2>What led to the violation</h2>
       {finding !== undefined && <p class="explanation">{finding}</p>}
-      <MessageDiagram
-        picture={pictureOf(trace, bands)}
-        faults={faults}
-        title="Messages around the violation"
-      />
-      <Legend trace={trace} />
-    </>
+      <Stepped {...{ view, story, selection, trace, faults }}>
+        {isShortRun(view)
+          ? 'The messages are those that could have influenced the violation, without Ordeal’s own probes.'
+          : 'The messages are a selection by the violation’s key, values and time; messages.jsonl has more.'}
+      </Stepped>
+    </section>
   );
 }
 
-export function SlowestOperation({ view, faults }: MessagesProps): JSX.Element | null {
-  const { messages, operations, bands } = view;
-  const trace = messages && traceOfSlowest({ operations, bands, find: messages });
-  if (trace?.blamed === undefined) return null;
+/** Operations that waited for the cluster to start are not considered. Returns null if no message explains the wait. */
+export function slowestStory(view: HistoryView, faults: Faults): JSX.Element | null {
+  const { messages: find, bands } = view;
+  const fromNs = servingFromNs(view);
+  const served = view.operations.filter(({ startNs }) => startNs >= fromNs);
+  const trace =
+    find && traceOfSlowest({ operations: served.length > 0 ? served : view.operations, bands, find });
+  if (find === undefined || trace?.blamed === undefined) return null;
   const { startNs, endNs } = trace.blamed;
-  const title = `The slowest operation took ${duration(endNs - startNs)}`;
+  const selection = selectTraced(trace);
+  const story = storyOf({ ...view, find }, selection, trace);
   return (
-    <section id="messages">
-      <h2>{title}</h2>
-      <MessageDiagram picture={pictureOf(trace, bands)} faults={faults} title={title} />
-      <Legend trace={trace} />
+    <section id="story" tabindex={0}>
+      <h2>The slowest operation took {duration(endNs - startNs)}</h2>
+      <Stepped {...{ view, story, selection, trace, faults }}>
+        The messages are a selection; messages.jsonl has more.
+      </Stepped>
       <NodeOutput view={view} moments={[{ node: observationOf(trace.blamed).node, endNs }]} />
     </section>
   );
 }
 
-function Legend({ trace: { subject, transits } }: { readonly trace: Trace }): JSX.Element {
-  return (
-    <p class="note">
-      Vertical lines are nodes, clients (dotted) and services (dashed), and arrows are messages. Time runs
-      downwards, in order but not to scale.
-      {subject !== undefined &&
-        ` A thick line means that the node has received ${visibleJson(subject.value, 40)}${subject.key === undefined ? '' : ` for ${visible(subject.key, 40)}`}.`}{' '}
-      {transits.some(({ arrivalsNs }) => arrivalsNs.length === 0) &&
-        '✕ marks a message that was lost or still in transit. '}
-      Only the relevant messages are shown; the rest are in messages.jsonl.
-    </p>
+function finderOf({ messages, trace }: HistoryView): FindMessages | undefined {
+  if (trace === undefined) return messages;
+  return (fromNs, toNs, isWanted) =>
+    trace.messages.filter(
+      (one) => one.timeNs >= fromNs && one.timeNs <= toNs && isWanted(JSON.stringify(one)),
+    );
+}
+
+interface SteppedProps {
+  readonly view: HistoryView;
+  readonly story: Story;
+  readonly selection: Selection;
+  readonly trace: Trace | undefined;
+  readonly faults: Faults;
+  /** Says which messages are shown. */
+  readonly children: ComponentChildren;
+}
+
+function Stepped({
+  view,
+  story,
+  selection: { omitted },
+  trace,
+  faults,
+  children,
+}: SteppedProps): JSX.Element {
+  const { lanes, steps, bands } = story;
+  const all = atSteps(
+    statesOf(view).filter(({ node }) => lanes.includes(node)),
+    steps,
   );
+  const states = [...new Map(all.map((one) => [`${one.step} ${one.recorded.node}`, one])).values()];
+  const notes = notesOf(states, isShortRun(view));
+  const subject = trace?.subject;
+  return (
+    <>
+      <MessageDiagram story={story} notes={notes} faults={faults} />
+      <Stepper story={story} states={states} logs={atSteps(view.trace?.logs ?? [], steps)} />
+      <p class="note">
+        Time runs downwards, and a message is drawn when it arrives. {children}
+        {omitted > 0 && ` ${plural(omitted, 'earlier message')} did not fit.`}
+        {steps.some(({ label }) => /^\d+ × /.test(label)) &&
+          ' “3 ×” stands for a message and two later repeats.'}
+        {bands.length > 0 && ' A shaded line is under a fault.'}
+        {subject !== undefined &&
+          ` A thick line means that the node is known to have received ${visibleJson(subject.value, 40)}${subject.key === undefined ? '' : ` for ${visible(subject.key, 40)}`}.`}
+        {notes.some(({ recorded }) => recorded.raft?.log !== undefined) && ` ${logLegend}`}
+        {view.trace === undefined && notes.length > 0 && ' States are sampled, so they appear late.'}
+      </p>
+    </>
+  );
+}
+
+/** The states that differ from the node's previous one. In a long run the log grows all the time, which is no news. */
+function notesOf(states: readonly AtStep<NodeState>[], isShort: boolean): readonly AtStep<NodeState>[] {
+  const shown = new Map<string, string>();
+  return states.filter(({ recorded: { node, raft, summary } }) => {
+    const text = raft ? JSON.stringify([raft.role, raft.term, isShort && [raft.log, raft.commit]]) : summary;
+    if (text === undefined || shown.get(node) === text) return false;
+    shown.set(node, text);
+    return true;
+  });
 }

@@ -1,176 +1,255 @@
-/** Builds the diagram of a simulated failure, and the steps for walking through it. */
-import type { NodeLog, NodeState, SimTrace } from '../../harness/contract/trace.ts';
+/** Puts the selected operations and messages in order with the faults and the nodes' states, as a list of steps. */
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
-import type { FoundAnomaly } from '../data/anomalies.ts';
-import { visible, visibleJson } from '../data/text.ts';
+import type { NodeState } from '../../harness/contract/trace.ts';
+import { sameValue } from '../../harness/specs/describe.ts';
+import type { Band } from '../data/bands.ts';
+import { describeRequest, labelOf as labelOfOperation } from '../data/describe.ts';
+import { duration } from '../data/format.ts';
+import { truncated, visibleJson } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
-import { observationOf } from '../story/observations.ts';
-import { observationsOf } from '../story/witness.ts';
-import { counterFields, deliveriesOf, foldRepeats, horizonsOf, type Delivery } from './causalPast.ts';
-import { clientArrows, isNode, type Arrow, type Lane, type Note, type Picture } from './picture.ts';
+import { oneLine } from '../state/fields.tsx';
+import { isRead, observationOf } from '../story/observations.ts';
+import type { Delivery } from './causalPast.ts';
+import { labelOf, partAbout } from './contents.ts';
+import type { Run, Selection } from './selection.ts';
+import type { Trace } from './trace.ts';
+import { carries, type TracedValue } from './transit.ts';
+
+/** All clients share this lane. No node can have its name. */
+export const clients = ' clients';
 
 export interface Step {
-  readonly arrow: Arrow;
-  /** The body of a message between nodes. */
-  readonly content: Json | undefined;
-  readonly nodes: readonly NodeAtStep[];
-}
-
-export interface NodeAtStep {
-  readonly node: string;
-  readonly state: NodeState | undefined;
-  /** The node's output since the previous step. */
-  readonly logs: readonly NodeLog[];
+  /** `telling` is a message that carries the traced value. An `event` is a fault, and a `failure` ends the story. */
+  readonly kind: 'request' | 'answer' | 'message' | 'telling' | 'event' | 'failure';
+  /** For a message, when it arrived or was lost. */
+  readonly timeNs: number;
+  readonly label: string;
+  /** Secondary text after the label. */
+  readonly aside: string;
+  readonly arrow?: {
+    readonly from: string;
+    readonly to: string;
+    readonly sentNs: number;
+    readonly isLost: boolean;
+  };
+  /** Set on the highlighted operation. */
+  readonly emphasis?: 'wrong' | 'slow' | undefined;
+  readonly content?: Json | undefined;
 }
 
 export interface Story {
-  readonly picture: Picture;
-  /** One step per arrow in `picture`, in the same order. */
+  /** From left to right. */
+  readonly lanes: readonly string[];
   readonly steps: readonly Step[];
-  /** Number of earlier arrows that did not fit. */
-  readonly omitted: number;
+  readonly bands: readonly Band[];
+  readonly possessions: Trace['possessions'];
 }
 
-const arrowsMax = 120;
-/**
- * State changes and output within this time after a message are attributed to that message. Long enough for a disk
- * sync.
- */
-const reactionNs = 20e6;
+type Highlights = Partial<Pick<Trace, 'blamed' | 'subject' | 'isViolation' | 'possessions'>>;
 
-export function storyOf(view: HistoryView, trace: SimTrace, found: FoundAnomaly | undefined): Story {
-  const { operations, bands } = view;
-  const deliveries = deliveriesOf(trace.messages);
-  const ends = endsOf(view, found);
-  const horizons = horizonsOf(deliveries, ends);
-  const isPast = (node: string | undefined, timeNs: number): boolean =>
-    timeNs <= (horizons.get(node ?? '') ?? -1);
-  const endNs = Math.max(0, ...ends.map(([, timeNs]) => timeNs));
-  const requests = operations.filter((one) => isPast(observationOf(one).node, one.startNs));
-  const breaksNs = [
-    ...requests.map(({ startNs }) => startNs),
-    ...bands.flatMap(({ fromNs, toNs }) => [fromNs, toNs]),
+/** More than a cluster can have, with its services. The style sheet has a class for each. */
+export const lanesMax = 32;
+const eventsMax = 24;
+
+export function storyOf(
+  run: Run & Pick<HistoryView, 'history'>,
+  selection: Selection,
+  trace: Highlights,
+): Story {
+  const { operations, deliveries, key, endNs } = selection;
+  const failure = run.results.internalFailure;
+  const arrows = [
+    ...[...operations]
+      .flatMap(([one, repeats]) => clientSteps(run, one, repeats, trace))
+      .filter(({ timeNs }) => timeNs <= endNs),
+    ...deliveries.map((one) => messageStep(one, key, trace)),
   ];
-  // Messages before the first request or fault are relevant only to an internal failure, such as a violated
-  // invariant.
-  const startNs = view.results.internalFailure === undefined ? Math.min(...breaksNs) : 0;
-  const sent = deliveries.filter(({ from, sentNs }) => sentNs >= startNs && isPast(from, sentNs));
-  const blamed = culpritIn(view, found);
-  const all = [
-    ...requests
-      .flatMap((one) => clientArrows(one, { blamed, subject: undefined, isViolation: true }))
-      .filter((arrow) => arrow.startNs <= endNs)
-      .map((arrow) => ({ arrow, content: undefined })),
-    ...foldRepeats(sent, breaksNs).map((one) => ({ arrow: arrowOf(one), content: one.content })),
-  ].sort((a, b) => a.arrow.endNs - b.arrow.endNs);
-  const shown = all.slice(-arrowsMax);
-  const arrows = shown.map(({ arrow }) => arrow);
-  const firstNs = Math.min(...arrows.map((arrow) => arrow.startNs));
-  const lanes = lanesOf(arrows, ends);
-  const picture: Picture = {
-    lanes,
-    arrows,
-    possessions: [],
-    bands: bands.filter(({ fromNs, toNs }) => fromNs <= endNs && toNs >= firstNs),
-    notes: [...notesOf(trace.states, firstNs, endNs), ...failureNotes(view)],
+  const names = new Set([
+    ...arrows.flatMap(({ arrow }) => (arrow ? [arrow.from, arrow.to] : [])),
+    ...(failure ? [failure.node] : []),
+  ]);
+  const rankOf = (name: string): number => (name === clients ? 0 : /^n\d+$/.test(name) ? 1 : 2);
+  const lanes = [...names]
+    .sort((a, b) => rankOf(a) - rankOf(b) || a.localeCompare(b, 'en', { numeric: true }))
+    .slice(0, lanesMax);
+  const startNs = Math.min(endNs, ...arrows.map(({ arrow, timeNs }) => arrow?.sentNs ?? timeNs));
+  const bands = run.bands
+    .filter(({ fromNs, toNs }) => fromNs <= endNs && toNs >= startNs)
+    .slice(-eventsMax / 2);
+  const steps = [...eventSteps(run, bands, startNs, endNs), ...arrows]
+    .filter(({ arrow }) => arrow === undefined || (lanes.includes(arrow.from) && lanes.includes(arrow.to)))
+    .sort((a, b) => a.timeNs - b.timeNs);
+  const last: Step[] = failure
+    ? [
+        {
+          kind: 'failure',
+          timeNs: failure.timeNs,
+          label: `✗ ${truncated(failure.kind, 60)}`,
+          aside: `at ${truncated(failure.node, 30)}`,
+        },
+      ]
+    : [];
+  return { lanes, steps: [...withSendTimes(steps), ...last], bands, possessions: trace.possessions ?? [] };
+}
+
+/** An arrow is drawn where it arrives. That would suggest a reaction if its sender received something in the meantime. */
+function withSendTimes(steps: readonly Step[]): readonly Step[] {
+  return steps.map((step, at) => {
+    const { arrow, aside, timeNs } = step;
+    if (arrow === undefined || arrow.sentNs === timeNs) return step;
+    const overtaking = steps.findIndex(
+      (other) =>
+        other.timeNs > arrow.sentNs &&
+        (other.arrow === undefined || (other.arrow.to === arrow.from && !other.arrow.isLost)),
+    );
+    if (overtaking < 0 || overtaking >= at) return step;
+    return {
+      ...step,
+      aside: joined(aside, `sent ${duration(timeNs - arrow.sentNs)} earlier, before step ${overtaking + 1}`),
+    };
+  });
+}
+
+function joined(...texts: readonly (string | false)[]): string {
+  return texts.filter(Boolean).join('; ');
+}
+
+function clientSteps(run: Run, timed: TimedOperation, repeats: number, trace: Highlights): readonly Step[] {
+  const { operation, startNs, endNs, outcome } = timed;
+  const { node } = observationOf(timed);
+  if (node === undefined) return [];
+  const { process, key } = operation.invocation;
+  const emphasis = timed !== trace.blamed ? undefined : trace.isViolation ? 'wrong' : 'slow';
+  const asked = `${describeRequest(operation)}${key === undefined ? '' : ` on ${truncated(key, 40)}`}`;
+  const request: Step = {
+    ...{ kind: 'request', timeNs: startNs, label: asked, emphasis },
+    aside: joined(
+      `process ${process}`,
+      repeats > 0 && `one of ${repeats + 1} identical reads`,
+      outcome === 'open' && 'still pending at the end',
+    ),
+    arrow: { from: clients, to: node, sentNs: startNs, isLost: false },
   };
-  return { picture, steps: stepsOf(shown, lanes, trace), omitted: all.length - shown.length };
+  if (outcome === 'open') return [request];
+  const content = responseBodyOf(run, timed, node);
+  const { error } = operation.completion ?? {};
+  // An operation without a result may have timed out, or got a response that does not tell. Only its error says which.
+  if (outcome !== 'ok') {
+    const label = `${asked}: ${outcome === 'fail' ? 'failed' : 'outcome unknown'}`;
+    const aside = joined(`process ${process}`, error !== undefined && truncated(error, 120));
+    return [request, { kind: 'event', timeNs: endNs, label, aside, content, emphasis }];
+  }
+  const body =
+    key === undefined || content === undefined
+      ? undefined
+      : partAbout(fieldsOf(content)['body'] ?? null, key);
+  return [
+    request,
+    {
+      ...{ kind: 'answer', timeNs: endNs, emphasis, content },
+      label: `${emphasis === 'wrong' ? '✗ ' : ''}${isRead(timed) ? `${truncated(operation.invocation.f, 40)} → ` : ''}${responseText(timed, trace)}`,
+      aside: joined(`to process ${process}`, body !== undefined && oneLine(body, 120)),
+      arrow: { from: node, to: clients, sentNs: endNs, isLost: false },
+    },
+  ];
+}
+
+/** The logged response, if it cannot be that of another operation. */
+function responseBodyOf(
+  { find }: Run,
+  { startNs, endNs, operation }: TimedOperation,
+  node: string,
+): Json | undefined {
+  const responses = find(startNs, endNs, (line) => line.includes('"to":"c')).filter(
+    ({ from, to }) => from === node && to === `c${operation.invocation.process}`,
+  );
+  const { message } = responses.at(-1) ?? {};
+  return message === undefined || fieldsOf(message)['dest'] !== undefined ? undefined : message;
+}
+
+/** For a long list, whether it has the value matters more than its first elements. */
+function responseText(timed: TimedOperation, { subject }: Highlights): string {
+  const { invocation, completion } = timed.operation;
+  const { value = null } = completion ?? {};
+  if (invocation.f === 'txn') return labelOfOperation(timed.operation, 100);
+  if (!isRead(timed)) return sameValue(value, invocation.value) ? 'ok' : visibleJson(value, 60);
+  if (!Array.isArray(value) || value.length < 4) return visibleJson(value, 60);
+  const elements = `${value.length} values`;
+  if (subject === undefined) return elements;
+  const has = (value as readonly Json[]).includes(subject.value);
+  return `${elements}, ${has ? 'including' : 'missing'} ${visibleJson(subject.value, 20)}`;
+}
+
+function messageStep(delivery: Delivery, key: string | undefined, { subject }: Highlights): Step {
+  const { from, to, sentNs, timeNs, hasArrived, content, repeats } = delivery;
+  const label = labelOf(delivery, key);
+  const value = subject && isCarrier(delivery, subject) ? visibleJson(subject.value, 20) : undefined;
+  return {
+    ...{ kind: value === undefined ? 'message' : 'telling', timeNs, content },
+    label: repeats === 0 ? label : `${repeats + 1} × ${label}`,
+    aside: joined(
+      value !== undefined && !label.split(/[\s,:=[\]{}]+/).includes(value) && `carries ${value}`,
+      !hasArrived && `did not reach ${truncated(to, 30)}`,
+    ),
+    arrow: { from, to, sentNs, isLost: !hasArrived },
+  };
+}
+
+function isCarrier({ from, to, sentNs, message }: Delivery, subject: TracedValue): boolean {
+  return carries({ from, to, sentNs, message, arrivalsNs: [], stoppedNs: undefined }, subject);
+}
+
+/** The starts and ends of the faults, and what else the nemesis recorded about a node, such as a damaged disk. */
+function eventSteps(
+  { history }: Pick<HistoryView, 'history'>,
+  bands: readonly Band[],
+  startNs: number,
+  endNs: number,
+): readonly Step[] {
+  const others = history
+    .filter(({ process, timeNs }) => process === 'nemesis' && timeNs >= startNs && timeNs <= endNs)
+    .filter(({ f }) => !/^(start-|stop-|heal$|node-exited$)/.test(f))
+    .slice(-eventsMax)
+    .map(({ timeNs, f, value }): Step => {
+      const { entry: _entry, ...fields } = fieldsOf(value);
+      const label = truncated(f.replaceAll('-', ' '), 60);
+      return {
+        kind: 'event',
+        timeNs,
+        label,
+        aside: oneLine(fields, 160).replaceAll(/^\{|\}$/g, ''),
+        content: value,
+      };
+    });
+  const edges = bands.flatMap(({ fault, label, shortLabel, fromNs, toNs, index }): Step[] => [
+    { kind: 'event', timeNs: fromNs, label: `${fault} starts`, aside: label, content: history[index]?.value },
+    ...(toNs < endNs
+      ? [{ kind: 'event', timeNs: toNs, label: `${fault} ends`, aside: shortLabel } as const]
+      : []),
+  ]);
+  return [...edges, ...others];
+}
+
+/** What a node recorded, and the step from which it is shown. */
+export interface AtStep<Recorded> {
+  readonly step: number;
+  readonly recorded: Recorded;
 }
 
 /**
- * The nodes and times at which the violation was observed. An invariant may compare several nodes, so their names are
- * taken from its explanation.
+ * Assigns each record to the last step at or before its time, since a node reacts to a message after it arrives. Records
+ * from before the first step get step -1. Both lists are sorted by time.
  */
-function endsOf(
-  { results }: HistoryView,
-  found: FoundAnomaly | undefined,
-): readonly (readonly [string, number])[] {
-  const failure = results.internalFailure;
-  if (failure !== undefined)
-    return [failure.node, ...(failure.explanation.match(/\bn\d+\b/g) ?? [])].map((node) => [
-      node,
-      failure.timeNs,
-    ]);
-  return (found?.offending ?? []).map((one) => [observationOf(one).node ?? '', one.endNs]);
-}
-
-function culpritIn({ operations }: HistoryView, found: FoundAnomaly | undefined): TimedOperation | undefined {
-  const [first] = found === undefined ? [] : observationsOf(found.diagnosis.witness);
-  return operations.find((one) => one === first?.operation) ?? found?.offending.at(-1);
-}
-
-function arrowOf({ from, to, sentNs, timeNs, hasArrived, content, label, repeats }: Delivery): Arrow {
-  const text = visible(label ?? labelOf(content));
-  return {
-    ...{ from, to, startNs: sentNs, endNs: timeNs, kind: 'message', emphasis: undefined },
-    isStopped: !hasArrived,
-    label: repeats === 0 ? text : `${repeats + 1} × ${text}`,
-    title: text,
-  };
-}
-
-/** A label such as `cas key=1 from=2 to=3`. The fields of an HTTP body are flattened into the message. */
-function labelOf(content: Json): string {
-  const { type = 'message', body, ...own } = fieldsOf(content);
-  const fields = Object.entries({ ...own, ...fieldsOf(body) })
-    .filter(
-      ([name, value]) => name !== 'request' && !counterFields.test(name) && value !== false && value !== null,
-    )
-    .sort(([a], [b]) => Number(/^(key|value)$/.test(b)) - Number(/^(key|value)$/.test(a)))
-    .map(([name, value]) => `${name}=${typeof value === 'string' ? value : visibleJson(value, 40)}`);
-  return [typeof type === 'string' ? type : visibleJson(type), ...fields].join(' ');
-}
-
-function lanesOf(arrows: readonly Arrow[], ends: readonly (readonly [string, number])[]): readonly Lane[] {
-  const names = new Set([...arrows.flatMap(({ from, to }) => [from, to]), ...ends.map(([node]) => node)]);
-  const kinds = ['client', 'node', 'service'] as const;
-  return [...names]
-    .map((id): Lane => ({ id, kind: id.startsWith('process ') ? 'client' : isNode(id) ? 'node' : 'service' }))
-    .sort(
-      (a, b) =>
-        kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || a.id.localeCompare(b.id, 'en', { numeric: true }),
-    );
-}
-
-/** Each node's state summary at the start of the diagram, and whenever it changes. */
-function notesOf(states: readonly NodeState[], firstNs: number, endNs: number): readonly Note[] {
-  const notes: Note[] = [];
-  for (const { node, timeNs, summary } of states) {
-    const at = notes.findLastIndex((note) => note.node === node);
-    if (summary === undefined || timeNs > endNs || notes[at]?.text === summary) continue;
-    if (timeNs < firstNs && at >= 0) notes.splice(at, 1);
-    notes.push({ node, timeNs: Math.max(timeNs, firstNs - 1), text: summary, isWrong: false });
-  }
-  return notes;
-}
-
-function failureNotes({ results: { internalFailure: failure } }: HistoryView): readonly Note[] {
-  return failure
-    ? [{ node: failure.node, timeNs: failure.timeNs + 1, text: `✗ ${failure.kind}`, isWrong: true }]
-    : [];
-}
-
-function stepsOf(
-  shown: readonly Omit<Step, 'nodes'>[],
-  lanes: readonly Lane[],
-  { states, logs }: SimTrace,
-): readonly Step[] {
-  const nodes = lanes.filter(({ kind }) => kind === 'node').map(({ id }) => id);
-  const seenNs = new Map<string, number>();
-  return shown.map((step, at) => {
-    const { to, endNs } = step.arrow;
-    const nextNs = shown.find(({ arrow }, other) => other > at && arrow.to === to)?.arrow.endNs ?? Infinity;
-    const atStep = (node: string): NodeAtStep => {
-      const sinceNs = seenNs.get(node) ?? -1;
-      const reactedNs = node === to ? Math.min(endNs + reactionNs, nextNs - 1) : endNs;
-      const untilNs = at === shown.length - 1 ? endNs + reactionNs : Math.max(sinceNs, reactedNs);
-      seenNs.set(node, untilNs);
-      return {
-        node,
-        state: states.findLast((one) => one.node === node && one.timeNs <= untilNs),
-        logs: logs.filter((one) => one.node === node && one.timeNs > sinceNs && one.timeNs <= untilNs),
-      };
-    };
-    return { ...step, nodes: nodes.map(atStep) };
-  });
+export function atSteps<Recorded extends Pick<NodeState, 'timeNs'>>(
+  records: readonly Recorded[],
+  steps: readonly Step[],
+): readonly AtStep<Recorded>[] {
+  const endNs = steps.at(-1)?.timeNs ?? 0;
+  let step = -1;
+  return records
+    .filter(({ timeNs }) => timeNs <= endNs)
+    .map((recorded) => {
+      while ((steps[step + 1]?.timeNs ?? Infinity) <= recorded.timeNs) step++;
+      return { step, recorded };
+    });
 }

@@ -5,6 +5,8 @@ import type { Validity } from '../../harness/contract/verdict.ts';
 
 const names = {
   violations: 'Violations',
+  story: 'Messages',
+  nodes: 'Nodes',
   history: 'History',
   overview: 'Timeline',
   checks: 'Checks',

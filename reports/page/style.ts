@@ -166,33 +166,8 @@ summary{cursor:pointer;color:var(--link)}
 .lanes .step{font-size:10.5px;fill:var(--good)}
 .step-number{font-weight:700}
 
-.messages{display:block;margin:6px 0;font-size:11.5px;font-variant-numeric:tabular-nums}
-.messages text{fill:var(--ink);paint-order:stroke;stroke:var(--panel);stroke-width:4px;stroke-linejoin:round}
-.messages .tick,.skip text,.messages .message text{stroke-width:3px}
-.messages .tick,.messages .skip text{fill:var(--muted)}
-.participant>text{font-size:13px;font-weight:650}
-.life{stroke:var(--muted);stroke-width:1.2;fill:none}
-.client .life{stroke-dasharray:2 4}
-.service .life{stroke-dasharray:8 4}
-.told{stroke:var(--good);stroke-width:5;fill:none}
-.skip path{stroke:var(--panel);stroke-width:9;fill:none}
-.way{stroke:var(--muted);stroke-width:1.3;fill:none}
-.head{fill:var(--muted)}
-.telling .way{stroke:var(--good);stroke-width:1.8}
-.telling .head{fill:var(--good)}
-.request .way,.answer .way{stroke:var(--ok);stroke-width:1.8}
-.request .head,.answer .head{fill:var(--ok)}
-.wrong .way{stroke:var(--bad);stroke-width:2.6}
-.wrong .head{fill:var(--bad)}
-.messages .message.wrong text{fill:var(--bad);font-weight:700}
-.slow .way{stroke-width:2.6}
-.messages .message.slow text{font-weight:700}
-.stopped .way,.missed{stroke:var(--bad);stroke-dasharray:5 3}
-.missed{stroke-dasharray:1 5;fill:none}
-.cross{stroke:var(--bad);stroke-width:2.4;fill:none}
-
 .narrow{display:none}
-@media (max-width:640px){.wide{display:none}.narrow{display:block}.narrow .lanes{width:100%}#checks thead{display:none}#checks tr,#checks tbody th,#checks td{display:block}#checks tbody th,#checks td{padding:3px 0;border:0}#checks tr{padding:6px 0;border-top:1px solid var(--line)}main{padding:0 8px 32px}section,header.verdict{padding:14px 12px;border-radius:0;margin-left:-8px;margin-right:-8px}h1{font-size:1.45rem}.verdict-head svg{width:38px;height:38px}.advice>div{display:block;padding:4px 0}}
+@media (max-width:640px){nav{position:static;flex-wrap:wrap;gap:2px 14px}.nav-verdict{display:none}.wide{display:none}.narrow{display:block}.narrow .lanes{width:100%}#checks thead{display:none}#checks tr,#checks tbody th,#checks td{display:block}#checks tbody th,#checks td{padding:3px 0;border:0}#checks tr{padding:6px 0;border-top:1px solid var(--line)}main{padding:0 8px 32px}section,header.verdict{padding:14px 12px;border-radius:0;margin-left:-8px;margin-right:-8px}h1{font-size:1.45rem}.verdict-head svg{width:38px;height:38px}.advice>div{display:block;padding:4px 0}}
 @media print{nav,button,.zoom-note,.tip{display:none}section,header.verdict{break-inside:avoid-page;border:0;padding:8px 0}.stack,.lanes{min-width:0;max-width:100%}.scroll{overflow:visible}.scripted .marks{display:inline}.scripted .scatter .static-only{display:block}.scatter canvas{display:none}}
 @media (forced-colors:active){.icon-ground,.mark,.bars,.violation-mark path,.bar.culprit .bar-body{forced-color-adjust:none}}
 `;

@@ -158,12 +158,18 @@ function Evidence({
   );
 }
 
+/** Statistics whose names in the literature say nothing by themselves. */
+const statNames = new Map([
+  ['deltaMs', 'ms that reads must start earlier to be linearizable (Δ)'],
+  ['gammaMs', 'ms that operations must widen at both ends to be linearizable (Γ)'],
+]);
+
 export function Stats({ stats }: { readonly stats: Readonly<Record<string, number>> }): JSX.Element {
   return (
     <ul class="stats">
       {Object.entries(stats).map(([name, value]) => (
         <li key={name}>
-          {words(visible(name, 60))}{' '}
+          {statNames.get(name) ?? words(visible(name, 60))}{' '}
           <b>{Number.isInteger(value) ? count(value) : String(Number(value.toPrecision(4)))}</b>
         </li>
       ))}

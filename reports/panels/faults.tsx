@@ -87,6 +87,9 @@ function FaultTable({ view, faults, quiet }: FaultsProps & { readonly quiet: Pro
           </tr>
         </tbody>
       </table>
+      <p class="note">
+        “No fault active” starts at the first success, and includes the recovery after each fault.
+      </p>
     </div>
   );
 }

@@ -136,6 +136,9 @@ function claimFact(guarantee: Results['guarantee']): FactProps {
     more,
   });
   if (claimed.length === 0) return { name: 'claim', value: 'none' };
+  // The other parts of a violated claim may have held.
+  const broken = claimed.filter((level) => violated.includes(level));
+  if (claimHeld === false && broken.length > 0) return fact(broken, 'violated');
   // Older results have no `claimHeld`.
   if (claimHeld !== null) return fact(claimed, claimStatuses.get(claimHeld) ?? '');
   const open = claimed.filter((level) => !held.includes(level));
@@ -157,11 +160,13 @@ function metricsOf({ results: { figures } }: HistoryView): readonly FactProps[] 
   ];
 }
 
-/** The options that appear in the repro command. The others have their default values. */
-function optionsText({ config, results }: ReportView): string {
-  const options = Object.entries(config.options)
-    .map(([name, value]) => `${name}=${value}`)
-    .filter((option) => results.repro.includes(option));
+/** The bug, and the options that do not have their default values. */
+function optionsText({ config, results, changedOptions }: ReportView): string {
+  const options =
+    changedOptions ??
+    Object.entries(config.options)
+      .map(([name, value]) => `${name}=${value}`)
+      .filter((option) => results.repro.includes(option));
   return [...options, ...(config.bug === null ? [] : [`bug=${config.bug}`])].join(' ');
 }
 

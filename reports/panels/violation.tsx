@@ -9,7 +9,6 @@ import { culpritIn, minimalWindowOf, violationWindowOf } from '../data/violation
 import { linkTo } from '../explorer/filter.ts';
 import { en } from '../story/en.ts';
 import { describeViolation } from '../story/explanation.ts';
-import { ViolationMessages } from '../messages/panel.tsx';
 import { ViolationOutput } from './printed.tsx';
 import { SwimLanes } from '../plots/swimLanes.tsx';
 
@@ -23,7 +22,6 @@ export function Violation({ view, found, faults }: ViolationProps): JSX.Element 
   return (
     <article id={`violation-${found.number}`}>
       <Description view={view} found={found} />
-      {found.number === 1 && <ViolationMessages view={view} found={found} faults={faults} />}
       <Diagram view={view} found={found} faults={faults} />
       <ViolationOutput view={view} found={found} />
     </article>

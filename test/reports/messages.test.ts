@@ -7,9 +7,9 @@ import type { Json, JsonObject } from '../../harness/base/json.ts';
 import { anomaliesOf } from '../../reports/data/anomalies.ts';
 import { historyDataOf, type HistoryData } from '../../reports/data/view.ts';
 import { findingOf } from '../../reports/messages/finding.ts';
-import { layOut } from '../../reports/messages/layout.ts';
 import { findLostUpdate } from '../../reports/messages/lostUpdate.ts';
-import { pictureOf } from '../../reports/messages/picture.ts';
+import { selectTraced } from '../../reports/messages/selection.ts';
+import { storyOf } from '../../reports/messages/story.ts';
 import { traceOf, traceOfSlowest, type Trace } from '../../reports/messages/trace.ts';
 import {
   bodyOf,
@@ -101,19 +101,15 @@ describe('the messages around a violation', () => {
       nemesis(50, 'start-partition', ['n3']),
       nemesis(400, 'stop-partition', ['n3']),
     ]);
-    const picture = pictureOf(traced(view, finderOf([toN2, toN3, answered])), view.bands);
-    const layout = layOut(picture);
+    const find = finderOf([toN2, toN3, answered]);
+    const trace = traced(view, find);
+    const { lanes, steps } = storyOf({ ...view, find, history: [], results: {} }, selectTraced(trace), trace);
     const text = [
-      `${layout.width} × ${layout.height}`,
-      ...layout.lanes.map(({ lane, x }) => `${lane.kind} ${lane.id} at ${x}`),
-      ...layout.times.map(({ timeNs, y }) => `time ${timeNs / ms} ms at ${y}`),
-      ...layout.skips.map(({ ns, y }) => `skip ${ns / ms} ms at ${y}`),
-      ...picture.bands.map(
-        ({ fault, fromNs, toNs }) => `${fault} ${layout.yOf(fromNs)} to ${Math.round(layout.yOf(toNs))}`,
-      ),
-      ...layout.arrows.map(
-        ({ arrow, x1, y1, x2, y2 }) =>
-          `${arrow.kind}${arrow.isStopped ? ' lost' : ''} ${x1},${y1} → ${Math.round(x2)},${y2} ${arrow.label}`,
+      lanes.join(', ').trim(),
+      ...steps.map(({ kind, timeNs, arrow, label, aside }) =>
+        [`${timeNs / ms} ms`, kind, arrow && `${arrow.from} → ${arrow.to.trim()}`.trim(), label, aside]
+          .join(' | ')
+          .trim(),
       ),
     ].join('\n');
     const file = new URL('golden/messages.txt', import.meta.url);

@@ -13,7 +13,7 @@ import { pageOpener } from './chromium.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 
 function delivery(from: string, to: string, sentNs: number, timeNs: number, content: Json = null): Delivery {
-  return { from, to, sentNs, timeNs, content, hasArrived: true, repeats: 0 };
+  return { from, to, sentNs, timeNs, content, message: content, hasArrived: true, repeats: 0 };
 }
 
 describe('the causal past', () => {
@@ -77,7 +77,7 @@ describe('the causal past', () => {
       message: { dest: 'n1', body: { type: 'a' } },
     } as const;
     const found = deliveriesOf([held, { ...held, from: 'c1' }, { ...held, timeNs: 9, fate: 'arrived' }]);
-    assert.deepEqual(found, [delivery('n0', 'n1', 1, 9, { type: 'a' })]);
+    assert.deepEqual(found, [{ ...delivery('n0', 'n1', 1, 9, { type: 'a' }), message: held.message }]);
   });
 });
 
@@ -101,18 +101,30 @@ describe('the report of a shrunk failure', () => {
 
   it('steps through the messages with the keyboard, and shows their bodies and the state of each node', async () => {
     const { page, consoleMessages } = await opened(run);
-    const pane = async (): Promise<string> => (await page.textContent('#story-steps > :not([hidden])')) ?? '';
+    const pane = async (): Promise<string> => page.innerText('#story-steps');
     await page.keyboard.press('ArrowRight');
-    assert.match(await pane(), /^Step 1 of \d+/);
+    assert.match(await pane(), /Step 1 of \d+/);
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowLeft');
-    assert.match(await pane(), /^Step 2 of \d+/);
+    assert.match(await pane(), /Step 2 of \d+/);
     await page.locator('#story .message', { hasText: 'AppendEntries' }).first().dispatchEvent('click');
-    assert.match(await pane(), /"type":"append-entries".*role: "leader"/s);
-    assert.match((await page.textContent('#story svg')) ?? '', /leader, term \d+, log \[.*\], commit \d+/);
+    assert.match(await pane(), /type:\s+append-entries.*leader/s);
+    assert.match((await page.textContent('#story .sequence')) ?? '', /leader, term\s\d+/);
     assert.equal(await page.locator('#story .message.answer.wrong').count(), 1);
     assert.deepEqual(consoleMessages, []);
+  });
+
+  it('fits every node on a phone, and has no plots of statistics', async () => {
+    const { page } = await opened(run);
+    await page.setViewportSize({ width: 390, height: 800 });
+    const heads = await page.locator('#story .heads b').all();
+    assert.equal(heads.length, 1 + run.config.nodes);
+    for (const part of [...heads, ...(await page.locator('nav a:visible, #nodes .tracks').all())]) {
+      const box = await part.boundingBox();
+      assert.ok(box && box.x >= 0 && box.x + box.width <= 390);
+    }
+    assert.equal(await page.locator('#throughput').count(), 0);
   });
 
   it('puts a crash in the headline, and escapes node logs', async () => {
@@ -129,7 +141,7 @@ describe('the report of a shrunk failure', () => {
       ['n1 crashed', failure.explanation],
     );
     assert.match((await page.textContent('#story-steps')) ?? '', /<img src=x>/);
-    assert.equal(await page.textContent('#story .state-note.wrong'), '✗ crash');
+    assert.equal(await page.textContent('#story .failure p'), '✗ crash at n1');
     assert.deepEqual(consoleMessages, []);
   });
 });

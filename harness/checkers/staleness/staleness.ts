@@ -95,7 +95,7 @@ const fraction = (part: number, whole: number): number => (whole === 0 ? 0 : par
 
 /** Summarises a `staleness` verdict in one line: `2 of 31 reads were stale, by at most 1 version and 12.3 ms; …`. */
 export function summarizeStaleness({ stats }: Verdict): string {
-  const { reads = 0, staleReads = 0, ageMaxMs, versionsBehindMax = 0, leastK: k, deltaMs, gammaMs } = stats;
+  const { reads = 0, staleReads = 0, ageMaxMs, versionsBehindMax = 0, leastK: k, deltaMs } = stats;
   if (reads === 0) return 'the history has no read whose staleness can be measured';
   const behind = [
     `${versionsBehindMax} ${versionsBehindMax === 1 ? 'version' : 'versions'}`,
@@ -106,8 +106,9 @@ export function summarizeStaleness({ stats }: Verdict): string {
     ...(k === undefined
       ? []
       : [`every read returned ${k === 1 ? 'the latest value' : `one of the last ${k} values`}`]),
-    ...(deltaMs === undefined ? [] : [`Δ ${milliseconds(deltaMs)}`]),
-    ...(gammaMs === undefined ? [] : [`Γ ${milliseconds(gammaMs)}`]),
+    ...(deltaMs === undefined || deltaMs === 0
+      ? []
+      : [`linearizable if reads had started ${milliseconds(deltaMs)} earlier`]),
   ].join('; ');
 }
 

@@ -59,6 +59,16 @@ describe('the index of runs', () => {
     assert.doesNotMatch(page, /<img/);
   });
 
+  it('shows the bug, the options that were set, and whether the run was simulated', () => {
+    const options = { reads: 'leader', checkQuorum: 'on' };
+    const config = { ...defaultConfig, options, bug: 'votes-twice' };
+    const run = createRunFolder(config, { out: folder(), startedAt: new Date(9 * 60_000) });
+    run.writeConfig(config);
+    writeFileSync(join(run.paths.folder, 'scenario.json'), '{}');
+    const page = readFileSync(writeRunIndex(folder(), listRuns(folder())), 'utf8');
+    assert.match(page, /<td>bug votes-twice, reads=leader<\/td><td>simulated<\/td>.*<td>processes<\/td>/);
+  });
+
   it('replaces its own page, but no other', () => {
     const runs = listRuns(folder());
     writeRunIndex(folder(), runs);
