@@ -7,6 +7,7 @@ import type { NodeId } from '../base/ids.ts';
 import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
+import type { Trap, TrapReport } from './trap.ts';
 
 /** How a link treats messages from one node to another. The default delivers everything immediately. */
 export interface LinkRule {
@@ -119,6 +120,8 @@ export type Command =
    * confirmed by `breakpoint-set`.
    */
   | { readonly kind: 'breakpoint'; readonly breakpoint: Breakpoint | null }
+  /** Replaces the traps, and delivers the messages that they held. Only the simulator has traps. */
+  | { readonly kind: 'traps'; readonly traps: readonly Trap[] }
   /** Schedules a `wake` report, replacing any earlier one. */
   | { readonly kind: 'wake'; readonly atNs: number }
   /** The run is over: all events are recorded and all faults are healed. */
@@ -146,6 +149,7 @@ export type Report =
   /** A node exited without being killed or stopped. */
   | { readonly kind: 'exited'; readonly node: NodeId; readonly why: string }
   | BreakpointReport
+  | TrapReport
   /** Stop early: heal all faults and skip the rest of the schedule. */
   | { readonly kind: 'interrupt' };
 

@@ -14,6 +14,7 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { describeTarget } from '../contract/target.ts';
 import { generateSchedule, withoutLeader, type ScheduleOptions } from '../faults/schedule.ts';
+import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
@@ -160,7 +161,7 @@ function planFaults(
   const applicable = applicableFaults(target, options, runtime);
   const mix = settings.faults === undefined ? settings.mix : undefined;
   const faults =
-    mix?.faults.filter((fault) => applicable.includes(fault)) ??
+    mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
     chooseFaults(settings.faults, applicable, model);
   requireInjectable(faults, target, runtime, name);
   requireMembership(faults, model, fronts.length > 0);
@@ -170,10 +171,10 @@ function planFaults(
     duplicates: target.toleratesDuplicates === true,
     exchangeMs: model.claim(options).converges?.intervalMs,
   };
-  const generated = generateSchedule(
-    settings.scheduleStream ?? createPrng(seed).fork('schedule'),
-    scheduleOptions,
-  );
+  const generated = generateSchedule(settings.scheduleStream ?? createPrng(seed).fork('schedule'), {
+    ...scheduleOptions,
+    faults: mix ? faults.filter((fault) => fault !== messageFault) : faults,
+  });
   const entries =
     mix?.tune?.(generated, scheduleOptions).filter(({ fault }) => faults.includes(fault)) ?? generated;
   return { faults, schedule: adapted(isLeaderKnown ? entries : withoutLeader(entries)) };

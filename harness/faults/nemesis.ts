@@ -52,7 +52,7 @@ interface Active {
   readonly entry: ScheduleEntry;
   readonly effect: FaultEffect;
   readonly startMs: number;
-  readonly endMs: number;
+  endMs: number;
 }
 
 /** How long an entry waits for its target (a leader, or a stable membership) before it is skipped as unavailable. */
@@ -160,6 +160,20 @@ export class Nemesis {
     const id = this.unscheduledCount++;
     this.waiting.push({ id, fault, params, atMs: nowMs, durationMs: Infinity, seed: `${id}` });
     return this.advance(nowMs, leader);
+  }
+
+  /** Starts entries that are due now, or as soon as the batch in flight has taken effect. */
+  startSoon(entries: readonly ScheduleEntry[], nowMs: number, leader: NodeId | null): NemesisStep {
+    // Whole milliseconds, as in `startEntry`. An entry that is not later than the last advance would count as deferred.
+    const atMs = this.performing ? Math.floor(nowMs) + 1 : nowMs;
+    this.waiting.push(...entries.map((entry) => ({ ...entry, atMs })));
+    this.waiting.sort((a, b) => b.atMs - a.atMs || b.id - a.id);
+    return this.advance(nowMs, leader);
+  }
+
+  /** Moves the end of an active entry, in whole milliseconds. */
+  endAt(id: number, endMs: number): void {
+    for (const active of this.actives) if (active.entry.id === id) active.endMs = endMs;
   }
 
   /** Ends a fault's active entries early, or only the first of them. No batch may be in flight. */

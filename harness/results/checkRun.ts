@@ -13,6 +13,7 @@ import { describeTarget } from '../contract/target.ts';
 import type { Validity, Verdict } from '../contract/verdict.ts';
 import { faultWarnings } from '../faults/faultReports.ts';
 import { survivedBy } from '../faults/index.ts';
+import { isCoveredBy } from '../faults/triggered.ts';
 import { History } from '../history/columns/history.ts';
 import { specOfWorkload } from '../generator/workload.ts';
 import { runChecks, unknownReasons } from '../verdict/runChecks.ts';
@@ -118,7 +119,7 @@ export function meaningsOf({
 function unclaimedFaultWarnings({ config, model }: CheckRunInput): string[] {
   const survived = model === undefined ? config.faults : survivedBy(model, config.options);
   return config.faults
-    .filter((fault) => !survived.includes(fault))
+    .filter((fault) => !isCoveredBy(survived, fault))
     .map((fault) => `with these options, ${config.model} does not claim to survive ${fault} faults`);
 }
 

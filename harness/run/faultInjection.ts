@@ -7,12 +7,15 @@ import type { NodeId } from '../base/ids.ts';
 import type { MembershipRequests } from '../contract/system.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import type { TrapReport } from '../contract/trap.ts';
 import { exitWarning, problemWarning } from '../faults/faultReports.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
+import { isTriggered, TriggeredFaults } from '../faults/triggered.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { DirectedFaults } from './director.ts';
-import { LeaderWatch } from './leaderWatch.ts';
+import { isAcknowledgedWrite, LeaderWatch } from './leaderWatch.ts';
 import { MemberChanges } from './memberChanges.ts';
 import type { RunTimings } from './runnerOptions.ts';
 import type { FaultTimer, RuntimePort } from './runtimePort.ts';
@@ -41,6 +44,8 @@ export class FaultInjection implements DirectedFaults {
   private readonly options: FaultInjectionOptions;
   private readonly nemesis: Nemesis;
   private readonly members: MemberChanges | null;
+  /** Null if the schedule has no traps, and once the cluster is being healed. */
+  private triggered: TriggeredFaults | null;
   private performId: number | null = null;
   private knownNodes: readonly NodeId[];
   private downNodes: readonly NodeId[] = [];
@@ -49,7 +54,9 @@ export class FaultInjection implements DirectedFaults {
     const { port, requests, profile, timings, schedule, nodes, fronts, membership, leader } = options;
     this.options = options;
     this.knownNodes = nodes;
-    const nemesis = new Nemesis({ nodes, schedule, changesMembers: membership !== null });
+    const timed = schedule.filter((entry) => !isTriggered(entry));
+    this.triggered = timed.length < schedule.length ? new TriggeredFaults(schedule) : null;
+    const nemesis = new Nemesis({ nodes, schedule: timed, changesMembers: membership !== null });
     this.nemesis = nemesis;
     const follow = this.follow.bind(this);
     this.members = membership && new MemberChanges({ membership, nemesis, requests, follow });
@@ -97,6 +104,7 @@ export class FaultInjection implements DirectedFaults {
   }
 
   start(): void {
+    if (this.triggered !== null) this.options.port.setTraps(this.triggered.traps);
     this.planNemesis();
   }
 
@@ -124,6 +132,23 @@ export class FaultInjection implements DirectedFaults {
     this.nemesis.damaged(node, what);
   }
 
+  /** Called with every event of the history. */
+  observe(op: Op): void {
+    this.leaderWatch.observe(op);
+    if (this.triggered === null || !isAcknowledgedWrite(op)) return;
+    const shortened = this.triggered.onWrite(op.node, this.options.port.elapsedMs());
+    for (const { id, endMs } of shortened) this.nemesis.endAt(id, endMs);
+    if (shortened.length > 0) this.planNemesis();
+  }
+
+  onTrap(report: TrapReport): void {
+    if (this.triggered === null) return;
+    const { port, clients } = this.options;
+    const { events, entries } = this.triggered.on(report, port.elapsedMs());
+    for (const event of events) clients.recordNemesis(event, port.nowNs);
+    if (entries.length > 0) this.follow(this.nemesis.startSoon(entries, port.elapsedMs(), this.leaderTarget));
+  }
+
   onExited(node: NodeId, why: string): void {
     const { clients, port } = this.options;
     this.warnings.push(exitWarning(node, why));
@@ -146,6 +171,10 @@ export class FaultInjection implements DirectedFaults {
 
   /** Undoes all faults. */
   heal(membersTimeoutMs: number): void {
+    const { port, clients } = this.options;
+    if (this.triggered !== null) port.setTraps([]);
+    for (const event of this.triggered?.stopAll() ?? []) clients.recordNemesis(event, port.nowNs);
+    this.triggered = null;
     this.awaitMembers(membersTimeoutMs);
     this.follow(this.nemesis.heal());
   }

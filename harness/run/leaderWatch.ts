@@ -34,6 +34,10 @@ const urgentPollMs = 60;
 /** How many writes are examined to infer the leader. */
 const inferenceWrites = 8;
 
+export function isAcknowledgedWrite(op: Op): op is Op & { readonly node: NodeId } {
+  return op.type === 'ok' && op.f !== 'read' && op.f !== 'leader' && op.node !== undefined;
+}
+
 export class LeaderWatch {
   leader: NodeId | null = null;
   term: number | null = null;
@@ -81,10 +85,10 @@ export class LeaderWatch {
    * Corrects the assumed leader of a program that does not report one. While the first writes are all acknowledged by the
    * same node, that node leads. If several nodes acknowledge them, followers forward writes and the assumption stands.
    */
-  observe({ type, f, node }: Op): void {
+  observe(op: Op): void {
     const { assumed, nodes, onChange } = this.options;
-    const isWrite = type === 'ok' && f !== 'read' && f !== 'leader';
-    if (assumed === undefined || this.elections > 0 || !isWrite || node === undefined) return;
+    if (assumed === undefined || this.elections > 0 || !isAcknowledgedWrite(op)) return;
+    const { node } = op;
     if (this.writers.length >= inferenceWrites || this.writers.push(node) === 1) return;
     const isOnlyWriter = nodes().includes(node) && this.writers.every((writer) => writer === node);
     const leader = isOnlyWriter ? node : assumed;

@@ -101,7 +101,7 @@ export class Runner implements Run {
         port.record(op);
         this.history.push(op);
         // A directed test picks the node for each request, so its acknowledgements do not reveal the leader.
-        if (this.director === undefined) this.faults.leaderWatch.observe(op);
+        if (this.director === undefined) this.faults.observe(op);
         else this.director.handle(op);
       },
       send,
@@ -197,6 +197,8 @@ export class Runner implements Run {
       case 'exited':
         if (this.followUps?.onExited(report.node, report.why) === true) return;
         return this.faults.onExited(report.node, report.why);
+      case 'trap':
+        return this.faults.onTrap(report);
       case 'breakpoint-set':
       case 'message':
         return this.director?.onBreakpoint(report);

@@ -7,6 +7,7 @@ import type { WireRequest } from '../contract/wire.ts';
 import type { Breakpoint } from '../contract/breakpoint.ts';
 import type { Op } from '../contract/event.ts';
 import type { ClusterAction, Command } from '../contract/runtime.ts';
+import type { Trap } from '../contract/trap.ts';
 import { Timers } from './timers.ts';
 
 /** Client timers are identified by thread number, and the others by name. */
@@ -86,6 +87,10 @@ export class RuntimePort<Name = TimerName> {
   setBreakpoint(breakpoint: Breakpoint): void {
     this.hasBreakpoint = true;
     this.commands.push({ kind: 'breakpoint', breakpoint });
+  }
+
+  setTraps(traps: readonly Trap[]): void {
+    this.commands.push({ kind: 'traps', traps });
   }
 
   clearBreakpoint(): void {

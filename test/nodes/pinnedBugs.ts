@@ -39,15 +39,19 @@ const leaderFollower = pinsOf({ model: 'leader-follower', timeLimit: 5 }, [
   ['ack-received-not-persisted', { profile: 'crash' }, seed(1, 'safe-entries-stay')],
   ['rejoin-keeps-suffix', { set: [failover] }, seed(2, 'log-matching')],
   ['promotes-any-follower', { set: [failover], profile: 'leaders' }, seed(6, 'safe-entries-survive')],
-  ['gap-skipped', {}, seed(11, 'safe-entries-stay')],
-  ['snapshot-without-sessions', { set: ['snapshotEntries=4'], workload: 'append' }, seed(19, 'linearizable')],
+  ['gap-skipped', { profile: 'crash' }, seed(11, 'safe-entries-stay')],
+  [
+    'snapshot-without-sessions',
+    { set: ['snapshotEntries=4'], workload: 'append', profile: 'leaders' },
+    seed(19, 'linearizable'),
+  ],
   [
     'statements-split',
     { set: ['machine=sql'], timeLimit: 2, workload: 'bank' },
     seed(1, 'snapshot-isolation'),
   ],
   ['stale-leader-read', { set: [failover], profile: 'partition' }, seed(1, 'linearizable')],
-  ['shows-unconfirmed', { set: [failover, 'reads=any'] }, seed(10, 'writes-follow-reads')],
+  ['shows-unconfirmed', { set: [failover, 'reads=any'], profile: 'swarm' }, seed(10, 'writes-follow-reads')],
   ['follower-read-without-index', { set: ['proxy=on'] }, seed(1, 'linearizable')],
 ]);
 

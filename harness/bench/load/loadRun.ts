@@ -140,6 +140,7 @@ export class LoadRun implements Run {
       case 'damaged':
       case 'breakpoint-set':
       case 'message':
+      case 'trap':
         return;
       case 'exited':
         throw new HarnessError(`${report.node} exited under load: ${report.why}`);

@@ -191,6 +191,8 @@ class ProcessDriver {
         if (breakpoint === null) return void set?.catch((error: unknown) => this.fail(error));
         return this.await(set ?? Promise.resolve(), () => ({ kind: 'breakpoint-set' }));
       }
+      case 'traps':
+        throw new HarnessError('faults that a message triggers exist only in the simulator');
       case 'wake':
         return this.setWake(command.atNs);
       case 'finish':

@@ -13,8 +13,10 @@ import { sampleUs as sampleTravelUs } from '../../latency/sample.ts';
 import { legsBetween } from '../../latency/networks.ts';
 import type { MessageGate } from '../messageGate.ts';
 import { type Latency, sampleUs } from './latency.ts';
+import { kindOf } from './messageKinds.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { Trace } from './trace.ts';
+import { Traps } from './traps.ts';
 
 export interface NetworkConditions {
   readonly latency: Latency;
@@ -29,6 +31,8 @@ export interface NetworkConditions {
    * only if such a time comes (Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchrony, 1988).
    */
   readonly quietFromMs?: number;
+  /** The run will set traps, so every message is decoded and counted from the start. */
+  readonly hasTraps?: true;
 }
 
 /** A quiet local network. */
@@ -72,6 +76,8 @@ interface Packet {
   readonly leg: Leg;
   readonly sentUs: number;
   readonly arrive: Deliver;
+  /** Set if a trap may catch it. */
+  readonly kind: string | undefined;
 }
 
 interface Link {
@@ -100,6 +106,7 @@ export class SimNetwork {
   private gate: MessageGate | null = null;
   /** The number of messages that a rule held, dropped or reset. Shows whether partitions affected any traffic. */
   cutCount = 0;
+  readonly traps: Traps | undefined;
   trace: Trace | undefined;
   /** Called for each message that arrives. */
   onArrival: Deliver | undefined;
@@ -118,6 +125,7 @@ export class SimNetwork {
     this.prng = prng;
     this.deliver = deliver;
     this.onFault = onFault;
+    this.traps = personality.hasTraps && new Traps(scheduler);
   }
 
   send(from: NodeId, to: NodeId, message: unknown, leg: Leg = 'other'): void {
@@ -127,7 +135,9 @@ export class SimNetwork {
   /** Sends arbitrary content. `arrive` is called for each copy that is delivered. */
   dispatch(from: NodeId, to: NodeId, content: unknown, arrive: Deliver, leg: Leg = 'other'): void {
     const link = this.link(from, to);
-    const packet: Packet = { link, content, leg, sentUs: this.scheduler.nowUs, arrive };
+    const kind = this.traps && trappedKindOf(content);
+    if (kind !== undefined) this.traps?.onSend({ kind, from, to });
+    const packet: Packet = { link, content, leg, sentUs: this.scheduler.nowUs, arrive, kind };
     const { prng, rule } = link;
     if (this.scheduler.nowUs >= this.quietFromUs) this.stabilize();
     const { lossRatio, duplicateRatio } = this.personality;
@@ -194,6 +204,7 @@ export class SimNetwork {
     const { mode } = link.rule;
     if (mode === 'pass') {
       if (this.gate?.holds(link.from, link.to) === true) return void link.held.push(packet);
+      if (packet.kind !== undefined && !this.passesTraps(packet, packet.kind)) return;
       if (this.gate !== null && isMessage(content))
         this.gate.count(link.from, link.to, { name: nameOf(content) });
       if (this.onArrival !== undefined && isMessage(content)) this.onArrival(link.from, link.to, content);
@@ -205,6 +216,15 @@ export class SimNetwork {
     this.stop(mode === 'hold' ? 'held' : 'dropped', packet);
     if (mode === 'hold') link.held.push(packet);
   };
+
+  private passesTraps(packet: Packet, kind: string): boolean {
+    const { from, to } = packet.link;
+    const mode = this.traps?.onArrival({ kind, from, to }, () => this.arrive({ ...packet, kind: undefined }));
+    if (mode === 'duplicate') this.onFault(from, to, 'duplicated', packet.content);
+    if (mode !== 'hold' && mode !== 'drop') return true;
+    this.stop(mode === 'hold' ? 'held' : 'dropped', packet);
+    return false;
+  }
 
   private arrivalUs({ link, content, leg }: Packet): number {
     const { prng, rule, legs } = link;
@@ -247,6 +267,13 @@ export function textOf(content: unknown): string {
   if (content instanceof Opaque) return content.payload?.text() ?? '';
   const { line } = fieldsOf(content);
   return typeof line === 'string' ? line : JSON.stringify(content);
+}
+
+/** Undefined for a protocol's own bookkeeping. */
+function trappedKindOf(content: unknown): string | undefined {
+  if (content instanceof Opaque) return content.decoded === null ? undefined : kindOf(content.decoded);
+  const { line } = fieldsOf(content);
+  return kindOf(typeof line === 'string' ? JSON.parse(line) : content);
 }
 
 function isMessage(content: unknown): boolean {

@@ -82,6 +82,11 @@ export class SimDriver {
       }
       case 'breakpoint':
         return this.setBreakpoint(command.breakpoint);
+      case 'traps':
+        // The network is delivering, so reports wait for their own event.
+        return this.cluster.network.traps?.set(command.traps, this.startedUs, (report) =>
+          this.scheduler.after(0, () => this.report(report)),
+        );
       case 'wake':
         this.wakeUs = Math.max(this.scheduler.nowUs, this.startedUs + Math.ceil(command.atNs / 1000));
         this.scheduleWake();

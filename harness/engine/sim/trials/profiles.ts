@@ -4,14 +4,15 @@
  * through all profiles. Within a profile the seed picks the parameters, so each run stresses something specific
  * rather than a little of everything.
  */
-import type { NodeId } from '../../../base/ids.ts';
 import type { Prng } from '../../../base/prng.ts';
 import type { Fault } from '../../../faults/fault.ts';
 import { faults } from '../../../faults/index.ts';
-import { faultyPhase } from '../../../faults/schedule.ts';
+import { faultyPhase, type ScheduleOptions } from '../../../faults/schedule.ts';
+import { messageFault } from '../../../faults/triggered.ts';
 import type { NetworkConditions } from '../../../runtime/sim/network.ts';
 import type { Personality } from '../../../runtime/sim/personality.ts';
 import type { ScheduleEntry } from '../../../contract/schedule.ts';
+import { withTraps } from './trapEntries.ts';
 
 /** The parameters of a run that the seed picks, unless the command line sets them. */
 export interface RunParameters {
@@ -36,13 +37,7 @@ export interface SimProfile {
   readonly changesMembers?: true;
   generate(prng: Prng): RunParameters;
   /** Makes the random schedule harsher, in ways that are practical only in simulation. */
-  tune?(entries: readonly ScheduleEntry[], prng: Prng, options: TuneOptions): readonly ScheduleEntry[];
-}
-
-export interface TuneOptions {
-  readonly nodes: readonly NodeId[];
-  readonly timeLimitSeconds: number;
-  readonly faultIntervalSeconds: number;
+  tune?(entries: readonly ScheduleEntry[], prng: Prng, options: ScheduleOptions): readonly ScheduleEntry[];
 }
 
 /** Swarm testing: a random subset of the faults in a random environment. */
@@ -141,8 +136,23 @@ const members: SimProfile = {
   tune: (_entries, prng, options) => membershipBursts(prng, options),
 };
 
+/** Faults that strike at a step of the protocol, which a clock would hit only by luck. */
+const messages: SimProfile = {
+  name: 'messages',
+  meaning: 'rare messages are held, repeated or lost, and nodes crash or are isolated just after them',
+  generate: (prng) => ({
+    nodes: prng.chance(0.7) ? 3 : 5,
+    faults: ['partition', 'kill', messageFault],
+    faultIntervalSeconds: between(prng, 1, 3),
+    rate: defaultRate,
+    concurrency: defaultConcurrency,
+    personality: { ...randomDisk(prng), network: reliableNetwork(prng), client: fastClient, wallSkewMs: 0 },
+  }),
+  tune: (entries, prng, options) => withTraps(shortenKills(entries, prng), prng, options),
+};
+
 /** All profiles. A campaign rotates, in this order, through those that its model supports. */
-export const simProfiles: readonly SimProfile[] = [swarm, crash, partition, slow, leaders, members];
+export const simProfiles: readonly SimProfile[] = [swarm, crash, partition, slow, leaders, members, messages];
 
 const fastClient = { minUs: 100, meanUs: 300, tailRatio: 0 };
 const slowClient = { minUs: 200, meanUs: 2_000, tailRatio: 0.01 };
@@ -211,7 +221,7 @@ function shortenKills(entries: readonly ScheduleEntry[], prng: Prng): readonly S
 function withPowerLoss(
   entries: readonly ScheduleEntry[],
   prng: Prng,
-  { timeLimitSeconds }: TuneOptions,
+  { timeLimitSeconds }: ScheduleOptions,
 ): readonly ScheduleEntry[] {
   const { startMs, endMs } = faultyPhase(timeLimitSeconds);
   const losses: ScheduleEntry[] = [];
@@ -231,7 +241,7 @@ function withPowerLoss(
 /** Every entry targets the current leader, and several nodes may be down or isolated at once. */
 function leaderFaults(
   prng: Prng,
-  { timeLimitSeconds, faultIntervalSeconds }: TuneOptions,
+  { timeLimitSeconds, faultIntervalSeconds }: ScheduleOptions,
 ): readonly ScheduleEntry[] {
   const { startMs, endMs } = faultyPhase(timeLimitSeconds);
   const intervalMs = Math.round(faultIntervalSeconds * 1000);
@@ -257,7 +267,7 @@ function leaderFaults(
  */
 function membershipBursts(
   prng: Prng,
-  { timeLimitSeconds, faultIntervalSeconds }: TuneOptions,
+  { timeLimitSeconds, faultIntervalSeconds }: ScheduleOptions,
 ): readonly ScheduleEntry[] {
   const { startMs, endMs } = faultyPhase(timeLimitSeconds);
   const intervalMs = Math.round(faultIntervalSeconds * 1000);

@@ -3,6 +3,7 @@ import type { System } from '../../../contract/system.ts';
 import { choose } from '../../../text/choice.ts';
 import type { Op } from '../../../contract/event.ts';
 import type { ScheduleEntry } from '../../../contract/schedule.ts';
+import { asTriggered } from '../../../faults/triggered.ts';
 import type { Invocation } from '../../../generator/generator.ts';
 import { exhausted } from '../../../generator/leaves.ts';
 import { recording, scripted, type ScriptedOperation } from '../../../generator/script.ts';
@@ -55,7 +56,7 @@ export function recordSeed<Model extends System>(
       nodes: config.nodes,
       concurrency: config.concurrency,
       timeLimitMs: config.timeLimitSeconds * 1000,
-      schedule: config.schedule,
+      schedule: asTriggered(config.schedule, history),
       operations: workload.isAdaptive ? null : scriptOf(history),
       rate: workload.isAdaptive ? config.rate : null,
       hasFinalReads: true,

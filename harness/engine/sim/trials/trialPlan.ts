@@ -14,6 +14,7 @@ import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../plan.ts';
 import type { SimProfile } from './profiles.ts';
 import { faultyPhase } from '../../../faults/schedule.ts';
+import { isTrap } from '../../../faults/triggered.ts';
 import { atTimes, burstTimesNs } from '../../../generator/bursts.ts';
 import type { Workload } from '../../../generator/workload.ts';
 import { planDirected } from '../../directedPlan.ts';
@@ -98,6 +99,7 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
     ...world.network,
     quietFromMs: timeLimitSeconds * 1000 + quietAfterMs,
     ...(latency !== undefined && { travel: networkNamed(latency) }),
+    ...(plan.config.schedule.some(isTrap) && { hasTraps: true as const }),
   };
   const isMixed = settings.faults === undefined && settings.entries === undefined;
   return {

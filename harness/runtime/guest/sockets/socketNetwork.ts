@@ -180,7 +180,7 @@ export class SocketNetwork {
       carry: (segment, number) => this.carry(connection, 'server', segment, number),
       closed: () => connection.acceptor?.streams.delete(server),
     });
-    const decode = isLinked && this.parts.trace !== undefined ? decoderOf(this.protocols) : undefined;
+    const decode = isLinked && this.decodes ? decoderOf(this.protocols) : undefined;
     const connection: Connection = { from, to, client, server, acceptor: undefined, decode };
     from.streams.add(client);
     if (isLinked) this.linked.add(connection);
@@ -225,7 +225,7 @@ export class SocketNetwork {
     const to = this.addresses.route(from.node, 'udp', remote);
     if (to === undefined || !this.isAlive(from)) return;
     const source = { host: this.sourceAddress(from, remote), port };
-    const packet = (): Packet => new Packet(bytes, this.parts.trace ? undecoded(bytes) : null);
+    const packet = (): Packet => new Packet(bytes, this.decodes ? undecoded(bytes) : null);
     this.transmit(from.node, to, bytes, packet, () => {
       const host = this.hosts.get(to);
       const receive = host?.receivers.get(remote.port);
@@ -251,6 +251,10 @@ export class SocketNetwork {
     if (mode !== 'reset' && mode !== 'refuse') return;
     for (const connection of this.linked)
       if (connection.from.node === from && connection.to === to) this.abort(connection);
+  }
+
+  private get decodes(): boolean {
+    return this.parts.trace !== undefined || this.network.traps !== undefined;
   }
 
   private hasLink(from: NodeId, to: NodeId): boolean {

@@ -21,7 +21,9 @@ const seeds = 12;
 describe('seeds of earlier releases', () => {
   for (const [model, hash] of Object.entries(pinned))
     it(`reproduce the same runs of ${model}`, () => {
-      const campaign = campaignOf({ model, set: [], timeLimit: 8 });
+      const all = campaignOf({ model, set: [], timeLimit: 8 });
+      // A seed's command names its profile, so later profiles may join the rotation.
+      const campaign = { ...all, profiles: all.profiles.filter(({ name }) => name !== 'messages') };
       const tally = new Tally();
       for (let at = 0; at < seeds; at++) tally.add(runTrial(campaign, firstSeed + at));
       assert.equal(tally.summary().hash, hash);
