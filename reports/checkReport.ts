@@ -8,7 +8,7 @@ import type { SequentialSpec } from '../harness/specs/spec.ts';
 import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.ts';
 import { linearizationsOf } from '../harness/verdict/linearizations.ts';
 import { describerOf } from './data/describe.ts';
-import { historyDataOf, type HistoryResults } from './data/view.ts';
+import { historyDataOf, type HistoryResults, type HistoryView } from './data/view.ts';
 import { renderPage } from './report.tsx';
 
 export interface CheckReportInput {
@@ -22,6 +22,8 @@ export interface CheckReportInput {
   readonly hasUnknownUnit?: boolean | undefined;
   /** The model, if Ordeal ran it. The history then records the faults, so a cause can be inferred. */
   readonly model?: string | undefined;
+  /** What the run recorded besides its history, on the same clock. */
+  readonly records?: Pick<HistoryView, 'messages' | 'states'>;
   /** Why the run's program could not be tested. */
   readonly problem?: Problem | undefined;
   readonly warnings?: readonly string[];
@@ -41,6 +43,8 @@ export function renderCheckReport(input: CheckReportInput): string {
     ...plan.always,
   ];
   const view = {
+    // The other records do not follow a history whose times were changed.
+    ...(history === recorded && input.records),
     history,
     results,
     ...historyDataOf(history, describerOf(spec)),

@@ -17,7 +17,7 @@ export const messageLogVariable = 'ORDEAL_MESSAGES_MIB';
 const mebibytesDefault = 16;
 /** The log is built in memory, and read back as one string. */
 const mebibytesMax = 256;
-/** A run without a violation gets this share of the limit. */
+/** A run that passes gets this share of the limit. */
 const passingShare = 1 / 8;
 
 /** Throws UsageError. */

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { MessageRecord, Span } from '../contract/messageRecord.ts';
 import type { FindMessages } from '../../reports/messages/transit.ts';
+import { fieldsOf } from '../base/json.ts';
 import { orElse } from '../base/orElse.ts';
 import { readCoverage } from '../store/runFolder.ts';
 
@@ -22,7 +23,8 @@ export function messagesIn(file: string): FindMessages | undefined {
       if (end < 0) break;
       if (timeIn(text, start) > toNs) break;
       const line = text.slice(start, end);
-      if (isWanted(line)) found.push(JSON.parse(line) as MessageRecord);
+      const record = isWanted(line) ? recordIn(line) : undefined;
+      if (record !== undefined) found.push(record);
     }
     return found;
   };
@@ -31,6 +33,16 @@ export function messagesIn(file: string): FindMessages | undefined {
   return Object.assign(find, {
     isComplete: (fromNs: number, toNs: number) => isComplete(text, spans, { fromNs, toNs }),
   });
+}
+
+/** Undefined if the line is damaged. */
+function recordIn(line: string): MessageRecord | undefined {
+  const record = orElse((): unknown => JSON.parse(line), undefined);
+  const { timeNs, from, to, sentNs, fate, message, label = '' } = fieldsOf(record);
+  const isValid =
+    [timeNs, sentNs].every((time) => typeof time === 'number') &&
+    [from, to, fate, label].every((text) => typeof text === 'string');
+  return isValid && message !== undefined ? (record as MessageRecord) : undefined;
 }
 
 /** A search stops at `messagesMax`, so an interval with more lines is not complete either. */

@@ -22,6 +22,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { orElse } from '../base/orElse.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { textOf } from '../text/encoding.ts';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
@@ -40,6 +41,7 @@ export interface RunPaths {
   readonly history: string;
   readonly messages: string;
   readonly coverage: string;
+  readonly states: string;
   readonly results: string;
   readonly report: string;
   readonly nodes: string;
@@ -53,6 +55,7 @@ export function runPaths(folder: string): RunPaths {
     history: join(root, 'history.jsonl'),
     messages: join(root, 'messages.jsonl'),
     coverage: join(root, 'coverage.json'),
+    states: join(root, 'states.jsonl'),
     results: join(root, 'results.json'),
     report: join(root, 'report.html'),
     nodes: join(root, 'nodes'),
@@ -83,7 +86,7 @@ export class RunFolder {
   writeStates(states: readonly NodeState[]): void {
     if (states.length === 0) return;
     const lines = states.map((state) => `${JSON.stringify(state)}\n`);
-    writeAtomically(join(this.paths.folder, 'states.jsonl'), lines.join(''));
+    writeAtomically(this.paths.states, lines.join(''));
   }
 
   /** The coverage comes first, because a log without one is taken to have no gaps. */
@@ -169,6 +172,14 @@ export function readCoverage(folder: string): MessageCoverage | undefined {
   } catch (error) {
     return codeOf(error) === 'ENOENT' ? undefined : { complete: [] };
   }
+}
+
+/** Empty if the run has none. Malformed lines are skipped. */
+export function readStates(folder: string): readonly NodeState[] {
+  return orElse(() => textOf(readFileSync(runPaths(folder).states)), '')
+    .split('\n')
+    .map((line) => orElse((): unknown => JSON.parse(line), undefined))
+    .filter((state) => state !== undefined && schemaProblems('nodeState', state).length === 0) as NodeState[];
 }
 
 /** `2026-11-21T11-26-53`, in UTC. It sorts chronologically and is a valid file name on every platform. */

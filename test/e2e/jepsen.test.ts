@@ -28,6 +28,7 @@ describe('jepsen, end to end', () => {
     for (const file of [
       'config.json',
       'history.jsonl',
+      'coverage.json',
       'results.json',
       'report.html',
       'nodes/n1',
@@ -40,6 +41,10 @@ describe('jepsen, end to end', () => {
     const history = readFileSync(join(results.folder, 'history.jsonl'), 'utf8').trimEnd().split('\n');
     const ops = history.map((line) => JSON.parse(line) as Op);
     assert.ok(ops.every((op, at) => op.index === at));
+    const log = readFileSync(join(results.folder, 'messages.jsonl'), 'utf8');
+    assert.match(log, /"from":"n\d","to":"n\d".*"type":"append-entries".*"label":"/);
+    assert.match(log, /"from":"n\d","to":"c\d+".*"request":"GET \/get\/k/);
+    assert.doesNotMatch(log, /GET \/(leader|status)/, 'probes are logged');
     assert.ok(ops.some((op) => op.process === 'nemesis'));
   });
 

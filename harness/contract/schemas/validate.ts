@@ -16,6 +16,7 @@ import gradebookSchema from './gradebook.schema.json' with { type: 'json' };
 import historySchema from './history.schema.json' with { type: 'json' };
 import mappingSchema from './mapping.schema.json' with { type: 'json' };
 import messageSchema from './message.schema.json' with { type: 'json' };
+import nodeStateSchema from './nodeState.schema.json' with { type: 'json' };
 import resultsSchema from './results.schema.json' with { type: 'json' };
 import rubricSchema from './rubric.schema.json' with { type: 'json' };
 import scenarioSchema from './scenario.schema.json' with { type: 'json' };
@@ -39,6 +40,7 @@ const schemas = {
   history: historySchema,
   mapping: mappingSchema,
   message: messageSchema,
+  nodeState: nodeStateSchema,
   results: resultsSchema,
   rubric: rubricSchema,
   scenario: scenarioSchema,

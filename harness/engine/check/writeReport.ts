@@ -1,12 +1,14 @@
 /** Writes the HTML report of a checked file. Load it lazily: most checks take less time than loading the renderer. */
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { renderCheckReport } from '../../../reports/checkReport.ts';
+import { renderCheckReport, type CheckReportInput } from '../../../reports/checkReport.ts';
 import { deadlineBudget } from '../../checkers/budget.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
 import { partitioned } from '../../history/partitioned.ts';
+import { readStates, runPaths } from '../../store/runFolder.ts';
 import { linearizeBudgetMs } from '../../verdict/linearizations.ts';
+import { messagesIn } from '../messageLog.ts';
 import type { CheckedFile } from './evaluate.ts';
 
 /** Throws UsageError immediately if `target` may be a history. The returned function throws it if the write fails. */
@@ -27,6 +29,7 @@ export function reportWriter(target: string, repro: string): (checked: CheckedFi
       title: row.file,
       hasUnknownUnit: recording.hasUnknownUnit,
       model: recording.source.run?.model,
+      ...(recording.source.config && recordsIn(dirname(recording.source.file))),
       problem: row.problem,
       warnings: row.warnings,
       repro,
@@ -39,4 +42,9 @@ export function reportWriter(target: string, repro: string): (checked: CheckedFi
       throw new UsageError(`--report ${target} cannot be written: ${messageOf(error)}`);
     }
   };
+}
+
+function recordsIn(folder: string): Pick<CheckReportInput, 'records'> {
+  const [messages, states] = [messagesIn(runPaths(folder).messages), readStates(folder)];
+  return { records: { ...(messages && { messages }), ...(states.length > 0 && { states }) } };
 }

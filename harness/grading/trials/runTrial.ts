@@ -10,6 +10,7 @@ import { orElse } from '../../base/orElse.ts';
 import type { Results } from '../../contract/results.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
 import { shellCommand, shellQuote } from '../../text/shellQuote.ts';
+import { messageLogVariable } from '../../engine/messageCapture.ts';
 import { settingsOf } from '../../engine/options.ts';
 import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
@@ -45,6 +46,8 @@ const killAfterMs = 5_000;
 /** The grader only waits for a child process, so its event loop lags only if the machine is overloaded. */
 const loopDelayMaxMs = 250;
 const stealMax = 0.3;
+/** The folder of every failed trial is kept, and a class may have a thousand. */
+const messageLogMebibytes = '1';
 
 /** Returns undefined if interrupted. */
 export async function runTrial(trial: PlannedTrial, context: TrialContext): Promise<GradedTrial | undefined> {
@@ -107,7 +110,10 @@ async function execute(
       killAfterMs,
       // The student runs the reproduction command, so it must not depend on how the grader started Ordeal.
       launcher: '',
-      ...(buildCache !== undefined && { env: { [buildCacheVariable]: buildCache } }),
+      env: {
+        [messageLogVariable]: process.env[messageLogVariable] || messageLogMebibytes,
+        ...(buildCache !== undefined && { [buildCacheVariable]: buildCache }),
+      },
       onProgress: (progress) => {
         if (progress.kind === 'checked') checked = progress;
       },

@@ -70,27 +70,26 @@ export const http: Protocol = (firstBytes) => {
     const rest = text.subarray(headBytes + headEnd.length);
     const chunks = parseHead(text.toString('latin1', 0, headBytes)).body === 'chunked' && readChunks(rest, 0);
     const body = chunks && 'body' in chunks ? Buffer.from(chunks.body) : rest;
-    return {
-      type,
-      ...context,
-      ...bodyOf(body),
-      ...(body.length > 0 && !isUtf8(body) && { omittedBytes: body.length }),
-    };
+    return { type, ...context, ...(bodyOf(body) ?? { omittedBytes: body.length }) };
   };
 };
 
 /** A datagram, or a burst of an unknown protocol. Hand-written protocols are mostly JSON with a `type`, or text. */
 export function undecoded(bytes: Buffer): JsonObject {
-  const content = bodyOf(bytes);
+  const content = bodyOf(bytes) ?? {};
   const { type } = fieldsOf(content.body);
   return { type: typeof type === 'string' ? type : `${bytes.length} bytes`, ...content };
 }
 
-function bodyOf(bytes: Buffer): { readonly body?: Json; readonly omittedBytes?: number } {
-  if (bytes.length === 0 || !isUtf8(bytes)) return {};
+/** Undefined if the bytes are binary. */
+function bodyOf(bytes: Buffer): { readonly body?: Json; readonly omittedBytes?: number } | undefined {
+  if (bytes.length === 0) return {};
+  if (!isUtf8(bytes)) return undefined;
   const text = bytes.toString();
   const json = orElse(() => JSON.parse(withoutUserInfo(text)) as Json, undefined);
   if (json !== undefined) return { body: json };
+  // Small numbers in a binary encoding are valid UTF-8 too.
+  if (/[^\P{Cc}\s]/u.test(text)) return undefined;
   const body = withoutUserInfo(text).replaceAll(credentialHeader, '$1 …');
   if (body.length <= textLengthMax) return { body };
   return { body: body.slice(0, textLengthMax), omittedBytes: Buffer.byteLength(body.slice(textLengthMax)) };

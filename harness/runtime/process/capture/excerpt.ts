@@ -51,7 +51,9 @@ interface Content {
 }
 
 const sliceNs = 50e6;
-const messageLengthMax = 16 * 1024;
+/** Enough for the largest batch of entries that the reference Raft sends. */
+const messageLengthMax = 128 * 1024;
+const labelLengthMax = 200;
 /** About the size of a line without its message. */
 const envelopeBytes = 100;
 const spansMax = 1000;
@@ -125,6 +127,7 @@ class Slices {
     let expected = 0;
     for (const { slice, bytes } of ranked) {
       if (expected > bytesMax) break;
+      if (bytes > bytesMax) continue;
       expected += bytes;
       this.kept.set(slice, { lines: [], bytes: 0 });
       this.order.push(slice);
@@ -198,7 +201,8 @@ function contentOf(sentNs: number, message: Json, label: string | undefined): Co
   const text = withoutUserInfo(JSON.stringify(message));
   const fits = text.length <= messageLengthMax;
   const stored = fits ? text : JSON.stringify(withoutMiddle(text, messageLengthMax));
-  const rest = `"message":${stored}${label ? `,"label":${JSON.stringify(label)}` : ''}}\n`;
+  const short = label && label.length > labelLengthMax ? `${label.slice(0, labelLengthMax)}…` : label;
+  const rest = `"message":${stored}${short ? `,"label":${JSON.stringify(short)}` : ''}}\n`;
   return { sentNs, rest, isWhole: fits && isWhole(message) };
 }
 

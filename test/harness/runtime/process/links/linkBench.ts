@@ -1,6 +1,7 @@
 /** An in-process mesh of two toy nodes: raw clients at one end, a recording server at the other. */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { nodeId } from '../../../../../harness/base/ids.ts';
+import type { CaptureWriter } from '../../../../../harness/runtime/process/capture/captureFile.ts';
 import { listenOnFreePort } from '../../../../../harness/runtime/process/freePort.ts';
 import type { LinkTraffic } from '../../../../../harness/runtime/process/links/link.ts';
 import { requestParser } from '../../../../../harness/runtime/process/links/frameParser.ts';
@@ -83,9 +84,13 @@ export class LinkBench {
   private readonly clients: RawClient[] = [];
   private port = 0;
 
-  constructor(server = new RecordingServer(), latency: NetworkLatency | null = null) {
+  constructor(
+    server = new RecordingServer(),
+    latency: NetworkLatency | null = null,
+    capture?: CaptureWriter,
+  ) {
     this.server = server;
-    this.mesh = new Mesh('bench', latency);
+    this.mesh = new Mesh('bench', latency, capture);
   }
 
   async open(): Promise<this> {
