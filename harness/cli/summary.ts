@@ -115,6 +115,9 @@ function heldLines(results: Results): string[] {
   const isStronger = strongestHeld.some((level) => !judged.includes(level));
   return [
     ...(valid === true ? [`  held: ${[...held].join(', ')}${scope}`] : []),
+    ...(valid === true && results.invariants
+      ? [`  invariants checked: ${results.invariants.join(', ')}`]
+      : []),
     ...(isStronger ? [`  strongest that held: ${strongestHeld.join(', ')}`] : []),
   ];
 }

@@ -9,7 +9,8 @@ import type { ActionKind } from '../contract/action.ts';
 import type { ClientDefinition, NodeAddress } from '../contract/clientDefinition.ts';
 import type { NotApplied, Rejected } from '../contract/definiteErrors.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
-import { causeOf, resultOfOperation } from './userResults.ts';
+import { stateCall } from '../contract/state.ts';
+import { causeOf, copyAsJson, resultOfOperation } from './userResults.ts';
 import { realTimers, type Timers } from './timers.ts';
 
 type Operation<Connection, Node> = (connection: Connection, action: object, node: Node) => unknown;
@@ -44,7 +45,8 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
   ): Promise<WireOutcome> {
     const node = this.nodes.find((one) => one.address === host && one.port === port);
     if (node === undefined) throw new Error(`${host}:${port} is not a node of the cluster`);
-    const name = request.method === 'GET' ? 'status' : request.path.slice(1);
+    const name =
+      request === stateCall ? 'state' : request.method === 'GET' ? 'status' : request.path.slice(1);
     return this.attempt(node, name, timeoutMs, (connection) => this.perform(connection, request, node));
   }
 
@@ -133,6 +135,10 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     { method, path, body }: WireRequest,
     node: Node,
   ): Promise<WireOutcome> {
+    if (path === stateCall.path) {
+      const state = await this.definition.state?.(connection, node);
+      return { kind: 'answer', status: 200, body: copyAsJson(state, 'the state') };
+    }
     if (method === 'GET') return this.statusOf(connection, path, node);
     const kind = path.slice(1) as ActionKind;
     const operation = (

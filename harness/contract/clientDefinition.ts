@@ -25,6 +25,8 @@ export interface Connector<Connection, Node extends NodeAddress = NodeAddress> {
   setup?(connection: Connection, node: Node): unknown;
   /** A node's view of the cluster. Without it, a node is ready once `connect` succeeds, and there is no leader. */
   status?(connection: Connection, node: Node): Awaitable<Status>;
+  /** A node's state, as any JSON object. It is sampled a few times a second, and shown in the report. */
+  state?(connection: Connection, node: Node): Awaitable<object>;
 }
 
 export interface ClientDefinition<

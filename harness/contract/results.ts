@@ -77,7 +77,7 @@ export interface Problem {
   readonly suggestion?: JsonObject;
 }
 
-/** A crash or a broken invariant in a simulated run. It ends the run, and the history need not show it. */
+/** A broken invariant, or a crash in a simulated run. The history need not show it. */
 export interface InternalFailure {
   /** `crash`, or the name of the invariant. */
   readonly kind: string;
@@ -122,6 +122,8 @@ export interface Results {
   /** Set only if the program under test could not be checked. */
   readonly problem?: Problem;
   readonly internalFailure?: InternalFailure;
+  /** The invariants that were checked on samples of the nodes' state. */
+  readonly invariants?: readonly string[];
   readonly model: string;
   /** The name of the submission under test, if any. */
   readonly submission?: string;

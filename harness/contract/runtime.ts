@@ -8,6 +8,7 @@ import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
 import type { Trap, TrapReport } from './trap.ts';
+import type { SampledStates, StateSample } from './state.ts';
 
 /** How a link treats messages from one node to another. The default delivers everything immediately. */
 export interface LinkRule {
@@ -148,6 +149,8 @@ export type Report =
   | { readonly kind: 'damaged'; readonly node: NodeId; readonly what: string }
   /** A node exited without being killed or stopped. */
   | { readonly kind: 'exited'; readonly node: NodeId; readonly why: string }
+  /** From a runtime that samples the nodes' state by itself. */
+  | { readonly kind: 'state'; readonly sample: StateSample }
   | BreakpointReport
   | TrapReport
   /** Stop early: heal all faults and skip the rest of the schedule. */
@@ -162,6 +165,8 @@ export interface Run {
   readonly followUpsMs?: number;
   /** True while it sends requests that the nodes need not understand. A node that exits then is not at fault. */
   readonly isProbing?: boolean;
+  /** Set if it takes samples of the nodes' state. */
+  readonly states?: SampledStates | undefined;
 }
 
 /** A request that is repeated until some node accepts it (harness/run/firstWrite.ts). */

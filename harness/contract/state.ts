@@ -1,8 +1,9 @@
 /** How a run samples the state of its nodes. */
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
+import type { InternalFailure } from './results.ts';
 import type { WireOutcome } from './runtime.ts';
-import type { RaftState } from './trace.ts';
+import type { NodeState, RaftState } from './trace.ts';
 import type { WireRequest } from './wire.ts';
 
 export interface StateSource {
@@ -17,6 +18,32 @@ export interface StateSource {
     /** Whether a node keeps its term, vote and log across a restart. */
     readonly isDurable: boolean;
   };
+}
+
+/** Stands for a call of a user's `state` function. No route has this path. */
+export const stateCall: WireRequest = { method: 'GET', path: 'state()' };
+
+export const raftFields = ['role', 'term', 'votedFor', 'commit', 'log', 'logFrom'] as const;
+export type RaftField = (typeof raftFields)[number];
+/** The path of a field in a program's state, if it has another name there. */
+export type RaftFieldNames = { readonly [Field in RaftField]?: string };
+
+/** The part of a run that receives samples. */
+export interface SampledStates {
+  readonly source: StateSource;
+  nodes(): readonly NodeId[];
+  /** Call it when the run has ended. */
+  findings(): StateFindings;
+}
+
+export interface StateFindings {
+  /** Only changes, sorted by time. */
+  readonly states: readonly NodeState[];
+  readonly failure: InternalFailure | null;
+  /** The invariants that were checked. */
+  readonly invariants: readonly string[];
+  /** They name no node or time, so that those of many runs can be merged. */
+  readonly warnings: readonly string[];
 }
 
 export interface StateSample {

@@ -1,5 +1,6 @@
 /** A program under test, as its submission.json describes it. */
 import type { OptionValues } from './system.ts';
+import type { RaftFieldNames } from './state.ts';
 import type { Transport } from './transport.ts';
 import type { ApiContext, ApiOperation } from './apiProfile.ts';
 
@@ -38,6 +39,8 @@ export interface Manifest {
   readonly api?: ApiOverrides | string;
   /** The file of a client adapter, relative to the manifest. */
   readonly client?: string;
+  /** The GET route that returns a node's state, and the program's own names for Raft's fields. */
+  readonly state?: string | ({ readonly path: string } & RaftFieldNames);
 }
 
 export interface Submission {

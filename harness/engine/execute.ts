@@ -2,7 +2,7 @@
 import { nsPerMs, type Op } from '../contract/event.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
-import type { NodeState } from '../contract/trace.ts';
+import type { StateFindings } from '../contract/state.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
@@ -31,8 +31,8 @@ export interface Execution {
   /** Why the history could not be written, such as a full disk. The run ended at that point. */
   readonly writeError: Error | undefined;
   readonly output: NodeOutput;
-  /** The sampled states, if the nodes serve any. */
-  readonly states?: readonly NodeState[];
+  /** Set if the nodes serve their state. */
+  readonly sampled?: StateFindings | undefined;
   /** Counts of the links' effects on messages. */
   readonly linkProbes: Readonly<Record<string, number>>;
 }
@@ -92,11 +92,11 @@ export async function execute(
     const view = { ...last, warnings: [...last.warnings, ...((await system.warnings?.()) ?? [])] };
     const traffic = await cluster.traffic();
     tryWrite(() => writer.close());
-    const states = run.states?.log.states ?? [];
-    tryWrite(() => folder.writeStates(states));
+    const sampled = run.states?.findings();
+    tryWrite(() => folder.writeStates(sampled?.states ?? []));
     const problem = interrupted || writeError ? null : preflight?.diagnose(history, cluster);
     if (problem) return { history, problem };
-    return { history, view, interrupted, writeError, output, states, linkProbes: linkProbes(traffic) };
+    return { history, view, interrupted, writeError, output, sampled, linkProbes: linkProbes(traffic) };
   } finally {
     tryWrite(() => writer.close());
     await system.close();

@@ -14,6 +14,7 @@ import { partitioned } from '../history/partitioned.ts';
 import { failureWarnings } from '../results/failureWarnings.ts';
 import { checkRun, meaningsOf } from '../results/checkRun.ts';
 import { changedOptions } from '../results/repro.ts';
+import { withSamples } from '../results/internalFailure.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import { linkWarnings } from '../runtime/process/linkReport.ts';
@@ -35,7 +36,7 @@ function check({ target, config, model, workload, profile }: Plan, run: Executio
   const { history, view, interrupted, linkProbes, output } = run;
   const faults = faultReports(history, config);
   const service = serviceOf(profile);
-  const results = checkRun({
+  const checked = checkRun({
     ...{ history, config, model, workload, budget, faults },
     claim: model.claim(config.options),
     probes: { ...view.probes, ...linkProbes },
@@ -48,6 +49,7 @@ function check({ target, config, model, workload, profile }: Plan, run: Executio
       ...linkWarnings(linkProbes, (fault) => faults[fault]?.injected ?? 0),
     ],
   });
+  const results = withSamples(checked, run.sampled);
   return target.extendResults?.(results, { config, interrupted }) ?? results;
 }
 
@@ -73,7 +75,7 @@ function uncheckedResults(
 export async function writeResults(
   { config, model, workload }: Pick<Plan, 'config' | 'model' | 'workload'>,
   folder: RunFolder,
-  outcome: Pick<Execution, 'history' | 'output' | 'states'> | RunFailure,
+  outcome: Pick<Execution, 'history' | 'output' | 'sampled'> | RunFailure,
   results: Results,
   trace?: SimTrace,
 ): Promise<void> {
@@ -89,7 +91,7 @@ export async function writeResults(
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
       ...('output' in outcome && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),
-      ...('states' in outcome && outcome.states.length > 0 && { states: outcome.states }),
+      ...('sampled' in outcome && outcome.sampled && { states: outcome.sampled.states }),
       ...(trace !== undefined && { trace }),
     }),
   );

@@ -1,12 +1,13 @@
 /**
  * Polls every node for the current leader: periodically for display, and shortly before each fault, which may target
- * the leader. The response with the highest term wins. Polls are not part of the history.
+ * the leader. Samples of a Raft's state also name it. The highest term wins. Polls are not part of the history.
  */
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf } from '../base/json.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
+import type { RaftState } from '../contract/trace.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 
 export interface LeaderWatchOptions {
@@ -48,6 +49,11 @@ export class LeaderWatch {
   isUnreported = false;
   private readonly options: LeaderWatchOptions;
   private polledNs = -Infinity;
+  /** The samples of the nodes' state include their roles. */
+  private hasRoles = false;
+  private lacksRoute = false;
+  /** The known leader has since shown another role in its term. */
+  private isDisowned = false;
   private readonly writers: NodeId[] = [];
 
   constructor(options: LeaderWatchOptions) {
@@ -62,7 +68,7 @@ export class LeaderWatch {
   poll(nowNs: number): number | null {
     const { nodes, profile, requests } = this.options;
     const { leader: request } = profile;
-    if (request === undefined) return null;
+    if (request === undefined || (this.hasRoles && this.lacksRoute)) return null;
     this.polledNs = nowNs;
     const onOutcome = this.onPollOutcome.bind(this);
     for (const node of nodes())
@@ -76,7 +82,7 @@ export class LeaderWatch {
   /** The time of the next poll, which comes early if the leader is needed now or soon. */
   get nextNs(): number | null {
     const { profile, pollMs, wantedNs } = this.options;
-    if (profile.leader === undefined) return null;
+    if (profile.leader === undefined || (this.hasRoles && this.lacksRoute)) return null;
     const wantedPollNs = Math.max(this.polledNs + urgentPollMs * 1e6, wantedNs() - aheadMs * 1e6);
     return Math.min(this.polledNs + pollMs * 1e6, wantedPollNs);
   }
@@ -97,6 +103,15 @@ export class LeaderWatch {
     onChange?.();
   }
 
+  onSample(node: NodeId, { role, term }: RaftState): void {
+    if (role === undefined) return;
+    this.hasRoles = true;
+    this.isUnreported = false;
+    if (role === 'leader') this.claim(node, term);
+    // A sample from the middle of an update can show the old leader in the new term.
+    else if (node === this.leader && term === this.term) this.isDisowned = true;
+  }
+
   private onPollOutcome(outcome: WireOutcome): void {
     if (outcome.kind !== 'answer') return;
     const { leader, term } = outcome.status === 200 ? fieldsOf(outcome.body) : {};
@@ -108,18 +123,25 @@ export class LeaderWatch {
         this.markUnreported();
       return;
     }
-    // A response without a term overrides earlier ones.
-    if (typeof term === 'number' ? term <= (this.term ?? -1) : node === this.leader) return;
+    this.claim(node, typeof term === 'number' ? term : undefined);
+  }
+
+  /** A claim without a term overrides earlier ones. */
+  private claim(node: NodeId, term: number | undefined): void {
     const isNew = this.leader !== node;
+    const isCorrection = this.isDisowned && isNew && term === this.term;
+    if (term === undefined ? !isNew : term <= (this.term ?? -1) && !isCorrection) return;
+    this.isDisowned = false;
     this.elections++;
     if (this.term !== null && isNew) this.changes++;
     this.leader = node;
-    if (typeof term === 'number') this.term = term;
+    if (term !== undefined) this.term = term;
     if (isNew) this.options.onChange?.();
   }
 
   private markUnreported(): void {
-    if (this.isUnreported || this.leader !== null) return;
+    this.lacksRoute = true;
+    if (this.isUnreported || this.hasRoles || this.leader !== null) return;
     this.isUnreported = true;
     this.options.onChange?.();
   }

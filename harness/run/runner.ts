@@ -22,7 +22,6 @@ import type { RunConfig } from '../contract/config.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
-import type { StateSource } from '../contract/state.ts';
 import { faultyPhase } from '../faults/schedule.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
@@ -132,17 +131,18 @@ export class Runner implements Run {
     const { clients, faults, settling } = this;
     const members = all.filter((node) => !fronts.includes(node));
     this.director = options.lead?.({ port, clients, faults, requests, members, entrances, settling });
-    const state = options.sampling && options.state;
-    this.states = state && new StateWatch(state);
-    this.statePolls = options.sampling === 'polled' && state ? this.pollsFor(state, fronts) : undefined;
+    this.states = this.watchStates(fronts);
+    this.statePolls =
+      options.sampling === 'polled' && this.states ? new StatePolls(this.states, requests, port) : undefined;
   }
 
-  private pollsFor({ request }: StateSource, fronts: readonly NodeId[]): StatePolls {
-    return new StatePolls({
-      request,
-      nodes: () => this.faults.nodes.filter((node) => !fronts.includes(node)),
-      requests: this.requests,
-      onSample: (sample) => this.states?.add(sample, this.port.nowNs),
+  private watchStates(fronts: readonly NodeId[]): StateWatch | undefined {
+    const { state: source, sampling, entrances } = this.options;
+    if (source === undefined || sampling === undefined) return undefined;
+    return new StateWatch({
+      source,
+      nodes: () => entrances ?? this.faults.nodes.filter((node) => !fronts.includes(node)),
+      onRaft: (node, raft) => this.faults.leaderWatch.onSample(node, raft),
     });
   }
 
@@ -154,7 +154,11 @@ export class Runner implements Run {
     this.fireTimers();
     this.advance();
     const commands = this.port.take();
-    if (this.states !== undefined) for (const command of commands) this.statePolls?.onCommand(command);
+    if (this.states !== undefined)
+      for (const command of commands) {
+        this.states.onCommand(command);
+        this.statePolls?.onCommand(command);
+      }
     return commands;
   }
 
@@ -194,7 +198,10 @@ export class Runner implements Run {
         return this.faults.onPerformed(report.id, report.problems, report.down);
       case 'damaged':
         return this.faults.onDamaged(report.node, report.what);
+      case 'state':
+        return this.states?.add(report.sample, this.port.nowNs);
       case 'exited':
+        this.states?.onEnded();
         if (this.followUps?.onExited(report.node, report.why) === true) return;
         return this.faults.onExited(report.node, report.why);
       case 'trap':

@@ -52,6 +52,7 @@ export function campaignSummary(result: SimResult): string {
       .slice(result.valid === 'unknown' ? 1 : 0)
       .map((why) => `  ${why}`),
     ...(notInjected.length > 0 && failures.length === 0 ? [`  not injected: ${notInjected.join(', ')}`] : []),
+    ...(result.invariants ? [`  invariants checked: ${result.invariants.join(', ')}`] : []),
     ...caveats.map((caveat) => `  warning: ${caveat}`),
   ];
   const counts = [

@@ -14,7 +14,7 @@ interface Details {
 }
 
 /**
- * Drops `anyOf` errors, which add nothing to the errors of their branches. Merges an object's missing fields into one
+ * Drops `anyOf` and `if` errors, which add nothing to the errors of their branches. Merges an object's missing fields into one
  * message.
  */
 export function describeErrors(errors: readonly ErrorObject[]): string[] {
@@ -25,7 +25,7 @@ export function describeErrors(errors: readonly ErrorObject[]): string[] {
     const where = instancePath === '' ? '' : `${instancePath.slice(1).replaceAll('/', '.')} `;
     if (keyword === 'required')
       missing.set(where, [...(missing.get(where) ?? []), `'${(params as Details).missingProperty}'`]);
-    else if (keyword !== 'anyOf') others.push(where + describeError(error));
+    else if (keyword !== 'anyOf' && keyword !== 'if') others.push(where + describeError(error));
   }
   return [
     ...[...missing].map(([where, names]) => `${where || 'the object '}is missing ${names.join(', ')}`),

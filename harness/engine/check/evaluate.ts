@@ -80,7 +80,7 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
   const simulatorNote =
     failure &&
-    `the simulator ended this run (${failure.kind}: ${failure.explanation}); the verdict covers only the history`;
+    `this run failed inside the cluster (${failure.kind}: ${failure.explanation}); the verdict covers only the history`;
   const hints = [...(simulatorNote ? [simulatorNote] : []), ...hintsFor(input, outcome.valid, effort)].map(
     (hint) => `${input.recording.source.path}: ${hint}`,
   );

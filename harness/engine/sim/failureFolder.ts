@@ -5,8 +5,8 @@ import type { System } from '../../contract/system.ts';
 import { deadlineBudget } from '../../checkers/budget.ts';
 import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import type { InternalFailure, Results } from '../../contract/results.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { withFailure, withInvariants } from '../../results/internalFailure.ts';
 import { shellQuote } from '../../text/shellQuote.ts';
 import { createRunFolder, writeAtomically } from '../../store/runFolder.ts';
 import { planScenario, type Scenario } from './trials/scenario.ts';
@@ -63,7 +63,10 @@ export async function writeRunFolder(
     warnings: [...(run.trial.isAbandoned ? [run.trial.unknown ?? ''] : []), ...warnings],
     probes: run.trial.probes,
   });
-  const results = { ...withFailure(checked, failure), repro: spell(replayLine(paths.folder)) };
+  const results = {
+    ...withFailure(withInvariants(checked, run.trial.invariants), failure),
+    repro: spell(replayLine(paths.folder)),
+  };
   await writeResults(plan, folder, { history, output: writeLogs(paths.nodes, run) }, results, run);
   return paths.folder;
 }
@@ -104,13 +107,6 @@ function portableOptions(
     ...(maelstrom !== undefined &&
       config.maelstrom && { maelstrom: config.maelstrom.program, args: config.maelstrom.args }),
   };
-}
-
-function withFailure(results: Results, failure: InternalFailure | null): Results {
-  if (failure === null) return results;
-  const reason = `${failure.kind}: ${failure.explanation}`;
-  const reasons = [reason, ...(results.valid === false ? results.reasons : [])];
-  return { ...results, valid: false, reasons, internalFailure: failure };
 }
 
 function writeLogs(nodes: string, { logs }: RecordedRun): NodeOutput {

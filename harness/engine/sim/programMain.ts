@@ -12,6 +12,7 @@ import { quietPersonality } from '../../runtime/sim/personality.ts';
 import type { RunSetup, Simulated } from '../../runtime/sim/simulation.ts';
 import { planTrial, type TrialPlan } from './trials/trialPlan.ts';
 import { runSetupOf } from './trials/trial.ts';
+import { runnerOf } from '../planned.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { openProgram } from './programCampaign.ts';
 import { serveCampaign } from './serve.ts';
@@ -57,7 +58,8 @@ serveCampaign(async (options, folder) => {
   return {
     campaign,
     isSlow: options.isSlow === true,
-    simulate: (each, trace) => simulate(each, { ...runSetupOf(each), trace }),
+    simulate: (each, trace) =>
+      simulate(each, { ...runSetupOf(each, runnerOf(each, { sampling: 'reported' })), trace }),
   };
 });
 

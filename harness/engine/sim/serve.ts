@@ -147,7 +147,8 @@ export async function record<Model extends System>(
   const plan = planScenario(campaign, scenario);
   const trace = new Trace(campaign.target.isSimulatable && plan.model.describe);
   const simulated = await subject.simulate(plan, trace);
-  const { history, failure, warnings = [] } = simulated;
+  const { history, failure } = simulated;
+  const warnings = [...(simulated.warnings ?? []), ...(simulated.sampled?.warnings ?? [])];
   const trial = trialOf(plan, simulated);
   return { scenario, trial, config: plan.config, history, failure, warnings, ...trace.recorded() };
 }

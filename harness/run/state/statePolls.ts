@@ -1,39 +1,37 @@
 /** Samples the nodes' state on a timer, for a runtime that does not report it by itself. */
 import type { NodeId } from '../../base/ids.ts';
 import type { Command, Report, WireOutcome } from '../../contract/runtime.ts';
-import type { StateSample } from '../../contract/state.ts';
-import type { WireRequest } from '../../contract/wire.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
+import type { StateWatch } from './stateWatch.ts';
 
 const pollMs = 200;
 const timeoutMs = 1000;
 
-export interface StatePollOptions {
-  readonly request: WireRequest;
-  readonly nodes: () => readonly NodeId[];
-  readonly requests: BackgroundRequests;
-  readonly onSample: (sample: StateSample) => void;
-}
-
 export class StatePolls {
-  private readonly options: StatePollOptions;
+  private readonly watch: StateWatch;
+  private readonly requests: BackgroundRequests;
+  private readonly clock: { readonly nowNs: number };
   /** How often each node's process has ended. */
   private readonly lives = new Map<NodeId, number>();
   /** The nodes that each open batch of actions ends. Until it completes, either life may respond. */
   private readonly ending = new Map<number, readonly NodeId[]>();
 
-  constructor(options: StatePollOptions) {
-    this.options = options;
+  constructor(watch: StateWatch, requests: BackgroundRequests, clock: { readonly nowNs: number }) {
+    this.watch = watch;
+    this.requests = requests;
+    this.clock = clock;
   }
 
   /** Returns the time of the next poll. */
   poll(nowNs: number): number {
-    const { request, nodes, requests, onSample } = this.options;
+    const { watch, requests, clock } = this;
+    const { request } = watch.source;
     const ending = [...this.ending.values()].flat();
-    for (const node of nodes().filter((one) => !ending.includes(one))) {
+    for (const node of watch.nodes().filter((one) => !ending.includes(one))) {
       const life = this.lifeOf(node);
       const onOutcome = (outcome: WireOutcome): void => {
-        if (life === this.lifeOf(node)) onSample({ node, life, askedNs: nowNs, outcome, isAtomic: false });
+        if (life === this.lifeOf(node))
+          watch.add({ node, life, askedNs: nowNs, outcome, isAtomic: false }, clock.nowNs);
       };
       requests.request({ purpose: `state ${node}`, node, request, timeoutMs, onOutcome }, nowNs);
     }

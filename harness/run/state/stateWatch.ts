@@ -1,21 +1,107 @@
-/** Receives the samples of the nodes' state, from either runtime, and keeps them. Samples are not part of the history. */
-import { fieldsOf } from '../../base/json.ts';
-import type { StateSample, StateSource } from '../../contract/state.ts';
+/**
+ * Receives the samples of the nodes' state from either runtime. It keeps them, checks them if the system is a Raft, and
+ * says what was wrong with the route. Samples are not part of the history.
+ */
+import type { NodeId } from '../../base/ids.ts';
+import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
+import type { Command, WireOutcome } from '../../contract/runtime.ts';
+import type { SampledStates, StateFindings, StateSample, StateSource } from '../../contract/state.ts';
+import type { RaftState } from '../../contract/trace.ts';
+import { RaftCheck } from './raftCheck.ts';
 import { StateLog } from './stateLog.ts';
 
-export class StateWatch {
+export interface StateWatchOptions {
   readonly source: StateSource;
-  readonly log = new StateLog();
+  readonly nodes: () => readonly NodeId[];
+  readonly onRaft: (node: NodeId, raft: RaftState) => void;
+}
 
-  constructor(source: StateSource) {
+const problemsMax = 8;
+/** The response of a node that is still recovering. */
+const unavailable = 503;
+
+export class StateWatch implements SampledStates {
+  readonly source: StateSource;
+  readonly nodes: () => readonly NodeId[];
+  private readonly onRaft: StateWatchOptions['onRaft'];
+  private readonly log = new StateLog();
+  private readonly check = new RaftCheck();
+  private readonly lives = new Map<NodeId, number>();
+  private readonly problems = new Set<string>();
+  /** Why the last request failed. Faults also make requests fail, so it matters only if none succeeds. */
+  private failure = 'no request completed';
+
+  constructor({ source, nodes, onRaft }: StateWatchOptions) {
     this.source = source;
+    this.nodes = nodes;
+    this.onRaft = onRaft;
   }
 
-  add({ node, life, outcome }: StateSample, nowNs: number): void {
-    if (outcome.kind !== 'answer' || outcome.status !== 200) return;
-    const { within, raft } = this.source;
-    const state = within === undefined ? outcome.body : fieldsOf(outcome.body)[within];
-    if (state === undefined || state === null) return;
-    this.log.add(nowNs, node, life, state, raft?.read(state).raft);
+  add({ outcome, ...sample }: StateSample, timeNs: number): void {
+    const state = this.stateIn(outcome);
+    if (state === undefined) return;
+    const { node, life } = sample;
+    if ((this.lives.get(node) ?? life) !== life) this.onEnded();
+    this.lives.set(node, life);
+    const reading = this.source.raft?.read(state);
+    this.log.add(timeNs, node, life, state, reading?.raft);
+    if (reading === undefined) return;
+    for (const problem of reading.problems ?? []) this.note(problem);
+    this.check.add({ ...sample, ...reading, timeNs });
+    this.onRaft(node, reading.raft);
+  }
+
+  onCommand(command: Command): void {
+    if (command.kind !== 'perform') return;
+    for (const { kind } of command.actions) {
+      // A user's own fault may restart a node unnoticed, or erase its data.
+      if (kind === 'custom') this.check.stop();
+      if (kind === 'kill' || kind === 'stop') this.onEnded();
+    }
+  }
+
+  /** A node's process has ended. */
+  onEnded(): void {
+    if (this.source.raft?.isDurable === false) this.check.stop();
+  }
+
+  findings(): StateFindings {
+    const { name, raft } = this.source;
+    const { failure, invariants, mayBeCompacted } = this.check.verdict();
+    const problems = [...this.problems];
+    const warnings = problems.map((problem) => `the state from ${name} is unusable in part: ${problem}`);
+    if (this.lives.size === 0) {
+      const loss = raft === undefined ? '' : ', so no Raft invariant was checked';
+      const warning = `${name} returned no state${loss}: ${problems[0] ?? this.failure}`;
+      return { states: [], failure, invariants, warnings: [warning] };
+    }
+    if (raft !== undefined && this.check.hasNoFields)
+      warnings.push(
+        `no Raft invariant was checked, because ${name} returns neither "role" with "term", nor "commit"`,
+      );
+    if (mayBeCompacted)
+      warnings.push(
+        `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index. After a snapshot, give the index of its first entry as "logFrom"`,
+      );
+    return { states: this.log.states, failure, invariants, warnings };
+  }
+
+  private stateIn(outcome: WireOutcome): JsonObject | undefined {
+    if (outcome.kind !== 'answer') {
+      if (outcome.kind !== 'refused') this.failure = outcome.kind === 'broken' ? outcome.why : 'it timed out';
+      return undefined;
+    }
+    const { within } = this.source;
+    const { status, body } = outcome;
+    const state = within === undefined ? body : fieldsOf(body)[within];
+    if (status === 200 && isObject(state)) return state;
+    if (status === unavailable) this.failure = `a response had status ${status}`;
+    else if (status !== 200) this.note(`a response had status ${status}`);
+    else if (within === undefined) this.note('a response was not a JSON object');
+    return undefined;
+  }
+
+  private note(problem: string): void {
+    if (this.problems.size < problemsMax) this.problems.add(problem);
   }
 }

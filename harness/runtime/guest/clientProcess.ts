@@ -1,5 +1,6 @@
 /** Runs a user's client in a process of its own, which no fault affects. */
 import { nodeId } from '../../base/ids.ts';
+import { stateCall } from '../../contract/state.ts';
 import type { VirtualCluster } from '../sim/virtualCluster.ts';
 import type { Machine } from './machine.ts';
 import type { ClientGuest } from './transport.ts';
@@ -41,7 +42,8 @@ export class ClientProcess {
   }
 
   readonly ask: VirtualCluster['ask'] = (to, request, timeoutMs, done) => {
-    if (this.guest?.hasOperations === true) this.call((guest) => guest.ask(to, request, timeoutMs), done);
+    if (this.guest?.hasOperations === true || request === stateCall)
+      this.call((guest) => guest.ask(to, request, timeoutMs), done);
     else this.shared.transport.ask(to, request, timeoutMs, done);
   };
 

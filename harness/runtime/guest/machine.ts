@@ -43,6 +43,10 @@ export interface Guest {
   losePower?(): number;
   /** For a guest that keeps its files itself. It also works after `ended`. */
   readonly peek?: Peek;
+  /** Whether a thread has been stopped between two statements that it would run without waiting. */
+  readonly isMidUpdate?: boolean;
+  /** While it is observed, a guest pre-empts no thread. */
+  observe?(isObserved: boolean): void;
   /** An error escaped from the program's code, or one of its promises was rejected without a handler. */
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
 }

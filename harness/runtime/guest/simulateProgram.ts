@@ -13,6 +13,8 @@ import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
 import { MessageLoop } from './messageLoop.ts';
+import { StateSampler } from './stateSampler.ts';
+import { stateCall, type SampledStates } from '../../contract/state.ts';
 import { ClientProcess } from './clientProcess.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { faultNamed } from '../../faults/index.ts';
@@ -31,6 +33,7 @@ interface StartPlan {
   readonly readyMs: number;
   readonly wait: FirstWriteWait;
   readonly client: ClientProcess | undefined;
+  readonly sampler: StateSampler | undefined;
   readonly waves: readonly (readonly NodeId[])[];
 }
 
@@ -60,6 +63,7 @@ export class ProgramSimulator {
     let transport: GuestTransport | undefined;
     let processes: readonly VirtualProcess[] = [];
     let client: ClientProcess | undefined;
+    let sampler: StateSampler | undefined;
     const wait = new FirstWriteWait();
     const excusesExit = (): boolean => wait.excusesExit() || run.isProbing === true;
     const limitMs = setup.limitMs + 6 * readyMs;
@@ -80,11 +84,16 @@ export class ProgramSimulator {
           },
           processes,
         );
-      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait, client });
+      sampler = run.states && samplerOf(run.states, sim, processes, transport, client);
+      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait, client, sampler });
     });
     const { scheduler } = simulation;
     const loop = new MessageLoop(scheduler, simulation.history, nodes.length);
-    if (transport !== undefined) transport.network.onArrival = loop.onArrival;
+    if (transport !== undefined)
+      transport.network.onArrival = (from, to, message) => {
+        loop.onArrival(from, to, message);
+        sampler?.soon(to);
+      };
     const eventsMax = (): number =>
       eventsPerSecondMax * Math.max(8, config.timeLimitSeconds, scheduler.nowUs / 1e6);
     const step = (): boolean => {
@@ -96,7 +105,7 @@ export class ProgramSimulator {
       .run(step)
       .then(() => ({ ...simulation.result(), warnings: transport?.problems?.() ?? [] }))
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
-    if (simulation.isOver) return result;
+    if (simulation.isOver) return withSamples(result, setup);
     const abandoned =
       loop.explanation ??
       `stopped after ${scheduler.count} events. Look for a timer or a retry that repeats without a delay`;
@@ -119,6 +128,28 @@ export class ProgramSimulator {
   }
 }
 
+function samplerOf(
+  states: SampledStates,
+  simulation: Simulation,
+  all: readonly VirtualProcess[],
+  transport: GuestTransport,
+  client: ClientProcess | undefined,
+): StateSampler | undefined {
+  const { request } = states.source;
+  const isAtomic = request !== stateCall;
+  const ask = isAtomic ? transport.inspect : client?.ask;
+  const processes = all.filter(({ node }) => states.nodes().includes(node));
+  return ask && new StateSampler({ simulation, processes, request, ask, isAtomic });
+}
+
+/** A broken invariant is known only at the end of the run. */
+function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
+  if (run.states === undefined || result.history.length === 0) return result;
+  const { states, failure, invariants, warnings } = run.states.findings();
+  trace?.sampled(states);
+  return { ...result, failure: result.failure ?? failure, sampled: { invariants, warnings } };
+}
+
 function isPowerLoss({ fault }: ScheduleEntry): boolean {
   return faultNamed(fault)?.kind === 'disks';
 }
@@ -127,7 +158,7 @@ function clusterOf(
   processes: readonly VirtualProcess[],
   transport: GuestTransport,
   simulation: Simulation,
-  { run, personality, prng, readyMs, waves, wait, client }: RunSetup & StartPlan,
+  { run, personality, prng, readyMs, waves, wait, client, sampler }: RunSetup & StartPlan,
 ): VirtualCluster {
   const { scheduler } = simulation;
   const { network } = transport;
@@ -166,9 +197,20 @@ function clusterOf(
     run.firstWrite === undefined ? ready() : wait.start(run.firstWrite, { ask }, scheduler, ready);
   return {
     network,
-    perform: actions.perform,
+    perform(list, done, damaged) {
+      const onDone = (problems: readonly string[]): void => {
+        for (const action of list) if (action.kind === 'start') sampler?.soon(action.node);
+        done(problems);
+      };
+      actions.perform(list, onDone, damaged);
+    },
     ask,
-    startAll: (ready) =>
-      startFrom(0, () => (client ? client.start(() => awaitWrite(ready)) : awaitWrite(ready))),
+    startAll(start) {
+      const ready = (): void => {
+        start();
+        sampler?.start();
+      };
+      startFrom(0, () => (client ? client.start(() => awaitWrite(ready)) : awaitWrite(ready)));
+    },
   };
 }

@@ -64,6 +64,8 @@ export interface GuestTransport extends Pick<VirtualCluster, 'network' | 'ask'> 
   stdout?(process: GuestProcess, text: string): void;
   /** The sockets of a new incarnation, which `step` runs. Absent if programs have no network. */
   sockets?(node: NodeId, step: (run: () => void) => void): Sockets;
+  /** Like `ask`, but the request and its response take no time. */
+  readonly inspect?: VirtualCluster['ask'];
   /** Protocol errors of the program. */
   problems?(): readonly string[];
 }

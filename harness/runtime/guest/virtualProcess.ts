@@ -50,6 +50,10 @@ const graceUs = 1_000_000;
 export class VirtualProcess implements VirtualNode, GuestProcess {
   readonly node: NodeId;
   clockOffsetMs = 0;
+  /** When it last ran any code. */
+  ranUs = -1;
+  /** The route by which its state is being sampled. */
+  private observedAt: string | null = null;
   private readonly setup: ProcessSetup;
   private readonly files: VirtualFiles;
   private instance: Instance | null = null;
@@ -69,6 +73,21 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     if (this.lastGuest?.peek !== undefined) return this.lastGuest.peek(folder, rest);
     return peekInto(this.files, (folder === 'data' ? dataDirectory : this.setup.workingDirectory) + rest);
   };
+
+  /** The number of its incarnation; undefined while it is down or paused. */
+  get life(): number | undefined {
+    return this.instance?.backlog === null ? this.incarnations : undefined;
+  }
+
+  get isMidUpdate(): boolean {
+    return this.instance?.guest?.isMidUpdate === true;
+  }
+
+  /** Marks the start of a request for its state at this path, or with null its end. */
+  observe(path: string | null): void {
+    this.observedAt = path;
+    this.instance?.guest?.observe?.(path !== null);
+  }
 
   start(ready: (problem: string | null) => void): void {
     if (this.instance?.isTerminating === false) return ready(null);
@@ -144,6 +163,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     if (instance.backlog !== null) return void instance.backlog.push(run);
     const { simulation, turns } = this.setup;
     simulation.steps++;
+    this.ranUs = simulation.scheduler.nowUs;
     simulation.hash.number(simulation.scheduler.nowUs);
     simulation.hash.text(this.node);
     turns.enter(this.node, instance.guest, run);
@@ -192,7 +212,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       isRead: (stream) => trace !== undefined || isMessage(stream),
       write: whileAlive((stream, text) => {
         if (isMessage(stream)) transport.stdout?.(this, text);
-        else trace?.log(node, stream, text);
+        // Many servers log every request.
+        else if (this.observedAt === null || !text.includes(this.observedAt)) trace?.log(node, stream, text);
       }),
       sockets: () => sockets ?? turns.unsupported('sockets in a Maelstrom program'),
       awaitImmediates: () => turns.awaitImmediates(),

@@ -48,7 +48,7 @@ export class SimDriver {
     return Math.max(0, atUs - this.startedUs) * 1000;
   }
 
-  private report(report: Report): void {
+  report(report: Report): void {
     if (this.finished) return;
     const commands = this.run.on(report, this.nowNs);
     for (const command of commands) this.execute(command);

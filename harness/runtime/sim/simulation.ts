@@ -7,7 +7,8 @@ import type { NodeEvent, Protocol } from '../../../nodes/kernel/protocol.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { Op } from '../../contract/event.ts';
 import type { InternalFailure } from '../../contract/results.ts';
-import type { Run } from '../../contract/runtime.ts';
+import type { Report, Run } from '../../contract/runtime.ts';
+import type { StateFindings } from '../../contract/state.ts';
 import { type ClusterObserver, SimCluster } from './cluster.ts';
 import type { HostFlaw } from './flaws.ts';
 import { type InvariantWatch, watchInvariants } from './invariants.ts';
@@ -47,6 +48,8 @@ export interface Simulated {
   readonly abandoned?: string;
   /** Protocol errors of a user's program. */
   readonly warnings?: readonly string[];
+  /** The invariants that were checked on samples of a program's state, and what was wrong with the samples. */
+  readonly sampled?: Pick<StateFindings, 'invariants' | 'warnings'>;
   /** Counts of protocol events, such as elections. */
   readonly probes: ReadonlyMap<string, number>;
   /** Events that nodes handled. */
@@ -95,6 +98,16 @@ export class Simulation {
 
   get isOver(): boolean {
     return this.driver.isFinished || this.failure !== null;
+  }
+
+  /** On the run's clock. */
+  get nowNs(): number {
+    return this.driver.nowNs;
+  }
+
+  /** Tells the run something that none of its commands asked for. */
+  report(report: Report): void {
+    this.driver.report(report);
   }
 
   /** Handles the next event. Throws StuckRun. */

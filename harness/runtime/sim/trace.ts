@@ -59,6 +59,11 @@ export class Trace {
     });
   }
 
+  /** The states of a user's program, which are already bounded. */
+  sampled(states: readonly NodeState[]): void {
+    for (const state of states) this.states.push(state);
+  }
+
   log(node: string, stream: NodeLog['stream'], text: string): void {
     if (this.logs.length < entriesMax) this.logs.push({ timeNs: this.sinceNs(), node, stream, text });
   }

@@ -183,6 +183,8 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly options?: Readonly<Record<Option, readonly string[]>>;
   /** Default: partition, kill and pause; none for a running cluster. */
   readonly faults?: readonly (FaultName | CustomFault<NoInfer<Role>, Node>)[];
+  /** With `raft`, the results of `state` name the leader and are checked against Raft's invariants. */
+  readonly protocol?: 'raft';
   /** The timeout for one operation, including `connect`. Default: 1000. */
   readonly timeoutMs?: number;
   /** The timeout for a node to start. It also applies separately to `prepare`, `started`, `setup` and `status`. Default: 20. */

@@ -47,7 +47,7 @@ export function guarded<T extends object, Name extends keyof T & string>(
 
 /** Returns a copy of a client with guarded functions. A result that is not JSON counts as a bug in the operation. */
 export function guardedClient<T extends { readonly operations: object }>(client: T, isCustom = false): T {
-  const hooks = ['connect', 'close', 'isOpen', 'setup', 'status'] as (keyof T & string)[];
+  const hooks = ['connect', 'close', 'isOpen', 'setup', 'status', 'state'] as (keyof T & string)[];
   const operations = Object.entries(client.operations as Record<string, AnyFunction>).map(
     ([name, operation]) => {
       const kind = isCustom ? 'call' : (name as ActionKind);

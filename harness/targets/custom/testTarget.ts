@@ -1,11 +1,13 @@
 /** A test from `defineTest` as a system under test. */
 import type { NodeId } from '../../base/ids.ts';
-import type { OptionSpec, OptionValues } from '../../contract/system.ts';
+import type { OptionSpec, OptionValues, System } from '../../contract/system.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { choose } from '../../text/choice.ts';
 import type { Connector } from '../../contract/clientDefinition.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { runLimits, type RunSettings } from '../../contract/runOptions.ts';
+import { stateCall, type StateSource } from '../../contract/state.ts';
+import { readRaft } from '../../run/state/raftFields.ts';
 import { faults as builtInFaults } from '../../faults/index.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { Database } from '../database/database.ts';
@@ -49,7 +51,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     typeof fault === 'string' ? choose('fault', builtInFaults, fault).name : fault.name,
   );
   const model = {
-    ...base.model,
+    ...(test.protocol === undefined ? base.model : withLeader(base.model)),
     customFaults,
     ...(declaredFaults && { faultsDefault: [...new Set(declaredFaults)] }),
   };
@@ -57,6 +59,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     ...base,
     model,
     baseModel: model,
+    state: test.state && stateFunction(test.protocol === 'raft'),
     workloadFor: (requested, builtIn) =>
       withCheckers(
         workload ? choose(`${name} workload`, [workload], requested ?? workload.name) : builtIn(),
@@ -102,6 +105,18 @@ export function testDeployment(
   client?: RoleClient,
 ): Deployment {
   return serversDeployment(sizedRoles(roles, nodes), options, client);
+}
+
+function stateFunction(isRaft: boolean): StateSource {
+  return {
+    request: stateCall,
+    name: 'the state function',
+    ...(isRaft && { raft: { read: readRaft, isDurable: true } }),
+  };
+}
+
+function withLeader({ leaderless: _, ...model }: System): System {
+  return model;
 }
 
 function identify(

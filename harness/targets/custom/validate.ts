@@ -73,6 +73,8 @@ const test = {
   options: 'object',
   faults: 'array',
   checkers: 'object',
+  state: 'function',
+  protocol: 'string',
 } as const;
 const withOperations: Shape<CustomTest> = {
   ...test,
@@ -103,6 +105,9 @@ export function validateTest(definition: Fields): Findings {
   if (workload !== undefined) checkBuiltInOperations(definition, findings);
   else if (spec === undefined && Object.keys(checkers as Fields).length === 0)
     problems.push('the test checks nothing: add a spec or checkers');
+  if ((definition['protocol'] ?? 'raft') !== 'raft') problems.push("protocol must be 'raft'");
+  if (definition['protocol'] !== undefined && definition['state'] === undefined)
+    problems.push('protocol needs a state function');
   checkFunctions(operations as Fields, 'operations.', findings);
   if (!Array.isArray(checkers)) checkFunctions(checkers as Fields, 'checkers.', findings);
   else if (!checkers.every((one) => isObject(one) && one['name'] && typeof one['check'] === 'function'))

@@ -3,6 +3,7 @@ import type { WireRequest } from '../../contract/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { NodeAddress } from '../../contract/clientDefinition.ts';
 import { Interrupted } from '../../contract/exit.ts';
+import { stateCall } from '../../contract/state.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
@@ -32,7 +33,8 @@ export class ClusterClient implements NodeClient {
 
   async send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {
     const [main] = this.backends;
-    if (main !== undefined && request.method !== 'GET') return main.client.send(endpoint, request, timeoutMs);
+    if (main !== undefined && (request.method !== 'GET' || request === stateCall))
+      return main.client.send(endpoint, request, timeoutMs);
     const serves = ({ nodes }: Backend): boolean =>
       nodes.some(({ address, port }) => address === endpoint.host && port === endpoint.port);
     const query = ({ client, definition }: Backend): Promise<WireOutcome> =>

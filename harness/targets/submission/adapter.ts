@@ -8,7 +8,7 @@ import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
 
-const hooks = ['connect', 'close', 'isOpen', 'setup', 'status'];
+const hooks = ['connect', 'close', 'isOpen', 'setup', 'status', 'state'];
 const kinds = Object.keys(operationsProfile.operations);
 
 /** Runs the file in this process, so the caller must trust it (trust.ts). Throws UsageError. */

@@ -5,6 +5,8 @@ import type { OptionValues } from '../../contract/system.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Submission } from '../../contract/submission.ts';
+import { stateCall } from '../../contract/state.ts';
+import type { WireRequest } from '../../contract/wire.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
@@ -14,6 +16,7 @@ import { adapterClient, adapterNode, type AdapterClient } from './adapterClient.
 import { awaitFirstLeader } from './firstLeader.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
 import { workingCopyOf } from './start.ts';
+import { stateSourceOf } from './state.ts';
 import { protoFolder } from './trust.ts';
 
 export interface ClientSettings {
@@ -31,10 +34,25 @@ export interface ClientSettings {
 
 /** The caller closes the client. */
 export async function connectTo(settings: ClientSettings): Promise<NodeClient> {
-  const { adapter } = settings;
-  return adapter?.operations === undefined
-    ? declaredClient(settings)
-    : (await connectAdapter(adapter, settings)).client;
+  const { adapter, submission } = settings;
+  if (adapter === undefined) return declaredClient(settings);
+  const statePath = stateSourceOf(submission.manifest, adapter)?.request.path;
+  const hasOperations = adapter.operations !== undefined;
+  if (!hasOperations && statePath !== stateCall.path) return declaredClient(settings);
+  const { client } = await connectAdapter(adapter, settings);
+  if (hasOperations && (statePath ?? stateCall.path) === stateCall.path) return client;
+  // One of the two serves the operations, and the other the state.
+  const declared = await declaredClient(settings);
+  const isForAdapter = ({ method, path }: WireRequest): boolean =>
+    method === 'GET' && path === statePath ? !hasOperations : hasOperations;
+  return {
+    send: (endpoint, request, timeoutMs) =>
+      (isForAdapter(request) ? client : declared).send(endpoint, request, timeoutMs),
+    close() {
+      client.close();
+      declared.close();
+    },
+  };
 }
 
 /** Throws NotStarted if the adapter's `setup` or `status` does not succeed in time. */

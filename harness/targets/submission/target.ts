@@ -22,6 +22,7 @@ import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf } from './network.ts';
 import { leaderNumber } from './placeholders.ts';
 import { startSubmission } from './start.ts';
+import { stateSourceOf } from './state.ts';
 import { adapterFile, requireSandboxable } from './trust.ts';
 
 /** Loads the adapter, if the manifest names one and the settings allow it. Throws UsageError. */
@@ -62,6 +63,7 @@ export function submissionTarget(
     network,
     access: accessOf(manifest),
     startupMs,
+    state: stateSourceOf(manifest, adapter),
     offered: offeredBy(manifest),
     profile,
     validateSize(nodes) {

@@ -56,6 +56,7 @@ function clientOf(
   }
   const timers = timersOf(machine);
   let client: UserClient<unknown, AdapterNode> | undefined;
+  let hasOperations = false;
 
   async function prepare(): Promise<void> {
     const adapter = (await library.exported) as Adapter<unknown>;
@@ -70,14 +71,15 @@ function clientOf(
     const entrances = nodesIn(deployment, deployment.clientRole).flatMap((node) => nodes.get(node) ?? []);
     await awaitReady({ definition, nodes: entrances, client: ready }, new AbortController().signal, timers);
     ready.close();
-    if (adapter.operations !== undefined) client = ready;
+    client = ready;
+    hasOperations = adapter.operations !== undefined;
   }
 
   return {
     ...library,
     prepare: () => prepare().then(() => null, messageOf),
     get hasOperations() {
-      return client !== undefined;
+      return hasOperations;
     },
     ask(node, request, timeoutMs) {
       const { address: host = '', port = 0 } = nodes.get(node) ?? {};

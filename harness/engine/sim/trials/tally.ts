@@ -25,6 +25,8 @@ export interface Summary {
   readonly notInjected: readonly string[];
   /** What the verdicts of some seeds do not cover. */
   readonly caveats: readonly string[];
+  /** The invariants that some seed checked on samples of a program's state. */
+  readonly invariants?: readonly string[];
   /** The evidence that is missing for a pass. */
   readonly gaps: readonly Gap[];
   /** The first seed with an unknown verdict, and the reason; null if there is none. */
@@ -43,6 +45,7 @@ export class Tally {
   private readonly probes = new Map<string, number>();
   private readonly evidence = new CampaignEvidence();
   private readonly caveats = new Set<string>();
+  private readonly invariants = new Set<string>();
   private vacuous = 0;
   private firstVacuous: Trial | undefined;
   private operations = 0;
@@ -51,6 +54,7 @@ export class Tally {
     this.hashes.set(trial.seed, trial.hash);
     this.evidence.add(trial);
     for (const caveat of trial.caveats ?? []) this.caveats.add(caveat);
+    for (const name of trial.invariants ?? []) this.invariants.add(name);
     this.operations += trial.operations;
     if (trial.kind !== null) this.failures.push(trial);
     else if (trial.unknown !== null) this.unknown.push(trial);
@@ -87,6 +91,7 @@ export class Tally {
         ...[...this.caveats].sort(),
         ...(whyVacuous === undefined ? [] : [`seed ${seed} had nothing to check: ${whyVacuous}`]),
       ],
+      ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),
       gaps: this.evidence.gaps,
       firstUnknown:
         first === undefined

@@ -36,6 +36,8 @@ export interface Trial {
   readonly faults?: SeedFaults;
   /** What the verdict does not cover, such as replicas that could not be compared. */
   readonly caveats?: readonly string[];
+  /** The invariants that were checked on samples of a program's state. */
+  readonly invariants?: readonly string[];
 }
 
 /** The search budget that all checkers of a run share, many times what a typical run needs. */
@@ -79,8 +81,11 @@ export function runSetupOf(plan: SimPlan, run: Runner = runnerOf(plan)): RunSetu
 }
 
 export function trialOf(plan: TrialPlan, simulated: Simulated): Trial {
-  const { history, hash, probes, failure, abandoned } = simulated;
-  const caveats = history.filter(({ f }) => f === replicasEvent).flatMap(hiddenReplicaWarnings);
+  const { history, hash, probes, failure, abandoned, sampled } = simulated;
+  const caveats = [
+    ...history.filter(({ f }) => f === replicasEvent).flatMap(hiddenReplicaWarnings),
+    ...(sampled?.warnings ?? []),
+  ];
   const shared = {
     seed: plan.config.seed,
     profile: plan.simProfile.name,
@@ -89,6 +94,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated): Trial {
     probes: Object.fromEntries(probes),
     faults: seedFaults(plan, history),
     ...(caveats.length > 0 && { caveats }),
+    ...(sampled && { invariants: sampled.invariants }),
   };
   if (failure !== null) {
     const [first, ...more] = failure.explanation.split('\n');

@@ -25,6 +25,10 @@ export class PythonGuest implements Guest {
   private wakeUs = Infinity;
   private alarmUs = Infinity;
   private stderr = '';
+  private preempted = 0;
+  private isObserved = false;
+  /** What the process has been told. */
+  private knowsObserved = false;
 
   constructor(machine: Machine, server: ForkServer) {
     this.machine = machine;
@@ -38,6 +42,7 @@ export class PythonGuest implements Guest {
       ...socketEffects(machine, (event) => this.step(event)),
       ...files.effects,
       flush: () => undefined,
+      preempted: (change: number) => (this.preempted += change),
       output: (stream: OutputStream, text: string) => this.output(stream, text),
       exit: (why: string) => this.exit(why),
       unsupported: (feature: string) => machine.unsupported(feature),
@@ -76,6 +81,14 @@ export class PythonGuest implements Guest {
     this.endLife();
   }
 
+  get isMidUpdate(): boolean {
+    return this.preempted > 0;
+  }
+
+  observe(isObserved: boolean): void {
+    this.isObserved = isObserved;
+  }
+
   readonly peek: Peek = (folder, rest) => this.files.peek(folder, rest);
 
   losePower(): number {
@@ -87,8 +100,10 @@ export class PythonGuest implements Guest {
     if (!(error instanceof Unsupported)) this.machine.abort(error);
   }
 
-  private step(...events: readonly Message[]): void {
-    const { machine } = this;
+  private step(...given: readonly Message[]): void {
+    const { machine, isObserved } = this;
+    const events = isObserved === this.knowsObserved ? given : [['observed', isObserved], ...given];
+    this.knowsObserved = isObserved;
     const nowUs = machine.monotonicUs();
     let message: unknown = [nowUs, Math.round(machine.wallMs() * 1000 - nowUs), events];
     while (this.life !== undefined) {

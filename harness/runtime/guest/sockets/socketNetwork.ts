@@ -57,6 +57,8 @@ class Packet extends Opaque {
 const ephemeral = { first: 32_768, count: 28_232 };
 /** The round trip of a handshake or a reset, which the links of a real run do not delay either. */
 const localUs = 20;
+/** The owner of the sockets that sample the nodes' state. Its traffic takes no time. */
+export const observer = 'observer' as NodeId;
 
 export class SocketNetwork {
   readonly network: SimNetwork;
@@ -243,6 +245,7 @@ export class SocketNetwork {
     const { simulation, personality } = this.parts;
     simulation.hash.number(bytes?.length ?? 0);
     if (this.hasLink(from, to)) this.network.dispatch(from, to, packet(), arrive);
+    else if (from === observer || to === observer) simulation.scheduler.after(0, arrive);
     else simulation.scheduler.after(sampleUs(personality.client, this.clientPrng), arrive);
   }
 

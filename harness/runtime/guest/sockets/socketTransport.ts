@@ -1,14 +1,12 @@
 /** The transport of programs that use sockets. A node is ready once it listens on its port. */
 import type { NodeId } from '../../../base/ids.ts';
-import type { WireOutcome } from '../../../contract/runtime.ts';
-import type { WireRequest } from '../../../contract/wire.ts';
 import type { SimNetwork } from '../../sim/network.ts';
 import type { Scheduler } from '../../sim/scheduler.ts';
 import type { GuestProcess, GuestTransport, TransportParts } from '../transport.ts';
 import { Addresses, type NodeAddress } from './addresses.ts';
 import { http, type Protocol } from './decoding.ts';
 import { VirtualHttpClient, type VirtualClient } from './httpClient.ts';
-import { SocketNetwork, type OwnedSockets } from './socketNetwork.ts';
+import { observer, SocketNetwork, type OwnedSockets } from './socketNetwork.ts';
 import type { Sockets } from './sockets.ts';
 
 /** How a program is spoken to, if not with plain HTTP. */
@@ -23,11 +21,12 @@ const clients = 'clients' as NodeId;
 
 export class SocketTransport implements GuestTransport {
   readonly network: SimNetwork;
+  readonly ask: GuestTransport['ask'];
+  readonly inspect: GuestTransport['ask'];
   readonly readiness = 'listen on its port';
   private readonly scheduler: Scheduler;
   private readonly nodes: ReadonlyMap<NodeId, NodeAddress>;
   private readonly socketNetwork: SocketNetwork;
-  private readonly client: VirtualClient;
   private readonly open = new Map<NodeId, OwnedSockets>();
   private readonly starting = new Map<NodeId, (problem: string | null) => void>();
 
@@ -37,8 +36,12 @@ export class SocketTransport implements GuestTransport {
     this.nodes = nodes;
     this.socketNetwork = new SocketNetwork(parts, new Addresses(nodes), [...(dialect.protocols ?? []), http]);
     this.network = this.socketNetwork.network;
-    const sockets = this.socketNetwork.open({ node: clients, step: (run) => scheduler.after(0, run) });
-    this.client = dialect.client?.(sockets, scheduler) ?? new VirtualHttpClient(sockets, scheduler);
+    const clientOf = (node: NodeId): VirtualClient => {
+      const sockets = this.socketNetwork.open({ node, step: (run) => scheduler.after(0, run) });
+      return dialect.client?.(sockets, scheduler) ?? new VirtualHttpClient(sockets, scheduler);
+    };
+    this.ask = this.askWith(clientOf(clients));
+    this.inspect = this.askWith(clientOf(observer));
   }
 
   sockets(node: NodeId, step: (run: () => void) => void): Sockets {
@@ -59,10 +62,12 @@ export class SocketTransport implements GuestTransport {
     this.report(node, `${node} ended before it was ready`);
   }
 
-  ask(node: NodeId, request: WireRequest, timeoutMs: number, done: (outcome: WireOutcome) => void): void {
-    const address = this.nodes.get(node);
-    if (address === undefined) throw new RangeError(`there is no node ${node}`);
-    this.client.send(address, request, timeoutMs, done);
+  private askWith(client: VirtualClient): GuestTransport['ask'] {
+    return (node, request, timeoutMs, done) => {
+      const address = this.nodes.get(node);
+      if (address === undefined) throw new RangeError(`there is no node ${node}`);
+      client.send(address, request, timeoutMs, done);
+    };
   }
 
   /** Reports readiness in a separate event, so that the run does not continue inside guest code. */

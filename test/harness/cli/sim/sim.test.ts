@@ -93,7 +93,7 @@ describe('npm run sim', () => {
 
       const checked = await runCommand(['check', folder]);
       assert.notEqual(checked.code, exitCodes.invalid);
-      assert.match(checked.stdout + checked.stderr, /the simulator ended this run \(replica-forward: /);
+      assert.match(checked.stdout + checked.stderr, /this run failed inside the cluster \(replica-forward: /);
     });
   });
 

@@ -23,6 +23,8 @@ STEPS_PER_COLLECTION = 2000
 STEPS_PER_THREAD_COUNT = 16
 POLLS_PER_NAP = 20
 NAP_US_MIN, NAP_US_MAX = 100, 10_000
+# A strand that has napped for this long is waiting for something, and not in the middle of an update.
+SPINNING_US = 1000
 
 
 class Strand:
@@ -149,6 +151,15 @@ def sleep(seconds: float) -> None:
     wait(bool, (), seconds)
 
 
+def preempt(seconds: float) -> None:
+    """Stops the strand where the program does not wait. Meanwhile, the simulator samples no state."""
+    host.emit("preempted", 1)
+    try:
+        sleep(seconds)
+    finally:
+        host.emit("preempted", -1)
+
+
 def nap() -> None:
     """Charges time to a strand that spins, or none would ever pass. The longer it has spun, the more."""
     if not host.is_connected():
@@ -156,7 +167,7 @@ def nap() -> None:
     me = current
     napped_us = me.napped_us
     nap_us = min(NAP_US_MAX, max(NAP_US_MIN, napped_us // 32))
-    sleep(nap_us / 1e6)
+    (preempt if napped_us < SPINNING_US else sleep)(nap_us / 1e6)
     me.napped_us = napped_us + nap_us
 
 

@@ -12,7 +12,7 @@ import threading
 import types
 import weakref
 
-from . import kernel
+from . import host, kernel
 
 # Each life picks one mean number of statements between two pre-emptions, for short or for long handlers.
 STATEMENTS_PER_PREEMPTION = 2, 5, 15
@@ -50,11 +50,19 @@ _stretches: weakref.WeakKeyDictionary[kernel.Strand, _Stretch] = weakref.WeakKey
 _statements_mean = 0
 _statements_left = 0
 _laps_left = LAPS_PER_CHECK
+_is_observed = False
 
 
 def install() -> None:
     """In the fork server, before any library is imported."""
     vars(builtins).update({_LAP: _lap, _TICK: _tick, _IS_ON: False})
+    host.handlers["observed"] = _on_observed
+
+
+def _on_observed(is_observed: bool) -> None:
+    """The simulator starts or ends a request for the node's state."""
+    global _is_observed
+    _is_observed = is_observed
 
 
 def start(preempts: bool) -> None:
@@ -130,6 +138,8 @@ def _refuel() -> None:
 
 def _tick() -> None:
     global _statements_left
+    if _is_observed:
+        return
     _statements_left -= 1
     if _statements_left >= 0:
         return
@@ -138,7 +148,7 @@ def _tick() -> None:
     if stretch is None or stretch.preemptions >= PREEMPTIONS_MAX or threading.active_count() == 1:
         return
     stretch.preemptions += 1
-    kernel.sleep(kernel.dice.random() * LOST_SECONDS_MAX)
+    kernel.preempt(kernel.dice.random() * LOST_SECONDS_MAX)
     stretch.turn = kernel.current.turn
 
 

@@ -1,0 +1,152 @@
+/**
+ * Raft's invariants on terms, votes, leaders and the commit index, as far as samples prove them.
+ *
+ * Correct programs change `votedFor` within a term: some clear it once there is a leader, and some set it to the leader.
+ * So a second vote counts only if both went to candidates, and the second of them had not won. Programs name nodes in
+ * their own way. A node's name is learnt from its vote for itself.
+ */
+import type { NodeId } from '../../base/ids.ts';
+import type { Fact } from './facts.ts';
+import { Findings, type Check, type Finding, type InvariantName } from './finding.ts';
+
+/** What was seen in one term. */
+interface Election {
+  leader?: Fact;
+  /** The last fact in which each node was a candidate that had voted. */
+  readonly candidates: Map<NodeId, Fact>;
+  /** The first fact with each vote of each node, in order. */
+  readonly votes: Map<NodeId, Fact[]>;
+}
+
+/** More than any cluster has candidates. */
+const votesMax = 16;
+
+export class ElectionCheck implements Check {
+  readonly checked = new Set<InvariantName>();
+  private readonly found = new Findings();
+  /** Proven only if the program never clears a vote while it runs. */
+  private readonly forgotten = new Findings();
+  private clearsVotes = false;
+  private readonly elections = new Map<number, Election>();
+  /** The votes that each node has shown as a candidate or leader. */
+  private readonly names = new Map<NodeId, Set<string>>();
+  private readonly lastWithTerm = new Map<NodeId, Fact>();
+  private readonly lastWithVote = new Map<NodeId, Fact>();
+  private readonly highestCommit = new Map<NodeId, Fact>();
+
+  add(fact: Fact, stored: Fact | undefined): void {
+    this.checkCommit(fact);
+    const { term, role, vote } = fact;
+    if (term === undefined) return;
+    const election: Election = this.elections.get(term) ?? { candidates: new Map(), votes: new Map() };
+    this.elections.set(term, election);
+    this.checkTerm(fact, term, stored);
+    if (role !== undefined) this.checkLeader(fact, election);
+    if (role !== undefined && vote !== undefined) this.noteVote(fact, vote, election, stored);
+  }
+
+  findings(): readonly Finding[] {
+    const second = new Findings();
+    for (const election of this.elections.values())
+      for (const votes of election.votes.values()) this.checkVotes(votes, election, second);
+    return [...this.found.all, ...second.all, ...(this.clearsVotes ? [] : this.forgotten.all)];
+  }
+
+  private checkCommit(fact: Fact): void {
+    const { node, life, commit } = fact;
+    if (commit === undefined) return;
+    this.checked.add('monotonic-commit');
+    const before = this.highestCommit.get(node);
+    const highest = before?.life === life ? before.commit?.min : undefined;
+    if (highest === undefined || commit.min >= highest) this.highestCommit.set(node, fact);
+    else if (commit.max < highest)
+      this.found.add(
+        'monotonic-commit',
+        [fact],
+        `the commit index of ${node} went back from ${highest} to ${commit.max}`,
+      );
+  }
+
+  private checkTerm(fact: Fact, term: number, stored: Fact | undefined): void {
+    const { node, life } = fact;
+    const before = this.lastWithTerm.get(node);
+    this.lastWithTerm.set(node, fact);
+    const isSameLife = before?.life === life;
+    // A term that a node has only heard of in a response need not be stored yet.
+    const hasActed = stored !== undefined && (stored.role === 'leader' || isVote(stored.vote));
+    const bound = isSameLife ? before.term : hasActed ? stored.term : undefined;
+    if (bound === undefined || term >= bound) return;
+    const when = isSameLife ? '' : ' across a restart';
+    this.found.add('one-vote-per-term', [fact], `${node} went back from term ${bound} to ${term}${when}`);
+  }
+
+  private checkLeader(fact: Fact, election: Election): void {
+    this.checked.add('election-safety');
+    if (fact.role !== 'leader') return;
+    const { node } = (election.leader ??= fact);
+    if (node !== fact.node)
+      this.found.add(
+        'election-safety',
+        [fact],
+        `${node} and ${fact.node} are both leaders in term ${fact.term}`,
+      );
+  }
+
+  private noteVote(fact: Fact, vote: string | null, election: Election, stored: Fact | undefined): void {
+    const { node, life, term, role } = fact;
+    this.checked.add('one-vote-per-term');
+    const before = this.lastWithVote.get(node);
+    this.lastWithVote.set(node, fact);
+    if (before?.life === life)
+      this.clearsVotes ||= before.term === term && isVote(before.vote) && !isVote(vote);
+    else {
+      const wasStored = (one: Fact): boolean => stored?.term === term && stored?.vote === one.vote;
+      election.votes.set(node, (election.votes.get(node) ?? []).filter(wasStored));
+      if (stored?.role === 'leader' && stored.term === term && isVote(stored.vote) && vote === null)
+        this.forgotten.add(
+          'one-vote-per-term',
+          [fact],
+          `${node} voted for itself in term ${term}, and forgot it across a restart`,
+        );
+    }
+    if (vote === null) return;
+    const votes = election.votes.get(node) ?? [];
+    if (votes.length < votesMax && votes.at(-1)?.vote !== vote) election.votes.set(node, [...votes, fact]);
+    if (role === 'candidate') election.candidates.set(node, fact);
+    if (role === 'candidate' || (role === 'leader' && isVote(vote)))
+      this.names.set(node, (this.names.get(node) ?? new Set<string>()).add(vote));
+  }
+
+  private checkVotes(votes: readonly Fact[], { leader, candidates }: Election, found: Findings): void {
+    const cast = votes.flatMap((fact) => {
+      const candidate = this.nodeNamed(fact.vote ?? '');
+      return candidate !== undefined && (candidates.has(candidate) || leader?.node === candidate)
+        ? [{ fact, candidate }]
+        : [];
+    });
+    const [first] = cast;
+    const second = cast.find(({ fact, candidate }) => {
+      if (candidate === first?.candidate) return false;
+      if (leader !== undefined && leader.node !== candidate) return true;
+      return (candidates.get(candidate)?.fromNs ?? -1) >= fact.timeNs;
+    });
+    if (first === undefined || second === undefined) return;
+    const { node, term } = second.fact;
+    found.add(
+      'one-vote-per-term',
+      [second.fact],
+      `${node} voted for ${first.candidate} in term ${term}, and then voted for ${second.candidate}`,
+    );
+  }
+
+  /** Undefined unless exactly one node has used the name, and no other name. */
+  private nodeNamed(name: string): NodeId | undefined {
+    const [only, other] = [...this.names].filter(([, names]) => names.has(name));
+    return other === undefined && only?.[1].size === 1 ? only[0] : undefined;
+  }
+}
+
+/** 0 is a node in some programs, and nobody in others. */
+function isVote(vote: Fact['vote']): boolean {
+  return typeof vote === 'string' && vote !== '0';
+}

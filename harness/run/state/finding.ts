@@ -1,0 +1,40 @@
+/** What the checks of sampled Raft states have in common. */
+import type { Fact } from './facts.ts';
+
+/** As in nodes/raft/invariants.ts. */
+export const invariantNames = [
+  'election-safety',
+  'leader-append-only',
+  'log-matching',
+  'leader-completeness',
+  'state-machine-safety',
+  'monotonic-commit',
+  'one-vote-per-term',
+  'durable-log',
+] as const;
+export type InvariantName = (typeof invariantNames)[number];
+
+export interface Finding {
+  readonly kind: InvariantName;
+  /** The last one completes the violation. */
+  readonly facts: readonly Fact[];
+  readonly explanation: string;
+}
+
+export interface Check {
+  /** Facts arrive in order of time. `stored` is what the node had stored before its last restart. */
+  add(fact: Fact, stored: Fact | undefined): void;
+  /** The invariants for which the facts had the necessary fields. */
+  readonly checked: ReadonlySet<InvariantName>;
+  /** Call it when the run has ended. */
+  findings(): readonly Finding[];
+}
+
+/** The first violation is all that is reported, but some findings may turn out to be unproven. */
+export class Findings {
+  readonly all: Finding[] = [];
+
+  add(kind: InvariantName, facts: readonly Fact[], explanation: string): void {
+    if (this.all.length < 100) this.all.push({ kind, facts, explanation });
+  }
+}

@@ -1,0 +1,192 @@
+/**
+ * Raft's invariants on logs, as far as samples of their terms prove them.
+ *
+ * They depend on the index of each entry, which is wrong if a program has compacted its log without saying so. Such a
+ * log stays shorter than the commit index, whereas one that has lost entries gets them again. So a finding counts only
+ * if the logs in it have matched their commit indexes since, and no log is short at the end.
+ */
+import type { NodeId } from '../../base/ids.ts';
+import type { Fact, LogFact } from './facts.ts';
+import { Findings, type Check, type Finding, type InvariantName } from './finding.ts';
+import type { Terms } from './terms.ts';
+
+type Logged = Fact & { readonly log: LogFact };
+
+/** Where the entries of a term start in some log, and how far they reach. */
+interface Start {
+  readonly first: number;
+  readonly last: number;
+  /** The term of the entry before them. */
+  readonly after: number;
+  readonly fact: Fact;
+}
+
+interface Alignment {
+  highestCommitted: number;
+  /** When the log last ended at the commit index. */
+  matchedNs: number;
+  /** It has been shorter than the commit index since. */
+  isShort: boolean;
+}
+
+/** A correct program has one start for each term. */
+const startsMax = 8;
+
+export class LogCheck implements Check {
+  private readonly seen = new Set<InvariantName>();
+  private readonly found = new Findings();
+  private readonly alignments = new Map<NodeId, Alignment>();
+  private readonly latest = new Map<NodeId, Logged>();
+  private readonly starts = new Map<number, Start[]>();
+  /** Each node's longest committed prefix. */
+  private readonly prefixes = new Map<NodeId, { readonly terms: Terms; readonly fact: Fact }>();
+  /** By term: the last entry that a node in that term considered committed, and the first log of its leader. */
+  private readonly commits = new Map<number, { index: number; term: number; fact: Fact }>();
+  private readonly leaders = new Map<number, Logged>();
+
+  get checked(): ReadonlySet<InvariantName> {
+    return this.endsShort ? new Set() : this.seen;
+  }
+
+  /** Some log was shorter than its commit index at the end, as after a compaction. */
+  get endsShort(): boolean {
+    return [...this.alignments.values()].some(({ isShort }) => isShort);
+  }
+
+  /** Takes every fact, even those that are no longer checked. */
+  align({ node, timeNs, log }: Fact): void {
+    if (log === undefined) return;
+    const { end, committed } = log;
+    const alignment = this.alignments.get(node) ?? { highestCommitted: 0, matchedNs: -1, isShort: false };
+    this.alignments.set(node, alignment);
+    alignment.highestCommitted = Math.max(alignment.highestCommitted, committed);
+    if (end < committed) alignment.isShort = true;
+    // `committed` may be one too low.
+    else if (committed > 0 && committed === alignment.highestCommitted && end <= committed + 1)
+      Object.assign(alignment, { matchedNs: timeNs, isShort: false });
+  }
+
+  add(given: Fact, stored: Fact | undefined): void {
+    if (given.log === undefined) return;
+    const fact = given as Logged;
+    const { node, life, log } = fact;
+    const before = this.latest.get(node);
+    this.latest.set(node, fact);
+    if (log.end < log.committed)
+      this.found.add(
+        'monotonic-commit',
+        [fact],
+        `${node} has commit index ${fact.commit?.min}, but its log ends at index ${log.end}`,
+      );
+    if (before?.life === life) this.checkAppendOnly(before, fact);
+    else if (stored?.log !== undefined) this.checkDurable(stored as Logged, fact);
+    this.checkMatching(fact);
+    this.checkCommitted(fact);
+    this.noteLeadership(fact);
+  }
+
+  findings(): readonly Finding[] {
+    if (this.endsShort) return [];
+    const isAligned = ({ node, timeNs }: Fact): boolean =>
+      (this.alignments.get(node)?.matchedNs ?? -1) >= timeNs;
+    return [...this.found.all, ...this.incompleteLeaders()].filter(({ facts }) => facts.every(isAligned));
+  }
+
+  private checkAppendOnly(before: Logged, fact: Logged): void {
+    if (fact.role !== undefined) this.seen.add('leader-append-only');
+    if (fact.role !== 'leader' || before.role !== 'leader' || before.term !== fact.term) return;
+    const index = firstLost(before.log.terms, fact.log);
+    if (index === undefined) return;
+    this.found.add(
+      'leader-append-only',
+      [before, fact],
+      `${fact.node}, leader of term ${fact.term}, overwrote or deleted its log entry at index ${index}`,
+    );
+  }
+
+  /** A later leader may have overwritten any entry that was not committed. */
+  private checkDurable(stored: Logged, fact: Logged): void {
+    this.seen.add('durable-log');
+    const index = firstLost(stored.log.terms.between(1, stored.log.committed), fact.log);
+    if (index === undefined) return;
+    this.found.add(
+      'durable-log',
+      [stored, fact],
+      `${fact.node} had committed entry ${index} before a restart, and lacked it afterwards`,
+    );
+  }
+
+  /** Logs that share an entry of some term have that term's first entry at the same index, after the same term. */
+  private checkMatching(fact: Logged): void {
+    this.seen.add('log-matching');
+    const { runs } = fact.log.terms;
+    for (const [at, { first, last, term }] of runs.entries()) {
+      const after = first === 1 ? 0 : runs[at - 1]?.term;
+      if (after === undefined) continue;
+      const starts = this.starts.get(term) ?? [];
+      const same = starts.find((start) => start.first === first && start.after === after);
+      if (same !== undefined && same.last >= last) continue;
+      const others = starts.filter((start) => start !== same).slice(0, startsMax);
+      this.starts.set(term, [...others, { first, last, after, fact }]);
+      const other = others.find((start) => start.first <= last && first <= start.last);
+      if (other === undefined) continue;
+      const who =
+        other.fact.node === fact.node ? `two logs of ${fact.node}` : `${other.fact.node} and ${fact.node}`;
+      this.found.add(
+        'log-matching',
+        [other.fact, fact],
+        `${who} both have an entry of term ${term} at index ${Math.max(first, other.first)}, but differ before it`,
+      );
+    }
+  }
+
+  private checkCommitted(fact: Logged): void {
+    this.seen.add('state-machine-safety');
+    const terms = fact.log.terms.between(1, fact.log.committed);
+    for (const other of this.prefixes.values()) {
+      const index = other.terms.firstDifference(terms);
+      if (index === undefined) continue;
+      this.found.add(
+        'state-machine-safety',
+        [other.fact, fact],
+        `${other.fact.node} committed an entry of term ${other.terms.at(index)} at index ${index}, but ${fact.node} then committed one of term ${terms.at(index)} there`,
+      );
+    }
+    if (terms.last > (this.prefixes.get(fact.node)?.terms.last ?? 0))
+      this.prefixes.set(fact.node, { terms, fact });
+  }
+
+  private noteLeadership(fact: Logged): void {
+    const { term, role, log } = fact;
+    if (term === undefined) return;
+    if (role !== undefined) this.seen.add('leader-completeness');
+    if (role === 'leader' && !this.leaders.has(term)) this.leaders.set(term, fact);
+    const index = Math.min(log.committed, log.terms.last);
+    const entryTerm = log.terms.at(index);
+    if (entryTerm !== undefined && index > (this.commits.get(term)?.index ?? 0))
+      this.commits.set(term, { index, term: entryTerm, fact });
+  }
+
+  private incompleteLeaders(): readonly Finding[] {
+    const found = new Findings();
+    for (const [ledIn, leader] of this.leaders)
+      for (const [since, { index, term, fact }] of this.commits) {
+        const { end, terms } = leader.log;
+        if (since >= ledIn || (index <= end && (terms.at(index) ?? term) === term)) continue;
+        found.add(
+          'leader-completeness',
+          fact.timeNs < leader.timeNs ? [fact, leader] : [leader, fact],
+          `${leader.node} is the leader in term ${ledIn} but lacks entry ${index} (from term ${term}), which ${fact.node} considered committed in term ${since}`,
+        );
+      }
+    return found.all;
+  }
+}
+
+/** The first of `had` that the log certainly lacks. */
+function firstLost(had: Terms, { terms, end }: LogFact): number | undefined {
+  return (
+    had.firstDifference(terms) ??
+    (end < had.last && had.first <= had.last ? Math.max(end + 1, had.first) : undefined)
+  );
+}

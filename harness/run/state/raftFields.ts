@@ -1,0 +1,87 @@
+/** Reads Raft's variables from the state that a user's program serves. A field that is not understood is left out. */
+import { isObject, type Json } from '../../base/json.ts';
+import { raftFields, type RaftField, type RaftFieldNames, type RaftReading } from '../../contract/state.ts';
+import type { RaftState } from '../../contract/trace.ts';
+
+/** A pre-candidate has not started an election, and a learner takes no part in one. */
+const roles: readonly (readonly [RegExp, NonNullable<RaftState['role']>])[] = [
+  [/^(leader|l[ií]der)$/, 'leader'],
+  [/^candidat[eo]$/, 'candidate'],
+  [/^(follower|seguidor|precandidate|prevote|learner|observer)$/, 'follower'],
+];
+/** How programs say that they have not voted. 0 may be a node. */
+const nobody = /^(|-1|none|null|nil|false)$/i;
+const voteLengthMax = 100;
+
+const expected: Readonly<Record<RaftField, string>> = {
+  role: 'leader, candidate or follower',
+  term: 'a whole number',
+  votedFor: "a node's id or null",
+  commit: 'a whole number',
+  log: 'a list of terms, or of objects with a "term"',
+  logFrom: 'a positive whole number',
+};
+
+/** `names` maps a field to its path in the state, such as `raft.currentTerm`. */
+export function readRaft(state: Json, names: RaftFieldNames = {}): RaftReading {
+  const problems: string[] = [];
+  const fields = raftFields.flatMap((field) => {
+    const name = names[field] ?? field;
+    const given = name.split('.').reduce<Json | undefined>(fieldOf, state);
+    // JSON encoders often omit a null.
+    if (given === undefined && names[field] !== undefined && field !== 'votedFor')
+      problems.push(`it has no field "${name}"`);
+    const value = given === undefined ? undefined : readers[field](given);
+    if (given !== undefined && value === undefined) problems.push(`"${name}" is not ${expected[field]}`);
+    return value === undefined ? [] : [[field, value] as const];
+  });
+  const raft = Object.fromEntries(fields) as RaftState;
+  // Terms start at 1, so such an entry only fills index 0.
+  const { log, logFrom = 1 } = raft;
+  if (log === undefined || logFrom > 1 || (log[0] ?? 1) > 0) return { raft, problems };
+  return { raft: { ...raft, log: log.slice(1) }, hasPlaceholder: true, problems };
+}
+
+function fieldOf(owner: Json | undefined, name: string): Json | undefined {
+  return isObject(owner) && Object.hasOwn(owner, name) ? owner[name] : undefined;
+}
+
+const readers: { readonly [Field in RaftField]: (given: Json) => RaftState[Field] | undefined } = {
+  role: roleOf,
+  term: integerOf,
+  votedFor: voteOf,
+  commit: integerOf,
+  log: termsOf,
+  logFrom: (given) => (given === 0 ? 1 : (integerOf(given) ?? 0) > 0 ? integerOf(given) : undefined),
+};
+
+/** Accepts the names of enum members too, such as `Role.LEADER` and `StateLeader`. */
+function roleOf(given: Json): RaftState['role'] {
+  if (typeof given !== 'string' || given.length > voteLengthMax) return undefined;
+  const word = given
+    .toLowerCase()
+    .replace(/^.*[.:]/, '')
+    .replace(/[\s_-]/g, '')
+    .replace(/^(raft|node)?(state|role)?/, '');
+  return roles.find(([pattern]) => pattern.test(word))?.[1];
+}
+
+/** Protocol buffers send 64-bit numbers as strings. */
+function integerOf(given: Json | undefined): number | undefined {
+  const value = typeof given === 'string' && /^-?\d{1,15}$/.test(given) ? Number(given) : given;
+  return Number.isSafeInteger(value) && (value as number) >= -1 ? (value as number) : undefined;
+}
+
+function voteOf(given: Json): RaftState['votedFor'] {
+  if (typeof given === 'object') return given === null ? null : undefined;
+  if (nobody.test(String(given))) return null;
+  return typeof given === 'boolean' || String(given).length > voteLengthMax ? undefined : given;
+}
+
+function termsOf(given: Json): RaftState['log'] {
+  if (!Array.isArray(given)) return undefined;
+  const terms = (given as readonly Json[]).map((entry, at) =>
+    at === 0 && entry === null ? 0 : integerOf(isObject(entry) ? entry['term'] : entry),
+  );
+  return terms.every((term) => term !== undefined) ? terms : undefined;
+}

@@ -1,0 +1,21 @@
+/** Where a submission serves its state: at the route that its manifest declares, or through its adapter. */
+import type { Adapter } from '../../contract/adapter.ts';
+import { stateCall, type StateSource } from '../../contract/state.ts';
+import type { Manifest } from '../../contract/submission.ts';
+import { readRaft } from '../../run/state/raftFields.ts';
+
+/** The route takes precedence. Undefined if there is neither. */
+export function stateSourceOf(
+  { state, model, durable }: Manifest,
+  adapter: Adapter<unknown> | undefined,
+): StateSource | undefined {
+  if (state === undefined && adapter?.state === undefined) return undefined;
+  const { path, ...names } = typeof state === 'object' ? state : { path: state };
+  return {
+    request: path === undefined ? stateCall : { method: 'GET', path },
+    name: path === undefined ? "the adapter's state function" : `GET ${path}`,
+    ...(model === 'raft' && {
+      raft: { read: (json) => readRaft(json, names), isDurable: durable !== false },
+    }),
+  };
+}
