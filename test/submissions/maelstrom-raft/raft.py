@@ -169,7 +169,8 @@ class Raft:
 
     def on_append(self, src, body):
         if body["term"] < self.disk.term:
-            return self.tell(src, "appended", match=None)
+            # By the time that this arrives, its receiver may be the leader of this term.
+            return self.tell(src, "appended", match=None, next=1)
         self.follow(src)
         log, before, entries = self.disk.log, body["before"], body["entries"]
         if before >= len(log) or log[before]["term"] != body["before_term"]:
