@@ -8,6 +8,7 @@ import type { Gap } from '../../contract/results.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { System } from '../../contract/system.ts';
 import { faultsOf } from '../../faults/index.ts';
+import { messageFault } from '../../faults/triggered.ts';
 import { injectedFaults } from './faults.ts';
 
 /** The faults of one seed, by name. */
@@ -40,7 +41,8 @@ export function seedFaults({ model, config, profileFaults }: SeedPlan, history: 
   return {
     requested: profileFaults ?? config.faults,
     planned,
-    due: planned.filter(isDue),
+    // Nodes need not exchange messages: a Maelstrom program may use only the services.
+    due: planned.filter((fault) => fault !== messageFault && isDue(fault)),
     injected: [...injectedFaults(history)],
   };
 }

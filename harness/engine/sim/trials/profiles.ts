@@ -143,7 +143,7 @@ const messages: SimProfile = {
   generate: (prng) => ({
     nodes: prng.chance(0.7) ? 3 : 5,
     faults: ['partition', 'kill', messageFault],
-    faultIntervalSeconds: between(prng, 1, 3),
+    faultIntervalSeconds: between(prng, 0.5, 1.2),
     rate: defaultRate,
     concurrency: defaultConcurrency,
     personality: { ...randomDisk(prng), network: reliableNetwork(prng), client: fastClient, wallSkewMs: 0 },

@@ -16,8 +16,8 @@ const flags = { model: 'raft', set: [], timeLimit: 8, profile: 'messages' };
 
 describe('faults that messages trigger', () => {
   for (const [bug, seed, kind] of [
-    ['stale-votes-counted', 31, 'election-safety'],
-    ['read-confirmed-by-old-acks', 6, 'linearizable'],
+    ['stale-votes-counted', 6, 'election-safety'],
+    ['read-confirmed-by-old-acks', 61, 'linearizable'],
   ] as const)
     it(`reveal ${bug}, also in a stored scenario, and nothing without it`, () => {
       const campaign = campaignOf({ ...flags, bug });
@@ -58,8 +58,9 @@ describe('faults that messages trigger', () => {
     const entries = planTrial(campaign, 1).config.schedule.filter(isTrap);
     const injected = (kind: string) => {
       const named = entries.map((entry) => ({ ...entry, params: { ...entry.params, kind } }));
-      return runTrial({ ...campaign, settings: { ...campaign.settings, entries: named } }, 1).faults
-        ?.injected;
+      const { faults } = runTrial({ ...campaign, settings: { ...campaign.settings, entries: named } }, 1);
+      assert.deepEqual(faults?.due, [], 'nodes need not exchange messages');
+      return faults.injected;
     };
     assert.deepEqual(injected('append-entries'), ['message']);
     assert.deepEqual(injected('absent'), []);
