@@ -8,7 +8,7 @@ import { describeTarget } from '../harness/contract/target.ts';
 import { anomaliesOf } from './data/anomalies.ts';
 import { faultPlotsOf, type FaultPlot } from './data/faultPlots.ts';
 import { visible } from './data/text.ts';
-import { statesOf, viewOf, type HistoryView, type ReportInput } from './data/view.ts';
+import { isShortRun, statesOf, viewOf, type HistoryView, type ReportInput } from './data/view.ts';
 import { pack } from './explorer/pack.ts';
 import { Explorer } from './explorer/panel.tsx';
 import { explorerStyle } from './explorer/style.ts';
@@ -74,7 +74,7 @@ export function renderPage(
   // Metrics are meaningless if the program could not be tested.
   const isChecked = results.problem === undefined;
   const isRun = runPanels !== undefined;
-  const hasTimeline = view.isTimed && view.operations.length > 0;
+  const hasTimeline = view.isTimed && !isShortRun(view);
   const isViolated = anomalies.length > 0 || results.internalFailure !== undefined;
   const story = isViolated ? violationStory(view, anomalies[0], faults) : null;
   const slowest = isChecked && !isViolated ? slowestStory(view, faults) : null;

@@ -62,7 +62,7 @@ const headings = [
   'Reason',
 ];
 const reasonStyle =
-  '.matrix{width:100%}.matrix td:is(:last-child,:nth-child(4)){white-space:normal;min-width:10rem}';
+  'main{max-width:1700px}.matrix{width:100%}.matrix td:nth-child(n+4){white-space:normal;overflow-wrap:normal}.matrix td:last-child{min-width:18rem}';
 
 /** `runs` must be sorted newest first. */
 export function renderRunIndex(runs: readonly RunSummary[]): string {
@@ -114,7 +114,7 @@ function Row({ run }: { readonly run: RunSummary }): JSX.Element {
       <td>{visible(run.test ?? run.workload, 40)}</td>
       <td>{visible(run.faults.join(', ') || 'none', 60)}</td>
       <td data-value={run.seed}>{run.seed}</td>
-      <td title={visible(reason, 400)}>{truncated(reason, 110)}</td>
+      <td title={visible(reason, 400)}>{truncated(reason.replaceAll(/ \(process [^)]*\)/g, ''), 90)}</td>
     </tr>
   );
 }

@@ -32,7 +32,7 @@ export function startExplorer(model: Model): (link: string) => void {
   if (parseLink(location.hash)) open(location.hash);
   else {
     const [blamed] = explorer.blamed;
-    if (blamed === undefined) scene.arrange(noFilter, scene.isToScale, firstServed(model));
+    if (blamed === undefined) showFirstServed(scene);
     else showViolation(scene, blamed);
     explorer.draw();
   }
@@ -64,11 +64,14 @@ function rowOfEvent({ rows }: Model, event: string | null | undefined): Row | un
   return rows.find(({ id, end, outcome }) => id === index || (end === index && outcome !== 'open'));
 }
 
-/** The first success after the cluster has started. An earlier one may have waited while others failed. */
-function firstServed({ rows }: Model): Row | undefined {
-  const succeeded = rows.filter(({ outcome }) => outcome === 'ok');
+/** Starts at the first success, because earlier operations may have failed only because there was no leader yet. */
+function showFirstServed(scene: Scene): void {
+  const succeeded = scene.model.rows.filter(({ outcome }) => outcome === 'ok');
   const servingFrom = succeeded.reduce((first, { end }) => Math.min(first, end), Infinity);
-  return succeeded.find(({ id }) => id > servingFrom) ?? succeeded[0];
+  const row = succeeded.find(({ id }) => id > servingFrom) ?? succeeded[0];
+  scene.arrange(noFilter, scene.isToScale, row);
+  const hasEarlyFailures = scene.rows.some(({ id, outcome }) => outcome !== 'ok' && id < servingFrom);
+  if (row !== undefined && hasEarlyFailures) scene.panTo(scene.positionOf(row.id) - 20 * scene.unit);
 }
 
 /** Filters to the violation's key, unless the proof involves other keys. */

@@ -18,7 +18,7 @@ export function progressDuring(view: ReportView, bands: readonly Band[]): Progre
 }
 
 /** When the first operation succeeded; 0 if none did. Until then, the cluster may have been electing its first leader. */
-export function servingFromNs({ operations }: Pick<HistoryData, 'operations'>): number {
+function servingFromNs({ operations }: Pick<HistoryData, 'operations'>): number {
   const firstNs = operations.reduce(
     (ns, one) => (one.outcome === 'ok' ? Math.min(ns, one.endNs) : ns),
     Infinity,

@@ -56,8 +56,12 @@ export function horizonsOf(
   return horizons;
 }
 
-/** Fields that only hold sequence numbers. */
-export const counterFields = /^(msg_id|in_reply_to|id|round|ticket)$/;
+/** Whether a field only holds a sequence number. */
+export function isCounter(name: string, value: Json): boolean {
+  return (
+    /^(msg_id|in_reply_to|id|round|ticket)$/.test(name) || (name === 'operation' && typeof value === 'number')
+  );
+}
 
 /**
  * Folds each message into the previous message of the same type on the same link, if they differ only in counters and
@@ -76,7 +80,7 @@ export function foldRepeats(
     const epoch = breaksNs.filter((timeNs) => timeNs <= sentNs).length;
     const kind = JSON.stringify([from, to, fieldsOf(content)['type']]);
     const text = JSON.stringify([epoch, hasArrived, partOf(content)], (name, value: Json) =>
-      counterFields.test(name) ? undefined : value,
+      isCounter(name, value) ? undefined : value,
     );
     const previous = last.get(kind);
     const first = previous?.text === text ? kept[previous.at] : undefined;

@@ -2,7 +2,7 @@
 import { fieldsOf, isObject, type Json } from '../../harness/base/json.ts';
 import { truncated } from '../data/text.ts';
 import { entriesOf, oneLine } from '../state/fields.tsx';
-import { counterFields, type Delivery } from './causalPast.ts';
+import { isCounter, type Delivery } from './causalPast.ts';
 
 const depthMax = 8;
 const labelLengthMax = 140;
@@ -40,7 +40,7 @@ export function labelOf(
   const part = (key === undefined ? undefined : partAbout(fields, key)) ?? fields;
   const texts = isObject(part)
     ? entriesOf(part)
-        .filter(([name, value]) => !counterFields.test(name) && !(name === 'type' && value === type))
+        .filter(([name, value]) => !isCounter(name, value) && !(name === 'type' && value === type))
         .sort(([a], [b]) => Number(/^(key|value)$/.test(b)) - Number(/^(key|value)$/.test(a)))
         .map(([name, value]) => `${name}: ${oneLine(value, 110)}`)
     : [oneLine(part)];

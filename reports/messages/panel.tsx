@@ -2,7 +2,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
-import { servingFromNs } from '../data/faultEffects.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { duration, plural } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
@@ -47,16 +46,13 @@ export function violationStory(
   );
 }
 
-/** Operations that waited for the cluster to start are not considered. Returns null if no message explains the wait. */
+/** Returns null if the run has no message log. */
 export function slowestStory(view: HistoryView, faults: Faults): JSX.Element | null {
-  const { messages: find, bands } = view;
-  const fromNs = servingFromNs(view);
-  const served = view.operations.filter(({ startNs }) => startNs >= fromNs);
-  const trace =
-    find && traceOfSlowest({ operations: served.length > 0 ? served : view.operations, bands, find });
+  const find = view.messages;
+  const trace = find && traceOfSlowest({ ...view, find });
   if (find === undefined || trace?.blamed === undefined) return null;
   const { startNs, endNs } = trace.blamed;
-  const selection = selectTraced(trace);
+  const selection = selectTraced(trace, find);
   const story = storyOf({ ...view, find }, selection, trace);
   return (
     <section id="story" tabindex={0}>
@@ -112,23 +108,38 @@ function Stepped({
         {omitted > 0 && ` ${plural(omitted, 'earlier message')} did not fit.`}
         {steps.some(({ label }) => /^\d+ × /.test(label)) &&
           ' “3 ×” stands for a message and two later repeats.'}
-        {bands.length > 0 && ' A shaded line is under a fault.'}
+        {bands.some(({ nodes }) => nodes.some((node) => lanes.includes(node))) &&
+          ' A shaded line is under a fault.'}
         {subject !== undefined &&
           ` A thick line means that the node is known to have received ${visibleJson(subject.value, 40)}${subject.key === undefined ? '' : ` for ${visible(subject.key, 40)}`}.`}
-        {notes.some(({ recorded }) => recorded.raft?.log !== undefined) && ` ${logLegend}`}
+        {notes.some(({ recorded }) => recorded.raft?.log?.length) && ` ${logLegend}`}
         {view.trace === undefined && notes.length > 0 && ' States are sampled, so they appear late.'}
       </p>
     </>
   );
 }
 
-/** The states that differ from the node's previous one. In a long run the log grows all the time, which is no news. */
+/**
+ * The states that differ from the node's previous one. In a long run the log grows all the time, which is no news. A
+ * vote is shown only when it is cast.
+ */
 function notesOf(states: readonly AtStep<NodeState>[], isShort: boolean): readonly AtStep<NodeState>[] {
-  const shown = new Map<string, string>();
-  return states.filter(({ recorded: { node, raft, summary } }) => {
-    const text = raft ? JSON.stringify([raft.role, raft.term, isShort && [raft.log, raft.commit]]) : summary;
-    if (text === undefined || shown.get(node) === text) return false;
-    shown.set(node, text);
-    return true;
+  const previous = new Map<string, NodeState>();
+  const textOf = ({ raft, summary }: Partial<NodeState> = {}): string | undefined =>
+    raft
+      ? JSON.stringify([raft.role, raft.term, isShort && [raft.votedFor, raft.log, raft.commit]])
+      : summary;
+  return states.flatMap(({ step, recorded }) => {
+    const { node, raft } = recorded;
+    const before = previous.get(node);
+    previous.set(node, recorded);
+    if (textOf(recorded) === textOf(before)) return [];
+    const isVote =
+      isShort &&
+      step >= 0 &&
+      (raft?.votedFor !== before?.raft?.votedFor || raft?.term !== before?.raft?.term);
+    return [
+      { step, recorded: raft && !isVote ? { ...recorded, raft: { ...raft, votedFor: null } } : recorded },
+    ];
   });
 }

@@ -52,8 +52,8 @@ export function select(run: Run, found: FoundAnomaly | undefined, trace: Trace |
 }
 
 /** Exactly the operations and messages of a trace. */
-export function selectTraced(trace: Trace): Selection {
-  const deliveries = tracedDeliveries(trace);
+export function selectTraced(trace: Trace, find: FindMessages): Selection {
+  const deliveries = tracedDeliveries(trace, find);
   return {
     operations: new Map(trace.operations.map((one) => [one, 0])),
     ...{ deliveries, omitted: 0, key: trace.subject?.key },
@@ -185,7 +185,13 @@ function searched(run: Run, { proof, ends, endNs, key }: Focus, trace: Trace | u
     const own = deliveriesOf(lines).filter(({ from, to }) => nodes.includes(from) || nodes.includes(to));
     return foldRepeats(withoutProbes(own), []);
   };
-  const operations = new Map(proof.map((one) => [one, 0]));
+  // The run has more identical reads than the proof, so the counts would mislead.
+  const distinct = foldReads(
+    proof.toSorted((a, b) => a.index - b.index),
+    proof.slice(0, 2),
+    [],
+  );
+  const operations = new Map([...distinct.keys()].map((one) => [one, 0]));
   if (proof.length === 0) {
     const latest = during(
       endNs - lookBackNs,
@@ -213,8 +219,11 @@ function searched(run: Run, { proof, ends, endNs, key }: Focus, trace: Trace | u
           ),
     () => proof.slice(0, 1).flatMap((one) => during(one.startNs, one.endNs, [observationOf(one).node ?? ''])),
   ];
-  const nameOf = ({ from, to, sentNs, timeNs }: Delivery): string => `${from} ${to} ${sentNs} ${timeNs}`;
-  let chosen = new Map((trace === undefined ? [] : tracedDeliveries(trace)).map((one) => [nameOf(one), one]));
+  const nameOf = ({ from, to, sentNs, timeNs, content }: Delivery): string =>
+    JSON.stringify([from, to, sentNs, timeNs, content]);
+  let chosen = new Map(
+    (trace === undefined ? [] : tracedDeliveries(trace, run.find)).map((one) => [nameOf(one), one]),
+  );
   for (const group of groups) {
     const larger = new Map([...chosen, ...group().map((one) => [nameOf(one), one] as const)]);
     if (larger.size <= searchedMessagesMax) chosen = larger;
@@ -234,12 +243,16 @@ function carrying(
   );
 }
 
-function tracedDeliveries({ transits }: Trace): readonly Delivery[] {
+/** Reads the trace's messages from the log again, because only the log has their labels. */
+function tracedDeliveries({ transits }: Trace, find: FindMessages): readonly Delivery[] {
   return deliveriesOf(
-    transits.flatMap(({ arrivalsNs, stoppedNs, ...sent }): MessageRecord[] =>
-      arrivalsNs.length === 0
-        ? [{ ...sent, fate: 'dropped', timeNs: stoppedNs ?? sent.sentNs }]
-        : arrivalsNs.slice(0, 2).map((timeNs) => ({ ...sent, fate: 'arrived', timeNs })),
+    transits.flatMap(({ from, to, sentNs, message, arrivalsNs, stoppedNs = sentNs }) =>
+      (arrivalsNs.length === 0 ? [stoppedNs] : arrivalsNs.slice(0, 2)).flatMap((timeNs) =>
+        find(timeNs, timeNs, () => true)
+          .filter((one) => one.from === from && one.to === to && one.sentNs === sentNs)
+          .filter((one) => JSON.stringify(one.message) === JSON.stringify(message))
+          .slice(-1),
+      ),
     ),
   );
 }

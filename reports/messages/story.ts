@@ -8,6 +8,7 @@ import { duration } from '../data/format.ts';
 import { truncated, visibleJson } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
 import { oneLine } from '../state/fields.tsx';
+import { outageAt } from '../state/roles.ts';
 import { isRead, observationOf } from '../story/observations.ts';
 import type { Delivery } from './causalPast.ts';
 import { labelOf, partAbout } from './contents.ts';
@@ -62,7 +63,7 @@ export function storyOf(
     ...[...operations]
       .flatMap(([one, repeats]) => clientSteps(run, one, repeats, trace))
       .filter(({ timeNs }) => timeNs <= endNs),
-    ...deliveries.map((one) => messageStep(one, key, trace)),
+    ...deliveries.map((one) => messageStep(one, key, trace, run.bands)),
   ];
   const names = new Set([
     ...arrows.flatMap(({ arrow }) => (arrow ? [arrow.from, arrow.to] : [])),
@@ -148,7 +149,7 @@ function clientSteps(run: Run, timed: TimedOperation, repeats: number, trace: Hi
     {
       ...{ kind: 'answer', timeNs: endNs, emphasis, content },
       label: `${emphasis === 'wrong' ? '✗ ' : ''}${isRead(timed) ? `${truncated(operation.invocation.f, 40)} → ` : ''}${responseText(timed, trace)}`,
-      aside: joined(`to process ${process}`, body !== undefined && oneLine(body, 120)),
+      aside: joined(`process ${process}`, body !== undefined && oneLine(body, 120)),
       arrow: { from: node, to: clients, sentNs: endNs, isLost: false },
     },
   ];
@@ -180,9 +181,15 @@ function responseText(timed: TimedOperation, { subject }: Highlights): string {
   return `${elements}, ${has ? 'including' : 'missing'} ${visibleJson(subject.value, 20)}`;
 }
 
-function messageStep(delivery: Delivery, key: string | undefined, { subject }: Highlights): Step {
+function messageStep(
+  delivery: Delivery,
+  key: string | undefined,
+  { subject }: Highlights,
+  bands: readonly Band[],
+): Step {
   const { from, to, sentNs, timeNs, hasArrived, content, repeats } = delivery;
   const label = labelOf(delivery, key);
+  const outage = outageAt(bands, to, timeNs);
   const value = subject && isCarrier(delivery, subject) ? visibleJson(subject.value, 20) : undefined;
   return {
     ...{ kind: value === undefined ? 'message' : 'telling', timeNs, content },
@@ -190,6 +197,7 @@ function messageStep(delivery: Delivery, key: string | undefined, { subject }: H
     aside: joined(
       value !== undefined && !label.split(/[\s,:=[\]{}]+/).includes(value) && `carries ${value}`,
       !hasArrived && `did not reach ${truncated(to, 30)}`,
+      outage !== undefined && `${truncated(to, 30)} was ${outage}`,
     ),
     arrow: { from, to, sentNs, isLost: !hasArrived },
   };
@@ -222,7 +230,13 @@ function eventSteps(
       };
     });
   const edges = bands.flatMap(({ fault, label, shortLabel, fromNs, toNs, index }): Step[] => [
-    { kind: 'event', timeNs: fromNs, label: `${fault} starts`, aside: label, content: history[index]?.value },
+    {
+      kind: 'event',
+      timeNs: fromNs,
+      label: `${fault} starts`,
+      aside: label.replace(/^one /, ''),
+      content: history[index]?.value,
+    },
     ...(toNs < endNs
       ? [{ kind: 'event', timeNs: toNs, label: `${fault} ends`, aside: shortLabel } as const]
       : []),

@@ -21,7 +21,8 @@ export const storyStyle = `${positions}
 .when b{display:inline-block;min-width:22px;font-weight:400;opacity:.8}
 .row p{position:relative;margin:0 0 3px calc((var(--at) + .5)*var(--lane) + 12px);overflow-wrap:anywhere}
 .row p>span{background:var(--panel);padding:0 3px;border-radius:3px;box-decoration-break:clone}
-.row small{color:var(--muted);font-size:11.5px;font-weight:400}
+.back:not(.answer) p{margin-left:0;margin-right:calc(100% - (var(--at) + var(--span) + .5)*var(--lane) + 12px);text-align:right}
+.row small{margin-left:4px;color:var(--muted);font-size:11.5px;font-weight:400}
 .arrow{position:relative;margin-left:calc((var(--at) + .5)*var(--lane));width:max(14px,var(--span)*var(--lane));border-top:1.5px solid var(--color)}
 .arrow::after{content:"";position:absolute;right:0;top:-6px;border:5px solid transparent;border-right:0;border-left:10px solid var(--color)}
 .back .arrow{scale:-1 1}
@@ -47,6 +48,6 @@ export const storyStyle = `${positions}
 .step-panes h5{margin:0;font-size:13px}
 .step-panes small{display:block;color:var(--muted)}
 .step-panes details{margin:0}
-@media (max-width:640px){.sequence{margin-left:18px;font-size:12px}.heads{top:0}.when{width:20px;overflow:hidden}.row p{margin-left:min((var(--at) + .5)*var(--lane) + 8px,25%)}.state-note{padding:1px}.state-note,.state-note .raft{font-size:10.5px}}
+@media (max-width:640px){.sequence{margin-left:18px;font-size:12px}.heads{top:0}.when{width:20px;overflow:hidden}.row p{margin-left:min((var(--at) + .5)*var(--lane) + 8px,25%)}.back:not(.answer) p{margin-left:0;margin-right:min(100% - (var(--at) + var(--span) + .5)*var(--lane) + 8px,25%)}.state-note{padding:1px}.state-note,.state-note .raft{font-size:10.5px}}
 @media (min-width:641px){.step-body{grid-column:span 2}}
 @media print{#story-steps:not([hidden]){display:none}.heads{position:relative;top:0}.row{break-inside:avoid}}`;

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { isShortRun, type HistoryView } from '../data/view.ts';
+import type { HistoryView } from '../data/view.ts';
 import { windowsOf } from '../data/windows.ts';
 import { FaultBands } from '../plots/faultBands.tsx';
 import { stageOf } from '../plots/frame.tsx';
@@ -38,12 +38,8 @@ export function Overview({
           <FaultBands stage={stage} />
           <ViolationMarks stage={stage} anomalies={anomalies} detailed={detailedMax} />
           <LatencyScatter stage={stage} kept={kept} />
-          {!isShortRun(view) && (
-            <>
-              <LatencyQuantiles stage={stage} windows={windows} />
-              <Throughput stage={stage} windows={windows} />
-            </>
-          )}
+          <LatencyQuantiles stage={stage} windows={windows} />
+          <Throughput stage={stage} windows={windows} />
           <TimeAxis stage={stage} />
         </div>
       </div>

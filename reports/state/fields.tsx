@@ -1,6 +1,6 @@
 /** Lays out untrusted JSON as rows of names and values. Its depth, length and number of rows are bounded. */
 import type { JSX } from 'preact';
-import type { Json } from '../../harness/base/json.ts';
+import type { Json, JsonObject } from '../../harness/base/json.ts';
 import { truncated } from '../data/text.ts';
 
 /** A list or object that fits in this many characters stays on one line. */
@@ -43,7 +43,7 @@ function isWord(value: Json): value is string {
 }
 
 export function entriesOf(json: Json | undefined): readonly (readonly [string, Json])[] {
-  return typeof json === 'object' && json !== null ? (Object.entries(json) as [string, Json][]) : [];
+  return typeof json === 'object' && json !== null ? Object.entries<Json>(json as JsonObject) : [];
 }
 
 interface FieldsProps {

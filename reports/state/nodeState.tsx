@@ -30,15 +30,11 @@ export function NodeStateView({
 }): JSX.Element {
   const fields = <Fields json={now.state} before={before?.state} />;
   if (now.raft === undefined) return fields;
-  const { votedFor, commit } = now.raft;
-  const facts = [
-    ...(votedFor === undefined || votedFor === null ? [] : [`voted for ${truncated(String(votedFor), 30)}`]),
-    ...(commit === undefined ? [] : [`commit ${commit}`]),
-  ];
+  const { commit } = now.raft;
   return (
     <>
       <RaftView raft={now.raft} boxesMax={12} />
-      <div class="raft">{facts.join(', ')}</div>
+      {commit !== undefined && <div class="raft">commit {commit}</div>}
       <details class="raft">
         <summary>all fields</summary>
         {fields}
@@ -47,7 +43,7 @@ export function NodeStateView({
   );
 }
 
-/** The role, the term and the last entries of the log. */
+/** The role, the term, the vote and the last entries of the log. */
 export function RaftView({
   raft,
   boxesMax,
@@ -55,7 +51,7 @@ export function RaftView({
   readonly raft: RaftState;
   readonly boxesMax: number;
 }): JSX.Element {
-  const { role, term, commit = 0, log = [], logFrom = 1 } = raft;
+  const { role, term, votedFor = null, commit = 0, log = [], logFrom = 1 } = raft;
   const shown = log.slice(-boxesMax);
   const first = logFrom + log.length - shown.length;
   return (
@@ -70,6 +66,7 @@ export function RaftView({
           </i>
         ))}
       </span>
+      {votedFor !== null && <div>voted for {truncated(String(votedFor), 30)}</div>}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { scaleLinear } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { atSeconds, duration, percent, plural } from '../data/format.ts';
+import { atSeconds, duration, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { statesOf, type HistoryView } from '../data/view.ts';
 import { round } from '../plots/frame.tsx';
@@ -95,20 +95,19 @@ function summaryOf(
   endNs: number,
   isSimulated: boolean,
 ): string {
-  const leaders = new Set(
-    states.filter(({ raft }) => raft?.role === 'leader').map(({ node, raft }) => `${node} ${raft?.term}`),
-  );
-  if (leaders.size === 0) return 'No node was seen as leader.';
-  const seen = `${plural(leaders.size, 'leader')} ${leaders.size === 1 ? 'was' : 'were'} seen.`;
+  const terms = new Set(states.flatMap(({ raft }) => (raft?.role === 'leader' ? [raft.term] : [])));
+  if (terms.size === 0) return 'No node was seen as leader.';
+  const seen = terms.has(undefined) ? '' : `A leader was seen in ${plural(terms.size, 'term')}.`;
   if (leaderless.length === 0) return `${seen} No time without a leader was observed.`;
   const lengthsNs = leaderless.map(({ fromNs, toNs }) => toNs - fromNs);
   const totalNs = lengthsNs.reduce((sum, ns) => sum + ns, 0);
   // Real nodes are sampled a few times a second.
   const about = (ns: number): string =>
     isSimulated ? duration(ns) : `${Math.max(0.1, ns / 1e9).toFixed(1)} s`;
-  const longest = lengthsNs.length > 1 ? `, and at most ${about(Math.max(...lengthsNs))} at a time` : '';
-  const share = percent(Math.max(1, Math.round((100 * totalNs) / endNs)), 100);
-  return `${seen} There was no leader for about ${about(totalNs)} (${share} of the run)${longest}.`;
+  const longest = lengthsNs.length > 1 ? `; the longest gap was about ${about(Math.max(...lengthsNs))}` : '';
+  const share = Math.round((100 * totalNs) / endNs);
+  const ofRun = share === 0 ? '' : ` (${share} % of the run)`;
+  return `${seen} There was no leader for about ${about(totalNs)}${ofRun}${longest}.`;
 }
 
 /** At most one change for each position on the track. */
@@ -158,7 +157,7 @@ function FaultTracks({
                 <Bar
                   key={band.index}
                   {...{ span: band, endNs, plot, kind: 'on-fault', title: `${plot.label} ${band.label}` }}
-                  labels={[band.label, band.shortLabel]}
+                  labels={[band.shortLabel, band.label.split(' ')[0] ?? ''].filter(Boolean)}
                 />
               ))}
           </Track>

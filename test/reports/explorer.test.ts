@@ -129,18 +129,29 @@ describe('the report of a checked history', () => {
     { process: 0, f: 'write', input: 1, call: 0, return: 1 },
     { process: 1, f: 'read', output: null, call: 2, return: 3 },
   ];
+  const long = [
+    ...stale,
+    ...Array.from({ length: 40 }, (_, n) => ({
+      process: 0,
+      f: 'write',
+      input: 2 + n,
+      call: 4 + 2 * n,
+      return: 5 + 2 * n,
+    })),
+  ];
 
   it('shows no times, faults or causes that the history does not record', () => {
-    const html = renderReport(check(stale, { spec: 'register' }), { title: 'my test' });
+    const html = renderReport(check(long, { spec: 'register' }), { title: 'my test' });
     assert.match(html, /<title>Not linearizable · my test<\/title>/);
     assert.match(html, /Minimal counterexample: 2 operations/);
     const body = html.slice(html.indexOf('<body>'), html.indexOf('<script'));
     assert.doesNotMatch(body, /\d\.\d{3} s|Likely cause|injected|id="(overview|faults|environment)"/);
   });
 
-  it('plots a history with a clock from its first event', () => {
+  it('plots a history with a clock from its first event, unless it is short', () => {
     const at = (ms: number): bigint => 1_700_000_000_000_000_000n + BigInt(ms * 1e6);
-    const events = stale.map((one, n) => ({ ...one, call: at(2 * n), return: at(2 * n + 1) }));
+    const events = long.map((one, n) => ({ ...one, call: at(2 * n), return: at(2 * n + 1) }));
+    assert.doesNotMatch(renderReport(check(events.slice(0, 2), { spec: 'register' })), /id="overview"/);
     const html = renderReport(check(events, { spec: 'register' }));
     assert.match(html, /id="overview"/);
     assert.match(html, /at 0\.003 s/);

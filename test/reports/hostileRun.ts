@@ -49,6 +49,11 @@ export function hostileRun(): ReportInput {
       f: 'node-exited',
       value: { node: nodeId(1), why: attack(0) },
     },
+    // A shorter history would have no plots.
+    ...Array.from({ length: 80 }, (_, at): Omit<Op, 'index'> => {
+      const type = at % 2 === 0 ? 'invoke' : 'ok';
+      return { process: 99, f: 'read', timeNs: 7e8 + at * 1e6, type, value: null };
+    }),
   ].map((event, index): Op => ({ index, ...event }));
   const anomalies = attacks.map((text, at) => ({
     kind: text,
@@ -70,6 +75,10 @@ export function hostileRun(): ReportInput {
           return { from, to, timeNs: at * 1e7 + 1e6, sentNs: at * 1e7, fate: 'arrived', message } as const;
         }),
       ),
+    states: attacks.map((text, at) => ({
+      ...{ timeNs: at, node: attack(at), state: { [text]: text }, summary: text },
+      ...(at % 2 === 0 && { raft: { role: 'leader', votedFor: text } as const }),
+    })),
     environment: Object.fromEntries(attacks.map((text) => [text, text])),
     meanings: Object.fromEntries(attacks.map((text) => [text, text])),
     config: {

@@ -103,7 +103,11 @@ describe('the messages around a violation', () => {
     ]);
     const find = finderOf([toN2, toN3, answered]);
     const trace = traced(view, find);
-    const { lanes, steps } = storyOf({ ...view, find, history: [], results: {} }, selectTraced(trace), trace);
+    const { lanes, steps } = storyOf(
+      { ...view, find, history: [], results: {} },
+      selectTraced(trace, find),
+      trace,
+    );
     const text = [
       lanes.join(', ').trim(),
       ...steps.map(({ kind, timeNs, arrow, label, aside }) =>
