@@ -15,7 +15,7 @@ export type Decoder = (bytes: Buffer, sender: 'client' | 'server') => JsonObject
 export type Protocol = (firstBytes: Buffer) => Decoder | undefined;
 
 const requestLine = /^([A-Z]{3,7} \S+) HTTP\/1\.[01]\r?\n/;
-const startLineBytesMax = 2048;
+export const startLineBytesMax = 2048;
 const textLengthMax = 2000;
 const size = /^\d+ bytes$/;
 const userInfo = /:\/\/[^\s"/?#\\]{1,512}@/g;

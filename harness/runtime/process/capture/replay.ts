@@ -1,7 +1,15 @@
 /** Reads a capture back as the fates of messages. A message is decoded only if someone asks for its content. */
 import { fieldsOf, type Json } from '../../../base/json.ts';
 import { orElse } from '../../../base/orElse.ts';
-import { decoderOf, http, undecoded, type Decoder, type Protocol } from '../../guest/sockets/decoding.ts';
+import {
+  decoderOf,
+  http,
+  startLineBytesMax,
+  undecoded,
+  type Decoder,
+  type Protocol,
+} from '../../guest/sockets/decoding.ts';
+import { headEnd } from '../links/httpHead.ts';
 import { contentAt, entriesOf, type CaptureFile, type Entry, type Extent, type Fate } from './captureFile.ts';
 
 export interface CapturedMessage {
@@ -104,7 +112,10 @@ function decoderAfter(
   protocols: readonly Protocol[],
 ): Decoder {
   const decode = decoderOf([...protocols, http]);
-  if (request !== undefined) decode(contentAt(file, request), 'client');
+  if (request === undefined) return decode;
+  // The decoder needs only the request line, and parsing the body again would double the work.
+  const start = contentAt(file, { ...request, length: Math.min(request.length, startLineBytesMax) });
+  decode(Buffer.from(`${start.toString('latin1').split('\r\n', 1).join('')}${headEnd}`, 'latin1'), 'client');
   return decode;
 }
 
