@@ -1,6 +1,7 @@
 /** `npm run check` on a run folder reports what the run itself reported. */
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { createRunFolder, type RunPaths } from '../../../../harness/store/runFolder.ts';
 import type { Problem, Results } from '../../../../harness/contract/results.ts';
@@ -35,6 +36,23 @@ describe('npm run check on a run folder', () => {
     assert.match(stdout, /\n {2}n3 returned null after .*\n {2}Likely cause: .*\n {2}Fix: .*ReadIndex/);
     assert.match(stdout, /^.*\n {2}linearizable is violated\n/);
     assert.doesNotMatch(stdout, /non-linearizable|counterexample/);
+  });
+
+  it('draws the stored messages and states, and skips damaged lines', async () => {
+    const staleRead = parseDrawing(`p0@n1 |- x: write 2 -|\np1@n3 ${' '.repeat(20)}|- x: read -> null -|`);
+    const paths = stored(
+      results,
+      staleRead.history.map((op) => ({ ...op, timeNs: op.index * 1e8 })),
+    );
+    const message = { type: 'POST /replicate', body: { key: 'x', value: 2 } };
+    const sent = { timeNs: 5e7, from: 'n1', to: 'n3', sentNs: 4e7, fate: 'dropped', message };
+    const state = { timeNs: 6e7, node: 'n3', state: { mood: 'forgetful' }, summary: 'forgetful' };
+    writeFileSync(paths.messages, `${JSON.stringify(sent)}\n{"timeNs":60000000}\n`);
+    writeFileSync(paths.states, `${JSON.stringify(state)}\n{"node":7}\n{"ti`);
+    const report = join(folder(), 'report.html');
+    assert.equal((await check(paths.folder, '--report', report)).exitCode, 1);
+    assert.match(readFileSync(report, 'utf8'), /POST \/replicate/);
+    assert.match(readFileSync(report, 'utf8'), /forgetful/);
   });
 
   it('skips the check if the program could not be tested, says why, and exits with 3', async () => {
