@@ -66,7 +66,9 @@ export function renderPage(
   const { results } = view;
   const anomalies = anomaliesOf(view);
   const explanation =
-    results.valid === false && !results.internalFailure ? explainFirst(en, results, anomalies) : undefined;
+    results.valid === false && !results.internalFailure
+      ? explainFirst(en, results, anomalies, view)
+      : undefined;
   const faults = faultPlotsOf([
     ...plannedFaults.map((name) => visible(name, 40)),
     ...view.bands.map(({ fault }) => fault),

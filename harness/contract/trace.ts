@@ -2,6 +2,9 @@
 import type { Json } from '../base/json.ts';
 import type { MessageRecord } from './messageRecord.ts';
 
+/** The limit for each kind of entry; later ones are dropped. A shrunk run has a few hundred. */
+export const traceEntriesMax = 100_000;
+
 export interface SimTrace {
   readonly messages: readonly MessageRecord[];
   readonly logs: readonly NodeLog[];

@@ -7,6 +7,7 @@ import { serviceOf } from '../client/profile.ts';
 import { MalformedHistory, type Op } from '../contract/event.ts';
 import type { Results } from '../contract/results.ts';
 import type { SimTrace } from '../contract/trace.ts';
+import { directedTestNamed } from '../directed/index.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { History } from '../history/columns/history.ts';
@@ -88,6 +89,7 @@ export async function writeResults(
       ...{ config, results, history: outcome.history, environment: environment() },
       ...(results.problem === undefined && explorerInput(outcome.history, workload, results)),
       changedOptions: changedOptions(config, model),
+      mistake: directedTestNamed(config.test ?? '')?.mistake,
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
       ...('output' in outcome && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),

@@ -1,6 +1,5 @@
 /** One run in this process, from settings to verdict: plan, execute, check, write the run folder. */
 import { en } from '../../reports/story/en.ts';
-import { explainRun } from '../../reports/story/explanation.ts';
 import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
@@ -8,6 +7,7 @@ import type { StartContext } from '../targets/systemUnderTest.ts';
 import { execute, type RunFailure, type RunObserver } from './execute.ts';
 import { MessageCapture, messageLogBytes } from './messageCapture.ts';
 import type { Plan } from './plan.ts';
+import { explainStored } from './explainStored.ts';
 import { planTest } from './planTest.ts';
 import { resultsOf, writeResults } from './results.ts';
 import { spellFor } from './spelling.ts';
@@ -62,7 +62,7 @@ async function runIn(
   await capture?.writeLog(plan, outcome.history, results).catch(() => undefined);
   // The verdict is reported even if it cannot be stored.
   const [written] = await Promise.allSettled([writeResults(plan, folder, outcome, results)]);
-  const explanation = explainRun(en, outcome.history, results);
+  const explanation = explainStored(en, result.folder, outcome.history, results);
   onProgress({ kind: 'checked', result, explanation, interrupted: execution?.interrupted === true });
   if (execution?.writeError)
     throw new HarnessError(

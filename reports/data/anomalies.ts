@@ -1,8 +1,12 @@
 /** Collects the violations that determine a run's verdict, each with its diagnosis, most informative first. */
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
+import type { SimTrace } from '../../harness/contract/trace.ts';
+import { findingOf } from '../messages/finding.ts';
+import { finderOf, type FindMessages } from '../messages/transit.ts';
 import { contextOf, type Checked } from '../story/context.ts';
 import { diagnose, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
+import type { Proof } from '../story/findWitness.ts';
 import { observationsOf } from '../story/witness.ts';
 import type { HistoryData, HistoryResults, TimedOperation } from './view.ts';
 
@@ -26,6 +30,8 @@ export interface FoundAnomaly {
 
 export interface CheckedHistory extends Pick<HistoryData, 'operations' | 'bands'> {
   readonly results: Checked & Pick<HistoryResults, 'isRecorded'>;
+  readonly messages?: FindMessages | undefined;
+  readonly trace?: Pick<SimTrace, 'messages'> | undefined;
 }
 
 /**
@@ -52,10 +58,23 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
   const byEvent = operationsByEvent(view, anomalies);
   const byKey = operationsByKey(view, new Set(anomalies.map(({ key }) => key)));
   const context = contextOf(view, view.results);
+  const find = finderOf(view);
+  const proofOf = (anomaly: Anomaly, offending: readonly TimedOperation[]): Proof => ({
+    anomaly,
+    offending,
+    ofKey: byKey.get(anomaly.key) ?? [],
+  });
+  // The order depends on the history alone, so that all accounts of a run begin with the same violation.
+  const withMessages = ({ anomaly, offending, diagnosis }: Omit<FoundAnomaly, 'number'>): Diagnosis =>
+    find === undefined || view.results.isRecorded === true
+      ? diagnosis
+      : diagnose(proofOf(anomaly, offending), context, (witness) =>
+          findingOf(witness, anomaly.key, { ...view, find }),
+        );
   return found
     .map(({ anomaly, checkers }) => {
       const { offending, minimal, timeNs } = locate(anomaly, byEvent);
-      const proof = { anomaly, offending, ofKey: byKey.get(anomaly.key) ?? [] };
+      const proof = proofOf(anomaly, offending);
       const diagnosis = view.results.isRecorded === true ? undiagnosed(proof) : diagnose(proof, context);
       return {
         anomaly,
@@ -73,7 +92,7 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
         Number(a.minimal.length === 0) - Number(b.minimal.length === 0) ||
         (a.timeNs ?? Infinity) - (b.timeNs ?? Infinity),
     )
-    .map((item, at) => ({ number: at + 1, ...item }));
+    .map((item, at) => ({ number: at + 1, ...item, ...(at === 0 && { diagnosis: withMessages(item) }) }));
 }
 
 /**

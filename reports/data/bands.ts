@@ -19,6 +19,8 @@ export interface Band {
   readonly nodes: readonly string[];
   /** The nodes that were cut off from the majority. */
   readonly cutOff: readonly string[];
+  /** The nodes that lost unsynced data in this power loss. */
+  readonly unsynced?: readonly string[];
   /** The leader when the fault started, if known. */
   readonly leader: string | undefined;
   /** The start event, as the nemesis recorded it. */
@@ -46,10 +48,18 @@ export function bandsOf(history: readonly Op[], endNs: number): Band[] {
       close(id, op.timeNs);
       open.set(id, openBand(op, fault));
     } else if (verb === 'stop') close(id, op.timeNs);
+    else if (op.f === 'disk-damaged') noteDamage(open, fieldsOf(op.value));
     else if (op.f === 'heal') for (const openId of [...open.keys()]) close(openId, op.timeNs);
   }
   for (const openId of [...open.keys()]) close(openId, endNs);
   return bands.sort((a, b) => a.fromNs - b.fromNs || a.index - b.index);
+}
+
+function noteDamage(open: Map<string, OpenBand>, fields: JsonObject): void {
+  const id = identityOf('disk', fields);
+  const [band, node] = [open.get(id), fields['node']];
+  if (band && typeof node === 'string')
+    open.set(id, { ...band, unsynced: [...(band.unsynced ?? []), visible(node, 30)] });
 }
 
 /** The bands that overlap an interval. */

@@ -50,6 +50,8 @@ export interface ReportInput extends HistoryInput {
   readonly environment: Environment;
   /** The options that were set, as `name=value`. Default: those that the repro command names. */
   readonly changedOptions?: readonly string[];
+  /** The mistake that the run's directed test looks for. */
+  readonly mistake?: string | undefined;
   /** A user's spec may describe operations in its own way. */
   readonly spec?: SequentialSpec | undefined;
 }

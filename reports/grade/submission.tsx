@@ -39,10 +39,11 @@ interface ItemView {
 }
 
 /** An earlier item with the same likely cause, since one bug may cost several items. */
-function firstWithSameCause({ proof }: ItemView, all: readonly ItemView[]): ItemGrade | undefined {
-  const cause = proof?.found.diagnosis.cause;
-  const first = all.find((each) => each.proof?.found.diagnosis.cause === cause);
-  return cause === undefined || first?.proof === proof ? undefined : first?.item;
+function firstWithSameCause(shown: ItemView, all: readonly ItemView[]): ItemGrade | undefined {
+  // The stored advice was also checked against the messages, which this page does not have.
+  const fixOf = ({ trial }: ItemView): string | undefined => trial?.advice?.['en']?.at(-1)?.text;
+  const first = all.find((each) => fixOf(each) === fixOf(shown));
+  return fixOf(shown) === undefined || first === shown ? undefined : first?.item;
 }
 
 export function renderSubmission({ grade, book, language, evidence }: SubmissionPage): string {

@@ -10,12 +10,11 @@ import { NodeOutput } from '../panels/printed.tsx';
 import { logLegend } from '../state/nodeState.tsx';
 import { observationOf } from '../story/observations.ts';
 import { MessageDiagram } from './diagram.tsx';
-import { findingOf } from './finding.ts';
 import { select, selectTraced, type Selection } from './selection.ts';
 import { Stepper } from './stepper.tsx';
 import { atSteps, storyOf, type AtStep, type Story } from './story.ts';
 import { traceOf, traceOfSlowest, type Trace } from './trace.ts';
-import type { FindMessages } from './transit.ts';
+import { finderOf } from './transit.ts';
 
 type Faults = ReadonlyMap<string, FaultPlot>;
 
@@ -32,11 +31,9 @@ export function violationStory(
   const selection = select(run, found, trace);
   const story = storyOf(run, selection, trace ?? {});
   if (story.lanes.length === 0) return null;
-  const finding = trace && view.messages && findingOf(trace, find);
   return (
     <section id="story" tabindex={0}>
       <h2>What led to the violation</h2>
-      {finding !== undefined && <p class="explanation">{finding}</p>}
       <Stepped {...{ view, story, selection, trace, faults }}>
         {isShortRun(view)
           ? 'The messages are those that could have influenced the violation, without Ordeal’s own probes.'
@@ -63,14 +60,6 @@ export function slowestStory(view: HistoryView, faults: Faults): JSX.Element | n
       <NodeOutput view={view} moments={[{ node: observationOf(trace.blamed).node, endNs }]} />
     </section>
   );
-}
-
-function finderOf({ messages, trace }: HistoryView): FindMessages | undefined {
-  if (trace === undefined) return messages;
-  return (fromNs, toNs, isWanted) =>
-    trace.messages.filter(
-      (one) => one.timeNs >= fromNs && one.timeNs <= toNs && isWanted(JSON.stringify(one)),
-    );
 }
 
 interface SteppedProps {

@@ -96,13 +96,13 @@ export function traceOfSlowest(sources: Sources): Trace | undefined {
   };
 }
 
-interface LostValue extends TracedValue {
+export interface LostValue extends TracedValue {
   readonly writer: TimedOperation;
   readonly reader: TimedOperation;
 }
 
 /** The value that the culprit read missed, and the operation that wrote it. */
-function lostValueIn(
+export function lostValueIn(
   witness: Witness,
   key: string | undefined,
   operations: readonly TimedOperation[],
@@ -111,9 +111,9 @@ function lostValueIn(
   const source = witness.kind === 'stale' ? witness.newer : (witness.write ?? witness.other);
   const value = (witness.kind === 'diverged' ? witness.missing[0] : undefined) ?? source.value;
   const writer = isScalar(value) ? writerOf(value, key, source, operations) : undefined;
-  return (
-    writer && { value, key: hasKeys(operations) ? key : undefined, writer, reader: witness.read.operation }
-  );
+  const isElement = witness.kind === 'stale' ? witness.isElement : witness.missing.length > 0;
+  const named = isElement && !hasKeys(operations) ? undefined : key;
+  return writer && { value, key: named, isElement, writer, reader: witness.read.operation };
 }
 
 /** The last write of the value before it was observed. */
@@ -137,7 +137,7 @@ function writerOf(
 }
 
 /** A cas writes the second of its two values. */
-function writtenBy(requested: Json): Json {
+export function writtenBy(requested: Json): Json {
   return Array.isArray(requested) ? ((requested as readonly Json[]).at(-1) ?? null) : requested;
 }
 
@@ -170,18 +170,30 @@ function buildTrace(
   const last = hasNoMessages && blamed !== undefined ? messageChainBefore(blamed, sources.find) : [];
   const transits = new Map(
     [...(spread?.transits ?? []), ...requested, ...last].map((transit) => [
-      `${transit.from} ${transit.to} ${transit.sentNs}`,
+      JSON.stringify([transit.from, transit.to, transit.sentNs, transit.message]),
       transit,
     ]),
   );
   return {
     operations,
     blamed,
-    subject: subject && { value: subject.value, key: subject.key },
+    subject: subject && { value: subject.value, key: subject.key, isElement: subject.isElement === true },
     transits: [...transits.values()].sort((a, b) => a.sentNs - b.sentNs),
     lost: spread?.lost ?? [],
     possessions: spread?.possessions ?? [],
   };
+}
+
+/** The messages between nodes and services that carry a value, in send order. */
+export function carrying(
+  subject: TracedValue,
+  find: FindMessages,
+  fromNs: number,
+  toNs: number,
+): readonly Transit[] {
+  return transitsOf(find(fromNs, toNs, mayCarry(subject))).filter(
+    (transit) => !isClient(transit.from) && !isClient(transit.to) && carries(transit, subject),
+  );
 }
 
 /** Traces how a value propagated: its first delivery to each node, and the messages that were dropped before that. */
@@ -192,9 +204,6 @@ function spreadOf(
   toNs: number,
 ): Pick<Trace, 'transits' | 'possessions' | 'lost'> {
   const { writer } = subject;
-  const carrying = transitsOf(find(writer.startNs, toNs, mayCarry(subject))).filter(
-    (transit) => !isClient(transit.from) && !isClient(transit.to) && carries(transit, subject),
-  );
   const possessions: Possession[] = [];
   const recordArrival = (node: string, fromNs: number): void => {
     const end = bands.find((band) => band.fromNs > fromNs && isCrash(band) && hits(band, node));
@@ -202,7 +211,7 @@ function spreadOf(
   };
   recordArrival(observationOf(writer).node ?? '', writer.startNs);
   const endOf = ({ arrivalsNs: [atNs], stoppedNs, sentNs }: Transit): number => atNs ?? stoppedNs ?? sentNs;
-  const firstDeliveries = carrying
+  const firstDeliveries = carrying(subject, find, writer.startNs, toNs)
     .toSorted((a, b) => endOf(a) - endOf(b))
     .filter((transit) => {
       const atNs = endOf(transit);

@@ -1,6 +1,8 @@
 /** Reassembles messages from the lines of messages.jsonl, and detects whether a message carries a given value. */
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
+import { traceEntriesMax, type SimTrace } from '../../harness/contract/trace.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../harness/base/json.ts';
+import { isKey, keyFieldOf, partsOfRequest, valuesIn, valuesOfKey } from './payload.ts';
 
 export interface Transit extends Pick<MessageRecord, 'from' | 'to' | 'sentNs' | 'message'> {
   /**
@@ -21,11 +23,31 @@ export interface FindMessages {
   readonly isComplete?: (fromNs: number, toNs: number) => boolean;
 }
 
+/** Searches a log that is in memory. */
+export function findIn(records: readonly MessageRecord[]): FindMessages {
+  return (fromNs, toNs, isWanted) =>
+    records.filter((one) => one.timeNs >= fromNs && one.timeNs <= toNs && isWanted(JSON.stringify(one)));
+}
+
+/** The messages of a run of either kind; undefined if it has no log. */
+export function finderOf({
+  messages,
+  trace,
+}: {
+  readonly messages?: FindMessages | undefined;
+  readonly trace?: Pick<SimTrace, 'messages'> | undefined;
+}): FindMessages | undefined {
+  if (trace === undefined) return messages;
+  const lastNs = trace.messages[traceEntriesMax - 1]?.timeNs ?? Infinity;
+  return Object.assign(findIn(trace.messages), { isComplete: (_: number, toNs: number) => toNs < lastNs });
+}
+
 /** One transit per message, in send order. */
 export function transitsOf(lines: readonly MessageRecord[]): readonly Transit[] {
   const byMessage = new Map<string, Transit>();
   for (const { from, to, sentNs, message, fate, timeNs } of lines) {
-    const name = `${from} ${to} ${sentNs}`;
+    // In virtual time, a node sends several messages at the same instant.
+    const name = `${from} ${to} ${sentNs} ${JSON.stringify(message)}`;
     const known = byMessage.get(name) ?? { from, to, sentNs, message, arrivalsNs: [], stoppedNs: undefined };
     const update =
       fate === 'arrived'
@@ -48,17 +70,21 @@ export function bodyOf({ message }: Transit): { readonly [member: string]: Json 
 export interface TracedValue {
   readonly value: Json;
   readonly key: string | undefined;
+  /** Whether the value is an element of a set or a list. */
+  readonly isElement?: boolean;
 }
 
-/** A log line starts with times and node names, so no message body starts before this column. */
-const bodyAt = 60;
+/** Matches a value wherever it is not part of a longer word or number. */
+function tokenOf(value: Json): RegExp {
+  const text = typeof value === 'string' ? JSON.stringify(value).slice(1, -1) : JSON.stringify(value);
+  const escaped = text.replaceAll(/[$()*+./?[\\\]^{|}]/g, String.raw`\$&`);
+  return new RegExp(`(?<![\\w.-])${escaped}(?!\\w|\\.0*[1-9])`);
+}
 
 /** A cheap filter on raw lines, since a log can have millions. */
-export function mayCarry({ value }: TracedValue): (line: string) => boolean {
-  const text = JSON.stringify(value);
-  const escaped = text.replaceAll(/[$()*+./?[\\\]^{|}]/g, String.raw`\$&`);
-  const wholeToken = new RegExp(`(?<![\\w.-])${escaped}(?![\\w.])`);
-  return (line) => line.includes(text, bodyAt) && wholeToken.test(line.slice(line.indexOf('"message":')));
+export function mayCarry({ value }: Pick<TracedValue, 'value'>): (line: string) => boolean {
+  const token = tokenOf(value);
+  return (line) => token.test(line.slice(line.indexOf('"message":')));
 }
 
 /** Fields that only hold message ids. */
@@ -71,77 +97,75 @@ export function contentOf(transit: Transit): JsonObject {
   ) as JsonObject;
 }
 
-/** Maximum depth of a value below its key, as in `{"key": 1, "value": {"is": 5, "since": 17}}`. */
-const depthMax = 2;
-/** Field names that denote a key and its value. Other fields hold terms, versions or lengths. */
-const keyName = /^k(ey)?$/i;
-const valueName = /^(v|val|value|to|new.*)$/i;
+function isMaelstrom({ message }: Transit): boolean {
+  return fieldsOf(message)['dest'] !== undefined;
+}
 
-/** For a truncated message, only the two ends that were kept are searched. */
+/** The values that a message recognisably holds for a key, or for the only object. */
+function valuesOf(transit: Transit, { key, isElement = false }: Omit<TracedValue, 'value'>): readonly Json[] {
+  const isNumbered = isMaelstrom(transit);
+  const content = isNumbered ? contentOf(transit) : transit.message;
+  if (typeof content === 'string') return [];
+  if (key === undefined) return valuesIn(content, true);
+  const search = { key, isCollection: isElement, isNumbered };
+  const { type, request = type, body = {} } = fieldsOf(transit.message);
+  const { path, query } = partsOfRequest(request);
+  const isInUrl = path.includes(key) || keyFieldOf(query) === key;
+  return isInUrl ? valuesIn([query, isObject(body) ? body : {}], isElement) : valuesOfKey(content, search);
+}
+
+/** Whether the value is in a position that shows it to be the traced one. */
 export function carries(transit: Transit, subject: TracedValue): boolean {
-  const { message } = transit;
-  if (typeof message === 'string')
-    return subject.key === undefined && mayCarry(subject)(`"message":${message}`);
-  const content = contentOf(transit);
-  return subject.key === undefined
-    ? contains(content, subject.value, Infinity)
-    : containsUnderKey(content, subject.key, subject.value);
+  return valuesOf(transit, subject).includes(subject.value);
 }
 
-/** Whether the message may carry the value in an encoding that `carries` does not recognise. */
+/** A cheap filter on raw lines for `isUndecoded`. */
+export function mayBeUndecoded(line: string): boolean {
+  return /"message":"|"body":"| bytes"|"omittedBytes":/.test(line);
+}
+
+/** Whether the log has only the size of the message, or part of its text. */
+function isUndecoded({ message }: Transit): boolean {
+  const { type, body, omittedBytes } = fieldsOf(message);
+  if (typeof message === 'string' || omittedBytes !== undefined) return true;
+  if (typeof body === 'string') return body.length > plainTextMax || body.endsWith(' bytes');
+  return body === undefined && typeof type === 'string' && type.endsWith(' bytes');
+}
+
+/** A longer body that is not JSON may be an encoding, such as base64. */
+const plainTextMax = 40;
+
+/** Whether the message may carry the value in a form that `carries` does not recognise. */
 export function mayCarryUndetected(transit: Transit, subject: TracedValue): boolean {
-  if (carries(transit, subject)) return false;
+  if (isUndecoded(transit)) return true;
   const { key, value } = subject;
-  if (typeof transit.message === 'string' || key === undefined) return true;
-  const names = namesOf(key);
-  const hasKey = (json: Json): boolean =>
-    typeof json === 'object'
-      ? childrenOf(json).some(
-          ([name, child]) => (!Array.isArray(json) && names.includes(name)) || hasKey(child),
-        )
-      : names.includes(String(json));
-  const content = contentOf(transit);
-  return contains(content, value, Infinity) && hasKey(content);
+  const text = JSON.stringify(isMaelstrom(transit) ? contentOf(transit) : transit.message);
+  if (!tokenOf(value).test(text) || carries(transit, subject)) return false;
+  if (key === undefined) return true;
+  const known = valuesOf(transit, subject);
+  if (known.length > 0 && subject.isElement !== true)
+    return known.some((each) => each === JSON.stringify(value));
+  // A response need not repeat the key of its request.
+  return mentions(transit, key) || (isResponse(transit) && keyFieldOf(contentOf(transit)) === undefined);
 }
 
-/** Possible spellings of a key: many workloads send `k12` as 12. */
-function namesOf(key: string): readonly string[] {
-  return [key, key.replace(/^\D+/, '')];
+/** Whether the key occurs anywhere in the message. */
+export function mentions(transit: Transit, key: string): boolean {
+  if (!isMaelstrom(transit)) return tokenOf(key).test(JSON.stringify(transit.message));
+  const text = JSON.stringify(contentOf(transit));
+  return tokenOf(key).test(text) || tokenOf(key.replace(/^\D+(?=\d)/, '')).test(text);
 }
 
-function contains(json: Json | undefined, value: Json, depth: number): boolean {
-  if (json === undefined) return false;
-  if (json === value || (typeof value === 'object' && JSON.stringify(json) === JSON.stringify(value)))
-    return true;
-  return depth > 0 && childrenOf(json).some(([, child]) => contains(child, value, depth - 1));
+/** Whether the message names the key, and holds no value for it. */
+export function isQuery(transit: Transit, key: string): boolean {
+  const { type, body } = fieldsOf(transit.message);
+  const { path, query } = partsOfRequest(type);
+  const named = keyFieldOf(body ?? transit.message) ?? keyFieldOf(query);
+  const isAboutKey = named === undefined ? path.includes(key) : isKey(named, key, true);
+  return isAboutKey && !isResponse(transit) && valuesOf(transit, { key }).length === 0;
 }
 
-/**
- * Whether the key is a sibling of the value, as in `{"key": 1, "value": 5}` and `["w", 1, 5]`, or its field name, as
- * in `{"1": 5}`.
- */
-function containsUnderKey(json: Json, key: string, value: Json): boolean {
-  const names = namesOf(key);
-  const isList = Array.isArray(json);
-  const children = childrenOf(json);
-  const isKey = ([name, child]: readonly [string, Json]): boolean =>
-    (isList || keyName.test(name)) &&
-    (typeof child === 'string' || typeof child === 'number') &&
-    names.includes(String(child));
-  const isSibling = children.some(
-    (one) =>
-      isKey(one) &&
-      children.some(
-        (other) =>
-          other !== one && (isList || valueName.test(other[0])) && contains(other[1], value, depthMax - 1),
-      ),
-  );
-  const isFieldName = children.some(
-    ([name, child]) => !isList && names.includes(name) && contains(child, value, depthMax),
-  );
-  return isSibling || isFieldName || children.some(([, child]) => containsUnderKey(child, key, value));
-}
-
-function childrenOf(json: Json): readonly (readonly [string, Json])[] {
-  return Array.isArray(json) || isObject(json) ? (Object.entries(json) as [string, Json][]) : [];
+/** Whether the message is marked as a response. Those of the reference models are not. */
+export function isResponse(transit: Transit): boolean {
+  return typeof fieldsOf(transit.message)['request'] === 'string' || 'in_reply_to' in bodyOf(transit);
 }

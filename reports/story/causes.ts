@@ -1,27 +1,39 @@
 /**
- * Infers the likely cause of a violation. A cause is reported only if the history shows its mechanism and rules out
- * the other common causes, because a wrong hint costs the reader more time than no hint.
+ * Infers the likely cause of a violation. A cause is reported only if the history shows its mechanism, and nothing in the
+ * history or the messages contradicts it, because a wrong hint costs the reader more time than no hint.
  */
-import { sameValue } from '../../harness/specs/describe.ts';
 import type { Json } from '../../harness/base/json.ts';
+import type { Band } from '../data/bands.ts';
+import type { Finding } from '../messages/finding.ts';
 import type { RunContext } from './context.ts';
 import type { Proof } from './findWitness.ts';
+import type { Loss } from './loss.ts';
 import { isBefore, isolationOf, isRead, observationOf, readNames } from './observations.ts';
 import { writesOf } from './registers.ts';
 import { crashesBetween, faultNearWrite, hits, skewDuring } from './relevantFault.ts';
-import type { Divergence, Observation, StaleRead, Witness, WrongOutcome, WrongSum } from './witness.ts';
+import {
+  observationsOf,
+  type Divergence,
+  type Observation,
+  type StaleRead,
+  type Witness,
+  type WrongOutcome,
+  type WrongSum,
+} from './witness.ts';
 
 /** Ordered by how directly each cause points to the bug. A run's violations are ranked in this order. */
 export const causes = [
   'uncaught-error',
   'type-changed',
   'reads-find-nothing',
+  'no-messages',
   'no-replication',
   'minority-write',
   'failed-write-applied',
   'waits-for-all',
   'deposed-leader',
   'local-read',
+  'unsynced-write',
   'volatile-state',
   'lost-in-failover',
   'no-retransmission',
@@ -38,16 +50,26 @@ export const causes = [
 ] as const;
 export type Cause = (typeof causes)[number];
 
-export function causeOf(witness: Witness, proof: Proof, context: RunContext): Cause | undefined {
+/** Everything that was recorded about one violation. */
+export interface Evidence extends Proof, Finding {
+  readonly loss: Loss | undefined;
+}
+
+export function causeOf(witness: Witness, proof: Evidence, context: RunContext): Cause | undefined {
+  if (context.isSilent && !context.empty.isAll && isBetweenNodes(witness)) return 'no-messages';
   switch (witness.kind) {
     case 'stale':
-      return staleReadCause(witness, proof, context);
+      return proof.loss && staleReadCause(witness, { ...proof, loss: proof.loss }, context);
     case 'diverged':
-      return divergenceCause(witness, context);
+      return divergenceCause(witness, proof, context);
     case 'sum':
       return wrongSumCause(witness, proof, context);
     case 'garbage':
-      if (witness.rejected) return 'failed-write-applied';
+      // A cas also fails if it is applied twice, because the first attempt changed the value.
+      if (witness.rejected)
+        return witness.rejected.operation.operation.invocation.f === 'cas'
+          ? undefined
+          : 'failed-write-applied';
       return witness.written === undefined ? undefined : 'type-changed';
     case 'outcome':
       return wrongOutcomeCause(witness, context);
@@ -56,23 +78,38 @@ export function causeOf(witness: Witness, proof: Proof, context: RunContext): Ca
   }
 }
 
+/** Whether a node lacks what another node has. */
+function isBetweenNodes(witness: Witness): boolean {
+  if (witness.kind === 'sum') return witness.side === 'less' && !witness.isLocal;
+  const [one, other] = observationsOf(witness);
+  return (witness.kind === 'stale' || witness.kind === 'diverged') && one?.node !== other?.node;
+}
+
+type LossEvidence = Evidence & { readonly loss: Loss };
+
+/** The nodes that had the value before the read. */
+function holdersOf({ loss, journey }: Evidence): readonly string[] {
+  return [
+    ...(loss?.holders ?? []),
+    ...(journey?.reached ?? []),
+    ...(journey?.write.node === undefined ? [] : [journey.write.node]),
+  ];
+}
+
 /** Minimum number of operations on one key for its history to count as long. */
 const longHistory = 10;
 
-function staleReadCause(witness: StaleRead, { ofKey }: Proof, context: RunContext): Cause | undefined {
+function staleReadCause(witness: StaleRead, evidence: LossEvidence, context: RunContext): Cause | undefined {
   const { read, newer, order } = witness;
+  const { ofKey, loss } = evidence;
   const { bands, empty, isSingleCopy } = context;
   if (empty.isAll) return 'reads-find-nothing';
+  const hasReaderHadIt = holdersOf(evidence).includes(read.node ?? '');
   // In a short history, replication that is merely slow looks the same as none.
-  const isUnreplicated = context.isUnreplicated && ofKey.length >= longHistory && read.node !== newer.node;
-  if (empty.nodes.has(read.node) || isUnreplicated) return 'no-replication';
-  const readsOfNewer = ofKey.filter(
-    (each) => isRead(each) && reflectsNewer(observationOf(each).value, witness),
-  );
-  const isReadLater = readsOfNewer.some(({ index }) => index > read.operation.index);
-  const crashed = crashesBetween(newer, read, bands);
-  const hasWriterCrashed = crashed.some((band) => hits(band, newer.node));
-  if (hasWriterCrashed && read.node === newer.node) return 'volatile-state';
+  const isUnreplicated = context.isUnreplicated && ofKey.length >= longHistory;
+  if ((empty.nodes.has(read.node) || isUnreplicated) && !hasReaderHadIt) return 'no-replication';
+  const forgetting = forgettingCause(read, evidence, context);
+  if (forgetting && read.node === newer.node) return forgetting;
   if (isSingleCopy) {
     // A node that responds without reaching a majority cannot have consulted one.
     if (!isRead(newer.operation) && isolationOf(newer, bands)) return 'minority-write';
@@ -80,19 +117,96 @@ function staleReadCause(witness: StaleRead, { ofKey }: Proof, context: RunContex
     if (partition)
       return hasLeader(context) && partition.leader === read.node ? 'deposed-leader' : 'local-read';
   }
-  if (!isReadLater && read.value !== null && skewDuring([newer, witness.overwritten], bands))
-    return crashed.length === 0 && !hasLeader(context) ? 'wall-clock' : undefined;
-  if (order === 'final') return lostWriteCause(witness, context);
-  // If every operation involves a majority, a replica must have forgotten the write.
-  if (crashed.length > 0)
-    return context.architecture === 'quorum' && context.needsMajority && hasWriterCrashed
-      ? 'volatile-state'
-      : undefined;
+  if (forgetting) return forgetting;
+  const isAcknowledgedAlone = isSingleCopy && stayedAtWriter(witness, evidence);
+  const hasCrashed = crashesBetween(newer, read, bands).length > 0;
+  if (!loss.isReadLater && read.value !== null && skewDuring([newer, witness.overwritten], bands))
+    return hasCrashed || hasLeader(context) ? undefined : 'wall-clock';
+  const cause =
+    order === 'final'
+      ? lostWriteCause(witness, evidence, context)
+      : hasCrashed
+        ? undefined
+        : lateWriteCause(witness, evidence, context);
+  return cause ?? (isAcknowledgedAlone ? 'minority-write' : undefined);
+}
+
+/** Whether the messages show that an acknowledged write reached no other node before another node's read. */
+function stayedAtWriter({ read, newer }: StaleRead, { journey }: Evidence): boolean {
+  return (
+    !isRead(newer.operation) &&
+    read.node !== newer.node &&
+    journey?.missed !== undefined &&
+    journey.reached.length === 0
+  );
+}
+
+/** A node that had the value crashed while the value disappeared, and then showed that it no longer had it. */
+function forgettingCause(read: Observation, evidence: LossEvidence, context: RunContext): Cause | undefined {
+  const { loss, journey } = evidence;
+  const holders = holdersOf(evidence);
+  // A node that was sent the value again after its restart lacks it for another reason.
+  const isEmptied = (band: Band, node: string): boolean =>
+    hits(band, node) && (journey?.crashed.some((each) => each.band === band && each.node === node) ?? true);
+  const crashed = loss.crashes.flatMap((band) =>
+    holders.filter((node) => isEmptied(band, node)).map((node) => ({ band, node })),
+  );
+  // With a leader, a node may serve a read from another node's state, or from a log that it has not applied yet.
+  const consulted = hasLeader(context) ? [] : [read.node, loss.lacked.node, ...(journey?.answered ?? [])];
+  const damaged = crashed.filter(({ band, node }) => band.unsynced?.includes(node));
+  if (
+    damaged.some(({ node }) => consulted.includes(node)) ||
+    (damaged.length > 0 && !loss.isReadLater && isMajorityBound(context))
+  )
+    return 'unsynced-write';
+  if (context.architecture === 'database')
+    return crashed.length > 0 && isWiped(loss) ? 'volatile-state' : undefined;
+  if (
+    crashed.some(
+      ({ node }) => consulted.includes(node) && (loss.holders.includes(node) || !context.isSingleCopy),
+    )
+  )
+    return 'volatile-state';
+  if (loss.isReadLater) return undefined;
+  // If every operation involves a majority, or the value existed nowhere else, a node must have forgotten it.
+  const isOnlyCopy =
+    !context.isSingleCopy && holders.every((node) => crashed.some((each) => each.node === node));
+  const isEverywhere = loss.crashes.some(
+    (band) => band.nodes.length !== 1 && [read.node, ...holders].every((node) => hits(band, node)),
+  );
+  const isQuorumBound = context.architecture === 'quorum' && context.needsMajority;
+  return crashed.length > 0 &&
+    ((isOnlyCopy && !hasLeader(context)) || isQuorumBound || (isEverywhere && isWiped(loss)))
+    ? 'volatile-state'
+    : undefined;
+}
+
+/** Whether the system is meant to store each write on a majority. */
+function isMajorityBound({ isSingleCopy, architecture }: RunContext): boolean {
+  return isSingleCopy && architecture !== 'leader-follower';
+}
+
+/** Whether nothing from before the crash was left under the key. A race, or a stateless server, leaves the rest in place. */
+function isWiped({ lacked: { value }, crashes: [crash], writes }: Loss): boolean {
+  const values = Array.isArray(value) ? (value as readonly Json[]) : [value];
+  return !writes.some(
+    (write) => write.operation.endNs < (crash?.fromNs ?? 0) && values.includes(write.value),
+  );
+}
+
+/** The cause of a stale read without a crash. */
+function lateWriteCause(witness: StaleRead, evidence: LossEvidence, context: RunContext): Cause | undefined {
+  const { read, newer, order } = witness;
+  const { ofKey, loss, journey } = evidence;
   // The write was merely late if it is read afterwards. Without faults, it also cannot have been lost.
-  const isFaultFree = !bands.some(({ fromNs }) => fromNs < read.operation.endNs);
+  const isFaultFree = !context.bands.some(({ fromNs }) => fromNs < read.operation.endNs);
   const isSafe =
-    isReadLater || (isFaultFree && (read.value === null || witness.isElement || readsOfNewer.length > 0));
-  const isLate = isSafe && read.node !== newer.node;
+    loss.isReadLater ||
+    (isFaultFree && (read.value === null || (witness.isElement && !hasLeader(context)) || loss.wasRead));
+  // A follower applies an entry some time after it receives it.
+  const holders = hasLeader(context) ? loss.holders : holdersOf(evidence);
+  const isLate =
+    isSafe && ![read.node, ...(journey?.answered ?? [])].some((node) => holders.includes(node ?? ''));
   if (order !== 'real-time') return isLate ? 'missing-dependency' : undefined;
   const isAcknowledged = writesOf(newer.value, ofKey).some((write) => isBefore(write, read.operation));
   // If a sweep interrupted the write, it may instead have been acknowledged without a quorum.
@@ -103,48 +217,72 @@ function staleReadCause(witness: StaleRead, { ofKey }: Proof, context: RunContex
   return context.architecture === 'quorum' ? 'no-write-back' : undefined;
 }
 
-function reflectsNewer(value: Json, { newer, isElement }: StaleRead): boolean {
-  const values = isElement && Array.isArray(value) ? (value as readonly Json[]) : [value];
-  return values.some((each) => sameValue(each, newer.value));
-}
-
 function hasLeader({ architecture }: RunContext): boolean {
   return architecture === 'raft' || architecture === 'leader-follower' || architecture === 'database';
 }
 
 /** The cause of a write that no node has at the end of the run. */
-function lostWriteCause({ read, newer, isElement }: StaleRead, context: RunContext): Cause | undefined {
+function lostWriteCause(
+  { read, newer, isElement }: StaleRead,
+  { loss, journey }: LossEvidence,
+  context: RunContext,
+): Cause | undefined {
   const { bands, isSingleCopy } = context;
-  const crashed = crashesBetween(newer, read, bands);
   if (hasLeader(context)) {
-    const fault = faultNearWrite(newer, read, bands)?.band;
-    const isOnlyFault = crashed.every((band) => band === fault) && fault?.nodes.length === 1;
-    return isOnlyFault && fault.leader === newer.node && hits(fault, newer.node)
+    const fault = faultNearWrite(newer, loss.lacked, bands)?.band;
+    const isOnlyFault = loss.crashes.every((band) => band === fault) && fault?.nodes.length === 1;
+    const isReplicated = loss.holders.length > 1 || journey?.reached.includes(read.node ?? '') === true;
+    return isOnlyFault && !isReplicated && fault.leader === newer.node && hits(fault, newer.node)
       ? 'lost-in-failover'
       : undefined;
   }
-  if (crashed.some((band) => hits(band, newer.node)))
-    return !isSingleCopy || context.needsMajority ? 'volatile-state' : undefined;
-  if (isSingleCopy || isElement || read.value === null || crashed.length > 0) return undefined;
+  if (isSingleCopy || isElement || read.value === null || crashesBetween(newer, read, bands).length > 0)
+    return undefined;
   return newer.value === null ? 'no-tombstone' : 'older-wins';
 }
 
 function divergenceCause(
   { read, other, missing, write }: Divergence,
+  evidence: Evidence,
   context: RunContext,
 ): Cause | undefined {
   const { bands, empty } = context;
-  if (context.isUnreplicated || empty.nodes.has(read.node)) return 'no-replication';
+  const { loss, journey, rival } = evidence;
+  const hasReaderHadIt = holdersOf(evidence).includes(read.node ?? '');
+  if ((context.isUnreplicated || empty.nodes.has(read.node)) && !hasReaderHadIt) return 'no-replication';
   // After a change of leader, a follower may have a conflicting log, which resending would not repair.
   const leaders = new Set(bands.flatMap(({ leader }) => leader ?? []));
-  if (write === undefined || context.architecture === 'raft' || (hasLeader(context) && leaders.size > 1))
+  if (
+    write === undefined ||
+    loss === undefined ||
+    context.architecture === 'raft' ||
+    (hasLeader(context) && leaders.size > 1)
+  )
     return undefined;
+  if (hasReaderHadIt && loss.crashes.some((band) => hits(band, read.node))) {
+    const forgetting = forgettingCause(read, { ...evidence, loss }, context);
+    if (forgetting) return forgetting;
+  }
   const isAbsent = read.value === null || missing.length > 0;
   const fault = faultNearWrite(write, read, bands)?.band;
-  // If other writes crossed the same partition, this write probably did too, and then lost a conflict.
-  if (fault) return isAbsent || context.wasResent(fault) !== true ? 'no-retransmission' : undefined;
-  if (isAbsent || other.value === null) return undefined;
-  return crashesBetween(write, read, bands).length === 0 ? 'no-total-order' : undefined;
+  if (fault && !hasReaderHadIt)
+    return wasNeverResent(fault, isAbsent, evidence, context) ? 'no-retransmission' : undefined;
+  if (isAbsent || other.value === null || crashesBetween(write, read, bands).length > 0) return undefined;
+  // Each node must have seen the other's value. The messages show that; without them, only the absence of faults suggests it.
+  const hasOtherHadIt = rival !== undefined && [rival.write.node, ...rival.reached].includes(other.node);
+  const isWithheld =
+    (!hasReaderHadIt && journey?.missed !== undefined) || (!hasOtherHadIt && rival?.missed !== undefined);
+  return (hasReaderHadIt && hasOtherHadIt) || (bands.length === 0 && !isWithheld)
+    ? 'no-total-order'
+    : undefined;
+}
+
+/** Whether nothing tried to bring a write to a node that missed it because of a fault. */
+function wasNeverResent(fault: Band, isAbsent: boolean, { journey }: Evidence, context: RunContext): boolean {
+  const wasResent = context.wasResent(fault);
+  if (wasResent === true || (journey?.lastSentNs ?? 0) > fault.toNs) return false;
+  // A node that has another value may have received this one, and rejected it.
+  return isAbsent || wasResent === false || journey?.missed !== undefined;
 }
 
 function wrongSumCause(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): Cause | undefined {
@@ -167,11 +305,15 @@ function wrongSumCause(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): 
 /** Errors that a client sees when a request handler throws. */
 const handlerFailure = /^(?:connection broken|client error|500)\b/;
 
-function wrongOutcomeCause({ expected, request }: WrongOutcome, { bands }: RunContext): Cause | undefined {
+function wrongOutcomeCause({ expected, request }: WrongOutcome, context: RunContext): Cause | undefined {
+  const { bands } = context;
   const { operation, startNs, endNs } = request.operation;
   if (expected === 'rejection')
     return readNames.includes(operation.invocation.f) ? 'local-read' : 'minority-write';
   if (handlerFailure.test(operation.completion?.error ?? '')) return 'uncaught-error';
+  // After a fault at the leader, the nodes may instead have failed to agree on a new one.
+  if (hasLeader(context) && bands.some((band) => band.leader === undefined || hits(band, band.leader)))
+    return undefined;
   return bands.some(({ fromNs, toNs }) => fromNs <= endNs && toNs >= startNs) ? 'waits-for-all' : undefined;
 }
 

@@ -3,7 +3,15 @@ import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { Band } from '../data/bands.ts';
 import type { HistoryData } from '../data/view.ts';
-import { emptyNodes, needsMajority, wasReplicated } from './observations.ts';
+import {
+  emptyNodes,
+  needsMajority,
+  undisturbedWrites,
+  wasMissed,
+  wasReplicated,
+  type Pair,
+} from './observations.ts';
+import { hits } from './relevantFault.ts';
 
 const models = ['raft', 'leader-follower', 'quorum', 'eventual', 'crdt', 'causal'] as const;
 
@@ -11,7 +19,8 @@ const models = ['raft', 'leader-follower', 'quorum', 'eventual', 'crdt', 'causal
 export type Architecture = (typeof models)[number] | 'database' | 'unknown';
 
 /** The parts of the results that a diagnosis needs. */
-export interface Checked extends Pick<Results, 'checkers' | 'system'>, Partial<Pick<Results, 'model'>> {
+export interface Checked
+  extends Pick<Results, 'checkers' | 'system'>, Partial<Pick<Results, 'model' | 'probes'>> {
   readonly guarantee: Pick<Results['guarantee'], 'claimed' | 'judged'>;
 }
 
@@ -23,30 +32,42 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
   readonly empty: ReturnType<typeof emptyNodes>;
   /** Whether nodes stop serving requests while cut off from a majority. */
   readonly needsMajority: boolean;
-  /** Whether no node ever returned another node's write, although no fault separated them. */
+  /** Whether no node ever returned another node's write, although faults do not explain that. */
   readonly isUnreplicated: boolean;
+  /** Whether the links between the nodes carried nothing at all, and no data got across in another way. */
+  readonly isSilent: boolean;
   /**
-   * Whether a write made during this partition later appeared on the other side; undefined if the history cannot show
-   * that.
+   * Whether the writes made during this fault later appeared on its other side: true if one did, false if one stayed
+   * absent, and undefined if the history shows neither.
    */
-  readonly wasResent: (partition: Band) => boolean | undefined;
+  readonly wasResent: (fault: Band) => boolean | undefined;
 }
+
+/** With fewer writes outside faults, it may be chance that no other node returned any of them. */
+const undisturbedWritesMin = 10;
 
 export function contextOf(
   { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
   results: Checked,
 ): RunContext {
-  const { model, system, guarantee } = results;
+  const { model, system, guarantee, probes = {} } = results;
   const architecture = system ? 'database' : (models.find((name) => name === model) ?? 'unknown');
   const resent = new Map<Band, boolean | undefined>();
-  const crosses = ({ fromNs, toNs, cutOff }: Band): boolean | undefined =>
-    wasReplicated(
-      operations,
-      ({ node = '', operation }, read) =>
-        operation.startNs > fromNs &&
-        operation.endNs < toNs &&
-        cutOff.includes(node) !== cutOff.includes(read.node ?? ''),
+  const crosses = (band: Band): boolean | undefined => {
+    const isAcross: Pair = ({ node, operation }, read) =>
+      operation.startNs >= band.fromNs &&
+      operation.endNs <= band.toNs &&
+      read.operation.startNs >= band.toNs &&
+      hits(band, node) !== hits(band, read.node);
+    return (
+      wasReplicated(operations, isAcross) === true || (wasMissed(operations, isAcross) ? false : undefined)
     );
+  };
+  const isUnhindered =
+    bands.every(({ fault }) => fault === 'clock') ||
+    undisturbedWrites(operations, bands).length >= undisturbedWritesMin;
+  const isReplicated = wasReplicated(operations);
+  const traffic = Object.entries(probes).filter(([name]) => /^(messages-|connections-reset)/.test(name));
   return {
     architecture,
     // Applications treat a database as a single copy, regardless of its documented guarantees.
@@ -56,10 +77,16 @@ export function contextOf(
     breakpoints,
     empty: emptyNodes(operations, bands),
     needsMajority: needsMajority(operations, bands),
-    isUnreplicated: bands.every(({ fault }) => fault === 'clock') && wasReplicated(operations) === false,
-    wasResent: (partition) => {
-      if (!resent.has(partition)) resent.set(partition, crosses(partition));
-      return resent.get(partition);
+    isUnreplicated: isReplicated === false && isUnhindered,
+    // The nodes of a database connect to each other directly.
+    isSilent:
+      !system &&
+      isReplicated !== true &&
+      probes['messages-passed'] === 0 &&
+      traffic.every(([, count]) => count === 0),
+    wasResent: (fault) => {
+      if (!resent.has(fault)) resent.set(fault, crosses(fault));
+      return resent.get(fault);
     },
   };
 }

@@ -1,33 +1,59 @@
 /** Diagnoses one violation: its witness, the relevant fault and the likely cause. */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
+import type { Band } from '../data/bands.ts';
+import type { Finding } from '../messages/finding.ts';
 import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
+import { lossOf } from './loss.ts';
 import { relevantFaultOf, type RelevantFault } from './relevantFault.ts';
 import { observationsOf, type Witness } from './witness.ts';
 
 export interface Diagnosis {
   readonly witness: Witness;
   readonly fault: RelevantFault | undefined;
+  /** The crashes between the last observation that had the value and the first that lacked it. */
+  readonly crashes?: readonly Band[] | undefined;
   /** If a sweep interrupted an operation on the witness's key: the last message before the fault. */
   readonly breakpoint?: BreakpointHit | undefined;
+  /** What the message log shows. Only a run's first violation is looked up there. */
+  readonly finding?: Finding | undefined;
   readonly cause: Cause | undefined;
   readonly architecture: Architecture;
 }
 
-export function diagnose(proof: Proof, context: RunContext): Diagnosis {
+export function diagnose(
+  proof: Proof,
+  context: RunContext,
+  lookUp?: (witness: Witness) => Finding,
+): Diagnosis {
   const { architecture, bands } = context;
   try {
     const witness = findWitness(proof, bands);
-    const fault = relevantFaultOf(witness, bands);
+    const loss = lossOf(witness, proof.ofKey, context);
+    const finding = lookUp?.(witness);
+    const suspect = relevantFaultOf(witness, bands, loss);
+    const fault = suspect && isCleared(suspect, witness, finding) ? undefined : suspect;
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
-    return { witness, fault, breakpoint, cause: causeOf(witness, proof, context), architecture };
+    const cause = causeOf(witness, { ...proof, ...finding, loss }, context);
+    return { witness, fault, crashes: loss?.crashes, breakpoint, finding, cause, architecture };
   } catch (error) {
     // Comparing deeply nested values overflows the stack. Fall back to the checker's explanation.
     if (!(error instanceof RangeError)) throw error;
     return { witness: { kind: 'other', observations: [] }, fault: undefined, cause: undefined, architecture };
   }
+}
+
+/** A fault at the reader while a write was replicating is irrelevant if the write got there all the same. */
+function isCleared(
+  { band, node = '', subject }: RelevantFault,
+  witness: Witness,
+  finding: Finding | undefined,
+): boolean {
+  const { reached = [], crashed = [] } = finding?.journey ?? {};
+  if (witness.kind !== 'stale' || node !== witness.read.node || subject !== witness.newer) return false;
+  return band.fault !== 'clock' && reached.includes(node) && !crashed.some((each) => each.band === band);
 }
 
 /** A diagnosis that only identifies the culprit. Reports then use the checker's own explanation. */

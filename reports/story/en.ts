@@ -1,8 +1,12 @@
 /** Verdicts in English. */
-import { describeRequest, valueInWords } from '../data/describe.ts';
+import { describeOperation, describeRequest, valueInWords } from '../data/describe.ts';
 import { listed, plural } from '../data/format.ts';
-import { isRead } from './observations.ts';
+import { visible, visibleJson } from '../data/text.ts';
+import type { LostUpdate } from '../messages/lostUpdate.ts';
+import type { Clause } from './clauses.ts';
+import { isRead, observationOf } from './observations.ts';
 import type { Described, FaultSentence, Sentences } from './sentences.ts';
+import type { TestStep } from './steps.ts';
 import type { Divergence, Observation, StaleRead, WrongSum } from './witness.ts';
 
 /** Guarantees whose name is an adjective, and so reads well after "Not". */
@@ -84,6 +88,58 @@ function fault({
   return isBlamed ? `${node} ${state}` : `${node} ${state} during ${operation}`;
 }
 
+function clause(fact: Clause): string {
+  const nodes = listed(fact.nodes);
+  switch (fact.code) {
+    case 'reached':
+      return `${requestOf(fact.write)} at ${nodeOf(fact.write)} reached ${fact.nodes.length === 0 ? 'no other node' : nodes}`;
+    case 'missed':
+      return `it was sent to ${nodes}, but did not arrive before the read`;
+    case 'unsent':
+      return `no node sent it to ${nodes} before the read`;
+    case 'late':
+      return `${nodes} received it only during the read`;
+    case 'repeated':
+      return `${nodes} received it ${fact.count} times`;
+    case 'crashed':
+      return `${nodes} ${{ 'this-write': 'lost power before syncing it', writes: 'then lost power, and with it unsynced data', none: 'then went down' }[fact.unsynced]}`;
+    case 'asked':
+      return `the read asked ${nodes}${fact.answered.length === fact.nodes.length ? '' : `, and heard from ${listed(fact.answered) || 'no node'}`}`;
+    case 'lagging-service':
+      return `the read got an earlier state from ${nodes}, which is allowed, because it is not linearizable`;
+  }
+}
+
+function lostUpdate({ key, lost, by }: LostUpdate): string {
+  const [one, other] = [lost, by].map((operation) => nodeOf(observationOf(operation)));
+  const name = typeof key === 'string' ? visible(key, 40) : visibleJson(key, 40);
+  return `${other} read ${name}, then ${one} updated it, then ${other} overwrote that update. The addition at ${one} was lost`;
+}
+
+function step(each: TestStep): string {
+  if (each.kind === 'omitted') return plural(each.count, 'more step');
+  if (each.kind === 'operation') {
+    const { operation, outcome } = each.observation.operation;
+    const text = outcome === 'ok' ? describeOperation(operation, 40) : describeRequest(operation);
+    return `${text} at ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (failed)' : ' (outcome unknown)'}`;
+  }
+  const { fault: name, cutOff, nodes } = each.band;
+  const [start, stop] = faultSteps[cutOff.length > 0 ? 'isolated' : name] ?? [
+    `start ${name} at`,
+    `end ${name} at`,
+  ];
+  return `${each.kind === 'start' ? start : stop} ${listed(cutOff.length > 0 ? cutOff : nodes) || 'all nodes'}`;
+}
+
+const faultSteps: Readonly<Record<string, readonly [start: string, stop: string]>> = {
+  isolated: ['cut off', 'reconnect'],
+  partition: ['cut links of', 'restore links of'],
+  kill: ['kill', 'restart'],
+  pause: ['pause', 'resume'],
+  clock: ['skew the clock of', 'reset the clock of'],
+  slow: ['slow the links of', 'restore links of'],
+};
+
 const killed = ['was down', 'was killed', 'was killed and restarted'] as const;
 
 export const en: Sentences = {
@@ -96,9 +152,14 @@ export const en: Sentences = {
     violated: () => 'violation found',
     violation: (guarantee, anomaly, key) =>
       `${adjective.test(guarantee) ? 'Not' : 'Violates'} ${guarantee}${anomaly === undefined ? '' : `: ${anomaly}`}${key === undefined ? '' : ` on ${key}`}`,
+    afterPowerLoss: (headline, nodes) => `${headline}, after ${listed(nodes)} lost power`,
   },
   witness,
   fault,
+  clause,
+  lostUpdate,
+  test: (name, steps, mistake) =>
+    `${name}${mistake === undefined ? '' : ` looks for a program that ${mistake}`}${steps.length === 0 ? '' : `. Its steps: ${steps.map(step).join('; ')}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `The ${f} was interrupted after ${node} had ${direction} message number ${count} (${isResponse ? 'the response to ' : ''}${name}, ${direction === 'sent' ? 'to' : 'from'} ${peer})`,
   faults: {
@@ -107,7 +168,12 @@ export const en: Sentences = {
     kill: killed,
     'restart-all': killed,
     stop: ['was down', 'was stopped', 'was stopped and restarted'],
-    disk: ['was down', 'was killed and its disk damaged', 'restarted with a damaged disk'],
+    disk: ['was down', 'lost power', 'lost power and restarted'],
+    unsynced: [
+      'lost power and its unsynced data',
+      'lost power and its unsynced data',
+      'lost power and its unsynced data, and restarted',
+    ],
     'rejoin-empty': ['was down', 'was killed and its disk erased', 'restarted with an empty disk'],
     exited: ['was down', 'exited unexpectedly', 'exited unexpectedly and was restarted'],
     pause: ['was paused', 'was paused'],
@@ -128,6 +194,10 @@ export const en: Sentences = {
     'reads-find-nothing': {
       cause: 'no read ever returned a value, so reads probably use the wrong route, key or response field',
       fix: 'write a key and read it back by hand, and compare the requests with those that the test sends',
+    },
+    'no-messages': {
+      cause: 'no message crossed a link between the nodes',
+      fix: 'check that each node sends to the peer addresses that it was given, and look in its log for connection errors',
     },
     'no-replication': {
       cause: 'writes are not replicated to this node',
@@ -180,6 +250,10 @@ export const en: Sentences = {
         'leader-follower': 'forward reads to the leader, and fail them if it is unreachable',
         quorum: 'wait for R replicas, return the newest version, and fail the read if fewer respond',
       },
+    },
+    'unsynced-write': {
+      cause: 'a node acknowledges a write before syncing it to disk',
+      fix: 'call fsync after writing to the file, and reply only when it has returned',
     },
     'volatile-state': {
       cause: 'a node loses acknowledged state when it restarts',
@@ -256,7 +330,7 @@ export const en: Sentences = {
     },
     'no-total-order': {
       cause: 'replicas pick different winners among the same writes',
-      fix: 'give each write a unique, increasing version, and break ties the same way everywhere (by node id)',
+      fix: 'compare the versions that the nodes exchanged: a write must keep its version, and all nodes must order two versions the same way, also in a tie',
     },
     'check-then-act': {
       cause: 'the state is checked and updated in two steps, so concurrent requests both pass the check',
@@ -271,7 +345,13 @@ export const en: Sentences = {
     isPromised
       ? `yes (${because}). Before reporting a bug, repeat the run to confirm the violation`
       : `no (${because})`,
-  labels: { cause: 'Likely cause', fix: 'Fix', guarantee: 'Guarantee', promised: 'Promised by the database' },
+  labels: {
+    test: 'Test',
+    cause: 'Likely cause',
+    fix: 'Fix',
+    guarantee: 'Guarantee',
+    promised: 'Promised by the database',
+  },
   guarantees: {
     'strict-serializable': 'transactions appear to run one at a time, in real-time order',
     'strong-session-serializable': "transactions appear to run one at a time, in each client's order",

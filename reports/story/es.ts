@@ -1,9 +1,13 @@
 /** Verdicts in Spanish, with the terms used in distributed systems courses: líder, seguidor, quórum, solicitud. */
 import { describeRequest, labelOf, valueInWords } from '../data/describe.ts';
+import { visible, visibleJson } from '../data/text.ts';
+import type { LostUpdate } from '../messages/lostUpdate.ts';
 import { translator } from './catalog.ts';
 import { catalogEs } from './catalogEs.ts';
-import { isRead } from './observations.ts';
+import type { Clause } from './clauses.ts';
+import { isRead, observationOf } from './observations.ts';
 import type { Described, FaultSentence, Sentences } from './sentences.ts';
+import type { TestStep } from './steps.ts';
 import type { Divergence, Observation, OtherWitness, StaleRead, WrongSum } from './witness.ts';
 
 const anomalyNames = new Map([
@@ -21,6 +25,10 @@ const anomalyNames = new Map([
 const translate = translator(catalogEs);
 const nodeOf = ({ node }: Observation): string => node ?? 'un nodo';
 const returned = (read: Observation): string => `${nodeOf(read)} devolvió ${valueInWords(read.value)}`;
+
+function listed(words: readonly string[]): string {
+  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} y ${words.at(-1)}`;
+}
 
 function requestOf({ operation: { operation } }: Observation): string {
   const { f, value } = operation.invocation;
@@ -60,8 +68,7 @@ function divergence({ read, other, missing }: Divergence): string {
   if (missing.length === 0) return `En las lecturas finales, ${returned(read)} y ${returned(other)}`;
   const shown = missing.slice(0, missing.length > 4 ? 3 : 4).map(valueInWords);
   const values = shown.length < missing.length ? [...shown, `${missing.length - 3} más`] : shown;
-  const list = values.length < 2 ? values.join('') : `${values.slice(0, -1).join(', ')} y ${values.at(-1)}`;
-  return `En las lecturas finales, ${nodeOf(read)} no tenía ${list}, que ${nodeOf(other)} sí devolvió`;
+  return `En las lecturas finales, ${nodeOf(read)} no tenía ${listed(values)}, que ${nodeOf(other)} sí devolvió`;
 }
 
 function witness(described: Described): string {
@@ -115,6 +122,62 @@ function fault({
   return isBlamed ? `${node} ${state}` : `${node} ${state} durante ${operation}`;
 }
 
+const lostPower = (nodes: readonly string[]): string =>
+  `${nodes.length > 1 ? 'se quedaron' : 'se quedó'} sin energía`;
+
+function clause(fact: Clause): string {
+  const nodes = listed(fact.nodes);
+  switch (fact.code) {
+    case 'reached':
+      return `${requestOf(fact.write)} en ${nodeOf(fact.write)} ${fact.nodes.length === 0 ? 'no llegó a ningún otro nodo' : `llegó a ${nodes}`}`;
+    case 'missed':
+      return `se envió a ${nodes}, pero no llegó antes de la lectura`;
+    case 'unsent':
+      return `ningún nodo la envió a ${nodes} antes de la lectura`;
+    case 'late':
+      return `${nodes} no la recibió hasta que la lectura ya estaba en curso`;
+    case 'repeated':
+      return `${nodes} la recibió ${fact.count} veces`;
+    case 'crashed':
+      if (fact.unsynced === 'none') return `después ${fact.nodes.length > 1 ? 'cayeron' : 'cayó'} ${nodes}`;
+      return `${nodes} ${lostPower(fact.nodes)} ${fact.unsynced === 'this-write' ? 'antes de sincronizarla con el disco' : 'con datos sin sincronizar'}`;
+    case 'asked':
+      return `la lectura consultó a ${nodes}${fact.answered.length === fact.nodes.length ? '' : fact.answered.length === 0 ? ', sin obtener respuesta' : `, y obtuvo respuesta de ${listed(fact.answered)}`}`;
+    case 'lagging-service':
+      return `la lectura obtuvo un estado anterior de ${nodes}, lo cual está permitido porque no es linealizable`;
+  }
+}
+
+function lostUpdate({ key, lost, by }: LostUpdate): string {
+  const [one, other] = [lost, by].map((operation) => nodeOf(observationOf(operation)));
+  const name = typeof key === 'string' ? visible(key, 40) : visibleJson(key, 40);
+  return `${other} leyó ${name}, después ${one} lo actualizó, y después ${other} sobrescribió esa actualización. La suma en ${one} se perdió`;
+}
+
+function step(each: TestStep): string {
+  if (each.kind === 'omitted') return `${each.count} pasos más`;
+  if (each.kind === 'operation') {
+    const { operation, outcome } = each.observation.operation;
+    const text = translate(outcome === 'ok' ? labelOf(operation, 60) : describeRequest(operation));
+    return `«${text}» en ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (falló)' : ' (resultado desconocido)'}`;
+  }
+  const { fault: name, cutOff, nodes } = each.band;
+  const [start, stop] = faultSteps[cutOff.length > 0 ? 'isolated' : name] ?? [
+    `iniciar ${name} en`,
+    `terminar ${name} en`,
+  ];
+  return `${each.kind === 'start' ? start : stop} ${listed(cutOff.length > 0 ? cutOff : nodes) || 'todos los nodos'}`;
+}
+
+const faultSteps: Readonly<Record<string, readonly [start: string, stop: string]>> = {
+  isolated: ['aislar', 'reconectar'],
+  partition: ['cortar enlaces de', 'restaurar los enlaces de'],
+  kill: ['matar', 'reiniciar'],
+  pause: ['pausar', 'reanudar'],
+  clock: ['desfasar el reloj de', 'restaurar el reloj de'],
+  slow: ['ralentizar los enlaces de', 'restaurar los enlaces de'],
+};
+
 const killed = ['estaba caído', 'cayó', 'cayó y se reinició'] as const;
 
 export const es: Sentences = {
@@ -127,9 +190,13 @@ export const es: Sentences = {
     violated: () => 'se encontró una violación',
     violation: (guarantee, anomaly, key) =>
       `No cumple ${guarantee}${anomaly === undefined ? '' : `: ${anomalyNames.get(anomaly) ?? anomaly}`}${key === undefined ? '' : ` en ${key}`}`,
+    afterPowerLoss: (headline, nodes) => `${headline}, cuando ${listed(nodes)} ${lostPower(nodes)}`,
   },
   witness,
   fault,
+  clause,
+  lostUpdate,
+  test: (name, steps) => `${name}${steps.length === 0 ? '' : `. Sus pasos: ${steps.map(step).join('; ')}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `La ${f === 'read' ? 'lectura' : 'escritura'} se interrumpió después de que ${node} ${direction === 'sent' ? 'enviara' : 'recibiera'} su mensaje ${count} (${isResponse ? 'la respuesta a ' : ''}${name}, ${direction === 'sent' ? 'a' : 'de'} ${peer})`,
   faults: {
@@ -138,7 +205,12 @@ export const es: Sentences = {
     kill: killed,
     'restart-all': killed,
     stop: ['estaba detenido', 'se detuvo', 'se detuvo y se reinició'],
-    disk: ['estaba caído', 'cayó y su disco se dañó', 'se reinició con el disco dañado'],
+    disk: ['estaba caído', 'se quedó sin energía', 'se quedó sin energía y se reinició'],
+    unsynced: [
+      'se quedó sin energía y perdió datos sin sincronizar',
+      'se quedó sin energía y perdió datos sin sincronizar',
+      'se quedó sin energía, perdió datos sin sincronizar y se reinició',
+    ],
     'rejoin-empty': ['estaba caído', 'cayó y perdió su disco', 'se reinició con el disco vacío'],
     exited: ['estaba caído', 'terminó de forma inesperada', 'terminó de forma inesperada y se reinició'],
     pause: ['estaba en pausa', 'quedó en pausa'],
@@ -160,6 +232,10 @@ export const es: Sentences = {
       cause:
         'ninguna lectura devolvió un valor, así que la ruta, la clave o el campo de la respuesta deben de estar mal',
       fix: 'escribe y lee una clave a mano, y compara tus solicitudes con las que envía la prueba',
+    },
+    'no-messages': {
+      cause: 'ningún mensaje pasó por los enlaces entre los nodos',
+      fix: 'comprueba que cada nodo envía a las direcciones que recibió, y busca errores de conexión en su log',
     },
     'no-replication': {
       cause: 'las escrituras no se replican a este nodo',
@@ -214,6 +290,10 @@ export const es: Sentences = {
         quorum:
           'espera a R réplicas, devuelve la versión más reciente, y devuelve un error si responden menos',
       },
+    },
+    'unsynced-write': {
+      cause: 'un nodo confirma una escritura antes de sincronizarla con el disco',
+      fix: 'llama a fsync después de escribir en el archivo, y responde solo cuando haya terminado',
     },
     'volatile-state': {
       cause: 'un nodo pierde al reiniciarse lo que ya había confirmado',
@@ -291,7 +371,7 @@ export const es: Sentences = {
     },
     'no-total-order': {
       cause: 'las réplicas eligen ganadores distintos entre las mismas escrituras',
-      fix: 'da a cada escritura una versión única y creciente, y desempata igual en todos los nodos (por id de nodo)',
+      fix: 'compara las versiones que intercambiaron los nodos: una escritura debe conservar su versión, y todos los nodos deben ordenar igual dos versiones, también si empatan',
     },
     'check-then-act': {
       cause:
@@ -309,6 +389,7 @@ export const es: Sentences = {
       ? `sí (${because}). Antes de reportar un error, repite la prueba para confirmar la violación`
       : `no (${because})`,
   labels: {
+    test: 'Prueba',
     cause: 'Causa probable',
     fix: 'Solución',
     guarantee: 'Garantía',

@@ -1,26 +1,40 @@
 /** Builds the explanation of a violation: a headline, what happened, the likely cause and the fix. */
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
+import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { implies } from '../../harness/verdict/levels.ts';
-import { anomaliesOf, type FoundAnomaly } from '../data/anomalies.ts';
+import { anomaliesOf, type CheckedHistory, type FoundAnomaly } from '../data/anomalies.ts';
 import { capitalised } from '../data/format.ts';
-import { historyDataOf } from '../data/view.ts';
+import { historyDataOf, type HistoryData } from '../data/view.ts';
+import { clausesOf, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { ownNamesOf, withOwnNames } from './names.ts';
+import { isCrash } from './relevantFault.ts';
 import type { ByArchitecture, DescribedFault, Sentences } from './sentences.ts';
+import { stepsTo } from './steps.ts';
 import { observationsOf } from './witness.ts';
+
+/** How the run was set up, if that is known. */
+export interface Setting {
+  readonly config?: RunConfig | undefined;
+  /** The mistake that the run's directed test looks for. */
+  readonly mistake?: string | undefined;
+}
 
 /** Explains the most informative violation of a run; undefined if the run has none. */
 export function explainRun(
   sentences: Sentences,
   history: readonly Op[],
   results: Checked & Pick<Results, 'valid'>,
+  recorded: Setting & Pick<CheckedHistory, 'messages' | 'trace'> = {},
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
-  return explainFirst(sentences, results, anomaliesOf({ ...historyDataOf(history), results }));
+  const run = { ...historyDataOf(history), ...recorded, results };
+  return explainFirst(sentences, results, anomaliesOf(run), run);
 }
 
 type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis'>;
@@ -30,6 +44,7 @@ export function explainFirst(
   sentences: Sentences,
   { guarantee, system }: Pick<Checked, 'guarantee' | 'system'>,
   [violation, ...others]: readonly Violation[],
+  run: Setting & Pick<HistoryData, 'operations' | 'bands'> = { operations: [], bands: [] },
 ): Explanation | undefined {
   if (violation === undefined) return undefined;
   const { anomaly, checkers, diagnosis } = violation;
@@ -38,7 +53,14 @@ export function explainFirst(
   const advice = diagnosis.cause && sentences.causes[diagnosis.cause];
   const forArchitecture = (text: ByArchitecture): string =>
     typeof text === 'string' ? text : (text[diagnosis.architecture] ?? text.any);
-  const rows: Row[] = advice ? [{ label: labels.cause, text: forArchitecture(advice.cause) }] : [];
+  const rows: Row[] = [];
+  const test = run.config?.test;
+  if (test !== undefined)
+    rows.push({
+      label: labels.test,
+      text: sentences.test(test, stepsTo(diagnosis.witness, run), run.mistake),
+    });
+  if (advice) rows.push({ label: labels.cause, text: forArchitecture(advice.cause) });
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
     const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
@@ -48,16 +70,25 @@ export function explainFirst(
   const check = level ?? checkers[0] ?? '';
   const isRedundant =
     diagnosis.witness.kind === 'other' && [check, `non-${check}`, 'non-linearizable'].includes(anomaly.kind);
+  const title = headline.violation(check, isRedundant ? undefined : name, anomaly.key);
+  const damaged = powerLossIn(diagnosis);
   return {
-    headline: headline.violation(check, isRedundant ? undefined : name, anomaly.key),
+    headline: damaged.length === 0 ? title : headline.afterPowerLoss(title, damaged),
     checkers,
     others: others.length,
-    what: describeViolation(sentences, violation),
+    what: withOwnNames(describeViolation(sentences, violation), ownNamesOf(run.config ?? {})),
     rows,
     ...(level && {
       definition: { label: labels.guarantee, text: `${level}: ${sentences.guarantees[level]}` },
     }),
   };
+}
+
+/** The nodes that lost unsynced data while the value disappeared. If messages show which of them had it, only those. */
+function powerLossIn({ fault, finding }: Diagnosis): readonly string[] {
+  const damaged = fault?.band.unsynced ?? [];
+  const holders = damaged.filter((node) => finding?.journey?.crashed.some((each) => each.node === node));
+  return holders.length > 0 ? holders : damaged.filter((node) => node === fault?.node);
 }
 
 /** The standard English name of the anomaly that the witness shows. */
@@ -79,7 +110,7 @@ export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation,
   }
 }
 
-/** One sentence for the witness, plus one each for the relevant fault and a sweep's breakpoint, if any. */
+/** One sentence for the witness, plus one each for the relevant fault, a sweep's breakpoint and the messages, if any. */
 export function describeViolation(
   sentences: Sentences,
   { anomaly, diagnosis }: Omit<Violation, 'checkers'>,
@@ -90,16 +121,27 @@ export function describeViolation(
       ? capitalised(sentences.other(witness, anomaly.explanation.replace(/\.$/, '')))
       : sentences.witness(witness);
   const boundary = breakpoint === undefined ? [] : [sentences.breakpoint(breakpoint)];
-  return [what, ...describeFault(sentences, diagnosis), ...boundary].map((text) => `${text}.`).join(' ');
+  return [what, ...describeFault(sentences, diagnosis), ...boundary, ...describeFinding(sentences, diagnosis)]
+    .map((text) => `${text}.`)
+    .join(' ');
 }
 
-function describeFault(
-  { faults, fault: sentence }: Sentences,
-  { witness, fault }: Diagnosis,
-): readonly string[] {
+function describeFinding(sentences: Sentences, diagnosis: Diagnosis): readonly string[] {
+  const lostUpdate = diagnosis.finding?.lostUpdate;
+  if (lostUpdate !== undefined) return [sentences.lostUpdate(lostUpdate)];
+  const clauses = clausesOf(diagnosis).map(sentences.clause);
+  // A node's name keeps its case.
+  return clauses.length === 0 ? [] : [clauses.join('; ').replace(/^(?!n\d).+/s, capitalised)];
+}
+
+function describeFault({ faults, fault: sentence }: Sentences, diagnosis: Diagnosis): readonly string[] {
+  const { witness, fault } = diagnosis;
   if (fault?.node === undefined) return [];
+  // The sentence about the messages says more about the same crash.
+  const crashed = clausesOf(diagnosis).flatMap((clause) => (clause.code === 'crashed' ? clause.nodes : []));
+  if (isCrash(fault.band) && crashed.includes(fault.node)) return [];
   const { band, node, when, gapNs, subject } = fault;
-  const name = band.cutOff.includes(node) ? 'isolated' : band.fault;
+  const name = faultNameOf(band, node);
   // An imported history may contain faults that have no description here.
   if (!Object.hasOwn(faults, name)) return [];
   const isBlamed = witness.kind !== 'other' && subject.operation === observationsOf(witness)[0]?.operation;

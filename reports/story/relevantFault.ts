@@ -1,9 +1,10 @@
 /**
- * Finds the fault that is relevant to a witness. It must have hit one of the witness's nodes, at a time when it could
- * affect one of the witness's operations. Being the run's most recent fault is not enough.
+ * Finds the fault that is relevant to a witness. It must have hit a node that had the value or should have had it, at a
+ * time when it could affect that value. Being the run's most recent fault is not enough.
  */
 import { activeIn, type Band } from '../data/bands.ts';
-import { isolationOf, isRead } from './observations.ts';
+import type { Loss } from './loss.ts';
+import { isolationOf, isRead, replicationNs } from './observations.ts';
 import { observationsOf, type Observation, type StaleRead, type Witness } from './witness.ts';
 
 export interface RelevantFault {
@@ -16,9 +17,6 @@ export interface RelevantFault {
   readonly when: 'during' | 'before' | 'after';
   readonly gapNs: number;
 }
-
-/** How long after its acknowledgement a write may still be replicating. */
-const replicationNs = 250e6;
 
 /** Faults that terminate a process, which loses all in-memory state. */
 const crashes: readonly string[] = ['kill', 'stop', 'restart-all', 'disk', 'rejoin-empty', 'exited'];
@@ -72,13 +70,22 @@ export function skewDuring(
 /**
  * Returns undefined if no fault is relevant. Alternatives are tried from strongest evidence to weakest. O(faults).
  */
-export function relevantFaultOf(witness: Witness, bands: readonly Band[]): RelevantFault | undefined {
+export function relevantFaultOf(
+  witness: Witness,
+  bands: readonly Band[],
+  loss?: Loss,
+): RelevantFault | undefined {
   switch (witness.kind) {
     case 'stale':
-      return faultForStaleRead(witness, bands);
+      return faultForStaleRead(witness, bands, loss);
     case 'diverged': {
       const { read, write } = witness;
-      return write && (faultNearWrite(write, read, bands) ?? restart(write, read, bands));
+      return (
+        powerLoss(loss) ??
+        restartOfHolder(read, loss) ??
+        (write && faultNearWrite(write, read, bands)) ??
+        crashIn(loss)
+      );
     }
     case 'sum':
       if (witness.side === 'more') return undefined;
@@ -101,20 +108,47 @@ export function relevantFaultOf(witness: Witness, bands: readonly Band[]): Relev
 }
 
 function faultForStaleRead(
-  { read, newer, overwritten, order }: StaleRead,
+  { read, newer, overwritten }: StaleRead,
   bands: readonly Band[],
+  loss: Loss | undefined,
 ): RelevantFault | undefined {
-  const writerCrash = crashesBetween(newer, read, bands).find((band) => hits(band, newer.node));
   return (
-    (read.node === newer.node ? restart(newer, read, bands) : undefined) ??
+    (read.node === newer.node ? (powerLoss(loss) ?? restartOfHolder(read, loss)) : undefined) ??
     (isRead(newer.operation) ? undefined : isolation(newer, bands)) ??
     isolation(read, bands) ??
+    powerLoss(loss) ??
+    restartOfHolder(read, loss) ??
     (read.value === null ? undefined : skewDuring([newer, overwritten], bands)) ??
-    faultNearWrite(newer, read, bands) ??
-    // A lost write is missing everywhere, so the node of the final read is arbitrary.
-    (order === 'final' ? undefined : restart(newer, read, bands)) ??
-    (writerCrash && related(writerCrash, newer.node, newer))
+    // A fault that hindered replication does not explain the loss of a value that had been replicated.
+    ((loss?.holders.length ?? 0) > 1 ? crashIn(loss) : undefined) ??
+    faultNearWrite(newer, loss?.lacked ?? read, bands) ??
+    crashIn(loss)
   );
+}
+
+/** A power loss that destroyed unsynced data while the value disappeared, preferably at a node that had the value. */
+function powerLoss(loss: Loss | undefined): RelevantFault | undefined {
+  if (loss === undefined) return undefined;
+  const damaged = loss.crashes.flatMap((band) =>
+    (band.unsynced ?? []).map((node) => related(band, node, loss.had)),
+  );
+  return damaged.find(({ node }) => loss.holders.includes(node ?? '')) ?? damaged[0];
+}
+
+/** The crash of a reader that had the value. */
+function restartOfHolder(read: Observation, loss: Loss | undefined): RelevantFault | undefined {
+  return loss?.holders.includes(read.node ?? '') ? restart(undefined, read, loss.crashes) : undefined;
+}
+
+/** A crash while the value disappeared: of a node that had it, of the reader, or else of any node. */
+function crashIn(loss: Loss | undefined): RelevantFault | undefined {
+  if (loss === undefined) return undefined;
+  const { crashes: bands, holders, had, lacked } = loss;
+  const [first] = bands;
+  const ofHolders = bands.flatMap((band) =>
+    holders.filter((node) => hits(band, node)).map((node) => related(band, node, had)),
+  );
+  return ofHolders[0] ?? restart(undefined, lacked, bands) ?? (first && related(first, undefined, had));
 }
 
 function isolation(subject: Observation, bands: readonly Band[]): RelevantFault | undefined {

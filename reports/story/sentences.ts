@@ -5,11 +5,17 @@
  */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { Guarantee } from '../../harness/contract/guarantee.ts';
+import type { LostUpdate } from '../messages/lostUpdate.ts';
 import type { Cause } from './causes.ts';
+import type { Clause } from './clauses.ts';
 import type { Architecture } from './context.ts';
+import type { TestStep } from './steps.ts';
 import type { Observation, OtherWitness, Witness } from './witness.ts';
 
-/** `isolated` is a partition that leaves the node in a minority. `exited` is a node that exited unexpectedly. */
+/**
+ * `isolated` is a partition that leaves the node in a minority, `unsynced` a power loss that destroyed data, and `exited`
+ * a node that exited unexpectedly.
+ */
 export type DescribedFault =
   | 'isolated'
   | 'partition'
@@ -23,6 +29,7 @@ export type DescribedFault =
   | 'flaky'
   | 'clock'
   | 'disk'
+  | 'unsynced'
   | 'exited';
 
 /**
@@ -63,6 +70,7 @@ export interface Sentences {
      * the guarantee.
      */
     readonly violation: (guarantee: string, anomaly: string | undefined, key: string | undefined) => string;
+    readonly afterPowerLoss: (headline: string, nodes: readonly string[]) => string;
   };
   readonly witness: (witness: Described) => string;
   /** Describes any other anomaly, given the checker's own explanation in English. */
@@ -70,10 +78,15 @@ export interface Sentences {
   readonly faults: Readonly<Record<DescribedFault, FaultPhrases>>;
   readonly fault: (fault: FaultSentence) => string;
   readonly breakpoint: (hit: BreakpointHit) => string;
+  /** One clause for each fact about a value's way through the messages. */
+  readonly clause: (clause: Clause) => string;
+  readonly lostUpdate: (update: LostUpdate) => string;
+  /** What a directed test did, and the mistake that it looks for, which is known only in English. */
+  readonly test: (name: string, steps: readonly TestStep[], mistake: string | undefined) => string;
   readonly causes: Readonly<Record<Cause, { readonly cause: ByArchitecture; readonly fix: ByArchitecture }>>;
   /** States whether a database promises the violated guarantee, with the reason from its definition. */
   readonly promised: (isPromised: boolean, because: string) => string;
-  readonly labels: Readonly<Record<'cause' | 'fix' | 'guarantee' | 'promised', string>>;
+  readonly labels: Readonly<Record<'cause' | 'fix' | 'guarantee' | 'promised' | 'test', string>>;
   /** A one-line definition of each guarantee, for readers who do not know it by name. */
   readonly guarantees: Readonly<Record<Guarantee, string>>;
 }

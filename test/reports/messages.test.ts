@@ -4,9 +4,8 @@ import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import { nodeId } from '../../harness/base/ids.ts';
 import type { Json, JsonObject } from '../../harness/base/json.ts';
-import { anomaliesOf } from '../../reports/data/anomalies.ts';
+import { anomaliesOf, type FoundAnomaly } from '../../reports/data/anomalies.ts';
 import { historyDataOf, type HistoryData } from '../../reports/data/view.ts';
-import { findingOf } from '../../reports/messages/finding.ts';
 import { findLostUpdate } from '../../reports/messages/lostUpdate.ts';
 import { selectTraced } from '../../reports/messages/selection.ts';
 import { storyOf } from '../../reports/messages/story.ts';
@@ -14,10 +13,14 @@ import { traceOf, traceOfSlowest, type Trace } from '../../reports/messages/trac
 import {
   bodyOf,
   carries,
+  findIn,
   transitsOf,
   type FindMessages,
   type Transit,
 } from '../../reports/messages/transit.ts';
+import { en } from '../../reports/story/en.ts';
+import { es } from '../../reports/story/es.ts';
+import { describeViolation } from '../../reports/story/explanation.ts';
 
 const ms = 1e6;
 
@@ -56,11 +59,6 @@ function line(
   return { from, to, sentNs: sentMs * ms, timeNs: timeMs * ms, fate, message };
 }
 
-const finderOf =
-  (lines: readonly MessageRecord[]): FindMessages =>
-  (fromNs, toNs, isWanted) =>
-    lines.filter((one) => one.timeNs >= fromNs && one.timeNs <= toNs && isWanted(JSON.stringify(one)));
-
 /** 7 is added at n1, but the final read at n3 lacks it. */
 const lost = [
   ...operation(1, 1, [100, 104], 'add', 7),
@@ -71,7 +69,7 @@ const answered = line('n3', 'c9', [914, 914], { type: 'read_ok', messages: [6] }
 const toN2 = line('n1', 'n2', [101, 102], { type: 'broadcast', message: 7 });
 const toN3 = line('n1', 'n3', [101.5, 102.5], { type: 'broadcast', message: 7 }, 'dropped');
 
-function traced(view: HistoryData, find: FindMessages): Trace {
+function divergence(view: HistoryData, messages?: FindMessages): FoundAnomaly {
   const reads = view.operations.filter(({ operation: { invocation } }) => invocation.f === 'read');
   const anomaly = {
     kind: 'diverged',
@@ -81,17 +79,25 @@ function traced(view: HistoryData, find: FindMessages): Trace {
   };
   const checkers = { convergence: { valid: false, anomalies: [anomaly], stats: {} } as const };
   const guarantee = { claimed: ['convergence'], judged: ['convergence'] } as const;
-  const [found] = anomaliesOf({ ...view, results: { checkers, guarantee } });
+  const [found] = anomaliesOf({ ...view, messages, results: { checkers, guarantee } });
   assert.ok(found);
-  return traceOf(found, { ...view, find });
+  return found;
 }
 
+function traced(view: HistoryData, find: FindMessages): Trace {
+  return traceOf(divergence(view), { ...view, find });
+}
+
+/** The sentence that the messages add to the explanation. */
 function findingFor(
   events: readonly Omit<Op, 'index'>[],
   lines: readonly MessageRecord[],
+  language = en,
 ): string | undefined {
-  const find = finderOf(lines);
-  return findingOf(traced(historyData(events), find), find);
+  const sentences = describeViolation(language, divergence(historyData(events), findIn(lines))).split(
+    /(?<=\.) /,
+  );
+  return sentences.find((sentence) => /^(Add|La operación add) 7/.test(sentence));
 }
 
 describe('the messages around a violation', () => {
@@ -101,7 +107,7 @@ describe('the messages around a violation', () => {
       nemesis(50, 'start-partition', ['n3']),
       nemesis(400, 'stop-partition', ['n3']),
     ]);
-    const find = finderOf([toN2, toN3, answered]);
+    const find = findIn([toN2, toN3, answered]);
     const trace = traced(view, find);
     const { lanes, steps } = storyOf(
       { ...view, find, history: [], results: {} },
@@ -122,25 +128,42 @@ describe('the messages around a violation', () => {
   });
 
   it('explain how the value was lost', () => {
-    assert.equal(
-      findingFor(lost, [toN2, toN3, answered]),
-      'n3 never received 7: the message carrying the value did not arrive, and the value was not sent again before the read.',
-    );
-    assert.equal(
-      findingFor(lost, [toN3, answered]),
-      'No other node received 7: the message carrying the value did not arrive, and the value was not sent again before the read.',
-    );
-    assert.equal(findingFor(lost, [answered]), 'n1 did not send 7 to any node before the read.');
-    assert.equal(
-      findingFor(lost, [toN2, answered]),
-      'n2 received 7, but no node sent it to n3 before the read.',
-    );
     const arrived = { ...toN3, fate: 'arrived' } as const;
-    assert.equal(findingFor(lost, [arrived, answered]), 'n3 received 7 at 0.102 s, but did not return it.');
+    const again = { ...arrived, sentNs: 500 * ms, timeNs: 501 * ms };
+    const late = { ...arrived, timeNs: 912 * ms };
+    const notInTime = 'it was sent to n3, but did not arrive before the read';
+    for (const [lines, expected] of [
+      [[toN2, toN3], `reached n2; ${notInTime}`],
+      [[toN3], `reached no other node; ${notInTime}`],
+      [[], 'reached no other node'],
+      [[toN2], 'reached n2; no node sent it to n3 before the read'],
+      [[toN2, late], 'reached n2; n3 received it only during the read'],
+      [[arrived], 'reached n3'],
+      [[arrived, again], 'reached n3; n3 received it 2 times'],
+    ] as const)
+      assert.equal(findingFor(lost, [...lines, answered]), `Add 7 at n1 ${expected}.`);
+    const killed = [...lost, nemesis(200, 'start-kill', ['n3']), nemesis(300, 'stop-kill', ['n3'])];
+    assert.equal(findingFor(killed, [arrived, answered]), 'Add 7 at n1 reached n3; n3 then went down.');
+    assert.equal(findingFor(killed, [arrived, again, answered]), 'Add 7 at n1 reached n3.');
     assert.equal(
-      findingFor([...lost, nemesis(200, 'start-kill', ['n3'])], [arrived, answered]),
-      'n3 received 7 at 0.102 s. It went down at 0.200 s, and did not return the value after restarting.',
+      findingFor(lost, [toN2, toN3, answered], es),
+      'La operación add 7 en n1 llegó a n2; se envió a n3, pero no llegó antes de la lectura.',
     );
+  });
+
+  it('contradict a missing retransmission if the value was sent after the fault', () => {
+    const view = historyData([
+      ...lost,
+      nemesis(50, 'start-pause', ['n3']),
+      nemesis(400, 'stop-pause', ['n3']),
+    ]);
+    const causeWith = (...lines: readonly MessageRecord[]): string | undefined =>
+      divergence(view, findIn([toN2, toN3, ...lines, answered])).diagnosis.cause;
+    const sync = line('n1', 'n3', [800, 801], { type: 'sync', seen: [6, 7] });
+    assert.equal(causeWith(), 'no-retransmission');
+    assert.equal(causeWith(sync), undefined);
+    assert.equal(causeWith({ ...sync, fate: 'dropped' }), undefined);
+    assert.equal(causeWith({ ...sync, message: { type: '57 bytes' } }), undefined);
   });
 
   it('show that a service returned a stale value', () => {
@@ -149,7 +172,7 @@ describe('the messages around a violation', () => {
     const reply = line('seq-kv', 'n3', [912, 913], { type: 'read_ok', value: [6], in_reply_to: 2 });
     assert.match(
       findingFor(lost, [write, read, reply, answered]) ?? '',
-      /^n3 read from seq-kv, which had stored 7 /,
+      /^Add 7 at n1 reached seq-kv; the read got an earlier state from seq-kv, which is allowed/,
     );
   });
 
@@ -165,16 +188,26 @@ describe('the messages around a violation', () => {
       ...request('n3', 911, 1, { type: 'read', key: 'other' }),
       ...request('n3', 913, 2, { type: 'read', key: 'set' }),
     ];
-    const keys = traced(view, finderOf(lines)).transits.flatMap((transit) => bodyOf(transit)['key'] ?? []);
+    const keys = traced(view, findIn(lines)).transits.flatMap((transit) => bodyOf(transit)['key'] ?? []);
     assert.deepEqual(keys, ['set', 'set']);
   });
 
   it('give no explanation that the log cannot prove', () => {
     // The log was truncated before the response.
-    assert.equal(findingFor(lost, [toN2, toN3]), undefined);
+    assert.equal(findingFor(lost, [toN2, toN3]), 'Add 7 at n1 reached n2.');
+    assert.equal(findingFor(lost, [toN3]), undefined);
     // The middle of a long message is not logged.
     const cut = { ...line('n2', 'n3', [200, 201], {}), message: '{"seen":[1,2 … 9,10]}' };
-    assert.equal(findingFor(lost, [toN2, toN3, cut, answered]), undefined);
+    for (const hiding of [
+      cut,
+      { ...cut, message: { type: '57 bytes' } },
+      line('n2', 'n3', [200, 201], { text: '6,7' }),
+    ])
+      assert.equal(findingFor(lost, [toN2, toN3, hiding, answered]), 'Add 7 at n1 reached n2.');
+    // No value was ever recognised in these messages.
+    assert.equal(findingFor(lost, [line('n1', 'n3', [200, 201], { packed: 'Bw==' }), answered]), undefined);
+    // This 7 is older than the addition, so it is some other number.
+    assert.equal(findingFor(lost, [line('n2', 'n3', [50, 51], { ports: [7] }), toN2, answered]), undefined);
   });
 });
 
@@ -195,7 +228,7 @@ describe('a lost update', () => {
   ];
 
   it('is found, along with the addition that overwrote it', () => {
-    const found = findLostUpdate(operations, finderOf(lines));
+    const found = findLostUpdate(operations, findIn(lines));
     assert.deepEqual(
       [found?.lost, found?.by].map((one) => one?.operation.invocation.value),
       [2, 5],
@@ -212,9 +245,9 @@ describe('a lost update', () => {
 
   it('is not reported if the node read again, or the second sum includes the first', () => {
     const again = request('n2', 35, { type: 'read' });
-    assert.equal(findLostUpdate(operations, finderOf([...lines, again])), undefined);
+    assert.equal(findLostUpdate(operations, findIn([...lines, again])), undefined);
     const larger = request('n2', 45, { type: 'write', value: 7 });
-    assert.equal(findLostUpdate(operations, finderOf([...lines.slice(0, 3), larger])), undefined);
+    assert.equal(findLostUpdate(operations, findIn([...lines.slice(0, 3), larger])), undefined);
   });
 });
 
@@ -224,6 +257,7 @@ describe('a message', () => {
 
   it('carries a value in its body, but not in its message ids', () => {
     assert.ok(holds({ type: 'gossip', seen: [3, [5]] }));
+    assert.ok(!holds({ type: 'gossip', term: 5, clock: [5, 0], attempt: 5, seen: [] }));
     assert.ok(!holds({ type: 'gossip', msg_id: 5, in_reply_to: 5, seen: [55] }));
   });
 
@@ -234,9 +268,26 @@ describe('a message', () => {
       { key: 2, value: 5 },
       { term: 1, index: 5 },
       { key: 1, value: 4, version: 5 },
+      { store: { 1: { value: 4, version: 5, clock: { n1: 5 } }, 2: { value: 5 } } },
+      { clock: { 1: 5 } },
     ])
       assert.ok(!holds(body, 'k1'), JSON.stringify(body));
   });
+
+  it('carries the value of a key in an HTTP body or URL', () => {
+    const holdsOverHttp = (message: JsonObject): boolean =>
+      transitsOf([{ ...toN2, message }]).some((transit) => carries(transit, { value: 5, key: 'k1' }));
+    assert.ok(holdsOverHttp({ type: 'POST /sync', body: { k1: { value: 5, vector_clock: { 1: 2 } } } }));
+    assert.ok(holdsOverHttp({ type: 'PUT /store/k1', body: { value: 5 } }));
+    assert.ok(holdsOverHttp({ type: 'POST /store?key=k1&value=5' }));
+    assert.ok(holdsOverHttp({ type: 'HTTP 200', request: 'GET /load/k1', body: { value: 5 } }));
+    assert.ok(!holdsOverHttp({ type: 'POST /sync', body: { seen: { 1: 5 } } }));
+    assert.ok(!holdsOverHttp({ type: 'POST /sync', body: { k1: [4, 5] } }));
+    assert.ok(!holdsOverHttp({ type: 'PUT /store/k10', body: { value: 5 } }));
+  });
+
+  it('is distinct from another that was sent at the same instant', () =>
+    assert.equal(transitsOf([toN2, line('n1', 'n2', [101, 102], { type: 'heartbeat' })]).length, 2));
 
   it('counts once if it was held and then delivered', () => {
     const held = line('n1', 'n2', [1, 2], {}, 'held');
@@ -255,7 +306,7 @@ describe('the slowest operation', () => {
     const asked = line('n2', 'seq-kv', [21, 22], { type: 'read', key: 'sum', msg_id: 0 });
     const reply = line('seq-kv', 'n2', [22, 88], { type: 'read_ok', value: 3, in_reply_to: 0 });
     const other = line('n2', 'n1', [30, 31], { type: 'gossip' });
-    const trace = traceOfSlowest({ ...view, find: finderOf([asked, reply, other]) });
+    const trace = traceOfSlowest({ ...view, find: findIn([asked, reply, other]) });
     assert.deepEqual(
       trace?.transits.map(({ to }) => to),
       ['seq-kv', 'n2'],
@@ -272,7 +323,7 @@ describe('the slowest operation', () => {
       line('n2', 'n1', [70, 80], { type: 'done' }),
       line('n3', 'n1', [40, 50], { type: 'heartbeat' }),
     ];
-    const trace = traceOfSlowest({ ...view, find: finderOf(lines) });
+    const trace = traceOfSlowest({ ...view, find: findIn(lines) });
     const types = trace?.transits.map((transit) => bodyOf(transit)['type']);
     assert.deepEqual(types, ['forward', 'append', 'appended', 'done']);
   });

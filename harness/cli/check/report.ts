@@ -1,9 +1,9 @@
 /** The text that `check` prints for one file. */
+import { dirname } from 'node:path';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { en } from '../../../reports/story/en.ts';
-import { explainRun } from '../../../reports/story/explanation.ts';
 import { isKeyless, listed, reference } from '../../checkers/describe.ts';
 import { stats } from '../../results/evidence/successes.ts';
 import { summarizeStaleness, withoutTimes } from '../../checkers/staleness/staleness.ts';
@@ -18,6 +18,7 @@ import type { CheckInput } from '../../engine/check/input.ts';
 import type { CheckedFile } from '../../engine/check/evaluate.ts';
 import { operationsAt } from '../../history/operationsAt.ts';
 import { drawingOf } from '../../../reports/drawing.ts';
+import { explainStored } from '../../engine/explainStored.ts';
 import { explanationLines, marked } from '../summary.ts';
 import type { Anomaly, Validity, Verdict } from '../../contract/verdict.ts';
 
@@ -129,7 +130,7 @@ function runExplanationLines(
     guarantee,
     model,
   };
-  const explanation = explainRun(en, [...history.ops()], results);
+  const explanation = explainStored(en, dirname(recording.source.file), [...history.ops()], results);
   if (explanation === undefined) return [];
   const more = `  ${plural(explanation.others, 'more violation')}; --json prints all`;
   return [...explanationLines(explanation), ...(explanation.others > 0 ? [more] : [])];

@@ -1,10 +1,11 @@
 /** Prints the result of a campaign, as text or as JSON. */
 import { plural } from '../../../reports/data/format.ts';
+import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
-import type { SimFailure, SimResult } from '../../engine/sim/result.ts';
+import type { ShrunkFailure, SimFailure, SimResult } from '../../engine/sim/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { spelled } from '../spelling.ts';
-import { marked } from '../summary.ts';
+import { explanationLines, marked } from '../summary.ts';
 
 /** `--json` lists all failures. */
 const failuresShown = 5;
@@ -70,13 +71,19 @@ export function campaignSummary(result: SimResult): string {
 function shrunkLines({ seed, folder, shrunk, explanation }: SimFailure): readonly string[] {
   if (folder === undefined || shrunk === undefined) return [];
   const { faults, operations, nodes, repro } = shrunk;
-  const details = shrunk.explanation === explanation ? [] : shrunk.explanation.split('\n');
+  const proof = shrunk.explanation === explanation ? [] : shrunk.explanation.split('\n');
+  const details = shrunk.diagnosis === undefined ? proof : diagnosisLines(shrunk.diagnosis);
   return [
     '',
     `Seed ${seed}, shrunk to ${plural(faults, 'fault')} and ${plural(operations, 'operation')} on ${plural(nodes, 'node')}:`,
     ...[...details, `report  ${runPaths(folder).report}`, `replay  ${repro}`].map((line) => `  ${line}`),
     '',
   ];
+}
+
+/** Values come from the system under test, and may contain terminal escapes. */
+export function diagnosisLines(diagnosis: NonNullable<ShrunkFailure['diagnosis']>): readonly string[] {
+  return [diagnosis.headline, ...explanationLines(diagnosis).map((line) => line.slice(2))].map(legible);
 }
 
 /** The reasons why the campaign is not a pass, apart from its failures. */

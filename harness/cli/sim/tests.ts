@@ -10,7 +10,7 @@ import { testsVerdict } from '../jepsen/testsVerdict.ts';
 import { spelled } from '../spelling.ts';
 import { marked } from '../summary.ts';
 import { clearProgress } from './progress.ts';
-import { campaignJson, whyUnknown } from './summary.ts';
+import { campaignJson, diagnosisLines, whyUnknown } from './summary.ts';
 
 /** Also sets the exit code. */
 export async function printTests(options: SimOptions, isJson: boolean): Promise<void> {
@@ -33,8 +33,12 @@ function testText(title: string, result: TestResult): string {
     first === undefined
       ? [...whyUnknown(result), ...caveats.map((caveat) => `warning: ${caveat}`)]
       : [
-          `${first.kind}: ${first.explanation}`,
-          `This test catches a program that ${directedTestNamed(test)?.mistake}.`,
+          ...(first.shrunk?.diagnosis === undefined
+            ? [
+                `${first.kind}: ${first.explanation}`,
+                `This test catches a program that ${directedTestNamed(test)?.mistake}.`,
+              ]
+            : diagnosisLines(first.shrunk.diagnosis)),
           ...(seeds > 1 ? [`${failures.length} of ${plural(seeds, 'seed')} failed`] : []),
           ...(first.folder === undefined ? [] : [`report  ${runPaths(first.folder).report}`]),
           `repeat  ${spelled(first.repro)}`,

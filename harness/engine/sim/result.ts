@@ -1,4 +1,5 @@
 /** The result of a campaign, and its verdict. */
+import type { Explanation } from '../../contract/explanation.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { validityOf, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
@@ -22,6 +23,8 @@ export interface ShrunkFailure {
   readonly faults: number;
   readonly operations: number;
   readonly explanation: string;
+  /** The explanation in its report. Absent after a crash or a broken invariant, which need not show in the history. */
+  readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows'>;
   /** The command that replays it. */
   readonly repro: string;
 }

@@ -1,8 +1,13 @@
 /** Runs a campaign: many seeds in virtual time, each checked like a real run. */
 import { randomInt } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { en } from '../../../reports/story/en.ts';
 import { release } from '../../build/release.ts';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
+import type { Results } from '../../contract/results.ts';
+import { runPaths } from '../../store/runFolder.ts';
+import { explainStored } from '../explainStored.ts';
 import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simDefaults, type CampaignOptions } from './campaign.ts';
@@ -188,10 +193,20 @@ async function storeFailure(
   const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
   const { operations, explanation } = run.trial;
   const { nodes, schedule } = run.scenario;
+  const results = JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
+  const explained = run.failure === null ? explainStored(en, folder, run.history, results, run) : undefined;
+  const diagnosis = explained && { headline: explained.headline, what: explained.what, rows: explained.rows };
   return {
     ...failure,
     folder,
-    shrunk: { nodes, faults: schedule.length, operations, explanation, repro: replayLine(folder) },
+    shrunk: {
+      nodes,
+      faults: schedule.length,
+      operations,
+      explanation,
+      ...(diagnosis && { diagnosis }),
+      repro: replayLine(folder),
+    },
   };
 }
 

@@ -1,7 +1,6 @@
 /** Runs one trial in a worker process, so that grading continues whatever the program does. */
 import { rmSync } from 'node:fs';
 import { basename, relative } from 'node:path';
-import { explainRun } from '../../../reports/story/explanation.ts';
 import { languages } from '../../../reports/story/languages.ts';
 import type { Op } from '../../contract/event.ts';
 import { Interrupted, messageOf, UsageError } from '../../contract/exit.ts';
@@ -12,6 +11,7 @@ import type { Checked, RunResult } from '../../contract/runOptions.ts';
 import { shellCommand, shellQuote } from '../../text/shellQuote.ts';
 import { messageLogVariable } from '../../engine/messageCapture.ts';
 import { settingsOf } from '../../engine/options.ts';
+import { explainStored } from '../../engine/explainStored.ts';
 import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
 import { readHistory } from '../../engine/check/library.ts';
@@ -79,7 +79,7 @@ export async function runTrial(trial: PlannedTrial, context: TrialContext): Prom
     outcome,
     ...(isLate && { isLate }),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(why) : why }),
-    ...(outcome === 'violated' && explanations(history, results)),
+    ...(outcome === 'violated' && explanations(folder, history, results)),
     ...(results.problem && {
       problem: { ...results.problem, explanation: relativePaths(results.problem.explanation) },
     }),
@@ -132,11 +132,12 @@ async function execute(
 
 /** Explains the violation in every language, so that the reports can be regenerated in any of them. */
 function explanations(
+  folder: string,
   history: readonly Op[],
   results: Results,
 ): Partial<Pick<GradedTrial, 'why' | 'advice'>> {
   const translations = Object.entries(languages).flatMap(([language, sentences]) => {
-    const explanation = explainRun(sentences, history, results);
+    const explanation = explainStored(sentences, folder, history, results);
     return explanation === undefined ? [] : [[language, explanation] as const];
   });
   if (translations.length === 0) return {};

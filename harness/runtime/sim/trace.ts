@@ -2,11 +2,8 @@
 import type { Descriptions } from '../../contract/system.ts';
 import type { Json } from '../../base/json.ts';
 import type { MessageRecord } from '../../contract/messageRecord.ts';
-import type { NodeLog, NodeState, SimTrace } from '../../contract/trace.ts';
+import { traceEntriesMax, type NodeLog, type NodeState, type SimTrace } from '../../contract/trace.ts';
 import type { Scheduler } from './scheduler.ts';
-
-/** The limit for each kind of entry; later ones are dropped. A shrunk run has a few hundred. */
-const entriesMax = 100_000;
 
 export class Trace {
   private readonly messages: MessageRecord[] = [];
@@ -29,7 +26,7 @@ export class Trace {
 
   /** `sentUs` is on the scheduler's clock. */
   message(fate: MessageRecord['fate'], from: string, to: string, sentUs: number, content: unknown): void {
-    if (this.messages.length === entriesMax) return;
+    if (this.messages.length === traceEntriesMax) return;
     const message = jsonOf(content);
     const label = this.describe?.message?.(message);
     this.messages.push({
@@ -46,7 +43,7 @@ export class Trace {
   state(node: string, status: unknown): void {
     const state = jsonOf(status);
     const previous = this.states.findLast((one) => one.node === node);
-    if (this.states.length === entriesMax || JSON.stringify(previous?.state) === JSON.stringify(state))
+    if (this.states.length === traceEntriesMax || JSON.stringify(previous?.state) === JSON.stringify(state))
       return;
     const summary = this.describe?.status(status);
     const raft = this.describe?.raft?.(state);
@@ -65,7 +62,7 @@ export class Trace {
   }
 
   log(node: string, stream: NodeLog['stream'], text: string): void {
-    if (this.logs.length < entriesMax) this.logs.push({ timeNs: this.sinceNs(), node, stream, text });
+    if (this.logs.length < traceEntriesMax) this.logs.push({ timeNs: this.sinceNs(), node, stream, text });
   }
 }
 

@@ -21,6 +21,7 @@ import { neededOptions } from '../../../harness/directed/applicable.ts';
 import { checkRun } from '../../../harness/results/checkRun.ts';
 import { quietPersonality } from '../../../harness/runtime/sim/personality.ts';
 import { simulate } from '../../../harness/runtime/sim/simulation.ts';
+import type { Trace } from '../../../harness/runtime/sim/trace.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 
@@ -30,6 +31,7 @@ export const passingSeeds = [1, 2, 3, 4, 5];
 export interface Played {
   readonly results: Results;
   readonly history: readonly Op[];
+  readonly config: RunConfig;
   readonly seconds: number;
 }
 
@@ -39,6 +41,7 @@ export interface PlayOptions {
   readonly options?: OptionValues;
   readonly bug?: string;
   readonly guarantee?: Guarantee;
+  readonly trace?: Trace;
 }
 
 export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = {}): Played {
@@ -84,6 +87,7 @@ export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = 
     personality: quietPersonality,
     run: directedRun(test, { config, workload, model, profile: clientProfileOf(model, options) }),
     prng,
+    trace: given.trace,
     limitMs: 600_000,
   });
   if (failure !== null) throw new Error(`${test.name} on ${model.name}: ${failure.explanation}`);
@@ -97,5 +101,5 @@ export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = 
     faults: {},
     model,
   });
-  return { results, history, seconds: timeNs / 1e9 };
+  return { results, history, config, seconds: timeNs / 1e9 };
 }

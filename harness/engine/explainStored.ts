@@ -1,0 +1,28 @@
+/** Explains a run's violation from everything in its folder, as its report does. */
+import { readFileSync } from 'node:fs';
+import { explainRun } from '../../reports/story/explanation.ts';
+import type { Sentences } from '../../reports/story/sentences.ts';
+import { orElse } from '../base/orElse.ts';
+import type { RunConfig } from '../contract/config.ts';
+import type { Op } from '../contract/event.ts';
+import type { Explanation } from '../contract/explanation.ts';
+import type { SimTrace } from '../contract/trace.ts';
+import { directedTestNamed } from '../directed/index.ts';
+import { runPaths } from '../store/runFolder.ts';
+import { messagesIn } from './messageLog.ts';
+
+/** Undefined if the run has no violation. A missing file only leaves the explanation shorter. */
+export function explainStored(
+  sentences: Sentences,
+  folder: string,
+  history: readonly Op[],
+  results: Parameters<typeof explainRun>[2],
+  trace?: SimTrace,
+): Explanation | undefined {
+  if (results.valid !== false) return undefined;
+  const paths = runPaths(folder);
+  const config = orElse(() => JSON.parse(readFileSync(paths.config, 'utf8')) as RunConfig, undefined);
+  const mistake = directedTestNamed(config?.test ?? '')?.mistake;
+  const messages = trace ? undefined : messagesIn(paths.messages);
+  return explainRun(sentences, history, results, { config, mistake, messages, trace });
+}

@@ -1,0 +1,214 @@
+/**
+ * Follows a value through the message log: which nodes it was sent to, which received it, what happened to them, and whom
+ * the read asked. What the log shows is always reported; what it lacks, only if the log is complete and decoded.
+ */
+import type { Band } from '../data/bands.ts';
+import type { TimedOperation } from '../data/view.ts';
+import { isRead, observationOf } from '../story/observations.ts';
+import { hits, isCrash } from '../story/relevantFault.ts';
+import type { Observation } from '../story/witness.ts';
+import { carrying, writtenBy, type LostValue, type Sources } from './trace.ts';
+import {
+  isQuery,
+  isResponse,
+  mayBeUndecoded,
+  mayCarry,
+  mayCarryUndetected,
+  mentions,
+  transitsOf,
+  type FindMessages,
+  type Transit,
+} from './transit.ts';
+
+export interface Journey {
+  readonly write: Observation;
+  readonly read: Observation;
+  /** The nodes and services, apart from the write's own node, that received the value before the read started. */
+  readonly reached: readonly string[];
+  /** How often the reader received it since it last started, before the read. */
+  readonly deliveries: number;
+  /** Whether the reader first received it while the read was in progress. */
+  readonly isLate: boolean;
+  /** The nodes that crashed after they had the value, and did not receive it again before the read. */
+  readonly crashed: readonly { readonly node: string; readonly band: Band }[];
+  /** The nodes that it was sent to in vain. Undefined if the log cannot show that a node never received it. */
+  readonly missed: readonly string[] | undefined;
+  /** The latest time at which it was, or may have been, sent to the reader. */
+  readonly lastSentNs: number | undefined;
+  /** The nodes that the reader asked for the key during the read, and those whose answer arrived in time. */
+  readonly asked: readonly string[];
+  readonly answered: readonly string[];
+  /** A service that had the value when the reader consulted it, and that may return an earlier state. */
+  readonly laggingService: string | undefined;
+}
+
+const laggingServices: readonly string[] = ['seq-kv', 'lww-kv'];
+/** How far before a write to look for messages that only seem to carry its value. */
+const lookBackNs = 1e9;
+/** A search with this many results may have been cut short. */
+const resultsMax = 5000;
+/** How many other writes are tried to learn whether the format of the messages is understood. */
+const samplesMax = 3;
+
+/** Undefined if the value cannot be told from other numbers in the messages. */
+export function journeyOf(subject: LostValue, sources: Sources): Journey | undefined {
+  const { writer, reader } = subject;
+  const [write, read] = [{ ...observationOf(writer), value: subject.value }, observationOf(reader)];
+  if (write.node === undefined || read.node === undefined || !isDistinctive(subject, sources))
+    return undefined;
+  const sent = carrying(subject, sources.find, writer.startNs, reader.endNs);
+  const crashes = sources.bands.filter((band) => isCrash(band) && band.fromNs < reader.endNs);
+  const arrivals = new Map([[write.node, [writer.startNs]]]);
+  for (const { to, arrivalsNs } of sent)
+    for (const atNs of arrivalsNs)
+      if (!crashes.some((band) => hits(band, to) && band.fromNs <= atNs && atNs < band.toNs))
+        arrivals.set(to, [...(arrivals.get(to) ?? []), atNs]);
+  const before = (node: string): readonly number[] =>
+    (arrivals.get(node) ?? []).filter((atNs) => atNs < reader.startNs);
+  const holders = [...arrivals.keys()].filter((node) => before(node).length > 0).sort();
+  const startedNs = crashes.findLast((band) => hits(band, read.node))?.fromNs ?? -1;
+  const missed = sent.map(({ to }) => to).filter((node) => !arrivals.has(node));
+  const isCovered = covers(writer.startNs, reader, sources.find);
+  const hiding = hidingPlaces(subject, sources.find);
+  const isComplete =
+    hiding?.every(({ to }) => holders.includes(to)) === true &&
+    isCovered &&
+    isUnderstood(subject, sent, sources);
+  const toReader = [...sent, ...(hiding ?? [])]
+    .filter(({ to }) => to === read.node)
+    .map(({ sentNs }) => sentNs);
+  return {
+    write,
+    read,
+    reached: holders.filter((node) => node !== write.node),
+    deliveries: before(read.node).filter((atNs) => atNs > startedNs && atNs !== writer.startNs).length,
+    isLate: isComplete && arrivals.has(read.node) && !holders.includes(read.node),
+    crashed: holders.flatMap((node) =>
+      crashes
+        .filter((band) => hits(band, node) && band.fromNs > Math.max(...before(node)))
+        .map((band) => ({ node, band })),
+    ),
+    missed: isComplete ? [...new Set(missed)].sort() : undefined,
+    lastSentNs:
+      hiding === undefined || !isCovered ? reader.startNs : toReader.toSorted((a, b) => a - b).at(-1),
+    laggingService: holders.find(
+      (node) =>
+        laggingServices.includes(node) &&
+        !arrivals.has(read.node ?? '') &&
+        wasConsulted(node, read, sources.find),
+    ),
+    ...queriesOf(read, sources),
+  };
+}
+
+function wasConsulted(service: string, { node, operation }: Observation, find: FindMessages): boolean {
+  const link = `"from":${JSON.stringify(service)},"to":${JSON.stringify(node)},`;
+  return find(operation.startNs, operation.endNs, (line) => line.includes(link)).length > 0;
+}
+
+/** Whether only this write has the value, and no message seemed to carry it before it was written. */
+function isDistinctive(subject: LostValue, { operations, find }: Sources): boolean {
+  const { value, writer, reader } = subject;
+  const isTwin = (each: TimedOperation): boolean =>
+    each !== writer &&
+    each.startNs < reader.endNs &&
+    each.operation.invocation.key === writer.operation.invocation.key &&
+    writtenBy(each.operation.invocation.value) === value;
+  const twins = operations.filter(isTwin);
+  // An earlier attempt that was rejected outright left no copy.
+  if (twins.some(({ outcome, endNs }) => outcome !== 'fail' || endNs > writer.startNs)) return false;
+  const fromNs = Math.min(writer.startNs - lookBackNs, twins[0]?.startNs ?? Infinity);
+  return carrying(subject, find, fromNs, writer.startNs - 1).length === 0;
+}
+
+/** Whether this value or another was recognised in some message, or there was no message that could hide it. */
+function isUnderstood(subject: LostValue, sent: readonly Transit[], { operations, find }: Sources): boolean {
+  const { writer, reader, key } = subject;
+  const samples = operations.filter(
+    (each) => each.outcome === 'ok' && !isRead(each) && each.endNs < writer.startNs,
+  );
+  const isRecognised = ({ operation: { invocation }, startNs }: TimedOperation): boolean => {
+    const sample = { ...subject, value: writtenBy(invocation.value), key: key && invocation.key };
+    return carrying(sample, find, startNs, reader.endNs).length > 0;
+  };
+  return (
+    sent.length > 0 ||
+    find(writer.startNs, reader.endNs, isBetweenNodes).length === 0 ||
+    samples.slice(-samplesMax).some(isRecognised)
+  );
+}
+
+function isBetweenNodes(line: string): boolean {
+  return !/"(from|to)":"c\d+"/.test(line.slice(0, line.indexOf('"message":')));
+}
+
+/** The messages that may carry the value without it being recognised. Undefined if there are too many to examine. */
+function hidingPlaces(subject: LostValue, find: FindMessages): readonly Transit[] | undefined {
+  const { writer, reader } = subject;
+  const hasValue = mayCarry(subject);
+  const suspects = find(
+    writer.startNs,
+    reader.endNs,
+    (line) => isBetweenNodes(line) && (mayBeUndecoded(line) || hasValue(line)),
+  );
+  return suspects.length < resultsMax
+    ? transitsOf(suspects).filter((transit) => mayCarryUndetected(transit, subject))
+    : undefined;
+}
+
+/** Whether the log has no gap up to the end of the read. One that does not record its gaps ends when it is full. */
+function covers(fromNs: number, read: TimedOperation, find: FindMessages): boolean {
+  if (find.isComplete) return find.isComplete(fromNs, read.endNs);
+  const response = `"from":${JSON.stringify(observationOf(read).node)},"to":"c`;
+  let lines = 0;
+  return (
+    find(read.startNs, read.endNs, (line) => line.includes(response)).length > 0 ||
+    find(read.endNs, Infinity, () => lines++ === 0).length > 0
+  );
+}
+
+/** Messages cannot be attributed to the read while another operation on its key is in progress. */
+function queriesOf(
+  { node, operation: read }: Observation,
+  { operations, find }: Sources,
+): Pick<Journey, 'asked' | 'answered'> {
+  const { key } = read.operation.invocation;
+  const rivals = operations.filter(
+    (each) =>
+      each !== read &&
+      each.operation.invocation.key === key &&
+      each.startNs <= read.endNs &&
+      each.endNs >= read.startNs,
+  );
+  if (
+    key === undefined ||
+    find.isComplete?.(read.startNs, read.endNs) === false ||
+    rivals.some((each) => observationOf(each).node === node)
+  )
+    return { asked: [], answered: [] };
+  const during = transitsOf(find(read.startNs, read.endNs, isBetweenNodes)).filter(
+    ({ sentNs }) => sentNs >= read.startNs,
+  );
+  const isAnswered = ({ to: peer, arrivalsNs: [askedNs = Infinity] }: Transit): boolean =>
+    during.some(
+      (reply) =>
+        reply.from === peer &&
+        reply.to === node &&
+        reply.sentNs >= askedNs &&
+        reply.arrivalsNs.length > 0 &&
+        (isResponse(reply) || (rivals.length === 0 && mentions(reply, key))),
+    );
+  const queries = during.filter(
+    (transit) => transit.from === node && transit.to !== node && isQuery(transit, key),
+  );
+  // Where responses are not marked, an acknowledgement looks like a query, but nothing answers it.
+  const isMarked = during.some(isResponse);
+  const peersOf = (transits: readonly Transit[]): readonly string[] =>
+    [...new Set(transits.map(({ to }) => to))].sort();
+  const answered = queries.filter(isAnswered);
+  const asked = queries.filter(
+    ({ message }) =>
+      isMarked || answered.some((query) => JSON.stringify(query.message) === JSON.stringify(message)),
+  );
+  return { asked: peersOf(asked), answered: peersOf(answered) };
+}

@@ -1,0 +1,71 @@
+/** Selects the facts about a value's journey that are worth stating. Each is a code with arguments, in no language. */
+import type { Band } from '../data/bands.ts';
+import { visible } from '../data/text.ts';
+import type { Journey } from '../messages/journey.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import type { Observation } from './witness.ts';
+
+export type Clause = { readonly nodes: readonly string[] } & (
+  | { readonly code: 'reached'; readonly write: Observation }
+  | { readonly code: 'missed' | 'unsent' | 'late' | 'lagging-service' }
+  | { readonly code: 'repeated'; readonly count: number }
+  /** `unsynced` is what the nodes are known to have lost. */
+  | { readonly code: 'crashed'; readonly unsynced: 'this-write' | 'writes' | 'none' }
+  | { readonly code: 'asked'; readonly answered: readonly string[] }
+);
+
+/** In the order of events. Empty unless the log shows where the value went. */
+export function clausesOf(diagnosis: Diagnosis): readonly Clause[] {
+  const journey = diagnosis.finding?.journey;
+  if (journey === undefined || (journey.reached.length === 0 && journey.missed === undefined)) return [];
+  const { write, reached, missed = [], asked, answered, laggingService } = journey;
+  const facts: readonly Clause[] = [
+    { code: 'missed', nodes: missed },
+    ...aboutReader(journey),
+    ...aboutCrashes(journey, diagnosis),
+    laggingService === undefined
+      ? { code: 'asked', nodes: asked, answered }
+      : { code: 'lagging-service', nodes: [laggingService] },
+  ];
+  const first: Clause = { code: 'reached', nodes: reached, write };
+  // A Maelstrom program chooses the names to which it sends.
+  return [first, ...facts.filter(({ nodes }) => nodes.length > 0)].map((fact) => ({
+    ...fact,
+    nodes: fact.nodes.map((node) => visible(node, 30)),
+  }));
+}
+
+function aboutReader({
+  read: { node = '' },
+  write,
+  reached,
+  missed,
+  deliveries,
+  isLate,
+  laggingService,
+}: Journey): readonly Clause[] {
+  const nodes = [node];
+  if (isLate) return [{ code: 'late', nodes }];
+  if (deliveries > 1 && missed !== undefined) return [{ code: 'repeated', nodes, count: deliveries }];
+  const isUnsent = missed !== undefined && ![write.node, ...reached, ...missed].includes(node);
+  return isUnsent && reached.length > 0 && laggingService === undefined ? [{ code: 'unsent', nodes }] : [];
+}
+
+/** Only the crashes while the value disappeared. */
+function aboutCrashes({ crashed }: Journey, { crashes = [], cause }: Diagnosis): readonly Clause[] {
+  const between = crashed.filter(({ band }) => crashes.includes(band));
+  const nodes = [...new Set(between.map(({ node }) => node))];
+  const damaged = nodes.filter((node) =>
+    between.some((each) => each.node === node && each.band.unsynced?.includes(node)),
+  );
+  return [
+    { code: 'crashed', nodes: damaged, unsynced: cause === 'unsynced-write' ? 'this-write' : 'writes' },
+    { code: 'crashed', nodes: nodes.filter((node) => !damaged.includes(node)), unsynced: 'none' },
+  ];
+}
+
+/** The name under which a language describes what a fault did to a node. */
+export function faultNameOf({ fault, cutOff, unsynced = [] }: Band, node: string): string {
+  if (cutOff.includes(node)) return 'isolated';
+  return unsynced.includes(node) ? 'unsynced' : fault;
+}

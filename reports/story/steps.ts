@@ -1,0 +1,61 @@
+/** What a directed test did on the way to a violation, taken from the history, so that it names the actual nodes. */
+import type { Band } from '../data/bands.ts';
+import type { HistoryData, TimedOperation } from '../data/view.ts';
+import { isRead, observationOf } from './observations.ts';
+import { observationsOf, type Observation, type Witness } from './witness.ts';
+
+export type TestStep =
+  | { readonly kind: 'operation'; readonly observation: Observation }
+  | { readonly kind: 'start' | 'stop'; readonly band: Band }
+  | { readonly kind: 'omitted'; readonly count: number };
+
+const stepsMax = 14;
+
+/** The operations on the witness's key and the faults among them. Each round of a sweep has a key of its own. */
+export function stepsTo(
+  witness: Witness,
+  { operations, bands }: Pick<HistoryData, 'operations' | 'bands'>,
+): readonly TestStep[] {
+  const observed = observationsOf(witness).map(({ operation }) => operation);
+  const keys = new Set(observed.map(({ operation }) => operation.invocation.key));
+  const endNs = Math.max(...observed.map((each) => each.endNs));
+  const onKey = operations.filter((each) => keys.has(each.operation.invocation.key) && each.startNs <= endNs);
+  const shown = onKey.filter((each, at) => observed.includes(each) || !isRetried(each, onKey[at + 1]));
+  const startNs = onKey[0]?.startNs ?? Infinity;
+  const faults = bands.filter(({ fromNs, toNs }) => toNs > startNs && fromNs < endNs);
+  const timed: (readonly [number, TestStep])[] = [
+    ...faults.map((band) => [band.fromNs, { kind: 'start', band }] as const),
+    ...faults.filter(({ toNs }) => toNs < endNs).map((band) => [band.toNs, { kind: 'stop', band }] as const),
+    ...shown.map((each) => [each.startNs, { kind: 'operation', observation: observationOf(each) }] as const),
+  ];
+  const steps = withoutPolls(timed.sort(([a], [b]) => a - b).map(([, step]) => step));
+  if (steps.length <= stepsMax + 1) return steps;
+  const half = stepsMax / 2;
+  return [
+    ...steps.slice(0, half),
+    { kind: 'omitted', count: steps.length - stepsMax },
+    ...steps.slice(-half),
+  ];
+}
+
+function isRetried(
+  { operation: { invocation }, outcome }: TimedOperation,
+  next: TimedOperation | undefined,
+): boolean {
+  const { f, value } = next?.operation.invocation ?? {};
+  return (
+    outcome === 'fail' && f === invocation.f && JSON.stringify(value) === JSON.stringify(invocation.value)
+  );
+}
+
+/** Of consecutive reads, keeps the last at each node. */
+function withoutPolls(steps: readonly TestStep[]): readonly TestStep[] {
+  const readAt = new Set<string | undefined>();
+  const isKept = (step: TestStep): boolean => {
+    if (step.kind === 'operation' && isRead(step.observation.operation))
+      return !readAt.has(step.observation.node) && Boolean(readAt.add(step.observation.node));
+    readAt.clear();
+    return true;
+  };
+  return steps.toReversed().filter(isKept).reverse();
+}
