@@ -20,6 +20,13 @@ import {
   type Transit,
 } from './transit.ts';
 
+export interface Crash {
+  readonly node: string;
+  readonly band: Band;
+  /** Whether the node had sent a message back to a node from which it got the value. */
+  readonly hadReplied: boolean;
+}
+
 export interface Journey {
   readonly write: Observation;
   readonly read: Observation;
@@ -29,8 +36,8 @@ export interface Journey {
   readonly deliveries: number;
   /** Whether the reader first received it while the read was in progress. */
   readonly isLate: boolean;
-  /** The nodes that crashed after they had the value, and did not receive it again before the read. */
-  readonly crashed: readonly { readonly node: string; readonly band: Band }[];
+  /** The nodes that crashed after they had the value, and neither received nor sent it again before the read. */
+  readonly crashed: readonly Crash[];
   /** The nodes that it was sent to in vain. Undefined if the log cannot show that a node never received it. */
   readonly missed: readonly string[] | undefined;
   /** The latest time at which it was, or may have been, sent to the reader. */
@@ -66,6 +73,7 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
   const before = (node: string): readonly number[] =>
     (arrivals.get(node) ?? []).filter((atNs) => atNs < reader.startNs);
   const holders = [...arrivals.keys()].filter((node) => before(node).length > 0).sort();
+  const earlier = sent.filter(({ sentNs }) => sentNs < reader.startNs);
   const startedNs = crashes.findLast((band) => hits(band, read.node))?.fromNs ?? -1;
   const missed = sent.map(({ to }) => to).filter((node) => !arrivals.has(node));
   const isCovered = covers(writer.startNs, reader, sources.find);
@@ -83,11 +91,7 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
     reached: holders.filter((node) => node !== write.node),
     deliveries: before(read.node).filter((atNs) => atNs > startedNs && atNs !== writer.startNs).length,
     isLate: isComplete && arrivals.has(read.node) && !holders.includes(read.node),
-    crashed: holders.flatMap((node) =>
-      crashes
-        .filter((band) => hits(band, node) && band.fromNs > Math.max(...before(node)))
-        .map((band) => ({ node, band })),
-    ),
+    crashed: holders.flatMap((node) => crashesOf(node, before(node), earlier, crashes, sources.find)),
     missed: isComplete ? [...new Set(missed)].sort() : undefined,
     lastSentNs:
       hiding === undefined || !isCovered ? reader.startNs : toReader.toSorted((a, b) => a - b).at(-1),
@@ -101,8 +105,33 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
   };
 }
 
+function crashesOf(
+  node: string,
+  arrivalsNs: readonly number[],
+  sent: readonly Transit[],
+  crashes: readonly Band[],
+  find: FindMessages,
+): readonly Crash[] {
+  const lastNs = Math.max(...arrivalsNs, sent.findLast(({ from }) => from === node)?.sentNs ?? 0);
+  const links = [...new Set(sent.filter(({ to }) => to === node).map(({ from }) => linkOf(node, from)))];
+  const isReply = (line: string): boolean => links.some((link) => line.includes(link));
+  const firstNs = Math.min(...arrivalsNs);
+  return crashes
+    .filter((band) => hits(band, node) && band.fromNs >= lastNs)
+    .map((band) => ({
+      node,
+      band,
+      hadReplied: find(firstNs, band.fromNs, isReply).some(({ sentNs }) => sentNs >= firstNs),
+    }));
+}
+
+/** The text by which the raw lines of a link are found. */
+function linkOf(from: string, to: string | undefined): string {
+  return `"from":${JSON.stringify(from)},"to":${JSON.stringify(to)},`;
+}
+
 function wasConsulted(service: string, { node, operation }: Observation, find: FindMessages): boolean {
-  const link = `"from":${JSON.stringify(service)},"to":${JSON.stringify(node)},`;
+  const link = linkOf(service, node);
   return find(operation.startNs, operation.endNs, (line) => line.includes(link)).length > 0;
 }
 

@@ -145,45 +145,44 @@ function stayedAtWriter({ read, newer }: StaleRead, { journey }: Evidence): bool
 function forgettingCause(read: Observation, evidence: LossEvidence, context: RunContext): Cause | undefined {
   const { loss, journey } = evidence;
   const holders = holdersOf(evidence);
-  // A node that was sent the value again after its restart lacks it for another reason.
-  const isEmptied = (band: Band, node: string): boolean =>
-    hits(band, node) && (journey?.crashed.some((each) => each.band === band && each.node === node) ?? true);
-  const crashed = loss.crashes.flatMap((band) =>
-    holders.filter((node) => isEmptied(band, node)).map((node) => ({ band, node })),
-  );
+  const crashed = crashedHolders(evidence);
+  // A node that keeps its data in a service has nothing to forget.
+  if (crashed.length === 0 || holders.some((node) => !/^n\d+$/.test(node))) return undefined;
+  const isEach = (nodes: typeof crashed): boolean =>
+    holders.every((holder) => nodes.some(({ node }) => node === holder));
+  // Crashes explain why replicas converged without the value only if they hit every copy.
+  if (!context.isSingleCopy && loss.isGone && !isEach(crashed)) return undefined;
   // With a leader, a node may serve a read from another node's state, or from a log that it has not applied yet.
   const consulted = hasLeader(context) ? [] : [read.node, loss.lacked.node, ...(journey?.answered ?? [])];
   const damaged = crashed.filter(({ band, node }) => band.unsynced?.includes(node));
-  if (
-    damaged.some(({ node }) => consulted.includes(node)) ||
-    (damaged.length > 0 && !loss.isReadLater && isMajorityBound(context))
-  )
-    return 'unsynced-write';
-  if (context.architecture === 'database')
-    return crashed.length > 0 && isWiped(loss) ? 'volatile-state' : undefined;
-  if (
-    crashed.some(
-      ({ node }) => consulted.includes(node) && (loss.holders.includes(node) || !context.isSingleCopy),
-    )
-  )
-    return 'volatile-state';
+  // A leader's followers may hold the value without the history showing it.
+  const isEveryCopy = !loss.isReadLater && isEach(damaged) && (!hasLeader(context) || holders.length > 1);
+  if (isEveryCopy || damaged.some(({ node }) => consulted.includes(node))) return 'unsynced-write';
+  if (context.architecture === 'database') return isWiped(loss) ? 'volatile-state' : undefined;
+  if (crashed.some(({ node }) => consulted.includes(node))) return 'volatile-state';
   if (loss.isReadLater) return undefined;
   // If every operation involves a majority, or the value existed nowhere else, a node must have forgotten it.
-  const isOnlyCopy =
-    !context.isSingleCopy && holders.every((node) => crashed.some((each) => each.node === node));
+  const isQuorumBound = context.architecture === 'quorum' && context.needsMajority;
+  const isOnlyCopy = !context.isSingleCopy && !hasLeader(context) && isEach(crashed);
   const isEverywhere = loss.crashes.some(
     (band) => band.nodes.length !== 1 && [read.node, ...holders].every((node) => hits(band, node)),
   );
-  const isQuorumBound = context.architecture === 'quorum' && context.needsMajority;
-  return crashed.length > 0 &&
-    ((isOnlyCopy && !hasLeader(context)) || isQuorumBound || (isEverywhere && isWiped(loss)))
-    ? 'volatile-state'
-    : undefined;
+  return isQuorumBound || isOnlyCopy || (isEverywhere && isWiped(loss)) ? 'volatile-state' : undefined;
 }
 
-/** Whether the system is meant to store each write on a majority. */
-function isMajorityBound({ isSingleCopy, architecture }: RunContext): boolean {
-  return isSingleCopy && architecture !== 'leader-follower';
+/** The crashes, while the value disappeared, of nodes that had confirmed it to a client or to another node. */
+function crashedHolders({
+  loss,
+  journey,
+}: LossEvidence): readonly { readonly band: Band; readonly node: string }[] {
+  if (journey === undefined)
+    return loss.crashes.flatMap((band) =>
+      loss.holders.filter((node) => hits(band, node)).map((node) => ({ band, node })),
+    );
+  return journey.crashed.filter(
+    ({ band, node, hadReplied }) =>
+      loss.crashes.includes(band) && (hadReplied || loss.holders.includes(node)),
+  );
 }
 
 /** Whether nothing from before the crash was left under the key. A race, or a stateless server, leaves the rest in place. */

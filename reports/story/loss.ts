@@ -18,6 +18,8 @@ export interface Loss {
   readonly holders: readonly string[];
   /** The operations that wrote or added a value under the key. */
   readonly writes: readonly Observation[];
+  /** Whether no node had the value at the end of the run. */
+  readonly isGone: boolean;
   /** Whether any read returned the value, and whether one did so after the witness's read. */
   readonly wasRead: boolean;
   readonly isReadLater: boolean;
@@ -62,6 +64,7 @@ export function lossOf(
     lacked,
     crashes: crashesBetween(had, lacked, bands),
     holders,
+    isGone,
     writes: ofKey
       .filter((each) => !isRead(each))
       .map(observationOf)

@@ -5,6 +5,8 @@ import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
+import { Trace } from '../../../harness/runtime/sim/trace.ts';
+import { assertNoFalseCause } from '../../reports/acceptableCauses.ts';
 import { passingSeeds, play, type Played, type PlayOptions } from './simulated.ts';
 
 type ExposedBy = readonly [test: string, under?: Pick<PlayOptions, 'options' | 'nodes'>];
@@ -149,7 +151,7 @@ describe('planted bugs', () => {
     });
 
     for (const [bug, [name, under = {}]] of Object.entries(exposed[model.name] ?? {}))
-      it(`${model.name}: ${name} exposes ${bug} with every seed, and passes without it`, () => {
+      it(`${model.name}: ${name} exposes ${bug} with every seed and no false cause, and passes without it`, () => {
         const test = directedTestNamed(name);
         assert(test !== undefined);
         const bugOptions = plantableBugs(model).find((spec) => spec.name === bug)?.options;
@@ -158,8 +160,10 @@ describe('planted bugs', () => {
         const isCovered =
           test.models.includes(model.name) && !under.nodes && Object.keys(setting.options).length === 0;
         for (const seed of seeds) {
-          const wrong: Played = play(test, model, { ...setting, seed, bug });
+          const trace = new Trace();
+          const wrong: Played = play(test, model, { ...setting, seed, bug, trace });
           assert.equal(wrong.results.valid, false, `with the bug, seed ${seed}`);
+          assertNoFalseCause(`${model.name} ${bug}`, { ...wrong, trace: trace.recorded() });
           if (isCovered) continue;
           const { results }: Played = play(test, model, { ...setting, seed });
           assert.deepEqual([results.valid, results.reasons], [true, []], `without it, seed ${seed}`);

@@ -31,7 +31,6 @@ export const passingSeeds = [1, 2, 3, 4, 5];
 export interface Played {
   readonly results: Results;
   readonly history: readonly Op[];
-  readonly config: RunConfig;
   readonly seconds: number;
 }
 
@@ -101,5 +100,5 @@ export function play(test: DirectedTest, model: NodeModel, given: PlayOptions = 
     faults: {},
     model,
   });
-  return { results, history, config, seconds: timeNs / 1e9 };
+  return { results, history, seconds: timeNs / 1e9 };
 }
