@@ -2,12 +2,11 @@
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { SimTrace } from '../../harness/contract/trace.ts';
-import { findingOf } from '../messages/finding.ts';
+import { findingOf, type Finding } from '../messages/finding.ts';
 import { finderOf, type FindMessages } from '../messages/transit.ts';
 import { contextOf, type Checked } from '../story/context.ts';
-import { diagnose, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
-import type { Proof } from '../story/findWitness.ts';
-import { observationsOf } from '../story/witness.ts';
+import { diagnose, isLostWithoutFault, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
+import { observationsOf, type Witness } from '../story/witness.ts';
 import type { HistoryData, HistoryResults, TimedOperation } from './view.ts';
 
 export interface FoundAnomaly {
@@ -57,33 +56,22 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
   const anomalies = found.map(({ anomaly }) => anomaly);
   const byEvent = operationsByEvent(view, anomalies);
   const byKey = operationsByKey(view, new Set(anomalies.map(({ key }) => key)));
-  const context = contextOf(view, view.results);
-  const find = finderOf(view);
-  const proofOf = (anomaly: Anomaly, offending: readonly TimedOperation[]): Proof => ({
+  const proofs = found.map(({ anomaly, checkers }) => ({
     anomaly,
-    offending,
+    checkers,
+    ...locate(anomaly, byEvent),
     ofKey: byKey.get(anomaly.key) ?? [],
-  });
-  // The order depends on the history alone, so that all accounts of a run begin with the same violation.
-  const withMessages = ({ anomaly, offending, diagnosis }: Omit<FoundAnomaly, 'number'>): Diagnosis =>
-    find === undefined || view.results.isRecorded === true
-      ? diagnosis
-      : diagnose(proofOf(anomaly, offending), context, (witness) =>
-          findingOf(witness, anomaly.key, { ...view, find }),
-        );
-  return found
-    .map(({ anomaly, checkers }) => {
-      const { offending, minimal, timeNs } = locate(anomaly, byEvent);
-      const proof = proofOf(anomaly, offending);
-      const diagnosis = view.results.isRecorded === true ? undiagnosed(proof) : diagnose(proof, context);
-      return {
-        anomaly,
-        checkers,
-        offending,
-        minimal: containsWitness(minimal, diagnosis) ? minimal : [],
-        timeNs,
-        diagnosis,
-      };
+  }));
+  const isRecorded = view.results.isRecorded === true;
+  const ofHistory = contextOf(view, view.results);
+  const losesWithoutFault =
+    !isRecorded && proofs.some((proof) => isLostWithoutFault(diagnose(proof, ofHistory), view.bands));
+  const context = { ...ofHistory, losesWithoutFault };
+  const find = isRecorded ? undefined : finderOf(view);
+  return proofs
+    .map((proof) => {
+      const diagnosis = isRecorded ? undiagnosed(proof) : diagnose(proof, context);
+      return { ...proof, minimal: containsWitness(proof.minimal, diagnosis) ? proof.minimal : [], diagnosis };
     })
     .sort(
       (a, b) =>
@@ -92,7 +80,12 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
         Number(a.minimal.length === 0) - Number(b.minimal.length === 0) ||
         (a.timeNs ?? Infinity) - (b.timeNs ?? Infinity),
     )
-    .map((item, at) => ({ number: at + 1, ...item, ...(at === 0 && { diagnosis: withMessages(item) }) }));
+    .map(({ ofKey, ...item }, at) => {
+      // The order depends on the history alone, so that all accounts of a run begin with the same violation.
+      if (at > 0 || find === undefined) return { number: at + 1, ...item };
+      const lookUp = (witness: Witness): Finding => findingOf(witness, item.anomaly.key, { ...view, find });
+      return { number: 1, ...item, diagnosis: diagnose({ ...item, ofKey }, context, lookUp) };
+    });
 }
 
 /**

@@ -1,14 +1,17 @@
 /** What the message log adds to the witness of a violation. It is plain data, so it can be described in any language. */
-import type { Witness } from '../story/witness.ts';
+import type { StaleRead, Witness } from '../story/witness.ts';
 import { journeyOf, type Journey } from './journey.ts';
 import { findLostUpdate, type LostUpdate } from './lostUpdate.ts';
-import { lostValueIn, type Sources } from './trace.ts';
+import { carrying, lostValueIn, type Sources } from './trace.ts';
+import type { FindMessages } from './transit.ts';
 
 export interface Finding {
   /** Of the value that the witness's read lacks. */
   readonly journey?: Journey | undefined;
   /** If replicas diverged: of the value that this read returned instead, to the other reader. */
   readonly rival?: Journey | undefined;
+  /** Set if the nodes exchanged the value that a stale read returned, and no time of day went with it. */
+  readonly lacksWallTime?: boolean;
   readonly lostUpdate?: LostUpdate | undefined;
 }
 
@@ -20,7 +23,27 @@ export function findingOf(witness: Witness, key: string | undefined, sources: So
     const lost = lostValueIn(lacking, key, operations);
     return lost && journeyOf(lost, sources);
   };
+  if (witness.kind === 'stale')
+    return { journey: follow(witness), lacksWallTime: lacksWallTime(witness, key, find) };
   if (witness.kind !== 'diverged' || witness.missing.length > 0) return { journey: follow(witness) };
   const reversed = { ...witness, read: witness.other, other: witness.read, write: undefined };
   return { journey: follow(witness), rival: follow(reversed) };
+}
+
+/** Seconds since 1970, or any finer unit, or a formatted time. */
+const wallTime = /\d{10}|\d\d:\d\d:\d\d/;
+
+function lacksWallTime(
+  { overwritten, read }: StaleRead,
+  key: string | undefined,
+  find: FindMessages,
+): boolean {
+  if (overwritten === undefined) return false;
+  const sent = carrying(
+    { value: overwritten.value, key },
+    find,
+    overwritten.operation.startNs,
+    read.operation.endNs,
+  );
+  return sent.length > 0 && !sent.some(({ message }) => wallTime.test(JSON.stringify(message)));
 }

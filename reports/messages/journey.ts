@@ -2,7 +2,7 @@
  * Follows a value through the message log: which nodes it was sent to, which received it, what happened to them, and whom
  * the read asked. What the log shows is always reported; what it lacks, only if the log is complete and decoded.
  */
-import type { Band } from '../data/bands.ts';
+import { activeIn, type Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { isRead, observationOf } from '../story/observations.ts';
 import { hits, isCrash } from '../story/relevantFault.ts';
@@ -40,6 +40,8 @@ export interface Journey {
   readonly crashed: readonly Crash[];
   /** The nodes that it was sent to in vain. Undefined if the log cannot show that a node never received it. */
   readonly missed: readonly string[] | undefined;
+  /** Whether no fault can have kept a node from connecting to the reader, an attempt that the log would not show. */
+  readonly wasReachable: boolean;
   /** The latest time at which it was, or may have been, sent to the reader. */
   readonly lastSentNs: number | undefined;
   /** The nodes that the reader asked for the key during the read, and those whose answer arrived in time. */
@@ -93,6 +95,9 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
     isLate: isComplete && arrivals.has(read.node) && !holders.includes(read.node),
     crashed: holders.flatMap((node) => crashesOf(node, before(node), earlier, crashes, sources.find)),
     missed: isComplete ? [...new Set(missed)].sort() : undefined,
+    wasReachable: !activeIn(sources.bands, writer.startNs, reader.endNs).some(
+      (band) => band.fault !== 'clock' && [read.node, ...holders].some((node) => hits(band, node)),
+    ),
     lastSentNs:
       hiding === undefined || !isCovered ? reader.startNs : toReader.toSorted((a, b) => a - b).at(-1),
     laggingService: holders.find(

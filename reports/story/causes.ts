@@ -120,8 +120,9 @@ function staleReadCause(witness: StaleRead, evidence: LossEvidence, context: Run
   if (forgetting) return forgetting;
   const isAcknowledgedAlone = isSingleCopy && stayedAtWriter(witness, evidence);
   const hasCrashed = crashesBetween(newer, read, bands).length > 0;
-  if (!loss.isReadLater && read.value !== null && skewDuring([newer, witness.overwritten], bands))
-    return hasCrashed || hasLeader(context) ? undefined : 'wall-clock';
+  const isSkewed = read.value !== null && skewDuring([newer, witness.overwritten], bands) !== undefined;
+  if (!loss.isReadLater && isSkewed && evidence.lacksWallTime !== true)
+    return hasCrashed || hasLeader(context) || context.losesWithoutFault ? undefined : 'wall-clock';
   const cause =
     order === 'final'
       ? lostWriteCause(witness, evidence, context)
@@ -147,11 +148,20 @@ function forgettingCause(read: Observation, evidence: LossEvidence, context: Run
   const holders = holdersOf(evidence);
   const crashed = crashedHolders(evidence);
   // A node that keeps its data in a service has nothing to forget.
-  if (crashed.length === 0 || holders.some((node) => !/^n\d+$/.test(node))) return undefined;
+  if (crashed.length === 0 || context.losesWithoutFault || holders.some((node) => !/^n\d+$/.test(node)))
+    return undefined;
   const isEach = (nodes: typeof crashed): boolean =>
     holders.every((holder) => nodes.some(({ node }) => node === holder));
   // Crashes explain why replicas converged without the value only if they hit every copy.
   if (!context.isSingleCopy && loss.isGone && !isEach(crashed)) return undefined;
+  // An older value may also have won a conflict, most of all if the newer one had been replicated.
+  const isReplaced = !context.isSingleCopy && read.value !== null && !Array.isArray(read.value);
+  if (
+    isReplaced &&
+    holders.some((node) => node !== crashed[0]?.node) &&
+    !crashed.some(({ band }) => band.unsynced)
+  )
+    return undefined;
   // With a leader, a node may serve a read from another node's state, or from a log that it has not applied yet.
   const consulted = hasLeader(context) ? [] : [read.node, loss.lacked.node, ...(journey?.answered ?? [])];
   const damaged = crashed.filter(({ band, node }) => band.unsynced?.includes(node));

@@ -42,18 +42,20 @@ function aboutReader({
   missed,
   deliveries,
   isLate,
+  wasReachable,
   laggingService,
 }: Journey): readonly Clause[] {
   const nodes = [node];
   if (isLate) return [{ code: 'late', nodes }];
   if (deliveries > 1 && missed !== undefined) return [{ code: 'repeated', nodes, count: deliveries }];
-  const isUnsent = missed !== undefined && ![write.node, ...reached, ...missed].includes(node);
+  const isUnsent =
+    wasReachable && missed !== undefined && ![write.node, ...reached, ...missed].includes(node);
   return isUnsent && reached.length > 0 && laggingService === undefined ? [{ code: 'unsent', nodes }] : [];
 }
 
 /** Only the crashes while the value disappeared. */
-function aboutCrashes({ crashed }: Journey, { crashes = [], cause }: Diagnosis): readonly Clause[] {
-  const between = crashed.filter(({ band }) => crashes.includes(band));
+function aboutCrashes({ crashed }: Journey, { loss, cause }: Diagnosis): readonly Clause[] {
+  const between = crashed.filter(({ band }) => loss?.crashes.includes(band));
   const nodes = [...new Set(between.map(({ node }) => node))];
   const damaged = nodes.filter((node) =>
     between.some((each) => each.node === node && each.band.unsynced?.includes(node)),

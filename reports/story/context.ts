@@ -36,6 +36,8 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
   readonly isUnreplicated: boolean;
   /** Whether the links between the nodes carried nothing at all, and no data got across in another way. */
   readonly isSilent: boolean;
+  /** Whether another violation shows a value disappearing without a crash or a skewed clock, so that neither is needed. */
+  readonly losesWithoutFault?: boolean;
   /**
    * Whether the writes made during this fault later appeared on its other side: true if one did, false if one stayed
    * absent, and undefined if the history shows neither.

@@ -5,15 +5,14 @@ import type { Finding } from '../messages/finding.ts';
 import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
-import { lossOf } from './loss.ts';
-import { relevantFaultOf, type RelevantFault } from './relevantFault.ts';
+import { lossOf, type Loss } from './loss.ts';
+import { isCrash, relevantFaultOf, type RelevantFault } from './relevantFault.ts';
 import { observationsOf, type Witness } from './witness.ts';
 
 export interface Diagnosis {
   readonly witness: Witness;
   readonly fault: RelevantFault | undefined;
-  /** The crashes between the last observation that had the value and the first that lacked it. */
-  readonly crashes?: readonly Band[] | undefined;
+  readonly loss?: Loss | undefined;
   /** If a sweep interrupted an operation on the witness's key: the last message before the fault. */
   readonly breakpoint?: BreakpointHit | undefined;
   /** What the message log shows. Only a run's first violation is looked up there. */
@@ -37,12 +36,22 @@ export function diagnose(
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
     const cause = causeOf(witness, { ...proof, ...finding, loss }, context);
-    return { witness, fault, crashes: loss?.crashes, breakpoint, finding, cause, architecture };
+    return { witness, fault, loss, breakpoint, finding, cause, architecture };
   } catch (error) {
     // Comparing deeply nested values overflows the stack. Fall back to the checker's explanation.
     if (!(error instanceof RangeError)) throw error;
     return { witness: { kind: 'other', observations: [] }, fault: undefined, cause: undefined, architecture };
   }
+}
+
+/** Whether a value disappeared for good from a node that had it, before any node had crashed or any clock was skewed. */
+export function isLostWithoutFault({ loss }: Diagnosis, bands: readonly Band[]): boolean {
+  if (loss === undefined || loss.isReadLater) return false;
+  const { lacked, holders, isGone } = loss;
+  // A node that has forgotten its versions loses later writes too, and a skewed timestamp outlives the skew.
+  const isSuspect = (band: Band): boolean =>
+    (isCrash(band) || band.fault === 'clock') && band.fromNs < lacked.operation.endNs;
+  return (isGone || holders.includes(lacked.node ?? '')) && !bands.some(isSuspect);
 }
 
 /** A fault at the reader while a write was replicating is irrelevant if the write got there all the same. */

@@ -197,7 +197,7 @@ export const en: Sentences = {
     },
     'no-messages': {
       cause: 'no message crossed a link between the nodes',
-      fix: 'check that each node sends to the peer addresses that it was given, and look in its log for connection errors',
+      fix: 'send each write to the other nodes, at the addresses that the node was given; if it does, look in its log for connection errors',
     },
     'no-replication': {
       cause: 'writes are not replicated to this node',

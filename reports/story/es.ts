@@ -235,7 +235,7 @@ export const es: Sentences = {
     },
     'no-messages': {
       cause: 'ningún mensaje pasó por los enlaces entre los nodos',
-      fix: 'comprueba que cada nodo envía a las direcciones que recibió, y busca errores de conexión en su log',
+      fix: 'envía cada escritura a los demás nodos, a las direcciones que recibió el nodo; si ya lo hace, busca errores de conexión en su log',
     },
     'no-replication': {
       cause: 'las escrituras no se replican a este nodo',

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation } from '../../harness/contract/explanation.ts';
 import type { Guarantee } from '../../harness/contract/guarantee.ts';
@@ -21,6 +22,8 @@ interface Scenario {
   readonly level?: Guarantee;
   readonly model?: string;
   readonly system?: Checked['system'];
+  readonly probes?: Checked['probes'];
+  readonly config?: Partial<RunConfig>;
   readonly bands?: readonly Band[];
   readonly language?: Sentences;
   /** The operations that the checker names, by position in invocation order; all of them by default. */
@@ -61,12 +64,16 @@ function explain(drawing: string, scenario: Scenario = {}): Explained {
   const results: Checked = {
     model,
     ...(system && { system }),
+    ...(scenario.probes && { probes: scenario.probes }),
     checkers: { [level]: { valid: false, anomalies: [anomaly], stats: {} } },
     guarantee: { claimed: [level], judged: [level] },
   };
   const [found] = anomaliesOf({ ...view, results });
   assert.ok(found);
-  const explanation = explainFirst(scenario.language ?? en, results, [found]);
+  const explanation = explainFirst(scenario.language ?? en, results, [found], {
+    ...view,
+    config: { ...run.config, ...scenario.config },
+  });
   assert.ok(explanation);
   const marked = violationWindowOf(view, found).culprit?.operation.invocation.node;
   return { ...explanation, cause: found.diagnosis.cause, found, marked };
@@ -341,6 +348,89 @@ describe('the explanation of a lost write', () => {
   });
 });
 
+describe('the crash behind a missing value', () => {
+  const powerLoss = (node: string, fromS: number): Band => ({
+    ...band('disk', node, fromS, fromS + 0.1),
+    unsynced: [node],
+  });
+
+  it('is a power loss that destroyed data, not a node that was down during the write', () => {
+    const down = band('disk', 'n3', 0, 2.5);
+    const { headline, what, cause } = explain(missedWrite, { bands: [down, powerLoss('n5', 2.6)] });
+    assert.equal(headline, 'Not linearizable: stale read on x, after n5 lost power');
+    assert.match(what, /\. n5 lost power and its unsynced data \d+ ms after write 2\.$/);
+    assert.equal(cause, 'unsynced-write');
+    const harmless = explain(missedWrite, { bands: [down, band('disk', 'n5', 2.6, 2.7)] });
+    assert.deepEqual([harmless.headline, harmless.cause], ['Not linearizable: stale read on x', undefined]);
+    assert.equal(explain(missedWrite, { bands: [powerLoss('n2', 2.6)] }).cause, undefined);
+  });
+
+  describe('of a database', () => {
+    const blamed = (first: string, last: string, fromS: number): readonly unknown[] => {
+      const drawing = `p0@n2  |- x: add 1 -|  |- x: add 2 -|  |- x: read -> ${first.padEnd(5)} -|${' '.repeat(20)}|- x: read -> ${last} -|`;
+      const system = { version: null, promise: '' };
+      const bands = [band('kill', 'n2', fromS, fromS + 0.05)];
+      const { found, cause } = explain(drawing, {
+        kind: 'lost',
+        level: 'no-lost-writes',
+        proof: [1, 3],
+        system,
+        bands,
+      });
+      return [found.diagnosis.fault?.band.fault, cause];
+    };
+
+    it('falls between the last read that had the value and the first that lacked it', () => {
+      assert.deepEqual(blamed('[1,2]', '[]', 7), ['kill', 'volatile-state']);
+      assert.deepEqual(blamed('[1]', '[]', 7), [undefined, undefined]);
+    });
+
+    it('is no cause if older data survived it', () =>
+      assert.deepEqual(blamed('[1,2]', '[1]', 7), ['kill', undefined]));
+  });
+});
+
+describe('an explanation', () => {
+  it('says so if the links carried no message, whatever the faults', () => {
+    const causeWith = (passed: number): string | undefined =>
+      explain(missedWrite, {
+        bands: [band('partition', 'n3', 0, 9)],
+        probes: { 'messages-passed': passed, 'messages-held': 0 },
+      }).cause;
+    assert.deepEqual([causeWith(0), causeWith(1)], ['no-messages', 'local-read']);
+  });
+
+  it("adds the nodes' roles, or the ids that their programs were given", () => {
+    const whatWith = (config: Partial<RunConfig>): string => explain(missedWrite, { config }).what;
+    const started = (...flags: readonly string[]): string =>
+      whatWith({
+        submission: { folder: '.', manifest: { name: 'a', model: 'quorum', run: ['./node', ...flags] } },
+      });
+    const roles = { store: ['n3'], app: ['n5'] };
+    assert.equal(
+      whatWith({
+        system: { given: 'test.js', version: null, claim: { guarantees: [], because: '' }, roles },
+      }),
+      'n3 (store) returned null after n5 (app) had acknowledged write 2.',
+    );
+    assert.match(started('--id', '{index}'), /^n3 \(id 2\) returned null after n5 \(id 4\) had/);
+    assert.match(started('--name=node_{id}'), /^n3 \(node_3\) returned/);
+    assert.match(started('--id', '{id}', '--data', 'file-{index}'), /^n3 returned null after n5 had/);
+  });
+
+  it('lists the steps of a directed test, in each language', () => {
+    const scenario = { config: { test: 'stale-read' }, bands: [band('partition', 'n3', 0, 3)] };
+    assert.deepEqual(explain(missedWrite, scenario).rows[0], {
+      label: 'Test',
+      text: 'stale-read. Its steps: cut off n3; write 2 at n5; reconnect n3; read → null at n3',
+    });
+    assert.match(
+      explain(missedWrite, { ...scenario, language: es }).rows[0]?.text ?? '',
+      /^stale-read\. Sus pasos: aislar n3; «.* 2» en n5; reconectar n3; /,
+    );
+  });
+});
+
 describe('the explanation of replicas that diverge', () => {
   const scenario = { ...eventual, kind: 'diverged' };
   const bands = [band('partition', 'n2', 0, 2.5)];
@@ -388,6 +478,12 @@ describe('the explanation of replicas that diverge', () => {
 
     it('gives no cause if other writes did get across that partition', () =>
       assert.equal(explain(conflict('3'), { ...scenario, proof, bands }).cause, undefined));
+
+    it('treats a pause like a partition', () => {
+      const paused = { ...scenario, proof, bands: [band('pause', 'n2', 0, 2.5)] };
+      assert.equal(explain(conflict('null'), paused).cause, 'no-retransmission');
+      assert.equal(explain(conflict('3'), paused).cause, undefined);
+    });
 
     it('blames the tie-break if no fault interfered', () =>
       assert.equal(explain(conflict('3'), { ...scenario, proof }).cause, 'no-total-order'));

@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { plural } from '../../../reports/data/format.ts';
-import { legible } from '../../../reports/data/text.ts';
+import { legible, visible } from '../../../reports/data/text.ts';
 import { en } from '../../../reports/story/en.ts';
 import { isKeyless, listed, reference } from '../../checkers/describe.ts';
 import { stats } from '../../results/evidence/successes.ts';
@@ -50,9 +50,19 @@ export function describeFile(checked: CheckedFile): string {
   const headline = gap === undefined ? name : `${name}: ${gap.text}`;
   const reasons =
     problem === undefined
-      ? reasonsOf(checked)
+      ? withProcessNames(reasonsOf(checked), checked.input.recording.processNames)
       : ['  not checked:', ...problem.explanation.split('\n').map((line) => `    ${line}`)];
   return `${marked(valid, legible(headline))}\n${legible(reasons.join('\n'))}\n`;
+}
+
+/** Adds the file's own name for a process to each line that mentions its number: `process 2 (quito, ops 4–5)`. */
+function withProcessNames(lines: readonly string[], names?: ReadonlyMap<number, string>): readonly string[] {
+  return lines.map((line) =>
+    line.replaceAll(/\bprocess (\d+)\b( \()?/g, (text, number: string, bracket?: string) => {
+      const name = names?.get(Number(number));
+      return name === undefined ? text : `process ${number} (${visible(name, 40)}${bracket ? ', ' : ')'}`;
+    }),
+  );
 }
 
 /** How a table was read. Operations and statuses are listed only if they were renamed. */

@@ -65,5 +65,5 @@ export function readEventRows({ table, mapping }: MappedTable): HistoryRead {
   }
   const history = new History({ ...builder.build().events, timeNs: timeNs.map((time) => time - earliest) });
   const read = pairedInEitherOrder(table.file, history, (index) => table.lines[index] ?? 1, []);
-  return { ...read, repeatsArguments: false, hasUnknownUnit: !times.isInNs };
+  return { ...read, processNames: processes.names, repeatsArguments: false, hasUnknownUnit: !times.isInNs };
 }

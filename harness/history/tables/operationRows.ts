@@ -71,6 +71,7 @@ export function readOperationRows(mapped: MappedTable): HistoryRead {
     ...read,
     ...(looser && !isTimeless && { looser }),
     isTimeless,
+    processNames: processes.names,
     hasUnknownUnit: !times.isInNs,
     hasWallClocks: times.isWallClock,
     lineOf: (index) => table.lines[(origin[index] ?? 0) >> 1] ?? 1,

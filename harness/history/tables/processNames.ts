@@ -5,6 +5,8 @@ export class ProcessNames {
   private readonly numbers = new Map<string, number>();
   private readonly taken = new Set<number>();
   private next = 0;
+  /** The names that say more than their numbers. */
+  readonly names = new Map<number, string>();
 
   /** Without a name, each `line` is a separate process. */
   numberOf(given: Json, line: number): number {
@@ -17,6 +19,7 @@ export class ProcessNames {
       while (this.taken.has(this.next)) this.next++;
       number = this.next;
     }
+    if (given !== null && name !== String(number)) this.names.set(number, name);
     this.taken.add(number);
     this.numbers.set(name, number);
     return number;

@@ -1,0 +1,84 @@
+/**
+ * No false cause, for planted bugs under random faults and for the buggy examples. harness/directed/plantedBugs.test.ts
+ * makes the same check for every bug that a directed test exposes.
+ */
+import assert from 'node:assert/strict';
+import { campaignOf } from '../../harness/engine/sim/campaign.ts';
+import type { SimResult } from '../../harness/engine/sim/result.ts';
+import { checkTrial, simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
+import { planTrial } from '../../harness/engine/sim/trials/trialPlan.ts';
+import { withoutInvariants } from '../../harness/runtime/sim/invariants.ts';
+import { Trace } from '../../harness/runtime/sim/trace.ts';
+import type { Cause } from '../../reports/story/causes.ts';
+import { en } from '../../reports/story/en.ts';
+import { runCommand } from '../command.ts';
+import { temporaryFolder } from '../e2e/folder.ts';
+import { missingProgram, needs } from '../programs.ts';
+import { assertNoFalseCause } from './acceptableCauses.ts';
+
+/** Most of these runs have a crash or a skewed clock next to a violation that it did not cause. */
+const planted: readonly (readonly [model: string, bug: string, profile: string, seeds: readonly number[]])[] =
+  [
+    ['raft', 'log-not-persisted', 'crash', [2]],
+    ['raft', 'majority-off-by-one', 'swarm', [2]],
+    ['raft', 'no-request-dedup', 'crash', [4]],
+    ['quorum', 'ack-before-write', 'crash', [1]],
+    ['quorum', 'hint-overwrites-newer', 'crash', [4, 5]],
+    ['quorum', 'hints-count-as-writes', 'crash', [7]],
+    ['quorum', 'no-timestamp-query', 'crash', [6]],
+    ['quorum', 'quorum-of-live-nodes', 'swarm', [2]],
+    ['eventual', 'first-key-tie-break', 'crash', [2]],
+    ['eventual', 'receive-ticks-clock', 'swarm', [1]],
+    ['eventual', 'missing-entry-as-equal', 'crash', [1]],
+    ['eventual', 'unreachable-peer-given-up', 'swarm', [1, 2, 4]],
+    ['crdt', 'counter-not-durable', 'crash', [1]],
+    ['causal', 'lamport-not-advanced-on-receive', 'crash', [3, 5, 6]],
+    ['causal', 'lamport-not-advanced-on-receive', 'swarm', [1]],
+    ['causal', 'last-arrival-wins', 'crash', [1]],
+  ];
+
+describe('the cause of a planted bug under random faults', () => {
+  for (const [model, bug, profile, seeds] of planted)
+    it(`is not false: ${model} ${bug}, ${profile}`, () => {
+      const campaign = campaignOf({ model, bug, profile, set: [], timeLimit: 3 });
+      for (const seed of seeds) {
+        const [plan, trace] = [planTrial(campaign, seed), new Trace()];
+        const { history } = simulatePlan({ ...plan, model: withoutInvariants(plan.model) }, trace);
+        const results = checkTrial(plan, history);
+        assert.equal(results.valid, false, `seed ${seed}`);
+        assertNoFalseCause(`${model} ${bug}`, { history, results, trace: trace.recorded() });
+      }
+    });
+});
+
+/** The C counter is missing because it cannot be simulated. */
+const examples: readonly (readonly [folder: string, flags: string, causes: readonly Cause[]])[] = [
+  ['quorum-node-forgets', '--test forgets-after-kill', ['volatile-state']],
+  ['quorum-python-wrong', '--test stale-read', ['lagging-read', 'local-read', 'minority-write']],
+  ['quorum-flask-hasty', '--test partition-during-write', ['minority-write', 'lagging-read']],
+  ['eventual-node-wrong', '--test older-arrives', ['older-wins', 'no-total-order']],
+  ['eventual-grpc-wrong', '--test older-arrives', ['older-wins', 'no-total-order']],
+  ['eventual-flask-value-only', '--test older-wins', ['older-wins']],
+  ['eventual-flask-clock', '--test clock-decides', ['wall-clock']],
+  ['counter-flask-larger-sum', '--test sum-overwritten', ['lost-update']],
+];
+
+describe('the cause of a bug in an example', () => {
+  const out = temporaryFolder();
+
+  for (const [folder, flags, causes] of examples)
+    it(`is not false: ${folder}`, async function () {
+      if (/python|flask/.test(folder)) needs(this, missingProgram('python3'));
+      const args = ['--submission', `test/submissions/${folder}`, ...flags.split(' '), '--jobs', '1'];
+      const { code, stdout, stderr } = await runCommand(['sim', ...args, '--json', '--out', out()]);
+      assert.equal(code, 1, stdout + stderr);
+      const { what, rows } =
+        (JSON.parse(stdout) as SimResult).failures[0]?.shrunk?.diagnosis ?? assert.fail(stdout);
+      const stated = rows.find(({ label }) => label === en.labels.cause)?.text;
+      const texts = causes.flatMap((cause) => {
+        const text = en.causes[cause].cause;
+        return typeof text === 'string' ? text : Object.values(text);
+      });
+      assert.ok(stated === undefined || texts.includes(stated), `${what} Likely cause: ${stated}`);
+    });
+});
