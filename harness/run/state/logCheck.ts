@@ -78,8 +78,13 @@ export class LogCheck implements Check {
         [fact],
         `${node} has commit index ${fact.commit?.min}, but its log ends at index ${log.end}`,
       );
-    if (before?.life === life) this.checkAppendOnly(before, fact);
-    else if (stored?.log !== undefined) this.checkDurable(stored as Logged, fact);
+    if (before?.life === life) {
+      this.checkAppendOnly(before, fact);
+      this.checkOwnTerm(before, fact, '');
+    } else if (stored?.log !== undefined) {
+      this.checkDurable(stored as Logged, fact);
+      this.checkOwnTerm(stored as Logged, fact, ' across a restart');
+    }
     this.checkMatching(fact);
     this.checkCommitted(fact);
     this.noteLeadership(fact);
@@ -114,6 +119,16 @@ export class LogCheck implements Check {
       [stored, fact],
       `${fact.node} had committed entry ${index} before a restart, and lacked it afterwards`,
     );
+  }
+
+  /** A follower has acknowledged what its leader sent, and only a later leader can overwrite that. */
+  private checkOwnTerm(before: Logged, fact: Logged, when: string): void {
+    const { role, term, log } = before;
+    if (role !== 'follower' || fact.term !== term || log.terms.runs.at(-1)?.term !== term) return;
+    this.seen.add('durable-log');
+    const index = firstLost(log.terms, fact.log);
+    if (index === undefined) return;
+    this.found.add('durable-log', [before, fact], `${fact.node} lost entry ${index}${when} while in term ${term}, so no later leader had overwritten it`);
   }
 
   /** Logs that share an entry of some term have that term's first entry at the same index, after the same term. */
