@@ -25,6 +25,8 @@ export interface RecoveryOptions {
   readonly profile: ApiProfile;
   /** The probe sent to every node. Null if the service supports no suitable action. */
   readonly probe: Action | null;
+  /** The leader that a node has caught up with, if the nodes' state shows that. */
+  readonly followed?: (node: NodeId) => NodeId | undefined;
   readonly requests: BackgroundRequests;
   /** The clients' timeout. Probes use it too if it was raised above the default. */
   readonly attemptTimeoutMs?: number;
@@ -91,8 +93,11 @@ export class Recovery {
       return nextNs;
     }
     if (probe === null) return nextNs;
-    for (const [node, sinceNs] of this.failingSinceNs)
-      if (nowNs >= sinceNs + errorGraceMs * 1e6) this.ready.add(node);
+    for (const [node, sinceNs] of this.failingSinceNs) {
+      const leader = this.options.followed?.(node);
+      if (nowNs >= sinceNs + errorGraceMs * 1e6 || (leader !== undefined && this.ready.has(leader)))
+        this.ready.add(node);
+    }
     const request = toWire(profile, probe);
     const { attemptTimeoutMs = 0 } = this.options;
     const timeoutMs = attemptTimeoutMs > timingsDefault.attemptTimeoutMs ? attemptTimeoutMs : probeTimeoutMs;

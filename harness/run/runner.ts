@@ -123,6 +123,7 @@ export class Runner implements Run {
     this.recovery = new Recovery({
       nodes: () => (fronts.length > 0 ? entrances : this.faults.nodes),
       down: () => this.faults.down,
+      followed: (node) => this.states?.followedBy(node),
       profile,
       probe: probeOf(workload, serviceOf(profile)),
       requests,

@@ -28,7 +28,7 @@ export class ElectionCheck implements Check {
   private readonly forgotten = new Findings();
   private clearsVotes = false;
   private readonly elections = new Map<number, Election>();
-  /** The votes that each node has shown as a candidate or leader. */
+  /** The votes with which each node has entered a term as a candidate or leader. */
   private readonly names = new Map<NodeId, Set<string>>();
   private readonly lastWithTerm = new Map<NodeId, Fact>();
   private readonly lastWithVote = new Map<NodeId, Fact>();
@@ -113,7 +113,8 @@ export class ElectionCheck implements Check {
     const votes = election.votes.get(node) ?? [];
     if (votes.length < votesMax && votes.at(-1)?.vote !== vote) election.votes.set(node, [...votes, fact]);
     if (role === 'candidate') election.candidates.set(node, fact);
-    if (role === 'candidate' || (role === 'leader' && isVote(vote)))
+    // A later vote in the term may be the second one.
+    if (before?.term !== term && (role === 'candidate' || (role === 'leader' && isVote(vote))))
       this.names.set(node, (this.names.get(node) ?? new Set<string>()).add(vote));
   }
 

@@ -128,7 +128,11 @@ export class LogCheck implements Check {
     this.seen.add('durable-log');
     const index = firstLost(log.terms, fact.log);
     if (index === undefined) return;
-    this.found.add('durable-log', [before, fact], `${fact.node} lost entry ${index}${when} while in term ${term}, so no later leader had overwritten it`);
+    this.found.add(
+      'durable-log',
+      [before, fact],
+      `${fact.node} lost entry ${index}${when} while in term ${term}, so no later leader had overwritten it`,
+    );
   }
 
   /** Logs that share an entry of some term have that term's first entry at the same index, after the same term. */

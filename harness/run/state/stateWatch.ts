@@ -27,6 +27,7 @@ export class StateWatch implements SampledStates {
   private readonly log = new StateLog();
   private readonly check = new RaftCheck();
   private readonly lives = new Map<NodeId, number>();
+  private readonly latest = new Map<NodeId, RaftState>();
   private readonly problems = new Set<string>();
   /** Why the last request failed. Faults also make requests fail, so it matters only if none succeeds. */
   private failure = 'no request completed';
@@ -48,7 +49,17 @@ export class StateWatch implements SampledStates {
     if (reading === undefined) return;
     for (const problem of reading.problems ?? []) this.note(problem);
     this.check.add({ ...sample, ...reading, timeNs });
+    this.latest.set(node, reading.raft);
     this.onRaft(node, reading.raft);
+  }
+
+  /** The leader whose term and commit index this follower has reached. */
+  followedBy(node: NodeId): NodeId | undefined {
+    const own = this.latest.get(node);
+    if (own?.role !== 'follower' || own.term === undefined || (own.commit ?? 0) <= 0) return undefined;
+    const isFollowed = ({ role, term, commit }: RaftState): boolean =>
+      role === 'leader' && term === own.term && commit === own.commit;
+    return [...this.latest].find(([, raft]) => isFollowed(raft))?.[0];
   }
 
   onCommand(command: Command): void {
