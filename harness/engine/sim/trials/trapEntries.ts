@@ -47,6 +47,11 @@ function overtaken(prng: Prng, duplicates: boolean): Tactic {
   return { ...watching(prng), mode, until: prng.chance(0.7) ? 'overtaken' : 'end' };
 }
 
+/** A request arrives after its sender has given up on it and moved on. Over TCP, that is the only source of old messages. */
+function straggler(prng: Prng): Tactic {
+  return { mode: 'hold', scope: 'one', until: 'end', durationMs: prng.int(600, 2500) };
+}
+
 /** One step of the protocol does not happen for a while. That can stop the whole system, so it is short. */
 function blocked(prng: Prng): Tactic {
   const mode = prng.pick(['drop', 'hold'] as const);
@@ -66,6 +71,14 @@ const mixes: readonly Mix[] = [
   { isTimed: false, tactics: [cutOff, overtaken, blocked] },
 ];
 
+/** For a system that gets no duplicates. */
+const mixesOverTcp: readonly Mix[] = [
+  ...mixes,
+  { isTimed: false, tactics: [straggler] },
+  { isTimed: false, tactics: [straggler] },
+  { isTimed: false, tactics: [straggler, straggler, cutOff] },
+];
+
 function watching(prng: Prng): Tactic {
   return { mode: 'pass', scope: 'one', until: 'end', durationMs: prng.int(200, 3000) };
 }
@@ -81,7 +94,7 @@ export function withTraps(
   { timeLimitSeconds, duplicates = false }: ScheduleOptions,
 ): readonly ScheduleEntry[] {
   const { startMs, endMs } = faultyPhase(timeLimitSeconds);
-  const { isTimed, tactics } = prng.pick(mixes);
+  const { isTimed, tactics } = prng.pick(duplicates ? mixes : mixesOverTcp);
   const entries = isTimed ? [...timed] : [];
   const add = (entry: Entry): number =>
     entries.push({ id: entries.length, ...entry, seed: String(prng.next()) }) - 1;

@@ -60,9 +60,16 @@ function campaign() {
 
 async function replicate(peer, mine, matched) {
   const leads = () => role === 'leader' && term === mine;
-  for (let next = log.length; leads(); ) {
+  for (let next = log.length; leads();) {
     const [prev, entries] = [next - 1, log.slice(next)];
-    const reply = await call(peer, '/append', { term, from: me, prev, prevTerm: log[prev].term, entries, commit });
+    const reply = await call(peer, '/append', {
+      term,
+      from: me,
+      prev,
+      prevTerm: log[prev].term,
+      entries,
+      commit,
+    });
     observe(reply?.term ?? 0);
     if (!leads()) return;
     if (reply === null) await sleep(50);
@@ -72,7 +79,8 @@ async function replicate(peer, mine, matched) {
       matched.set(peer, next - 1);
       const majority = [log.length - 1, ...matched.values()].sort((a, b) => a - b)[(peers.length + 1) >> 1];
       if (log[majority].term === term) advance(majority);
-      if (next === log.length) await Promise.race([sleep(Math.min(100, timeoutMs / 3)), new Promise((wake) => wakers.push(wake))]);
+      if (next === log.length)
+        await Promise.race([sleep(Math.min(100, timeoutMs / 3)), new Promise((wake) => wakers.push(wake))]);
     }
   }
 }
@@ -86,7 +94,8 @@ function advance(to) {
 }
 
 function apply({ op, key, value, from, to }) {
-  if (op === 'get') return values.has(key) ? [200, { value: values.get(key) }] : [404, { error: 'not found' }];
+  if (op === 'get')
+    return values.has(key) ? [200, { value: values.get(key) }] : [404, { error: 'not found' }];
   if (op === 'cas' && values.get(key) !== from) return [409, { error: 'mismatch' }];
   values.set(key, op === 'put' ? value : to);
   return [200, { status: 'success' }];
