@@ -25,11 +25,16 @@ describe('faults that messages trigger', () => {
       const original = simulatePlan(plan);
       assert.equal(trialOf(plan, original).kind, kind);
       const scenario = { ...scenarioOf(original.history), operations: null, rate: plan.config.rate };
-      assert(scenario.schedule.length < plan.config.schedule.length);
+      assert(scenario.schedule.some(({ params }) => typeof params['kind'] === 'string'));
       assert.equal(simulatePlan(planScenario(campaign, scenario)).hash, original.hash);
       const { kind: clean, unknown } = runTrial(campaignOf(flags), seed);
       assert.deepEqual([clean, unknown], [null, null]);
     });
+
+  it('are left out of a scenario if they caught nothing', () => {
+    const { plan, scenarioOf } = recordSeed(campaignOf(flags), 61);
+    assert(scenarioOf(simulatePlan(plan).history).schedule.length < plan.config.schedule.length);
+  });
 
   it("hit the message's sender or receiver, and end before the cluster is healed", () => {
     let strikes = 0;
