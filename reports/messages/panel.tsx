@@ -75,7 +75,7 @@ interface SteppedProps {
 function Stepped({
   view,
   story,
-  selection: { omitted },
+  selection: { omitted, endNs },
   trace,
   faults,
   children,
@@ -88,12 +88,15 @@ function Stepped({
   const states = [...new Map(all.map((one) => [`${one.step} ${one.recorded.node}`, one])).values()];
   const notes = notesOf(states, isShortRun(view));
   const subject = trace?.subject;
+  const firstNs = steps.find(({ arrow }) => arrow !== undefined)?.timeNs ?? endNs;
+  const hasGaps = view.messages?.isComplete?.(firstNs, endNs) === false;
   return (
     <>
       <MessageDiagram story={story} notes={notes} faults={faults} />
       <Stepper story={story} states={states} logs={atSteps(view.trace?.logs ?? [], steps)} />
       <p class="note">
         Time runs downwards, and a message is drawn when it arrives. {children}
+        {hasGaps && ' Some traffic of this period was not logged.'}
         {omitted > 0 && ` ${plural(omitted, 'earlier message')} did not fit.`}
         {steps.some(({ label }) => /^\d+ × /.test(label)) &&
           ' “3 ×” stands for a message and two later repeats.'}

@@ -104,7 +104,7 @@ function valueOf(timed: TimedOperation): Json {
 }
 
 function causalPast(run: Run, { proof, ends, endNs, key }: Focus): Chosen {
-  const all = deliveriesOf(run.find(-Infinity, Infinity, () => true));
+  const all = deliveriesOf(run.find(-Infinity, endNs, () => true));
   const horizons = horizonsOf(all, ends);
   const isPast = (node: string | undefined, timeNs: number): boolean =>
     timeNs <= (horizons.get(node ?? '') ?? -1);
@@ -120,11 +120,7 @@ function causalPast(run: Run, { proof, ends, endNs, key }: Focus): Chosen {
       ? Math.min(requests[0]?.startNs ?? Infinity, ...faultsNs)
       : -Infinity;
   const past = withoutProbes(all).filter(({ from, sentNs }) => sentNs >= startNs && isPast(from, sentNs));
-  // A message still in transit at the end had no effect yet, but one that was lost may be the cause.
-  const folded = foldRepeats(
-    past.filter(({ hasArrived, timeNs }) => !hasArrived || timeNs <= endNs),
-    breaksNs,
-  );
+  const folded = foldRepeats(past, breaksNs);
   const isOnKey = ({ content }: Delivery): boolean =>
     key !== undefined && partAbout(content, key) !== undefined;
   // If not all fit, those about the key stay, however early.
