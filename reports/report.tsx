@@ -97,8 +97,8 @@ export function renderPage(
       <Navigation valid={results.valid} headline={headline({ view, explanation })} sections={sections} />
       <main>
         <VerdictHeader view={view} explanation={explanation} facts={facts} isRun={isRun} />
-        <Violations view={view} anomalies={anomalies} faults={faults} />
         {story}
+        <Violations view={view} anomalies={anomalies} faults={faults} />
         {sections.nodes && <Nodes view={view} faults={faults} />}
         {isChecked && (
           <>

@@ -41,7 +41,7 @@ export function MessageDiagram(props: DiagramProps): JSX.Element {
       {steps.map((step, at) => (
         <>
           <div class={classOf(step, lanes)}>
-            <Marks {...props} timeNs={step.timeNs} />
+            <Marks {...props} at={at} />
             <span class="when">
               <b>{at + 1}</b> {atSeconds(step.timeNs)}
             </span>
@@ -84,12 +84,16 @@ function along(lanes: readonly string[], lane: string): Record<'x1' | 'x2' | 'y2
   return { x1: x, x2: x, y2: '100%' };
 }
 
-/** Marks the lines of the nodes that a fault affects at this time, and of those that have received the value. */
+/** Marks the lines of the nodes that a fault affects at this step, and of those that have received the value. */
 function Marks({
-  story: { lanes, bands, possessions },
+  story: { lanes, steps, bands, possessions },
   faults,
-  timeNs,
-}: DiagramProps & { readonly timeNs: number }): JSX.Element | null {
+  at,
+}: DiagramProps & { readonly at: number }): JSX.Element | null {
+  const timeNs = steps[at]?.timeNs ?? -1;
+  // Of the messages that arrive together, the value comes with one that carries it.
+  const hasBegun = (fromNs: number): boolean =>
+    fromNs < timeNs || steps.slice(0, at + 1).some((one) => one.timeNs === fromNs && one.kind !== 'message');
   const isNow = ({ fromNs, toNs }: { fromNs: number; toNs: number }): boolean =>
     fromNs <= timeNs && timeNs < toNs;
   const marks = [
@@ -108,7 +112,7 @@ function Marks({
           )),
       ),
     ...possessions
-      .filter((one) => isNow(one) && lanes.includes(one.node))
+      .filter((one) => isNow(one) && hasBegun(one.fromNs) && lanes.includes(one.node))
       .map(({ node }) => <line key={node} class="told" {...along(lanes, node)} />),
   ];
   return marks.length === 0 ? null : (
@@ -124,7 +128,7 @@ function Notes(props: DiagramProps & { readonly after: number }): JSX.Element | 
   if (states.length === 0) return null;
   return (
     <div class="row cells">
-      <Marks {...props} timeNs={story.steps[after]?.timeNs ?? -1} />
+      <Marks {...props} at={after} />
       {story.lanes.map((lane) => {
         const { raft, summary } = states.find(({ node }) => node === lane) ?? {};
         const note = raft ? <RaftView raft={raft} boxesMax={5} /> : summary && truncated(summary, 120);

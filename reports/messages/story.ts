@@ -195,7 +195,7 @@ function messageStep(
     ...{ kind: value === undefined ? 'message' : 'telling', timeNs, content },
     label: repeats === 0 ? label : `${repeats + 1} × ${label}`,
     aside: joined(
-      value !== undefined && !label.split(/[\s,:=[\]{}]+/).includes(value) && `carries ${value}`,
+      value !== undefined && !label.split(/[\s,:=→[\]{}]+/).includes(value) && `carries ${value}`,
       !hasArrived && `did not reach ${truncated(to, 30)}`,
       outage !== undefined && `${truncated(to, 30)} was ${outage}`,
     ),

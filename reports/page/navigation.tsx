@@ -4,8 +4,8 @@ import { validityClass, VerdictIcon } from '../panels/validity.tsx';
 import type { Validity } from '../../harness/contract/verdict.ts';
 
 const names = {
-  violations: 'Violations',
   story: 'Messages',
+  violations: 'Violations',
   nodes: 'Nodes',
   history: 'History',
   overview: 'Timeline',

@@ -4,6 +4,8 @@ import { renderToString } from 'preact-render-to-string';
 import type { Json } from '../../harness/base/json.ts';
 import type { NodeState, RaftState } from '../../harness/contract/trace.ts';
 import { bandsOf } from '../../reports/data/bands.ts';
+import { progressWithoutFaults } from '../../reports/data/faultEffects.ts';
+import { viewOf } from '../../reports/data/view.ts';
 import { renderReport } from '../../reports/report.tsx';
 import { NodeStateView } from '../../reports/state/nodeState.tsx';
 import { leaderlessSpans, periodsOf } from '../../reports/state/roles.ts';
@@ -97,5 +99,19 @@ describe('the state of a node', () => {
     assert.match(html, /&lt;img>\\u\{202e\}/);
     assert.doesNotMatch(html, /<img/);
     assert.ok(html.length < 15_000);
+  });
+});
+
+describe('the time with no fault active', () => {
+  it('does not count the failures before the first success, but counts later ones', () => {
+    const run = syntheticRun({ seed: 1, operations: 60, seconds: 10, faults: false, staleRead: false });
+    const ratioOf = (...outcomes: readonly ('ok' | 'fail')[]): number => {
+      const history = outcomes
+        .flatMap((outcome) => ['invoke', outcome] as const)
+        .map((type, index) => ({ index, timeNs: index * 1e6, process: 0, type, f: 'read', value: null }));
+      return progressWithoutFaults(viewOf({ ...run, history })).notOkRatio;
+    };
+    assert.equal(ratioOf('fail', 'fail', 'ok', 'ok', 'ok'), 0);
+    assert.equal(ratioOf('fail', 'ok', 'fail', 'ok'), 0.5);
   });
 });
