@@ -3,9 +3,11 @@ import type { StaleRead, Witness } from '../story/witness.ts';
 import { journeyOf, type Journey } from './journey.ts';
 import { findLostUpdate, type LostUpdate } from './lostUpdate.ts';
 import { carrying, lostValueIn, type Sources } from './trace.ts';
-import type { FindMessages } from './transit.ts';
+import { hasAny, isBetweenNodes, type FindMessages } from './transit.ts';
 
 export interface Finding {
+  /** Whether the log is complete, and has no message between nodes. */
+  readonly isSilent?: boolean;
   /** Of the value that the witness's read lacks. */
   readonly journey?: Journey | undefined;
   /** If replicas diverged: of the value that this read returned instead, to the other reader. */
@@ -16,6 +18,12 @@ export interface Finding {
 }
 
 export function findingOf(witness: Witness, key: string | undefined, sources: Sources): Finding {
+  const { operations, find } = sources;
+  const isComplete = find.isComplete?.(0, operations.at(-1)?.startNs ?? 0) === true;
+  return { isSilent: isComplete && !hasAny(find, 0, isBetweenNodes), ...aboutValue(witness, key, sources) };
+}
+
+function aboutValue(witness: Witness, key: string | undefined, sources: Sources): Finding {
   const { operations, find } = sources;
   if (witness.kind === 'sum')
     return witness.side === 'less' ? { lostUpdate: findLostUpdate(operations, find) } : {};

@@ -9,6 +9,8 @@ import { hits, isCrash } from '../story/relevantFault.ts';
 import type { Observation } from '../story/witness.ts';
 import { carrying, writtenBy, type LostValue, type Sources } from './trace.ts';
 import {
+  hasAny,
+  isBetweenNodes,
   isQuery,
   isResponse,
   mayBeUndecoded,
@@ -172,10 +174,6 @@ function isUnderstood(subject: LostValue, sent: readonly Transit[], { operations
   );
 }
 
-function isBetweenNodes(line: string): boolean {
-  return !/"(from|to)":"c\d+"/.test(line.slice(0, line.indexOf('"message":')));
-}
-
 /** The messages that may carry the value without it being recognised. Undefined if there are too many to examine. */
 function hidingPlaces(subject: LostValue, find: FindMessages): readonly Transit[] | undefined {
   const { writer, reader } = subject;
@@ -194,10 +192,9 @@ function hidingPlaces(subject: LostValue, find: FindMessages): readonly Transit[
 function covers(fromNs: number, read: TimedOperation, find: FindMessages): boolean {
   if (find.isComplete) return find.isComplete(fromNs, read.endNs);
   const response = `"from":${JSON.stringify(observationOf(read).node)},"to":"c`;
-  let lines = 0;
   return (
     find(read.startNs, read.endNs, (line) => line.includes(response)).length > 0 ||
-    find(read.endNs, Infinity, () => lines++ === 0).length > 0
+    hasAny(find, read.endNs, () => true)
   );
 }
 

@@ -62,6 +62,17 @@ export function isClient(name: string): boolean {
   return /^c\d+$/.test(name);
 }
 
+/** A filter on raw lines. Services count as nodes. */
+export function isBetweenNodes(line: string): boolean {
+  return !/"(from|to)":"c\d+"/.test(line.slice(0, line.indexOf('"message":')));
+}
+
+/** Whether any line from this time on passes the filter. Only the first is parsed. */
+export function hasAny(find: FindMessages, fromNs: number, isWanted: (line: string) => boolean): boolean {
+  let isFound = false;
+  return find(fromNs, Infinity, (line) => !isFound && (isFound = isWanted(line))).length > 0;
+}
+
 export function bodyOf({ message }: Transit): { readonly [member: string]: Json | undefined } {
   return fieldsOf(fieldsOf(message)['body']);
 }

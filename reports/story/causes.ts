@@ -56,7 +56,8 @@ export interface Evidence extends Proof, Finding {
 }
 
 export function causeOf(witness: Witness, proof: Evidence, context: RunContext): Cause | undefined {
-  if (context.isSilent && !context.empty.isAll && isBetweenNodes(witness)) return 'no-messages';
+  const isSilent = (context.isSilent || proof.isSilent === true) && !context.mayBypassLinks;
+  if (isSilent && !context.empty.isAll && isBetweenNodes(witness)) return 'no-messages';
   switch (witness.kind) {
     case 'stale':
       return proof.loss && staleReadCause(witness, { ...proof, loss: proof.loss }, context);

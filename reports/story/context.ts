@@ -34,8 +34,10 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
   readonly needsMajority: boolean;
   /** Whether no node ever returned another node's write, although faults do not explain that. */
   readonly isUnreplicated: boolean;
-  /** Whether the links between the nodes carried nothing at all, and no data got across in another way. */
+  /** Whether the run counted the messages on its links, and there were none. */
   readonly isSilent: boolean;
+  /** Whether data may travel outside the links: the nodes of a database connect directly, and programs may share files. */
+  readonly mayBypassLinks: boolean;
   /** Whether another violation shows a value disappearing without a crash or a skewed clock, so that neither is needed. */
   readonly losesWithoutFault?: boolean;
   /**
@@ -80,12 +82,8 @@ export function contextOf(
     empty: emptyNodes(operations, bands),
     needsMajority: needsMajority(operations, bands),
     isUnreplicated: isReplicated === false && isUnhindered,
-    // The nodes of a database connect to each other directly.
-    isSilent:
-      !system &&
-      isReplicated !== true &&
-      probes['messages-passed'] === 0 &&
-      traffic.every(([, count]) => count === 0),
+    isSilent: probes['messages-passed'] === 0 && traffic.every(([, count]) => count === 0),
+    mayBypassLinks: system !== undefined || isReplicated === true,
     wasResent: (fault) => {
       if (!resent.has(fault)) resent.set(fault, crosses(fault));
       return resent.get(fault);

@@ -13,7 +13,8 @@ import type { Cause } from '../../reports/story/causes.ts';
 import { en } from '../../reports/story/en.ts';
 import { runCommand } from '../command.ts';
 import { temporaryFolder } from '../e2e/folder.ts';
-import { missingProgram, needs } from '../programs.ts';
+import { missingPython } from '../harness/runtime/guest/python/running.ts';
+import { needs } from '../programs.ts';
 import { assertNoFalseCause } from './acceptableCauses.ts';
 
 /** Most of these runs have a crash or a skewed clock next to a violation that it did not cause. */
@@ -54,13 +55,18 @@ describe('the cause of a planted bug under random faults', () => {
 /** The C counter is missing because it cannot be simulated. */
 const examples: readonly (readonly [folder: string, flags: string, causes: readonly Cause[]])[] = [
   ['quorum-node-forgets', '--test forgets-after-kill', ['volatile-state']],
-  ['quorum-python-wrong', '--test stale-read', ['lagging-read', 'local-read', 'minority-write']],
+  ['quorum-python-wrong', '--test stale-read', ['no-messages', 'lagging-read', 'local-read']],
   ['quorum-flask-hasty', '--test partition-during-write', ['minority-write', 'lagging-read']],
   ['eventual-node-wrong', '--test older-arrives', ['older-wins', 'no-total-order']],
   ['eventual-grpc-wrong', '--test older-arrives', ['older-wins', 'no-total-order']],
   ['eventual-flask-value-only', '--test older-wins', ['older-wins']],
   ['eventual-flask-clock', '--test clock-decides', ['wall-clock']],
   ['counter-flask-larger-sum', '--test sum-overwritten', ['lost-update']],
+  [
+    'maelstrom-counter',
+    '--seeds 1 --seed 1 --time-limit 0.5 --faults none -- --mistake overwrite',
+    ['lost-update'],
+  ],
 ];
 
 describe('the cause of a bug in an example', () => {
@@ -68,9 +74,10 @@ describe('the cause of a bug in an example', () => {
 
   for (const [folder, flags, causes] of examples)
     it(`is not false: ${folder}`, async function () {
-      if (/python|flask/.test(folder)) needs(this, missingProgram('python3'));
-      const args = ['--submission', `test/submissions/${folder}`, ...flags.split(' '), '--jobs', '1'];
-      const { code, stdout, stderr } = await runCommand(['sim', ...args, '--json', '--out', out()]);
+      if (/python|flask|broadcast/.test(folder))
+        needs(this, missingPython(...(folder.includes('flask') ? ['flask', 'requests'] : [])));
+      const args = ['--submission', `test/submissions/${folder}`, '--jobs', '1', '--json', '--out', out()];
+      const { code, stdout, stderr } = await runCommand(['sim', ...args, ...flags.split(' ')]);
       assert.equal(code, 1, stdout + stderr);
       const { what, rows } =
         (JSON.parse(stdout) as SimResult).failures[0]?.shrunk?.diagnosis ?? assert.fail(stdout);

@@ -166,6 +166,17 @@ describe('the messages around a violation', () => {
     assert.equal(causeWith({ ...sync, message: { type: '57 bytes' } }), undefined);
   });
 
+  it('show that no message crossed a link, if the log is complete', () => {
+    const causeWith = (isComplete: boolean, ...lines: readonly MessageRecord[]): string | undefined =>
+      divergence(
+        historyData(lost),
+        Object.assign(findIn([...lines, answered]), { isComplete: () => isComplete }),
+      ).diagnosis.cause;
+    assert.equal(causeWith(true), 'no-messages');
+    assert.notEqual(causeWith(true, toN3), 'no-messages');
+    assert.notEqual(causeWith(false), 'no-messages');
+  });
+
   it('show that a service returned a stale value', () => {
     const write = line('n1', 'seq-kv', [101, 102], { type: 'write', key: 'all', value: [6, 7], msg_id: 1 });
     const read = line('n3', 'seq-kv', [911, 912], { type: 'read', key: 'all', msg_id: 2 });
