@@ -37,7 +37,9 @@ export function violationStory(
       <Stepped {...{ view, story, selection, trace, faults }}>
         {isShortRun(view)
           ? 'The messages are those that could have influenced the violation, without Ordeal’s own probes.'
-          : 'The messages are a selection by the violation’s key, values and time; messages.jsonl has more.'}
+          : trace === undefined
+            ? 'The messages are the last ones of the nodes involved; messages.jsonl has more.'
+            : 'The messages are a selection by the violation’s key, values and time; messages.jsonl has more.'}
       </Stepped>
     </section>
   );

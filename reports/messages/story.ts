@@ -51,6 +51,8 @@ type Highlights = Partial<Pick<Trace, 'blamed' | 'subject' | 'isViolation' | 'po
 /** More than a cluster can have, with its services. The style sheet has a class for each. */
 export const lanesMax = 32;
 const eventsMax = 24;
+/** A real node runs again a little before the history records the end of its fault. */
+const endLagNs = 20e6;
 
 export function storyOf(
   run: Run & Pick<HistoryView, 'history'>,
@@ -189,7 +191,7 @@ function messageStep(
 ): Step {
   const { from, to, sentNs, timeNs, hasArrived, content, repeats } = delivery;
   const label = labelOf(delivery, key);
-  const outage = outageAt(bands, to, timeNs);
+  const outage = outageAt(bands, to, timeNs + endLagNs) && outageAt(bands, to, timeNs);
   const value = subject && isCarrier(delivery, subject) ? visibleJson(subject.value, 20) : undefined;
   return {
     ...{ kind: value === undefined ? 'message' : 'telling', timeNs, content },

@@ -12,6 +12,7 @@ export const nodeStateStyle = `${fieldsStyle}
 .raft .leader{color:var(--good)}
 .raft .candidate{color:var(--undecided)}
 .log{display:inline-flex;flex-wrap:wrap;gap:2px;align-items:center;vertical-align:middle;color:var(--muted)}
+.log.tail{display:flex}
 .log i{min-width:17px;padding:0 2px;border:1px dashed var(--ink);font:600 11px/15px system-ui,sans-serif;text-align:center;color:var(--ink)}
 .log .committed{border:1px solid var(--ok);background:var(--ok);color:var(--on-verdict)}`;
 
@@ -58,7 +59,7 @@ export function RaftView({
     <div class="raft">
       {role !== undefined && <b class={role}>{role}</b>}
       {term !== undefined && `${role === undefined ? '' : ', '}term\u00a0${term}`}{' '}
-      <span class="log">
+      <span class={first > 1 ? 'log tail' : 'log'}>
         {first > 1 && `${first - 1} +`}
         {shown.map((entryTerm, at) => (
           <i key={at} class={first + at <= commit ? 'committed' : undefined} title={`index ${first + at}`}>
