@@ -62,7 +62,7 @@ const headings = [
   'Reason',
 ];
 const reasonStyle =
-  'main{max-width:1700px}.matrix{width:100%}.matrix td:nth-child(n+4){white-space:normal;overflow-wrap:normal}.matrix td:last-child{min-width:18rem}';
+  'main{max-width:1700px}.matrix{width:100%}.matrix :is(td:not(:nth-child(2)),thead th,thead button){white-space:normal;overflow-wrap:normal}.matrix td:last-child{min-width:15rem}';
 
 /** `runs` must be sorted newest first. */
 export function renderRunIndex(runs: readonly RunSummary[]): string {

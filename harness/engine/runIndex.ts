@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { modelNamed } from '../../nodes/index.ts';
 import { indexTitle, renderRunIndex, type RunSummary } from '../../reports/runIndex.tsx';
+import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import { orElse } from '../base/orElse.ts';
 import { describeTarget } from '../contract/target.ts';
@@ -28,7 +29,7 @@ function summaryOf(out: string, name: string): RunSummary | undefined {
     valid: results?.valid ?? null,
     reason: results?.reasons[0] ?? null,
     target: describeTarget(config).name,
-    options: changedOptions(config, modelNamed(config.model)),
+    options: optionsOf(config, results?.repro ?? ''),
     bug: config.bug,
     runtime: existsSync(join(paths.folder, 'scenario.json')) ? 'sim' : 'process',
     workload: config.workload,
@@ -37,6 +38,13 @@ function summaryOf(out: string, name: string): RunSummary | undefined {
     seed: config.seed,
     hasReport: existsSync(paths.report),
   };
+}
+
+/** Only a built-in model's defaults are known here. For other targets, the repro command names what was set. */
+function optionsOf(config: RunConfig, repro: string): readonly string[] {
+  const model =
+    (config.submission ?? config.system ?? config.maelstrom) ? undefined : modelNamed(config.model);
+  return changedOptions(config, model).filter((option) => model !== undefined || repro.includes(option));
 }
 
 /** Returns the path of the page. Throws UsageError rather than overwrite a page that is not an index of runs. */
