@@ -62,7 +62,7 @@ const headings = [
   'Reason',
 ];
 const reasonStyle =
-  'main{max-width:1700px}.matrix{width:100%}.matrix :is(td:not(:nth-child(2)),thead th,thead button){white-space:normal;overflow-wrap:normal}.matrix td:last-child{min-width:15rem}';
+  'main{max-width:1700px}.matrix{width:100%}.matrix :is(td:not(:nth-child(2)),thead th,thead button){white-space:normal;overflow-wrap:normal}.matrix td:first-child{min-width:6.5rem}.matrix thead button{text-align:left}.matrix td:last-child{min-width:15rem}';
 
 /** `runs` must be sorted newest first. */
 export function renderRunIndex(runs: readonly RunSummary[]): string {
