@@ -31,6 +31,8 @@ async function handle(method, path, body) {
     // Your code here: save the update to disk and replicate it, e.g. await send(port, '/merge', body).
     return [200, { status: 'success' }];
   }
+  // Ordeal shows this in its report. Add your protocol's variables.
+  if (method === 'GET' && path === '/state') return [200, { total }];
   return [404, { error: 'no such route' }];
 }
 

@@ -35,10 +35,13 @@ class Node(BaseHTTPRequestHandler):
     disable_nagle_algorithm = True
 
     def do_GET(self):
-        if self.path != "/value":
-            return self.respond(404, {"error": "no such route"})
         with lock:
             value = total
+        if self.path == "/state":
+            # Ordeal shows this in its report. Add your protocol's variables.
+            return self.respond(200, {"total": value})
+        if self.path != "/value":
+            return self.respond(404, {"error": "no such route"})
         self.respond(200, {"value": value})
 
     def do_POST(self):

@@ -47,6 +47,7 @@ export function handoutFiles(spec: HandoutSpec): Files {
     model,
     ...(model === 'quorum' && { api: 'key-value' }),
     run: [program, `node.${ending}`, '--id', '{id}', '--port', '{port}', '--peers', '{peerPorts}'],
+    ...(starterOf(spec) && { state: '/state' }),
     ...rules,
     ...(Object.keys(options).length > 0 && { options }),
   };

@@ -8,6 +8,8 @@ interface ReadmeSpec {
   readonly language: string;
 }
 
+const raftState = '{"role": "leader", "term": 3, "votedFor": 2, "commit": 2, "log": [1, 1, 3]}';
+
 const english = {
   starter: (
     file: string,
@@ -23,6 +25,10 @@ together as one system.`,
     'A node that cannot complete a request responds with 503, which means that a write may or may not take effect.',
   leaders: `A follower may forward a request to the leader, or reject it with 421 and \`{"leader": "n2"}\`, which guarantees that the request had no
 effect. \`GET /leader\` is optional and lets tests target the leader with faults. It returns \`{"leader": 2, "term": 5}\`, with a null leader during an election.`,
+  state:
+    '`GET /state` returns any JSON object. Ordeal requests it often, and its report shows how the state of each node changed.',
+  raftState: `Return \`${raftState}\`, where \`log\` has the term of each entry from index 1.
+Ordeal then finds the leader there, and checks Raft's invariants, such as one leader in each term.`,
   faults: `The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
 nodes. A killed node restarts in the same folder, so its files survive.`,
   test: 'Test your node',
@@ -53,6 +59,10 @@ como un solo sistema.`,
     'Un nodo que no puede completar una solicitud responde con 503, que significa que una escritura puede tener efecto o no.',
   leaders: `Un seguidor puede reenviar una solicitud al líder, o rechazarla con 421 y \`{"leader": "n2"}\`, lo que garantiza que la solicitud no tuvo efecto.
 \`GET /leader\` es opcional y permite que las pruebas dirijan los fallos al líder. Devuelve \`{"leader": 2, "term": 5}\`, con un líder nulo durante una elección.`,
+  state:
+    '`GET /state` devuelve cualquier objeto JSON. Ordeal lo consulta a menudo, y su informe muestra cómo cambió el estado de cada nodo.',
+  raftState: `Devuelve \`${raftState}\`, donde \`log\` tiene el término de cada entrada desde el índice 1.
+Así Ordeal encuentra al líder y comprueba los invariantes de Raft, como que haya un solo líder por término.`,
   faults: `Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
 caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus archivos.`,
   test: 'Prueba tu nodo',
@@ -85,6 +95,7 @@ export function readme({ rubric, model, starter, language }: ReadmeSpec): string
     ...(starter
       ? [table(words.routes, routesOf(model, hasLeader)), words.failures, hasLeader && words.leaders]
       : []),
+    starter && [words.state, ...(model === 'raft' ? [words.raftState] : [])].join('\n'),
     words.faults,
     `## ${words.test}`,
     ['```sh', ...commands, '```'].join('\n'),

@@ -39,6 +39,8 @@ async function handle(method, path, body) {
     values.set(body.key, body.to);
     return [200, { status: 'success' }];
   }
+  // Ordeal shows this in its report. Add your protocol's variables.
+  if (method === 'GET' && path === '/state') return [200, { values: Object.fromEntries(values) }];
   return [404, { error: 'no such route' }];
 }
 

@@ -46,6 +46,10 @@ def handle(method, path, body):
                 return 409, {"error": "value does not match"}
             values[body["key"]] = body["to"]
         return 200, {"status": "success"}
+    if method == "GET" and path == "/state":
+        # Ordeal shows this in its report. Add your protocol's variables.
+        with lock:
+            return 200, {"values": dict(values)}
     return 404, {"error": "no such route"}
 
 

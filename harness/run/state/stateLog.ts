@@ -73,7 +73,7 @@ function abridged(state: Json): Json {
     const short = cut(state, width, 0);
     if (JSON.stringify(short).length <= stateLimits.each) return short;
   }
-  return cut(state, 0, 1);
+  return { '…': 'too long to show' };
 }
 
 /** Lists keep their end, where a log grows. The fields at the top are kept as long as possible. */

@@ -63,6 +63,23 @@ describe('a user’s test', () => {
     assert.equal(new Set([...last.keys()].map((key) => key.split('_')[1])).size, 2);
   });
 
+  it('checks the results of its state function against Raft’s invariants, if it says that it is a Raft', async () => {
+    const state = (_url: string, { number }: { number: number }): object => ({
+      role: 'leader',
+      term: number,
+    });
+    const split = (): object => ({ role: 'leader', term: 1 });
+    const settings = { timeLimit: 1.5, rate: 20 };
+    const [right, wrong, other] = await Promise.all([
+      run({ ...tickets(), state, protocol: 'raft' }, settings),
+      run({ ...tickets(), state: split, protocol: 'raft' }, settings),
+      run({ ...tickets(), state: split }, settings),
+    ]);
+    assert.deepEqual([right.valid, right.invariants], [true, ['election-safety']]);
+    assert.deepEqual([wrong.valid, wrong.internalFailure?.kind], [false, 'election-safety']);
+    assert.deepEqual([other.valid, other.invariants], [true, undefined]);
+  });
+
   it('finds a violation caused by a custom fault, which appears in the history', async () => {
     const last = new Map<string, number>();
     const calls: string[] = [];

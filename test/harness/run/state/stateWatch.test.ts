@@ -1,0 +1,113 @@
+import assert from 'node:assert/strict';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import type { Json } from '../../../../harness/base/json.ts';
+import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
+import type { RaftFieldNames, StateFindings } from '../../../../harness/contract/state.ts';
+import { readRaft } from '../../../../harness/run/state/raftFields.ts';
+import { stateLimits, StateLog } from '../../../../harness/run/state/stateLog.ts';
+import { StateWatch } from '../../../../harness/run/state/stateWatch.ts';
+
+const ok = (body: Json): WireOutcome => ({ kind: 'answer', status: 200, body });
+
+function watchOf(isDurable = true, names?: RaftFieldNames): StateWatch {
+  const raft = { read: (state: Json) => readRaft(state, names), isDurable };
+  const source = { request: { method: 'GET', path: '/state' }, name: 'GET /state', raft } as const;
+  return new StateWatch({ source, nodes: () => [], onRaft: () => undefined });
+}
+
+/** The nodes take turns. */
+function findingsOf(outcomes: readonly WireOutcome[], watch = watchOf()): StateFindings {
+  for (const [at, outcome] of outcomes.entries())
+    watch.add({ node: nodeId(1 + (at % 2)), life: 0, askedNs: at, outcome, isAtomic: true }, at);
+  return watch.findings();
+}
+
+describe('the samples of a declared route', () => {
+  const leads = ok({ role: 'leader', term: 1 });
+  const nothing = 'GET /state returned no state, so no Raft invariant was checked';
+  const warnings: readonly (readonly [WireOutcome, string])[] = [
+    [{ kind: 'answer', status: 404, body: {} }, `${nothing}: a response had status 404`],
+    [{ kind: 'timeout' }, `${nothing}: it timed out`],
+    [ok([1]), `${nothing}: a response was not a JSON object`],
+    [ok({ keys: 1 }), 'no Raft invariant was checked, because GET /state returns neither'],
+    [ok({ role: 2, term: 1 }), 'the state from GET /state is unusable in part: "role" is not leader'],
+    [ok({ commit: 9, log: [1] }), 'the invariants on logs were not checked'],
+  ];
+  for (const [outcome, warning] of warnings)
+    it(`warn that ${warning}`, () => {
+      const findings = findingsOf([outcome, outcome]);
+      assert.equal(findings.failure, null);
+      assert.ok(findings.warnings[0]?.startsWith(warning), findings.warnings[0]);
+    });
+
+  it('give no warning for a node that is down or recovering', () => {
+    const recovering = { kind: 'answer', status: 503, body: {} } as const;
+    assert.deepEqual(findingsOf([{ kind: 'refused' }, recovering, { kind: 'timeout' }, leads]).warnings, []);
+  });
+
+  it('warn about a mapped field that is missing', () => {
+    const [warning] = findingsOf([leads], watchOf(true, { commit: 'raft.commit' })).warnings;
+    assert.match(warning ?? '', /it has no field "raft.commit"/);
+  });
+
+  it('are not checked once a program that is not durable has been killed', () => {
+    for (const isDurable of [true, false]) {
+      const watch = watchOf(isDurable);
+      watch.onCommand({ kind: 'perform', id: 0, actions: [{ kind: 'kill', node: nodeId(3) }] });
+      assert.equal(findingsOf([leads, leads], watch).failure !== null, isDurable);
+    }
+  });
+});
+
+describe("Raft's fields", () => {
+  it('are read in the usual spellings', () => {
+    const roles = [
+      'LEADER',
+      'Role.LEADER',
+      'StateLeader',
+      'líder',
+      'STATE_CANDIDATE',
+      'PreCandidate',
+      'not_leader',
+    ];
+    assert.deepEqual(
+      roles.map((role) => readRaft({ role }).raft.role),
+      ['leader', 'leader', 'leader', 'leader', 'candidate', 'follower', undefined],
+    );
+    const state = { raft: { currentTerm: '3' }, votedFor: -1, log: [null, { term: 1 }, 3] };
+    assert.deepEqual(readRaft(state, { term: 'raft.currentTerm' }).raft, {
+      term: 3,
+      votedFor: null,
+      log: [1, 3],
+    });
+  });
+});
+
+describe('the states that a run keeps', () => {
+  it('are only changes, with the end of a long log', () => {
+    const log = new StateLog();
+    const raft = { term: 1, log: Array.from({ length: 5000 }, () => 1) };
+    for (const timeNs of [1, 2]) log.add(timeNs, 'n1', 0, { ...raft, text: 'x'.repeat(1e5) }, raft);
+    const [kept, second] = log.states;
+    assert.deepEqual([kept?.raft?.logFrom, kept?.raft?.log?.length, second], [4981, 20, undefined]);
+    assert.ok(JSON.stringify(kept?.state).length <= stateLimits.each);
+    assert.match(JSON.stringify(kept?.state), /"log":\["… 4980 earlier",1,/);
+  });
+
+  it('fit their limit whatever their shape', () => {
+    const wide = Object.fromEntries(Array.from({ length: 50 }, (_, at) => [`${at}`.repeat(3000), at]));
+    const log = new StateLog();
+    log.add(0, 'n1', 0, wide, undefined);
+    assert.ok(JSON.stringify(log.states[0]?.state).length <= stateLimits.each);
+  });
+
+  it('are thinned in a long run, but keep every change of term', () => {
+    const log = new StateLog();
+    for (let at = 0; at < 6000; at++) {
+      const raft = { term: Math.floor(at / 100), commit: at };
+      log.add(at, 'n1', 0, { at, filler: 'x'.repeat(1500) }, raft);
+    }
+    assert.ok(JSON.stringify(log.states).length <= stateLimits.all + 1);
+    assert.equal(log.states.filter(({ timeNs }) => timeNs % 100 === 0).length, 60);
+  });
+});
