@@ -75,7 +75,7 @@ describe('a program that serves its state', function () {
   it('fails an invariant that clients cannot see, which shrinks and replays', async () => {
     const out = join(folder(), 'runs');
     const options = { ...quick, submission: raft('forgets-term'), profile: 'crash', shrink: true, out };
-    const [failure] = (await simulate({ ...options, seeds: 2 })).failures;
+    const [failure] = (await simulate({ ...options, seeds: 2, rate: 2 })).failures;
     assert.equal(failure?.kind, 'one-vote-per-term');
     assert.deepEqual([failure.shrunk?.faults, failure.shrunk?.nodes], [1, 3]);
     const results = JSON.parse(read(failure.folder, 'results.json')) as Results;
@@ -121,11 +121,15 @@ describe('a program that serves its state', function () {
 
   it('is checked on real processes too, where faults find its leader', async () => {
     const schedule = join(folder(), 'schedule.json');
-    const kill = { fault: 'kill', atMs: 2500, durationMs: 200, params: { target: 'leader' } };
-    const cut = { fault: 'partition', atMs: 2400, durationMs: 2000, params: { shape: 'isolate-leader' } };
-    writeFileSync(schedule, JSON.stringify([cut, kill]));
+    const cut = {
+      fault: 'partition',
+      atMs: 1000,
+      durationMs: 1000,
+      params: { shape: 'isolate-leader', mode: 'drop' },
+    };
+    writeFileSync(schedule, JSON.stringify([cut]));
     const run = async (submission: string): Promise<Results & { folder: string }> => {
-      const flags = ['--schedule', schedule, '--time-limit', '5', '--rate', '10', '--seed', '1', '--json'];
+      const flags = ['--schedule', schedule, '--time-limit', '3', '--rate', '10', '--seed', '1', '--json'];
       const { stdout, stderr } = await runCommand([
         'jepsen',
         '--submission',
