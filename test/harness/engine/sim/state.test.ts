@@ -66,7 +66,7 @@ describe('a program that serves its state', function () {
       { 'adapter.mjs': adapter },
       { model: 'raft', run, env: { TRAITS: traits }, ...more },
     );
-    copyFileSync('test/harness/run/state/raftNode.mjs', join(submission, 'node.mjs'));
+    copyFileSync('test/harness/runtime/guest/programs/raft.mjs', join(submission, 'node.mjs'));
     return submission;
   }
 
