@@ -120,7 +120,10 @@ export function campaignFor<Model extends System>(
   const isIdle = ({ name }: SimProfile): boolean =>
     name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
   const profiles = simProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
-  return { target, settings, ...bursts, profiles };
+  // Invariants show at once what a misplaced message has done, and a slow program gets few seeds.
+  const isRevealing = ({ name }: SimProfile): boolean =>
+    name === 'messages' && flags.isSlow === true && target.state?.raft !== undefined;
+  return { target, settings, ...bursts, profiles: [...profiles, ...profiles.filter(isRevealing)] };
 }
 
 /** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */

@@ -74,8 +74,11 @@ describe('a program that serves its state', function () {
 
   it('fails an invariant that clients cannot see, which shrinks and replays', async () => {
     const out = join(folder(), 'runs');
-    const options = { ...quick, submission: raft('forgets-term'), profile: 'crash', shrink: true, out };
-    const [failure] = (await simulate({ ...options, seeds: 2, rate: 2 })).failures;
+    const schedule = join(folder(), 'schedule.json');
+    const kill = { fault: 'kill', atMs: 600, durationMs: 50, params: { target: 'leader' } };
+    writeFileSync(schedule, JSON.stringify([kill, { ...kill, fault: 'pause', atMs: 800 }]));
+    const options = { ...quick, timeLimit: 1, submission: raft('forgets-term'), schedule, shrink: true, out };
+    const [failure] = (await simulate(options)).failures;
     assert.equal(failure?.kind, 'one-vote-per-term');
     assert.deepEqual([failure.shrunk?.faults, failure.shrunk?.nodes], [1, 3]);
     const results = JSON.parse(read(failure.folder, 'results.json')) as Results;

@@ -11,12 +11,14 @@ const has = (trait) => (process.env.TRAITS ?? '').split(',').includes(trait);
 const timeoutMs = Number(process.env.TIMEOUT_MS ?? 150);
 const file = `${folder}/raft.json`;
 
-let { term, votedFor, log } = existsSync(file)
+const saved = existsSync(file)
   ? JSON.parse(readFileSync(file, 'utf8'))
   : { term: 0, votedFor: null, log: [{ term: 0 }] };
+const { log } = saved;
+let { term, votedFor } = saved;
 if (has('forgets-term')) [term, votedFor] = [0, null];
-let [role, commit, timer, wakers] = ['follower', 0, undefined, []];
-const [values, waiting] = [new Map(), new Map()];
+let [role, commit, timer] = ['follower', 0, undefined];
+const [values, waiting, wakers] = [new Map(), new Map(), []];
 
 const save = () => has('in-memory') || writeFileSync(file, JSON.stringify({ term, votedFor, log }));
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -154,8 +156,7 @@ function handle(path, body) {
   return [404, { error: 'no such route' }];
 }
 
-postpone();
-createServer(async (request, response) => {
+async function serve(request, response) {
   let json = '';
   try {
     for await (const chunk of request) json += chunk;
@@ -164,4 +165,7 @@ createServer(async (request, response) => {
   }
   const [status, body] = await handle(request.url.split('?')[0], JSON.parse(json || '{}'));
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
-}).listen(Number(port), '127.0.0.1');
+}
+
+postpone();
+createServer((request, response) => void serve(request, response)).listen(Number(port), '127.0.0.1');
