@@ -3,8 +3,8 @@
  * value to each node, those that were dropped on the way, and the requests that nodes made while clients waited.
  */
 import type { Json } from '../../harness/base/json.ts';
-import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { Band } from '../data/bands.ts';
+import type { Blamed } from '../data/culprit.ts';
 import type { TimedOperation } from '../data/view.ts';
 import { observationOf, isRead } from '../story/observations.ts';
 import { hits, isCrash } from '../story/relevantFault.ts';
@@ -56,7 +56,11 @@ const proofOperationsMax = 3;
 const followedNs = 1e9;
 
 export function traceOf(
-  { diagnosis: { witness }, anomaly, offending }: Pick<FoundAnomaly, 'diagnosis' | 'anomaly' | 'offending'>,
+  {
+    diagnosis: { witness },
+    anomaly,
+    offending,
+  }: Blamed & { readonly diagnosis: { readonly witness: Witness } },
   sources: Sources,
 ): Trace {
   const { operations } = sources;

@@ -7,13 +7,13 @@ import type { Band } from '../data/bands.ts';
 import type { Finding } from '../messages/finding.ts';
 import type { RunContext } from './context.ts';
 import type { Proof } from './findWitness.ts';
-import type { Loss } from './loss.ts';
 import { isBefore, isolationOf, isRead, observationOf, readNames } from './observations.ts';
 import { writesOf } from './registers.ts';
 import { crashesBetween, faultNearWrite, hits, skewDuring } from './relevantFault.ts';
 import {
   observationsOf,
   type Divergence,
+  type Loss,
   type Observation,
   type StaleRead,
   type Witness,

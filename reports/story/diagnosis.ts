@@ -5,9 +5,9 @@ import type { Finding } from '../messages/finding.ts';
 import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
-import { lossOf, type Loss } from './loss.ts';
+import { lossOf } from './loss.ts';
 import { isCrash, relevantFaultOf, type RelevantFault } from './relevantFault.ts';
-import { observationsOf, type Witness } from './witness.ts';
+import { observationsOf, type Loss, type Witness } from './witness.ts';
 
 export interface Diagnosis {
   readonly witness: Witness;
@@ -32,10 +32,12 @@ export function diagnose(
     const loss = lossOf(witness, proof.ofKey, context);
     const finding = lookUp?.(witness);
     const suspect = relevantFaultOf(witness, bands, loss);
-    const fault = suspect && isCleared(suspect, witness, finding) ? undefined : suspect;
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
     const cause = causeOf(witness, { ...proof, ...finding, loss }, context);
+    // Nodes that never exchange a message diverge whatever the faults.
+    const fault =
+      cause === 'no-messages' || (suspect && isCleared(suspect, witness, finding)) ? undefined : suspect;
     return { witness, fault, loss, breakpoint, finding, cause, architecture };
   } catch (error) {
     // Comparing deeply nested values overflows the stack. Fall back to the checker's explanation.

@@ -1,29 +1,11 @@
 /** Locates the loss of a value in time: between the last observation that had it and the first that lacked it. */
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { Json } from '../../harness/base/json.ts';
-import type { Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
 import type { RunContext } from './context.ts';
 import { isBefore, isRead, observationOf } from './observations.ts';
 import { crashesBetween } from './relevantFault.ts';
-import type { Observation, Witness } from './witness.ts';
-
-export interface Loss {
-  /** The write, or a read that returned its value. */
-  readonly had: Observation;
-  readonly lacked: Observation;
-  /** The crashes between the two. */
-  readonly crashes: readonly Band[];
-  /** The nodes that are known to have had the value before the witness's read. */
-  readonly holders: readonly string[];
-  /** The operations that wrote or added a value under the key. */
-  readonly writes: readonly Observation[];
-  /** Whether no node had the value at the end of the run. */
-  readonly isGone: boolean;
-  /** Whether any read returned the value, and whether one did so after the witness's read. */
-  readonly wasRead: boolean;
-  readonly isReadLater: boolean;
-}
+import type { Loss, Observation, Witness } from './witness.ts';
 
 /** Undefined unless the witness is a read that lacks a known write. O(operations on the key + faults). */
 export function lossOf(

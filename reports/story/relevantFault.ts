@@ -3,9 +3,8 @@
  * time when it could affect that value. Being the run's most recent fault is not enough.
  */
 import { activeIn, type Band } from '../data/bands.ts';
-import type { Loss } from './loss.ts';
 import { isolationOf, isRead, replicationNs } from './observations.ts';
-import { observationsOf, type Observation, type StaleRead, type Witness } from './witness.ts';
+import { observationsOf, type Loss, type Observation, type StaleRead, type Witness } from './witness.ts';
 
 export interface RelevantFault {
   readonly band: Band;

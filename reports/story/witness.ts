@@ -3,6 +3,7 @@
  * diagrams are all derived from the same witness. It is plain data, so it can be described in any language.
  */
 import type { Json } from '../../harness/base/json.ts';
+import type { Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
 
 /** A value that a node returned to a read, or accepted in a write. */
@@ -79,6 +80,24 @@ export interface OtherWitness {
 }
 
 export type Witness = StaleRead | WrongSum | Divergence | GarbageRead | WrongOutcome | OtherWitness;
+
+/** When a witness's value disappeared: between the last observation that had it and the first that lacked it. */
+export interface Loss {
+  /** The write, or a read that returned its value. */
+  readonly had: Observation;
+  readonly lacked: Observation;
+  /** The crashes between the two. */
+  readonly crashes: readonly Band[];
+  /** The nodes that are known to have had the value before the witness's read. */
+  readonly holders: readonly string[];
+  /** The operations that wrote or added a value under the key. */
+  readonly writes: readonly Observation[];
+  /** Whether no node had the value at the end of the run. */
+  readonly isGone: boolean;
+  /** Whether any read returned the value, and whether one did so after the witness's read. */
+  readonly wasRead: boolean;
+  readonly isReadLater: boolean;
+}
 
 /** The operations of a witness, culprit first. */
 export function observationsOf(witness: Witness): readonly Observation[] {
