@@ -35,9 +35,9 @@ const python: Path = {
   fence: 'python',
   file: 'node.py',
   apply: applyPythonBlock,
-  // Shrinking takes up to a minute in Python.
+  // Shrinking takes up to a minute in Python, and only a shrunk failure gets a cause.
   simFlags: ['--no-shrink'],
-  blur: (output) => output.replace(/^✗ \d+ of/m, '✗ N of'),
+  blur: (output) => output.replace(/^✗ \d+ (of \d+ seeds failed)[^]*/m, '✗ N $1'),
 };
 
 function follow({
