@@ -8,7 +8,7 @@ import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
 import type { Trap, TrapReport } from './trap.ts';
-import type { SampledStates, StateSample } from './state.ts';
+import type { SampledStates } from './state.ts';
 
 /** How a link treats messages from one node to another. The default delivers everything immediately. */
 export interface LinkRule {
@@ -132,6 +132,17 @@ export type Command =
 export type BreakpointReport =
   | { readonly kind: 'breakpoint-set' }
   | { readonly kind: 'message'; readonly message: ObservedMessage };
+
+export interface StateSample {
+  readonly node: NodeId;
+  /** Changes with each restart of the node. */
+  readonly life: number;
+  /** The state is from a moment between this time and the report's. */
+  readonly askedNs: number;
+  readonly outcome: WireOutcome;
+  /** The runtime saw to it that no update was under way. Otherwise the fields may be from different moments. */
+  readonly isAtomic: boolean;
+}
 
 /** A report from the runtime to a run. Each is timestamped when the run receives it. */
 export type Report =

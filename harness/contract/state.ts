@@ -2,7 +2,6 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
 import type { InternalFailure } from './results.ts';
-import type { WireOutcome } from './runtime.ts';
 import type { NodeState, RaftState } from './trace.ts';
 import type { WireRequest } from './wire.ts';
 
@@ -23,11 +22,6 @@ export interface StateSource {
 /** Stands for a call of a user's `state` function. No route has this path. */
 export const stateCall: WireRequest = { method: 'GET', path: 'state()' };
 
-export const raftFields = ['role', 'term', 'votedFor', 'commit', 'log', 'logFrom'] as const;
-export type RaftField = (typeof raftFields)[number];
-/** The path of a field in a program's state, if it has another name there. */
-export type RaftFieldNames = { readonly [Field in RaftField]?: string };
-
 /** The part of a run that receives samples. */
 export interface SampledStates {
   readonly source: StateSource;
@@ -44,17 +38,6 @@ export interface StateFindings {
   readonly invariants: readonly string[];
   /** They name no node or time, so that those of many runs can be merged. */
   readonly warnings: readonly string[];
-}
-
-export interface StateSample {
-  readonly node: NodeId;
-  /** Changes with each restart of the node. */
-  readonly life: number;
-  /** The state is from a moment between this time and the report's. */
-  readonly askedNs: number;
-  readonly outcome: WireOutcome;
-  /** The runtime saw to it that no update was under way. Otherwise the fields may be from different moments. */
-  readonly isAtomic: boolean;
 }
 
 export interface RaftReading {

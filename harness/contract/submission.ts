@@ -1,6 +1,6 @@
 /** A program under test, as its submission.json describes it. */
 import type { OptionValues } from './system.ts';
-import type { RaftFieldNames } from './state.ts';
+import type { RaftFieldNames } from './trace.ts';
 import type { Transport } from './transport.ts';
 import type { ApiContext, ApiOperation } from './apiProfile.ts';
 

@@ -42,3 +42,8 @@ export interface RaftState {
   /** Default: 1. It is higher after a snapshot, or if only the end of a long log was kept. */
   readonly logFrom?: number;
 }
+
+export const raftFields = ['role', 'term', 'votedFor', 'commit', 'log', 'logFrom'] as const;
+export type RaftField = (typeof raftFields)[number];
+/** The path of a field in a program's state, if it has another name there. */
+export type RaftFieldNames = { readonly [Field in RaftField]?: string };

@@ -1,7 +1,7 @@
 /** Reads Raft's variables from the state that a user's program serves. A field that is not understood is left out. */
 import { isObject, type Json } from '../../base/json.ts';
-import { raftFields, type RaftField, type RaftFieldNames, type RaftReading } from '../../contract/state.ts';
-import type { RaftState } from '../../contract/trace.ts';
+import type { RaftReading } from '../../contract/state.ts';
+import { raftFields, type RaftField, type RaftFieldNames, type RaftState } from '../../contract/trace.ts';
 
 /** A pre-candidate has not started an election, and a learner takes no part in one. */
 const roles: readonly (readonly [RegExp, NonNullable<RaftState['role']>])[] = [

@@ -4,8 +4,8 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
-import type { Command, WireOutcome } from '../../contract/runtime.ts';
-import type { SampledStates, StateFindings, StateSample, StateSource } from '../../contract/state.ts';
+import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
+import type { SampledStates, StateFindings, StateSource } from '../../contract/state.ts';
 import type { RaftState } from '../../contract/trace.ts';
 import { RaftCheck } from './raftCheck.ts';
 import { StateLog } from './stateLog.ts';
