@@ -155,17 +155,12 @@ function forgettingCause(read: Observation, evidence: LossEvidence, context: Run
     holders.every((holder) => nodes.some(({ node }) => node === holder));
   // Crashes explain why replicas converged without the value only if they hit every copy.
   if (!context.isSingleCopy && loss.isGone && !isEach(crashed)) return undefined;
-  // An older value may also have won a conflict, most of all if the newer one had been replicated.
+  const damaged = crashed.filter(({ band, node }) => band.unsynced?.includes(node));
+  // An older value in place of the lost one either survived the restart, or came from a peer and may have won a conflict.
   const isReplaced = !context.isSingleCopy && read.value !== null && !Array.isArray(read.value);
-  if (
-    isReplaced &&
-    holders.some((node) => node !== crashed[0]?.node) &&
-    !crashed.some(({ band }) => band.unsynced)
-  )
-    return undefined;
+  if (isReplaced && damaged.length === 0) return undefined;
   // With a leader, a node may serve a read from another node's state, or from a log that it has not applied yet.
   const consulted = hasLeader(context) ? [] : [read.node, loss.lacked.node, ...(journey?.answered ?? [])];
-  const damaged = crashed.filter(({ band, node }) => band.unsynced?.includes(node));
   // A leader's followers may hold the value without the history showing it.
   const isEveryCopy = !loss.isReadLater && isEach(damaged) && (!hasLeader(context) || holders.length > 1);
   if (isEveryCopy || damaged.some(({ node }) => consulted.includes(node))) return 'unsynced-write';
@@ -175,9 +170,12 @@ function forgettingCause(read: Observation, evidence: LossEvidence, context: Run
   // If every operation involves a majority, or the value existed nowhere else, a node must have forgotten it.
   const isQuorumBound = context.architecture === 'quorum' && context.needsMajority;
   const isOnlyCopy = !context.isSingleCopy && !hasLeader(context) && isEach(crashed);
-  const isEverywhere = loss.crashes.some(
-    (band) => band.nodes.length !== 1 && [read.node, ...holders].every((node) => hits(band, node)),
-  );
+  // If the reader never had the value, a new leader may have overwritten it.
+  const isEverywhere =
+    (!hasLeader(context) || holders.includes(read.node ?? '')) &&
+    loss.crashes.some(
+      (band) => band.nodes.length !== 1 && [read.node, ...holders].every((node) => hits(band, node)),
+    );
   return isQuorumBound || isOnlyCopy || (isEverywhere && isWiped(loss)) ? 'volatile-state' : undefined;
 }
 
@@ -199,9 +197,10 @@ function crashedHolders({
 /** Whether nothing from before the crash was left under the key. A race, or a stateless server, leaves the rest in place. */
 function isWiped({ lacked: { value }, crashes: [crash], writes }: Loss): boolean {
   const values = Array.isArray(value) ? (value as readonly Json[]) : [value];
-  return !writes.some(
-    (write) => write.operation.endNs < (crash?.fromNs ?? 0) && values.includes(write.value),
-  );
+  const later = writes
+    .filter(({ operation }) => operation.startNs > (crash?.fromNs ?? 0))
+    .map((write) => write.value);
+  return values.every((each) => each === null || later.includes(each));
 }
 
 /** The cause of a stale read without a crash. */

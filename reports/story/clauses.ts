@@ -21,8 +21,8 @@ export function clausesOf(diagnosis: Diagnosis): readonly Clause[] {
   const { write, reached, missed = [], asked, answered, laggingService } = journey;
   const facts: readonly Clause[] = [
     { code: 'missed', nodes: missed },
-    ...aboutReader(journey),
     ...aboutCrashes(journey, diagnosis),
+    ...aboutReader(journey),
     laggingService === undefined
       ? { code: 'asked', nodes: asked, answered }
       : { code: 'lagging-service', nodes: [laggingService] },

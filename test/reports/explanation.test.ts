@@ -322,7 +322,10 @@ describe('the explanation of a lost write', () => {
   it('blames volatile state only if the writer crashed after the write', () => {
     const causeOf = (node: string, fromS: number): string | undefined =>
       explain(overwritten, { ...eventual, kind, bands: [band('kill', node, fromS, fromS + 0.1)] }).cause;
-    assert.equal(causeOf('n1', 4.2), 'volatile-state');
+    const emptied = overwritten.replace('read -> 1', 'read -> null');
+    const scenario = { ...eventual, kind, proof: [1, 2], bands: [band('kill', 'n1', 4.2, 4.3)] };
+    assert.equal(explain(emptied, scenario).cause, 'volatile-state');
+    assert.equal(causeOf('n1', 4.2), undefined, 'the older value may have won a conflict');
     assert.equal(causeOf('n1', 0.1), 'older-wins');
     assert.equal(causeOf('n3', 4.2), undefined);
   });
