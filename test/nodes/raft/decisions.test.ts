@@ -1,0 +1,21 @@
+import assert from 'node:assert/strict';
+import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
+import { simulatePlan } from '../../../harness/engine/sim/trials/trial.ts';
+import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { Trace } from '../../../harness/runtime/sim/trace.ts';
+import { raft } from '../../../nodes/raft/model.ts';
+
+describe('the decisions that a Raft node logs', () => {
+  it('name the election of every leader, and do not change the run', () => {
+    const campaign = campaignOf({ model: 'raft', set: [], timeLimit: 2, profile: 'leaders' });
+    const trace = new Trace(raft.describe);
+    assert.equal(simulatePlan(planTrial(campaign, 1), trace).hash, simulatePlan(planTrial(campaign, 1)).hash);
+    const { logs, states } = trace.recorded();
+    const leaders = states.filter((state) => state.raft?.role === 'leader');
+    assert.ok(leaders.length > 0);
+    for (const { node, raft: state } of leaders)
+      assert.ok(
+        logs.some((line) => line.node === node && line.text.startsWith(`term ${state?.term}: elected by`)),
+      );
+  });
+});
