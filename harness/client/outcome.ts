@@ -125,11 +125,28 @@ function successOutcome(
   const isDone = isSuccess(status) || (profile.isForeign === true && doneStatus.test(textOf(status)));
   if (!isDone) return indeterminate(`${statusCode} with status ${textOf(status)}`);
   const result = resultOf(profile, action, body);
-  if (result !== malformed) return { kind: 'ok', result };
+  if (result !== malformed)
+    return isRecordable(result)
+      ? { kind: 'ok', result }
+      : indeterminate(
+          `${statusCode} with a number that overflows, or nesting deeper than ${nestingMax} levels`,
+        );
   // A translating client moves the result to another field, so include the original value in the error.
   const original = profile.isTranslated === true ? body['result'] : undefined;
   return indeterminate(
     `${statusCode} without the result${original === undefined ? '' : `; its "result" is ${textOf(JSON.stringify(original))}`}`,
+  );
+}
+
+/** Half of what a history may hold, since a workload may wrap the result. */
+const nestingMax = 128;
+
+/** A counter that doubles with each merge soon exceeds a double, which parses as Infinity and is not JSON. */
+function isRecordable(value: Json, nesting = 0): boolean {
+  if (typeof value === 'number') return Number.isFinite(value);
+  if (typeof value !== 'object' || value === null) return true;
+  return (
+    nesting < nestingMax && Object.values(value).every((inner: Json) => isRecordable(inner, nesting + 1))
   );
 }
 

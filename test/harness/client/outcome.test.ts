@@ -317,3 +317,12 @@ describe('the outcome of an attempt', () => {
     assert(meaning.kind === 'unclear' && meaning.error.length < 300);
   });
 });
+
+describe('a result that a history cannot hold', () => {
+  it('leaves the outcome unknown', () => {
+    const read = (text: string) => classify('read', response(200, JSON.parse(`{"value": ${text}}`) as Json));
+    const nested = (levels: number) => '['.repeat(levels) + ']'.repeat(levels);
+    assert.deepEqual(['1e308', nested(100)].map(read), ['ok', 'ok']);
+    assert.deepEqual(['1e999', '[-1e999]', nested(300)].map(read), ['unclear', 'unclear', 'unclear']);
+  });
+});
