@@ -71,13 +71,8 @@ const mixes: readonly Mix[] = [
   { isTimed: false, tactics: [cutOff, overtaken, blocked] },
 ];
 
-/** For a system that gets no duplicates. */
-const mixesOverTcp: readonly Mix[] = [
-  ...mixes,
-  { isTimed: false, tactics: [straggler] },
-  { isTimed: false, tactics: [straggler] },
-  { isTimed: false, tactics: [straggler, straggler, cutOff] },
-];
+/** For a system that gets no duplicates. A straggler seldom matters, so it has half of the runs. */
+const mixesOverTcp: readonly Mix[] = mixes.flatMap((mix) => [mix, { isTimed: false, tactics: [straggler] }]);
 
 function watching(prng: Prng): Tactic {
   return { mode: 'pass', scope: 'one', until: 'end', durationMs: prng.int(200, 3000) };
