@@ -1,5 +1,5 @@
 /** Groups messages by kind without knowing the protocol, and counts them. */
-import { fieldsOf } from '../../base/json.ts';
+import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
 
 /** A program that puts data into its types or routes would otherwise have a kind for each message. */
 const kindsMax = 200;
@@ -11,17 +11,28 @@ const nameLengthMax = 120;
  */
 export function kindOf(message: unknown): string {
   const outer = fieldsOf(message);
-  const layers = [outer, fieldsOf(outer['body'])];
-  const names = layers.flatMap(({ request, type, path, status }) =>
-    [request, type, path, status].flatMap((name) => (typeof name === 'string' ? withoutData(name) : [])),
-  );
-  const flags = layers.flatMap((fields) =>
-    Object.keys(fields).filter((name) => {
-      const value = fields[name];
-      return value === true || (Array.isArray(value) && value.length > 0);
-    }),
-  );
-  return [...names, ...flags].join(' ').slice(0, nameLengthMax) || 'message';
+  const body = fieldsOf(outer['body']);
+  const kind = namesIn(outer) + namesIn(body) + flagsIn(outer) + flagsIn(body);
+  return kind.slice(1, 1 + nameLengthMax) || 'message';
+}
+
+/** Here and below, a space precedes each word. This runs for every message, so it builds no lists. */
+function namesIn({ request, type, path, status }: JsonObject): string {
+  return wordOf(request) + wordOf(type) + wordOf(path) + wordOf(status);
+}
+
+function wordOf(name: Json | undefined): string {
+  if (typeof name !== 'string') return '';
+  return ` ${/[?\d]/.test(name) ? withoutData(name) : name}`;
+}
+
+function flagsIn(fields: JsonObject): string {
+  let flags = '';
+  for (const name in fields) {
+    const value = fields[name];
+    if (value === true || (Array.isArray(value) && value.length > 0)) flags += ` ${name}`;
+  }
+  return flags;
 }
 
 /** Removes queries, keys such as `k3` in routes, and the size of undecoded bytes. */
