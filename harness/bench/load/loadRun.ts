@@ -141,6 +141,7 @@ export class LoadRun implements Run {
       case 'breakpoint-set':
       case 'message':
       case 'trap':
+      case 'state':
         return;
       case 'exited':
         throw new HarnessError(`${report.node} exited under load: ${report.why}`);

@@ -91,8 +91,9 @@ export class ToyRuntime {
 
   private execute(command: Command): void {
     switch (command.kind) {
+      case 'traps':
       case 'breakpoint':
-        throw new Error('this runtime has no breakpoints');
+        throw new Error('this runtime cannot watch messages');
       case 'record':
         this.history.push(command.op);
         return;
