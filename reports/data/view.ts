@@ -94,7 +94,15 @@ export interface HistoryView extends HistoryInput, HistoryData {
 export type ReportView = ReportInput & HistoryView;
 
 export function viewOf(input: ReportInput): ReportView {
-  return { ...input, ...historyDataOf(input.history, input.spec && describerOf(input.spec)), isTimed: true };
+  return {
+    ...input,
+    ...historyDataOf(
+      input.history,
+      input.spec && describerOf(input.spec),
+      input.results.internalFailure?.timeNs,
+    ),
+    isTimed: true,
+  };
 }
 
 /** The recorded states of a real or simulated run. */
@@ -109,11 +117,13 @@ export function isShortRun({ operations }: Pick<HistoryData, 'operations'>): boo
   return operations.length <= shortRunOperationsMax;
 }
 
+/** `failedNs`: when the cluster failed inside, which can be after the last event. Open faults last at least until then. */
 export function historyDataOf(
   history: readonly Op[],
   describe?: (operation: Operation) => string,
+  failedNs: number = 0,
 ): HistoryData {
-  let endNs = 0;
+  let endNs = failedNs;
   for (const op of history) endNs = Math.max(endNs, op.timeNs);
   const { operations, malformed } = paired(history);
   return {

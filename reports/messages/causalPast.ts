@@ -56,6 +56,9 @@ export function horizonsOf(
   return horizons;
 }
 
+/** A message is late if it took this long, and four times as long as the median. */
+const lateNsMin = 20e6;
+
 /** Whether a field only holds a sequence number. */
 export function isCounter(name: string, value: Json): boolean {
   return (
@@ -66,20 +69,24 @@ export function isCounter(name: string, value: Json): boolean {
 /**
  * Folds each message into the previous message of the same type on the same link, if they differ only in counters and
  * had the same fate. Folding restarts at each client request or fault (`breaksNs`), so that the resulting messages
- * are shown. Only the parts that `partOf` returns are compared.
+ * are shown. A message that was held, or a late copy, is folded only with those that arrived along with it, because when it
+ * arrived is what matters. Only the parts that `partOf` returns are compared.
  */
 export function foldRepeats(
   deliveries: readonly Delivery[],
   breaksNs: readonly number[],
   partOf: (content: Json) => Json = (content) => content,
 ): readonly Delivery[] {
+  const delaysNs = deliveries.map(({ sentNs, timeNs }) => timeNs - sentNs).sort((a, b) => a - b);
+  const lateNs = Math.max(lateNsMin, 4 * (delaysNs[delaysNs.length >> 1] ?? 0));
   const kept: Delivery[] = [];
   const last = new Map<string, { readonly at: number; readonly text: string }>();
   for (const delivery of deliveries.toSorted((a, b) => a.sentNs - b.sentNs)) {
-    const { from, to, sentNs, hasArrived, content } = delivery;
+    const { from, to, sentNs, timeNs: endNs, hasArrived, content } = delivery;
+    const lateAt = endNs - sentNs > lateNs ? Math.floor(endNs / lateNs) : null;
     const epoch = breaksNs.filter((timeNs) => timeNs <= sentNs).length;
     const kind = JSON.stringify([from, to, fieldsOf(content)['type']]);
-    const text = JSON.stringify([epoch, hasArrived, partOf(content)], (name, value: Json) =>
+    const text = JSON.stringify([epoch, lateAt, hasArrived, partOf(content)], (name, value: Json) =>
       isCounter(name, value) ? undefined : value,
     );
     const previous = last.get(kind);

@@ -1,4 +1,5 @@
 /** Puts the selected operations and messages in order with the faults and the nodes' states, as a list of steps. */
+import { messageFault } from '../../harness/faults/triggered.ts';
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import { sameValue } from '../../harness/specs/describe.ts';
@@ -235,12 +236,19 @@ function eventSteps(
     {
       kind: 'event',
       timeNs: fromNs,
-      label: `${fault} starts`,
+      label: fault === messageFault ? 'a trap catches' : `${fault} starts`,
       aside: label.replace(/^one /, ''),
       content: history[index]?.value,
     },
     ...(toNs < endNs
-      ? [{ kind: 'event', timeNs: toNs, label: `${fault} ends`, aside: shortLabel } as const]
+      ? [
+          {
+            kind: 'event',
+            timeNs: toNs,
+            label: `${fault === messageFault ? 'the trap' : fault} ends`,
+            aside: shortLabel,
+          } as const,
+        ]
       : []),
   ]);
   return [...edges, ...others];

@@ -8,6 +8,7 @@ import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { writeRunFolder } from '../../harness/engine/sim/failureFolder.ts';
 import { record, shrinkSeed, type RecordedRun, type SimSubject } from '../../harness/engine/sim/serve.ts';
 import { simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
+import { historyDataOf } from '../../reports/data/view.ts';
 import { deliveriesOf, foldRepeats, horizonsOf, type Delivery } from '../../reports/messages/causalPast.ts';
 import { pageOpener } from './chromium.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
@@ -65,6 +66,31 @@ describe('the causal past', () => {
       [50, 0],
       [60, 0],
     ]);
+  });
+
+  it('keeps a late copy apart from the original', () => {
+    const vote = (sentMs: number, arrivedMs: number) =>
+      delivery('n1', 'n2', sentMs * 1e6, arrivedMs * 1e6, { type: 'vote' });
+    const folded = foldRepeats([vote(0, 1), vote(2, 3), vote(4, 5), vote(4, 500), vote(6, 501)], []);
+    assert.deepEqual(
+      folded.map(({ timeNs, repeats }) => [timeNs / 1e6, repeats]),
+      [
+        [1, 2],
+        [500, 1],
+      ],
+    );
+  });
+
+  it('keeps a fault open until a failure that follows the last event', () => {
+    const start = {
+      index: 0,
+      timeNs: 5,
+      process: 'nemesis',
+      type: 'info',
+      f: 'start-partition',
+      value: {},
+    } as const;
+    assert.equal(historyDataOf([start], undefined, 90).bands[0]?.toNs, 90);
   });
 
   it('counts a held message once, and omits client messages', () => {

@@ -12,7 +12,8 @@ const nameLengthMax = 120;
 export function kindOf(message: unknown): string {
   const outer = fieldsOf(message);
   const body = fieldsOf(outer['body']);
-  const kind = namesIn(outer) + namesIn(body) + flagsIn(outer) + flagsIn(body);
+  const kind =
+    namesIn(outer) + (body['type'] === outer['type'] ? '' : namesIn(body)) + flagsIn(outer) + flagsIn(body);
   return kind.slice(1, 1 + nameLengthMax) || 'message';
 }
 

@@ -84,6 +84,7 @@ describe('the kind of a message', () => {
     assert.equal(kindOf({ type: 'HTTP 200', request: 'GET /v1/get/k3?at=7' }), 'GET /v1/get/* HTTP 200');
     assert.equal(kindOf({ src: 'n1', body: { type: 'gossip', msg_id: 4 } }), 'gossip');
     assert.equal(kindOf({ type: '57 bytes' }), 'bytes');
+    assert.equal(kindOf({ type: 'vote', body: { type: 'vote' } }), 'vote');
     assert.equal(kindOf(null), 'message');
   });
 
