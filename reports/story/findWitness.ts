@@ -7,7 +7,7 @@ import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { Band } from '../data/bands.ts';
 import { culpritOf } from '../data/culprit.ts';
 import type { TimedOperation } from '../data/view.ts';
-import { endOf, isRead, missingFrom, observationOf } from './observations.ts';
+import { endOf, isBefore, isRead, missingFrom, observationOf } from './observations.ts';
 import { addedBefore, lookalikeOf, newerThan, onlyWriteOf, writesOf, writtenBy } from './registers.ts';
 import { faultNearWrite } from './relevantFault.ts';
 import { wrongSumOf } from './sums.ts';
@@ -88,8 +88,8 @@ function processOf({ operation }: Observation): unknown {
 }
 
 /**
- * Decides which node is behind: the node that lacks a value, else the node that a fault cut off from a write, else
- * the node with the older write.
+ * Decides which node is behind: the node whose value was overwritten in real time, else the node that lacks a value,
+ * else the node that a fault cut off from a write, else the node whose write started first.
  */
 function divergenceOf(
   one: Observation,
@@ -106,13 +106,17 @@ function divergenceOf(
     );
     return { kind: 'diverged', read, other, missing, write };
   };
-  const evidenceOf = ({ read, missing, write }: Divergence): readonly number[] => [
+  const evidenceOf = (
+    { read, missing, write }: Divergence,
+    { write: own }: Divergence,
+  ): readonly number[] => [
+    Number(missing.length === 0 && own && write ? isBefore(own.operation, write.operation) : false),
     Number(missing.length > 0 || (read.value === null && write !== undefined)),
     Number(write !== undefined && faultNearWrite(write, read, bands) !== undefined),
     write?.operation.index ?? -1,
   ];
   const [forward, backward] = [directed(one, two), directed(two, one)];
-  const [forwardEvidence, backwardEvidence] = [evidenceOf(forward), evidenceOf(backward)];
+  const [forwardEvidence, backwardEvidence] = [evidenceOf(forward, backward), evidenceOf(backward, forward)];
   const difference =
     forwardEvidence.map((each, at) => each - (backwardEvidence[at] ?? 0)).find((each) => each !== 0) ?? 0;
   return difference >= 0 ? forward : backward;

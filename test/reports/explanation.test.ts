@@ -457,6 +457,18 @@ describe('the explanation of replicas that diverge', () => {
     );
   });
 
+  it('follows the later of two writes, even if a fault was active during the earlier one', () => {
+    const drawing = `
+      p0@n3  |- x: write 8 -|                                           |- x: read -> 8 -|
+      p1@n1                          |- x: write 9 -|  |- x: read -> 9 -|
+    `;
+    const paused = { ...scenario, bands: [band('pause', 'n1', 0, 1.5)] };
+    const { what, marked } = explain(drawing, paused);
+    assert.deepEqual([what, marked], ['In the final reads, n3 returned 8 and n1 returned 9.', 'n3']);
+    const overlapping = drawing.replace(/( {12})( +\|- x: write 9 -\|)/, '$2$1');
+    assert.match(explain(overlapping, paused).what, /n1 was paused during write 8/);
+  });
+
   it('lists the elements that a node lacks', () => {
     const drawing = `
       p0@n1  |- x: add 1 -|  |- x: read -> [1,2,3,4,5,6] -|
