@@ -10,6 +10,7 @@ import type { Proof } from './findWitness.ts';
 import { isBefore, isolationOf, isRead, observationOf, readNames } from './observations.ts';
 import { writesOf } from './registers.ts';
 import { crashesBetween, faultNearWrite, hits, skewDuring } from './relevantFault.ts';
+import { suspectsOf } from './suspects.ts';
 import {
   observationsOf,
   type Divergence,
@@ -250,11 +251,8 @@ function lostWriteCause(
   return newer.value === null ? 'no-tombstone' : 'older-wins';
 }
 
-function divergenceCause(
-  { read, other, missing, write }: Divergence,
-  evidence: Evidence,
-  context: RunContext,
-): Cause | undefined {
+function divergenceCause(witness: Divergence, evidence: Evidence, context: RunContext): Cause | undefined {
+  const { read, other, missing, write } = witness;
   const { bands, empty } = context;
   const { loss, journey, rival } = evidence;
   const hasReaderHadIt = holdersOf(evidence).includes(read.node ?? '');
@@ -273,7 +271,7 @@ function divergenceCause(
     if (forgetting) return forgetting;
   }
   const isAbsent = read.value === null || missing.length > 0;
-  const fault = faultNearWrite(write, read, bands)?.band;
+  const fault = faultNearWrite(write, read, suspectsOf(witness, evidence, context))?.band;
   if (fault && !hasReaderHadIt)
     return wasNeverResent(fault, isAbsent, evidence, context) ? 'no-retransmission' : undefined;
   if (isAbsent || other.value === null || crashesBetween(write, read, bands).length > 0) return undefined;

@@ -47,7 +47,9 @@ function aboutReader({
 }: Journey): readonly Clause[] {
   const nodes = [node];
   if (isLate) return [{ code: 'late', nodes }];
-  if (deliveries > 1 && missed !== undefined) return [{ code: 'repeated', nodes, count: deliveries }];
+  // The writer had the value before any message brought it back.
+  if (deliveries > 1 && missed !== undefined && node !== write.node)
+    return [{ code: 'repeated', nodes, count: deliveries }];
   const isUnsent =
     wasReachable && missed !== undefined && ![write.node, ...reached, ...missed].includes(node);
   return isUnsent && reached.length > 0 && laggingService === undefined ? [{ code: 'unsent', nodes }] : [];

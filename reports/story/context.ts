@@ -36,6 +36,8 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
   readonly isUnreplicated: boolean;
   /** Whether the run counted the messages on its links, and there were none. */
   readonly isSilent: boolean;
+  /** Whether the run counted what faults did to the messages and connections between nodes, and they did nothing. */
+  readonly isNetworkUnaffected: boolean;
   /** Whether data may travel outside the links: the nodes of a database connect directly, and programs may share files. */
   readonly mayBypassLinks: boolean;
   /** Whether another violation shows a value disappearing without a crash or a skewed clock, so that neither is needed. */
@@ -83,6 +85,10 @@ export function contextOf(
     needsMajority: needsMajority(operations, bands),
     isUnreplicated: isReplicated === false && isUnhindered,
     isSilent: probes['messages-passed'] === 0 && traffic.every(([, count]) => count === 0),
+    isNetworkUnaffected:
+      system === undefined &&
+      probes['connections-reset'] === 0 &&
+      traffic.every(([name, count]) => name === 'messages-passed' || count === 0),
     mayBypassLinks: system !== undefined || isReplicated === true,
     wasResent: (fault) => {
       if (!resent.has(fault)) resent.set(fault, crosses(fault));

@@ -7,6 +7,7 @@ import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
 import { lossOf } from './loss.ts';
 import { isCrash, relevantFaultOf, type RelevantFault } from './relevantFault.ts';
+import { suspectsOf } from './suspects.ts';
 import { observationsOf, type Loss, type Witness } from './witness.ts';
 
 export interface Diagnosis {
@@ -31,7 +32,7 @@ export function diagnose(
     const witness = findWitness(proof, bands);
     const loss = lossOf(witness, proof.ofKey, context);
     const finding = lookUp?.(witness);
-    const suspect = relevantFaultOf(witness, bands, loss);
+    const suspect = relevantFaultOf(witness, suspectsOf(witness, finding ?? {}, context), loss);
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
     const cause = causeOf(witness, { ...proof, ...finding, loss }, context);

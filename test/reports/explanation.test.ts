@@ -469,6 +469,17 @@ describe('the explanation of replicas that diverge', () => {
     assert.match(explain(overlapping, paused).what, /n1 was paused during write 8/);
   });
 
+  it('does not name a partition that affected no message', () => {
+    const drawing = `
+      p0@n1  |- x: write 1 -|      |- x: read -> 1 -|
+      p1@n2                     |- x: read -> null -|
+    `;
+    const withResets = (count: number): ReturnType<typeof brief> =>
+      brief(drawing, { ...scenario, bands, probes: { 'messages-passed': 9, 'connections-reset': count } });
+    assert.deepEqual(withResets(0), ['In the final reads, n2 returned null and n1 returned 1.', undefined]);
+    assert.match(withResets(1)[0], /n2 was partitioned/);
+  });
+
   it('lists the elements that a node lacks', () => {
     const drawing = `
       p0@n1  |- x: add 1 -|  |- x: read -> [1,2,3,4,5,6] -|

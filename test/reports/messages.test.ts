@@ -166,6 +166,25 @@ describe('the messages around a violation', () => {
     assert.equal(causeWith({ ...sync, message: { type: '57 bytes' } }), undefined);
   });
 
+  it('rule out a fault if the value reached the node that lacks it', () => {
+    const partition = [nemesis(50, 'start-partition', ['n3']), nemesis(400, 'stop-partition', ['n3'])];
+    const faultWith = (...lines: readonly MessageRecord[]): string | undefined =>
+      divergence(historyData([...lost, ...partition]), findIn([toN2, ...lines, answered])).diagnosis.fault
+        ?.band.fault;
+    assert.equal(faultWith(toN3), 'partition');
+    assert.equal(faultWith(line('n1', 'n3', [800, 801], { type: 'sync', seen: [6, 7] })), undefined);
+  });
+
+  it('are not counted when they bring a value back to its writer', () => {
+    const events = [...operation(1, 3, [100, 104], 'add', 7), ...lost.slice(2)];
+    const body = { type: 'broadcast', message: 7 };
+    const echoes = [200, 300].map((atMs) => line('n1', 'n3', [atMs, atMs + 1], body));
+    assert.equal(
+      findingFor(events, [line('n3', 'n1', [101, 102], body), ...echoes, answered]),
+      'Add 7 at n3 reached n1.',
+    );
+  });
+
   it('show that no message crossed a link, if the log is complete', () => {
     const causeWith = (isComplete: boolean, ...lines: readonly MessageRecord[]): string | undefined =>
       divergence(
