@@ -1,7 +1,9 @@
 /** Narrows a run's faults to those that the recorded messages do not rule out as the reason for a witness. */
 import type { Band } from '../data/bands.ts';
 import type { Finding } from '../messages/finding.ts';
+import type { Journey } from '../messages/journey.ts';
 import type { RunContext } from './context.ts';
+import { replicationNs } from './observations.ts';
 import { isCrash } from './relevantFault.ts';
 import type { Witness } from './witness.ts';
 
@@ -19,5 +21,16 @@ export function suspectsOf(witness: Witness, { journey }: Finding, context: RunC
     isDiverged || (!isSingleCopy && (witness.kind === 'stale' || witness.kind === 'sum'));
   const isIdle = ({ fault }: Band): boolean =>
     isNetworkUnaffected && isAboutDelivery && networkFaults.includes(fault);
-  return bands.filter((band) => !isIdle(band));
+  return bands.filter(
+    (band) => !isIdle(band) && !(isAboutDelivery && journey && hadNothingToDelay(band, journey)),
+  );
+}
+
+/**
+ * Whether a fault that only delays was over in good time, and the value was still sent to no node. Other faults can
+ * refuse a connection, an attempt that the log does not show.
+ */
+function hadNothingToDelay({ fault, toNs }: Band, { reached, missed, isLate, read }: Journey): boolean {
+  const isUnsent = missed?.length === 0 && reached.length === 0 && !isLate;
+  return isUnsent && (fault === 'pause' || fault === 'slow') && toNs + replicationNs < read.operation.startNs;
 }

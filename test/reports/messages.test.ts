@@ -175,6 +175,22 @@ describe('the messages around a violation', () => {
     assert.equal(faultWith(line('n1', 'n3', [800, 801], { type: 'sync', seen: [6, 7] })), undefined);
   });
 
+  it('rule out a pause, and a missing retransmission, if the value was never sent', () => {
+    const blamedWith = (
+      fault: string,
+      node: string,
+      ...lines: readonly MessageRecord[]
+    ): readonly unknown[] => {
+      const events = [...lost, nemesis(50, `start-${fault}`, [node]), nemesis(102, `stop-${fault}`, [node])];
+      const { diagnosis } = divergence(historyData(events), findIn([...lines, answered]));
+      return [diagnosis.fault?.band.fault, diagnosis.cause];
+    };
+    assert.deepEqual(blamedWith('pause', 'n1'), [undefined, undefined]);
+    assert.deepEqual(blamedWith('pause', 'n1', toN3), ['pause', 'no-retransmission']);
+    // The log does not show an attempt to connect to a node that is down.
+    assert.deepEqual(blamedWith('kill', 'n3'), ['kill', 'no-retransmission']);
+  });
+
   it('are not counted when they bring a value back to its writer', () => {
     const events = [...operation(1, 3, [100, 104], 'add', 7), ...lost.slice(2)];
     const body = { type: 'broadcast', message: 7 };
