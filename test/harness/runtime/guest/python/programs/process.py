@@ -49,8 +49,8 @@ def leave(number, frame):
 
 signal.signal(signal.SIGTERM, leave)
 atexit.register(print, "done")
-threading.Timer(0.01, os.kill, [os.getpid(), signal.SIGTERM]).start()
 try:
+    threading.Timer(0.01, os.kill, [os.getpid(), signal.SIGTERM]).start()
     while True:
         time.sleep(0.05)
 finally:
