@@ -26,7 +26,7 @@ export function earliestRefutation(
   fallback: Refuted,
   effort: Effort,
 ): Refuted {
-  if (!effort.spend(nodesFor(part.rows.length))) return fallback;
+  if (special.prefersWholeHistory || !effort.spend(nodesFor(part.rows.length))) return fallback;
   const keyRows = rowsOfKey(part);
   const keyPart = { ...part, history: part.history.restrictedTo(keyRows) };
   const earliest = firstRefutedPrefix(special, keyPart, effort);

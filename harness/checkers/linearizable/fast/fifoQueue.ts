@@ -13,13 +13,7 @@
 import { nullId } from '../../../history/columns/interner.ts';
 import { failOutcome, never } from '../../../history/columns/operations.ts';
 import { queue } from '../../../specs/queue.ts';
-import {
-  dequeuedTwice,
-  dequeuedBeforeEnqueue,
-  neverEmpty,
-  neverEnqueued,
-  overtaken,
-} from './queueWitness.ts';
+import { insertedLater, neverEmpty, neverInserted, overtaken, removedTwice } from './queueWitness.ts';
 import type { Refutation } from './refutation.ts';
 import { none, scratchOf } from './scratch.ts';
 import { startsEmpty, type Decision, type Part, type SpecialCase } from './specialCase.ts';
@@ -58,11 +52,11 @@ function matchDequeues(elements: Elements): Refutation | undefined {
     const value = output[row] ?? 0;
     if (f[row] !== dequeueF || outcome[row] === failOutcome || value === nullId) continue;
     const element = scratch.notes[value] ?? none;
-    if (element === none) return neverEnqueued(part, row);
+    if (element === none) return neverInserted(part, row, 'enqueued');
     const enqueued = enqueue[element] ?? 0;
     const first = dequeue[element] ?? none;
-    if (first !== none) return dequeuedTwice(part, enqueued, [first, row]);
-    if ((end[row] ?? 0) < (start[enqueued] ?? 0)) return dequeuedBeforeEnqueue(part, enqueued, row);
+    if (first !== none) return removedTwice(part, enqueued, [first, row], 'enqueued');
+    if ((end[row] ?? 0) < (start[enqueued] ?? 0)) return insertedLater(part, enqueued, row, 'enqueued');
     dequeue[element] = row;
   }
   return undefined;

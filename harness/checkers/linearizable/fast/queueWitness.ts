@@ -1,43 +1,51 @@
-/** Builds the proofs and messages for a non-linearizable queue. */
+/** Builds the proofs and messages for a non-linearizable queue. Stacks share those that do not depend on the order. */
 import { explainUnwritten } from '../../explain.ts';
 import { describeValue } from '../../../specs/describe.ts';
 import { describeOutcome, describeOperation, describeWithResponse } from '../../describe.ts';
-import { Refutation } from './refutation.ts';
+import { Refutation, type Proof } from './refutation.ts';
 import { none } from './scratch.ts';
 import type { Part } from './specialCase.ts';
 import type { Elements } from './queueElements.ts';
 
-const describeRow = ({ history }: Part, row: number): string => describeOperation(history.operation(row));
+type Verb = 'enqueued' | 'pushed';
+
+export const describeRow = ({ history }: Part, row: number): string =>
+  describeOperation(history.operation(row));
 const describeRowResult = ({ history }: Part, row: number): string =>
   describeWithResponse(history.operation(row));
-const headOf = ({ history }: Part, row: number): string => describeOutcome(history.operation(row));
+export const headOf = ({ history }: Part, row: number): string => describeOutcome(history.operation(row));
 
-function elementOf({ history }: Part, enqueue: number): string {
+export function elementOf({ history }: Part, enqueue: number): string {
   return describeValue(history.events.values.get(history.operations.input[enqueue] ?? 0));
 }
 
 /** A dequeue returned an element that was never enqueued. */
-export function neverEnqueued(part: Part, row: number): Refutation {
+export function neverInserted(part: Part, row: number, verb: Verb): Refutation {
   const { output } = part.history.operations;
   return new Refutation(() => {
-    const { words, rows } = explainUnwritten(part.history, row, output[row] ?? 0, 'enqueued');
+    const { words, rows } = explainUnwritten(part.history, row, output[row] ?? 0, verb);
     return { rows: [row, ...rows], sentence: `${headOf(part, row)}, but ${words}.` };
   });
 }
 
-export function dequeuedTwice(part: Part, enqueue: number, dequeues: readonly [number, number]): Refutation {
+export function removedTwice(
+  part: Part,
+  enqueue: number,
+  dequeues: readonly [number, number],
+  verb: Verb,
+): Refutation {
   const { end } = part.history.operations;
   const [first, last] = [...dequeues].sort((a, b) => (end[a] ?? 0) - (end[b] ?? 0)) as [number, number];
   return new Refutation(() => ({
     rows: [enqueue, first, last],
-    sentence: `${headOf(part, last)}, as did ${describeRow(part, first)}, but ${elementOf(part, enqueue)} was enqueued only once, by ${describeRow(part, enqueue)}.`,
+    sentence: `${headOf(part, last)}, as did ${describeRow(part, first)}, but ${elementOf(part, enqueue)} was ${verb} only once, by ${describeRow(part, enqueue)}.`,
   }));
 }
 
-export function dequeuedBeforeEnqueue(part: Part, enqueue: number, dequeue: number): Refutation {
+export function insertedLater(part: Part, enqueue: number, dequeue: number, verb: Verb): Refutation {
   return new Refutation(() => ({
     rows: [dequeue, enqueue],
-    sentence: `${headOf(part, dequeue)}, but ${elementOf(part, enqueue)} was not enqueued until later, by ${describeRow(part, enqueue)}.`,
+    sentence: `${headOf(part, dequeue)}, but ${elementOf(part, enqueue)} was not ${verb} until later, by ${describeRow(part, enqueue)}.`,
   }));
 }
 
@@ -66,18 +74,26 @@ export function neverEmpty(
   cover: readonly number[],
   row: number,
 ): Refutation {
-  const intervals = cover.map((element) => ({
-    enqueued: enqueue[element] ?? 0,
-    dequeued: dequeue[element] ?? none,
+  const stays = cover.map((element) => ({
+    inserted: enqueue[element] ?? 0,
+    removed: dequeue[element] ?? none,
   }));
-  return new Refutation(() => {
-    const clauses = intervals.map(({ enqueued, dequeued }) => {
-      const until = dequeued === none ? 'onwards' : `until ${describeRow(part, dequeued)} started`;
-      return `${elementOf(part, enqueued)} was in the queue from the completion of ${describeRow(part, enqueued)} ${until}`;
-    });
-    const rows = intervals.flatMap(({ enqueued, dequeued }) =>
-      dequeued === none ? [enqueued] : [enqueued, dequeued],
-    );
-    return { rows: [...rows, row], sentence: `${describeRowResult(part, row)}, but ${clauses.join('; ')}.` };
+  return new Refutation(() => presentThroughout(part, stays, row, 'queue'));
+}
+
+/** The operation in `row` found nothing, although one of `stays` lasted through each moment of it. */
+export function presentThroughout(
+  part: Part,
+  stays: readonly { readonly inserted: number; readonly removed: number }[],
+  row: number,
+  container: 'queue' | 'stack',
+): Proof {
+  const clauses = stays.map(({ inserted, removed }) => {
+    const until = removed === none ? 'onwards' : `until ${describeRow(part, removed)} started`;
+    return `${elementOf(part, inserted)} was in the ${container} from the completion of ${describeRow(part, inserted)} ${until}`;
   });
+  const rows = stays.flatMap(({ inserted, removed }) =>
+    removed === none ? [inserted] : [inserted, removed],
+  );
+  return { rows: [...rows, row], sentence: `${describeRowResult(part, row)}, but ${clauses.join('; ')}.` };
 }

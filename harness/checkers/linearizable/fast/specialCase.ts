@@ -29,7 +29,9 @@ export type Decision =
 
 export interface SpecialCase {
   readonly name: string;
-  /** Returns undefined if the special case does not apply. At most O(n log n) in the size of the part's data. */
+  /** Set if the proof for the whole history is clearer than the proof for its shortest violated prefix. */
+  readonly prefersWholeHistory?: true;
+  /** Returns undefined if the special case does not apply. O(n log n) in the size of the part's data, plus bounded work. */
   decide(part: Part): Decision | undefined;
 }
 
