@@ -50,3 +50,6 @@ export const notAccesses =
   'this check supports only read, write and cas on single values, and the history has other operations';
 
 export const budgetUsedUp = 'the check ran out of budget';
+
+export const memoryUsedUp =
+  'the search reached its memory limit, so more time will not help (try unique values, or fewer concurrent clients per key)';

@@ -10,6 +10,7 @@ import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { History } from '../history/columns/history.ts';
 import { shareOf } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
+import { budgetUsedUp } from '../checkers/conclude.ts';
 import { implies, levelsByCost, strongest } from './levels.ts';
 import { runOnce } from './run.ts';
 import type { Verdict } from '../contract/verdict.ts';
@@ -51,7 +52,10 @@ export function findStrongest({ history, checkerOf, budget, known }: LevelsAsked
     for (; open.length > 0 && budget.spend(0); open = stillOpen(open, verdicts)) {
       const [first] = open;
       if (first === undefined) break;
-      verdicts.set(first.level, run(first.checker, shareOf(budget, 1 / open.length)));
+      const verdict = run(first.checker, shareOf(budget, 1 / open.length));
+      // A retry that is cut short must not hide what stopped the earlier attempt, such as the memory limit.
+      const isCutShort = verdict.valid === 'unknown' && verdict.reason?.includes(budgetUsedUp) === true;
+      if (!isCutShort || !verdicts.has(first.level)) verdicts.set(first.level, verdict);
     }
   }
   return foundIn(verdicts, new Set(applicable.map(({ level }) => level)));

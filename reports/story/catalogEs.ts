@@ -39,7 +39,10 @@ const verdicts: Catalog = [
     '{c}: the value read through the proxy changed so close to the end of the run that it may not have settled',
     '{c}: el valor leído a través del proxy cambió tan cerca del final de la ejecución que puede no haberse estabilizado',
   ],
-  ['{c}: the search reached its memory limit', '{c}: la búsqueda alcanzó su límite de memoria'],
+  [
+    '{c}: the search reached its memory limit{a}',
+    '{c}: la búsqueda alcanzó su límite de memoria, así que más tiempo no ayudará',
+  ],
   ['{c}: unknown, with no reason given', '{c}: resultado desconocido, sin motivo indicado'],
   [
     '{a}: the final reads returned {b} and {c}, but the replicas may still be converging: not every node was read again after a value last changed',

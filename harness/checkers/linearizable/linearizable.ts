@@ -160,17 +160,23 @@ class Check {
     return open;
   }
 
-  /** Explains why keys are unknown, giving the first reason and the first few keys. */
+  /** Explains why keys are unknown, giving the first few keys for each of the first reasons. */
   private reason(): string | undefined {
     const { undecided } = this.tasks;
-    const [first] = undecided;
-    if (!first) return undefined;
+    const reasons = [...new Set(undecided.map(({ reason }) => reason))].slice(0, reasonsMax);
+    return reasons.map((reason) => this.withKeys(reason)).join('; ') || undefined;
+  }
+
+  private withKeys(reason: string): string {
+    const undecided = this.tasks.undecided.filter((one) => one.reason === reason);
     const keys = undecided.slice(0, listedMax + 1).flatMap(({ part }) => this.keyOf(part) ?? []);
-    if (keys.length === 0) return first.reason;
+    if (keys.length === 0) return reason;
     const some = keys.slice(0, listedMax).join(', ') + (keys.length > listedMax ? ' …' : '');
-    return `${first.reason}; no result for ${counted(undecided.length, 'key')}: ${some}`;
+    return `${reason}; no result for ${counted(undecided.length, 'key')}: ${some}`;
   }
 }
 
 /** Maximum number of unknown keys to list. */
 const listedMax = 5;
+/** Enough for time and memory. A spec that throws may give another reason for every key. */
+const reasonsMax = 2;

@@ -4,7 +4,7 @@
  * restarts on its next turn. Slices grow so fast that little work is lost.
  */
 import type { Budget } from '../checker.ts';
-import { budgetUsedUp } from '../conclude.ts';
+import { budgetUsedUp, memoryUsedUp } from '../conclude.ts';
 import type { MemoryAllowance } from './automaton.ts';
 import { StallDetector } from './stallDetector.ts';
 import type { Search } from './search.ts';
@@ -119,7 +119,7 @@ export class Tasks {
       case 'out-of-memory':
         this.close(task);
         // If the search already had all the memory, a retry cannot succeed.
-        if (this.wordsLeft === this.wordsMax) this.giveUp(task, 'the search reached its memory limit');
+        if (this.wordsLeft === this.wordsMax) this.giveUp(task, memoryUsedUp);
         else this.postpone(task);
         return;
       case 'searching':

@@ -13,7 +13,7 @@ import { shareOf } from '../budget.ts';
 import type { Budget } from '../checker.ts';
 import { appendTo } from '../graph/groups.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
-import { budgetUsedUp } from '../conclude.ts';
+import { budgetUsedUp, memoryUsedUp } from '../conclude.ts';
 import { explainRefuted } from './explain.ts';
 import { Search } from './search.ts';
 import { rowsOf, specProblem } from './specProblem.ts';
@@ -122,8 +122,6 @@ function rowsByKey({ operations }: History, rows: Int32Array): readonly Int32Arr
   return Array.from(byKey.values(), (list) => Int32Array.from(list));
 }
 
-const memoryLimitReached = 'the search reached its memory limit';
-
 /** Converts the status of a search to a verdict. */
 export function verdictOf(search: Search, stats: Verdict['stats']): Verdict {
   switch (search.status) {
@@ -132,6 +130,6 @@ export function verdictOf(search: Search, stats: Verdict['stats']): Verdict {
     case 'refuted':
       return { valid: false, anomalies: [explainRefuted(search)], stats };
     case 'searching':
-      return { ...unknownVerdict(search.problem.isFull() ? memoryLimitReached : budgetUsedUp), stats };
+      return { ...unknownVerdict(search.problem.isFull() ? memoryUsedUp : budgetUsedUp), stats };
   }
 }

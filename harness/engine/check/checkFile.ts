@@ -1,10 +1,11 @@
 /** Checks one recorded history: reads it, infers unspecified options, and runs the checkers. */
 import { deadlineBudget, shareOf } from '../../checkers/budget.ts';
 import type { Budget } from '../../checkers/checker.ts';
+import { budgetUsedUp } from '../../checkers/conclude.ts';
 import { History } from '../../history/columns/history.ts';
 import { inPart } from '../../history/formats/merged.ts';
 import { decide, withoutVerdict } from './ambiguity/decide.ts';
-import type { CheckedFile } from './evaluate.ts';
+import { checkedFileOf, type CheckedFile } from './evaluate.ts';
 import { exportEdn } from './exportEdn.ts';
 import { checkInputOf } from './input.ts';
 import { defaultBudgetSeconds, inputOptionsOf, type CheckFileOptions } from './options.ts';
@@ -74,7 +75,15 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
       ),
   });
   signal?.throwIfAborted();
-  return checked;
+  return withBudgetAdvice(checked, budget);
+}
+
+/** Checkers do not know how their budget is measured, or how to raise it. */
+function withBudgetAdvice(checked: CheckedFile, seconds: number): CheckedFile {
+  const { row, input, outcome } = checked;
+  if (row.valid !== 'unknown' || !row.reasons.some((reason) => reason.includes(budgetUsedUp))) return checked;
+  const advice = `${row.file}: the time limit of ${seconds} s was not enough; raise --budget`;
+  return checkedFileOf({ ...input, warnings: [...input.warnings, advice] }, outcome, row.milliseconds);
 }
 
 /**

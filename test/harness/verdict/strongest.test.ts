@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
+import { budgetUsedUp, memoryUsedUp } from '../../../harness/checkers/conclude.ts';
 import type { Budget, Checker } from '../../../harness/checkers/checker.ts';
 import { findStrongest, type LevelsFound } from '../../../harness/verdict/strongest.ts';
 import { historyOf } from '../../../harness/history/eventInput.ts';
 import { implies, strongest } from '../../../harness/verdict/levels.ts';
 import { guarantees, type Guarantee } from '../../../harness/contract/guarantee.ts';
-import type { Validity, Verdict } from '../../../harness/contract/verdict.ts';
+import { unknownVerdict, type Validity, type Verdict } from '../../../harness/contract/verdict.ts';
 
 const read = { process: 0, f: 'read' };
 const history = historyOf([
@@ -99,6 +100,17 @@ describe('the strongest level that held', () => {
     );
     assert.deepEqual(strongestHeld, ['linearizable']);
     assert.deepEqual(ran.filter((name) => name === 'linearizable').length, 2);
+  });
+
+  it('keeps the reason of an attempt that hit the memory limit, although its retry runs out of budget', () => {
+    const { verdicts } = findStrongest({
+      history,
+      checkerOf: (name) =>
+        name === 'linearizable' ? { name, meaning: '', check: () => unknownVerdict(budgetUsedUp) } : null,
+      budget: unlimited,
+      known: new Map([['linearizable', unknownVerdict(memoryUsedUp)]]),
+    });
+    assert.equal(verdicts.get('linearizable')?.reason, memoryUsedUp);
   });
 
   it('stops when the budget runs out', () => {

@@ -38,7 +38,8 @@ describe('npm run check', () => {
   });
 
   it('exits with 2 when the budget is used up', async () => {
-    const { exitCode, stdout } = await check(file('a.jsonl', lines(hard)), '--budget', '0.05');
+    const { exitCode, stdout, stderr } = await check(file('a.jsonl', lines(hard)), '--budget', '0.05');
+    assert.match(stderr, /the time limit of 0\.05 s was not enough; raise --budget/);
     assert.equal(exitCode, 2);
     assert.match(stdout, /linearizable is unknown: the check ran out of budget; no result for 1 key: x/);
   });
