@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import { aligned, plural } from '../../reports/data/format.ts';
-import { visible } from '../../reports/data/text.ts';
+import { jsonLine, visible } from '../../reports/data/text.ts';
 import { timeLabel, verdictLabel, type RunSummary } from '../../reports/runIndex.tsx';
 import { listRuns, writeRunIndex } from '../engine/runIndex.ts';
 
@@ -17,7 +17,7 @@ export function runsCommand(): Command {
     .action((folder: string, { json = false }: { readonly json?: boolean }) => {
       const runs = listRuns(folder);
       const page = runs.length === 0 ? null : writeRunIndex(folder, runs);
-      if (json) process.stdout.write(`${JSON.stringify(runs)}\n`);
+      if (json) process.stdout.write(jsonLine(runs));
       else if (page === null)
         process.stdout.write(`no runs in ${folder}; specify the folder that you passed to --out\n`);
       else process.stdout.write(`${table(runs)}\nindex  ${pathToFileURL(page).href}\n`);

@@ -1,7 +1,7 @@
 /** The forms in which library callers can pass a history: event objects, JSON Lines text, or a columnar `History`. */
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
-import { DuplicateName } from '../text/exactJson.ts';
+import { DuplicateName, TooDeep } from '../text/exactJson.ts';
 import { parseEvent } from './eventText.ts';
 import { type GivenValue, jsonOf } from './givenValue.ts';
 import { historyOfOperations, isOperation, type OperationInput } from './operationInput.ts';
@@ -97,7 +97,8 @@ function* eventsOfLines(text: string): Generator<unknown> {
     try {
       yield parseEvent(part);
     } catch (error) {
-      const why = error instanceof DuplicateName ? `: ${error.message}` : ' is not JSON';
+      const why =
+        error instanceof DuplicateName || error instanceof TooDeep ? `: ${error.message}` : ' is not JSON';
       throw new MalformedHistory(line, `event ${line}${why}: ${excerpt(part)}`);
     }
     line++;

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../base/json.ts';
 import type { Op } from '../contract/event.ts';
-import { exactText, parseExactly } from '../text/exactJson.ts';
+import { exactText, parseBounded } from '../text/exactJson.ts';
 
 const exactFields: ReadonlySet<string> = new Set(['process', 'key', 'value']);
 
@@ -12,7 +12,7 @@ export function textOfEvent(op: Op): string {
   return exactText(op as unknown as Json, exactFields);
 }
 
-/** Parses a line without validating its shape. Throws SyntaxError or DuplicateName. */
+/** Parses a line without validating its shape. Throws SyntaxError, DuplicateName or TooDeep. */
 export function parseEvent(line: string): Json {
-  return parseExactly(line, exactFields);
+  return parseBounded(line, exactFields);
 }

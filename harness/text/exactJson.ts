@@ -19,14 +19,18 @@ export class DuplicateName extends Error {
  * parsed losslessly, and the rest as by JSON.parse. O(length).
  */
 export function parseExactly(text: string, exactFields?: ReadonlySet<string>): Json {
-  const reader = new Reader(text, exactFields);
   try {
-    return reader.whole();
+    return parseBounded(text, exactFields);
   } catch (error) {
     // Code that stores values rejects such deep nesting with its own error.
     if (error instanceof TooDeep) return JSON.parse(text) as Json;
     throw error;
   }
+}
+
+/** Like `parseExactly`, but throws TooDeep instead of returning a value that recursive code cannot traverse. */
+export function parseBounded(text: string, exactFields?: ReadonlySet<string>): Json {
+  return new Reader(text, exactFields).whole();
 }
 
 /** Text that does not match this pattern is safe to parse with JSON.parse. */
@@ -128,7 +132,9 @@ function decimalText({ digits, exponent }: Decimal): string {
   return `${sign}${padded.slice(0, -places)}.${padded.slice(-places)}M`;
 }
 
-class TooDeep extends Error {}
+export class TooDeep extends Error {
+  override name = 'TooDeep';
+}
 
 /** Well below the stack limit. */
 const depthMax = 1_000;
@@ -192,7 +198,7 @@ class Reader {
   }
 
   private array(depth: number): Json {
-    if (depth > depthMax) throw new TooDeep();
+    if (depth > depthMax) throw new TooDeep('the value is nested too deeply');
     const items: Json[] = [];
     this.at++;
     if (this.peek() === arrayEnd) this.at++;
@@ -203,7 +209,7 @@ class Reader {
   }
 
   private object(depth: number): Json {
-    if (depth > depthMax) throw new TooDeep();
+    if (depth > depthMax) throw new TooDeep('the value is nested too deeply');
     const object: Record<string, Json> = {};
     this.at++;
     if (this.peek() === objectEnd) this.at++;

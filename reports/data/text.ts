@@ -54,6 +54,12 @@ export function legible(text: string): string {
   return text.replaceAll('\r\n', '\n').replace(hidden, escapeInvisible);
 }
 
+/** One line of JSON that is safe for a terminal. JSON.stringify itself escapes only ASCII controls. */
+export function jsonLine(value: unknown): string {
+  const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${JSON.stringify(value).replace(hidden, (character) => character.split('').map(escapeUnit).join(''))}\n`;
+}
+
 /** Splits text into paragraphs, each sanitised to one line. */
 export function paragraphs(text: string): string[] {
   const lines = visibleLines(text).filter((line) => line.trim() !== '');

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import type { Json } from '../../base/json.ts';
-import { legible } from '../../../reports/data/text.ts';
+import { jsonLine, legible } from '../../../reports/data/text.ts';
 import { exitCodes, messageOf, UsageError } from '../../contract/exit.ts';
 import { worst } from '../../contract/verdict.ts';
 import { checkFile } from '../../engine/check/checkFile.ts';
@@ -148,7 +148,7 @@ function run(
     }
   };
   const isFinished = runInterruptibly(() => histories.forEach(checkOne));
-  if (json && (rows.length > 0 || !isFinished)) stdout.write(`${JSON.stringify(rows)}\n`);
+  if (json && (rows.length > 0 || !isFinished)) stdout.write(jsonLine(rows));
   if (!isFinished) {
     for (const message of errors) stderr.write(`error: ${legible(message)}\n`);
     stderr.write(`interrupted: ${rows.length} of ${histories.length} files were checked\n`);

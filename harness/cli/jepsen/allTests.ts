@@ -1,6 +1,6 @@
 /** `ordeal jepsen --test all`: runs every applicable directed test. A test that passes prints a single line. */
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
-import { legible } from '../../../reports/data/text.ts';
+import { jsonLine, legible } from '../../../reports/data/text.ts';
 import type { Checked, RunSettings } from '../../contract/runOptions.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { applicableTests } from '../../engine/applicableTests.ts';
@@ -30,7 +30,7 @@ export async function runAllTests(settings: RunSettings, { json, reporter }: Out
       if (stop.signal.aborted || checked === undefined || checked.interrupted) break;
       const seconds = (performance.now() - startedMs) / 1000;
       suites.push({ ...suiteOfRun(result, seconds, checked.explanation), name: test });
-      if (json === true) process.stdout.write(`${JSON.stringify({ test, ...result })}\n`);
+      if (json === true) process.stdout.write(jsonLine({ test, ...result }));
       rejectUntested(result);
       verdicts.set(test, result.valid);
       if (json !== true)

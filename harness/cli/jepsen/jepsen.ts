@@ -1,5 +1,6 @@
 /** The `jepsen` command: parses flags, calls `runTest`, and prints the verdict. */
 import { Command } from 'commander';
+import { jsonLine } from '../../../reports/data/text.ts';
 import { closest } from '../../base/closest.ts';
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
@@ -74,7 +75,7 @@ async function jepsen(flags: OutputFlags, command: Command): Promise<void> {
     live?.stop();
     stop.release();
     // Report a verdict that was reached even after an error, such as a full disk.
-    if (result !== undefined && flags.json === true) process.stdout.write(`${JSON.stringify(result)}\n`);
+    if (result !== undefined && flags.json === true) process.stdout.write(jsonLine(result));
     if (result !== undefined) reportTo(flags.reporter, 'ordeal', suites);
   }
 }

@@ -9,11 +9,13 @@ import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { linesOf, notUtf8, type Line } from './lines.ts';
+import { withinNesting } from './nesting.ts';
 import { literalOf } from '../tables/cells.ts';
 import type { Mapping } from '../tables/mapping.ts';
 import { readTable } from '../tables/readTable.ts';
 import { columnsOf } from '../tables/roles.ts';
 import { Table, type Row } from '../tables/table.ts';
+import { withoutTotals } from '../tables/totals.ts';
 
 /** Titles and empty lines may precede the header. */
 const titlesMax = 20;
@@ -30,7 +32,9 @@ interface CellRow {
 
 /** Reads a table. `file` is used in messages. O(bytes), plus sorting if the rows are operations. */
 export function readCsv(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
-  return readTable(Table.of(file, rowsOfTable(file, source)), mapping, true);
+  const { table, warnings } = withoutTotals(Table.of(file, rowsOfTable(file, source)), mapping?.columns);
+  const read = readTable(table, mapping, true);
+  return { ...read, warnings: [...warnings, ...read.warnings] };
 }
 
 function* rowsOfTable(file: string, source: ByteSource): Generator<Row, undefined> {
@@ -47,7 +51,9 @@ function* rowsOfTable(file: string, source: ByteSource): Generator<Row, undefine
     if (isComment || row.cells.every((cell) => isRule.test(cell))) continue;
     if (row.cells.length > names.length && row.cells.slice(names.length).some((cell) => cell.trim() !== ''))
       reject(row.line, `expected ${names.length} cells as in line ${line}, found ${row.cells.length}`);
-    const fields = names.map((name, at) => [name, literalOf(row.cells[at]?.trim() ?? '')] as const);
+    const fields = withinNesting(file, row.line, () =>
+      names.map((name, at) => [name, literalOf(row.cells[at]?.trim() ?? '')] as const),
+    );
     yield { line: row.line, fields: Object.fromEntries(fields) };
   }
 }

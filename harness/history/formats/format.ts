@@ -19,8 +19,8 @@ export interface HistoryRead {
   readonly hasUnknownUnit?: boolean;
   /** Set if times come from wall clocks, which may differ between clients. */
   readonly hasWallClocks?: boolean;
-  /** Set if events are taken in file order although their times go backwards. */
-  readonly isOutOfOrder?: boolean;
+  /** Set if events are taken in file order although their times go backwards: the one of `warnings` that says so. */
+  readonly outOfOrderWarning?: string;
   /** Set if timestamps tie. Returns the same history with only the order that they prove. */
   readonly looser?: () => History;
   /** The levels that the recording tool checks, and the reason to show for making them the default. */

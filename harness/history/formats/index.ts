@@ -20,6 +20,7 @@ import { jsonl } from './jsonl.ts';
 import { jsonLog } from './jsonLog.ts';
 import { asLogs, splitWarning } from './logClients.ts';
 import { firstOutOfOrder, sortedByTime } from './timeOrder.ts';
+import { withinNesting } from './nesting.ts';
 import { otherFile } from './otherFiles.ts';
 import { porcupineKv } from './porcupineKv.ts';
 import { sessions } from './sessions.ts';
@@ -49,11 +50,26 @@ export function recognisedFormat(file: string): HistoryFormat {
     throw new UsageError(
       `${file}:1: expected JSON, found a Python dict; write json.dumps(event) instead of str(event)`,
     );
-  const format = historyFormats.find((candidate) => candidate.recognises(file, head));
+  const format = withinNesting(file, undefined, () =>
+    historyFormats.find((candidate) => candidate.recognises(file, head)),
+  );
+  if (format !== sessions) rejectCommentedJson(file, head, format === jsonLog);
   if (format) return format;
   rejectNonHistory(file, head);
   const known = historyFormats.map(({ name, meaning }) => `\n  ${name}: ${meaning}`).join('');
   throw new UsageError(`${file}:1: the format was not recognised; choose one with --format:${known}`);
+}
+
+/** JSON Lines with comments are read as a log. In a commented array, that would skip each line that ends in a comma. */
+function rejectCommentedJson(file: string, head: string, isLog: boolean): void {
+  const comment = /\s*(?:(?:#|\/\/).*|\/\*[^]*?\*\/)/y;
+  let end = 0;
+  while (comment.test(head)) end = comment.lastIndex;
+  const rest = head.slice(end);
+  const isJson = /^\s*(?:\[\s*)?\{\s*"/.test(rest);
+  const isLines = isLog && /^\s*\{.*\}\s*$/m.exec(rest)?.index === 0;
+  if (end > 0 && isJson && !isLines)
+    throw new UsageError(`${file}:1: the file starts with a comment, which JSON does not allow; remove it`);
 }
 
 function rejectNonHistory(file: string, head: string): void {
@@ -103,7 +119,7 @@ export function readHistoryFile(
       `${file}:${lineOf(outOfOrder)}: timestamps go backwards here, but events are checked in ` +
       'file order; pass --sort time to sort them, which may change the verdict';
     const warnings = [...read.warnings, warning];
-    return { ...read, history, isTimeless, isOutOfOrder: true, lineOf, warnings };
+    return { ...read, history, isTimeless, outOfOrderWarning: warning, lineOf, warnings };
   } catch (error) {
     if (error instanceof MalformedHistory)
       throw new HistoryFileError(file, lineOf(error.index), error.message);
@@ -116,7 +132,7 @@ export function readHistoryFile(
  */
 function readOrExplain(file: string, read: () => HistoryRead): HistoryRead {
   try {
-    return read();
+    return withinNesting(file, undefined, read);
   } catch (error) {
     // Merged files have a name that is not a path.
     if (error instanceof UsageError)

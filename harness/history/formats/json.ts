@@ -1,6 +1,6 @@
 /** Reads JSON events or operations: in an array, in an array inside an object, or one after another. */
 import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
-import { parseExactly } from '../../text/exactJson.ts';
+import { parseBounded } from '../../text/exactJson.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { defaultReading } from '../columns/events.ts';
 import { GrowableArray } from '../columns/growing.ts';
@@ -10,7 +10,9 @@ import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
+import { renumberedWarning } from './constantIndex.ts';
 import { appendEvent } from './jsonEvent.ts';
+import { withinNesting } from './nesting.ts';
 import { jsonObjects, listNames, type ObjectText } from './jsonObjects.ts';
 import { isPorcupineCall, porcupineOperations } from './porcupineEvents.ts';
 import { isTransaction } from './transactions.ts';
@@ -47,34 +49,44 @@ export function readJson(file: string, source: ByteSource, mapping?: Mapping): H
     const read = readTable(Table.of(file, rowsOfObjects(file, all(first.value))), mapping);
     return { ...read, warnings: [...warnings, ...read.warnings] };
   }
+  return readEvents(file, all(first.value), warnings);
+}
+
+/** `warnings` may still grow while the pieces are read. */
+function readEvents(file: string, pieces: Iterable<ObjectText>, warnings: string[]): HistoryRead {
   const builder = new HistoryBuilder();
   const lines = new GrowableArray(Int32Array);
+  let firstIndex: Json | undefined;
   let lastIndex = -1;
+  let isConstant = true;
   let isRenumbered = false;
-  for (const piece of all(first.value)) {
-    // Jepsen's indices have gaps once a history has been filtered.
+  for (const piece of pieces) {
     let event = parseObject(file, piece, parseEvent);
-    const { index } = fieldsOf(event);
-    if (typeof index === 'number' && index > lastIndex) {
-      lastIndex = index;
+    const { index = null } = fieldsOf(event);
+    // Jepsen's indices have gaps once a history has been filtered, and some libraries never set them.
+    if (builder.length === 0) firstIndex = index;
+    isConstant &&= index === firstIndex;
+    if (typeof index === 'number' ? isConstant || index > lastIndex : isConstant && index !== null) {
+      lastIndex = Number(index);
       isRenumbered ||= index !== builder.length;
       event = { ...fieldsOf(event), index: builder.length };
     }
+    const reject = (problem: string): never => {
+      throw new HistoryFileError(file, piece.line, problem);
+    };
     const shown = piece.text.length > 120 ? `'${piece.text.slice(0, 120)}…'` : `'${piece.text}'`;
-    appendEvent(builder, event, (problem) => reject(piece.line, problem), shown);
+    appendEvent(builder, event, reject, shown);
     lines.push(piece.line);
   }
-  if (isRenumbered)
-    warnings.push(
-      `${file}: the index values do not match the positions of the events, so events were renumbered from 0`,
-    );
+  if (isRenumbered) warnings.push(renumberedWarning(file));
   return pairedInEitherOrder(file, builder.build(), (index) => lines.at(index) ?? 1, warnings);
 }
 
 function parseObject(file: string, piece: ObjectText, parse: (text: string) => Json): Json {
   try {
-    return parse(piece.text);
+    return withinNesting(file, piece.line, () => parse(piece.text));
   } catch (error) {
+    if (error instanceof HistoryFileError) throw error;
     const problem = `expected JSON: ${messageOf(error)}; found '${piece.text.slice(0, 80)}'`;
     throw new HistoryFileError(file, piece.line, problem);
   }
@@ -83,7 +95,7 @@ function parseObject(file: string, piece: ObjectText, parse: (text: string) => J
 function* rowsOfObjects(file: string, pieces: Iterator<ObjectText>): Generator<Row, undefined> {
   const rowOf = (piece: ObjectText): Row => ({
     line: piece.line,
-    fields: fieldsOf(parseObject(file, piece, parseExactly)),
+    fields: fieldsOf(parseObject(file, piece, parseBounded)),
   });
   const first = pieces.next();
   if (first.done) return;

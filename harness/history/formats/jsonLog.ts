@@ -10,6 +10,7 @@
  * Other lines are skipped, as are objects without an operation or a process.
  */
 import { fieldsOf, type Json } from '../../base/json.ts';
+import { TooDeep } from '../../text/exactJson.ts';
 import { defaultReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
@@ -58,7 +59,8 @@ function operationOf(line: string): string {
     const text = at === -1 ? textOfPairs(line) : line.slice(at);
     const { f, process } = rolesIn(fieldsOf(JSON.parse(text) as Json));
     return f !== undefined && process !== undefined ? text : '';
-  } catch {
+  } catch (error) {
+    if (error instanceof TooDeep) throw error;
     return '';
   }
 }
@@ -70,6 +72,12 @@ function textOfPairs(line: string): string {
   return JSON.stringify(Object.fromEntries(pairs));
 }
 
+/** The last line of a file's head may end inside a long value. Returns it without its first collection and what follows. */
+function withoutCutValue(head: string): string {
+  const line = head.slice(head.lastIndexOf('\n') + 1);
+  return line.replace(/,\s*"\w+"\s*:\s*[[{].*/, '}');
+}
+
 export const jsonLog: HistoryFormat = {
   name: 'json-log',
   meaning:
@@ -77,7 +85,8 @@ export const jsonLog: HistoryFormat = {
     '{"process":0,"type":"invoke","f":"read"} or process=0 type=invoke f=read',
   readings: [{ of: 'operations', reading: defaultReading }],
   recognises: (_, head) =>
-    !/^\s*[[({]|\bjepsen\b/.test(head) && head.split('\n').some((line) => operationOf(line) !== ''),
+    !/^\s*[[({]|\bjepsen\b/.test(head) &&
+    [...head.split('\n'), withoutCutValue(head)].some((line) => operationOf(line) !== ''),
   read: (file, onBytes, mapping) =>
     withBytesOf(file, (source) => readJsonLog(file, source, mapping), onBytes),
   rows: (file, source) => rowsOfJson(file, operationsIn(file, source)),

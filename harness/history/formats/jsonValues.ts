@@ -1,6 +1,6 @@
 /** The parsed objects of a JSON file, for formats that have a fixed shape. */
 import { fieldsOf, type JsonObject } from '../../base/json.ts';
-import { parseExactly } from '../../text/exactJson.ts';
+import { parseBounded, TooDeep } from '../../text/exactJson.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
@@ -17,8 +17,9 @@ export function* objectsOfJson(
   };
   const parse = (text: string, line: number): JsonObject => {
     try {
-      return fieldsOf(parseExactly(text));
+      return fieldsOf(parseBounded(text));
     } catch (error) {
+      if (error instanceof TooDeep) throw error;
       return reject(line, `expected JSON: ${messageOf(error)}; found '${text.slice(0, 80)}'`);
     }
   };

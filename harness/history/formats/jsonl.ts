@@ -5,7 +5,7 @@
  * schema. Memory is bounded by the columns plus the longest line.
  */
 import { isUtf8 } from 'node:buffer';
-import { DuplicateName } from '../../text/exactJson.ts';
+import { DuplicateName, TooDeep } from '../../text/exactJson.ts';
 import { defaultReading } from '../columns/events.ts';
 import { HistoryBuilder } from '../columns/history.ts';
 import { parseEvent } from '../eventText.ts';
@@ -14,11 +14,13 @@ import { describesTable } from '../tables/mapping.ts';
 import { fieldsOf } from '../../base/json.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { unrecognised } from './canonicalJson.ts';
+import { ConstantIndex } from './constantIndex.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { readJson, rowsOfJson } from './json.ts';
-import { appendEvent, example } from './jsonEvent.ts';
+import { example } from './jsonEvent.ts';
 import { JsonlScanner } from './jsonlScanner.ts';
+import { withinNesting } from './nesting.ts';
 import { pairedEvents } from './pairedEvents.ts';
 
 export const jsonl: HistoryFormat = {
@@ -49,18 +51,27 @@ export function readJsonl(file: string, onBytes?: OnBytes): HistoryRead {
 
 /** Like `readJsonl`, for any byte source. `file` is used in messages. */
 export function readBytes(file: string, source: ByteSource): HistoryRead {
-  const builder = new HistoryBuilder();
-  const blanks = new BlankLines();
+  const [builder, blanks, indices] = [new HistoryBuilder(), new BlankLines(), new ConstantIndex()];
+  const target = { file, builder, blanks, indices };
   const warnings: string[] = [];
   const lineOf = (index: number): number => blanks.lineOf(index);
-  const unfinished = readLines(file, source, builder, blanks);
-  if (unfinished.length > 0) {
+  const renumbered = indices.during(file, () => {
+    const unfinished = readLines(target, source);
+    if (unfinished.length === 0) return;
     const line = unfinished.toString();
     if (line.trim() !== '' && !isJson(line))
       warnings.push(`${file}:${lineOf(builder.length)}: the last line is incomplete and was ignored`);
-    else readLine(file, builder, blanks, unfinished);
-  }
-  return pairedEvents(file, builder.build(), lineOf, warnings);
+    else readLine(target, unfinished);
+  });
+  return pairedEvents(file, builder.build(), lineOf, [...renumbered, ...warnings]);
+}
+
+/** What has been read of a file so far. */
+interface Target {
+  readonly file: string;
+  readonly builder: HistoryBuilder;
+  readonly blanks: BlankLines;
+  readonly indices: ConstantIndex;
 }
 
 const lineFeed = 0x0a;
@@ -68,7 +79,8 @@ const chunkBytes = 1 << 20;
 const lineBytesMax = 64 * 2 ** 20;
 
 /** Reads all terminated lines and returns the remaining bytes. */
-function readLines(file: string, source: ByteSource, builder: HistoryBuilder, blanks: BlankLines): Buffer {
+function readLines(target: Target, source: ByteSource): Buffer {
+  const { file, builder, blanks } = target;
   const scanner = new JsonlScanner(builder);
   let bytes = Buffer.allocUnsafe(chunkBytes);
   /** The length of the incomplete line at the start of the buffer. */
@@ -79,48 +91,44 @@ function readLines(file: string, source: ByteSource, builder: HistoryBuilder, bl
     const end = held + count;
     const lastLineFeed = bytes.subarray(held, end).lastIndexOf(lineFeed);
     const linesEnd = lastLineFeed === -1 ? 0 : held + lastLineFeed + 1;
-    scanLines(file, builder, blanks, scanner, bytes.subarray(0, linesEnd));
+    scanLines(target, scanner, bytes.subarray(0, linesEnd));
     held = end - linesEnd;
     if (held > lineBytesMax)
       throw new HistoryFileError(file, blanks.lineOf(builder.length), 'expected lines of at most 64 MB');
-    const target = 2 * held > bytes.length ? Buffer.allocUnsafe(2 * bytes.length) : bytes;
-    bytes.copy(target, 0, linesEnd, end);
-    bytes = target;
+    const next = 2 * held > bytes.length ? Buffer.allocUnsafe(2 * bytes.length) : bytes;
+    bytes.copy(next, 0, linesEnd, end);
+    bytes = next;
   }
 }
 
-function scanLines(
-  file: string,
-  builder: HistoryBuilder,
-  blanks: BlankLines,
-  scanner: JsonlScanner,
-  lines: Buffer,
-): void {
+function scanLines(target: Target, scanner: JsonlScanner, lines: Buffer): void {
+  const { builder, blanks, indices } = target;
   for (let at = 0; at < lines.length;) {
     const blank = lines[at] === lineFeed;
     if (blank) blanks.add(builder.length);
-    const next = blank ? at + 1 : scanner.take(lines, at);
+    const next = blank ? at + 1 : indices.needsNext ? unrecognised : scanner.take(lines, at);
     if (next !== unrecognised) at = next;
     else {
       const end = lines.indexOf(lineFeed, at);
-      readLine(file, builder, blanks, lines.subarray(at, end));
+      readLine(target, lines.subarray(at, end));
       at = end + 1;
     }
   }
 }
 
 /** The slow path: parses and validates a line that the scanner did not recognize. Blank lines are ignored. */
-function readLine(file: string, builder: HistoryBuilder, blanks: BlankLines, bytes: Buffer): void {
+function readLine({ file, builder, blanks, indices }: Target, bytes: Buffer): void {
   const line = bytes.toString();
+  const number = blanks.lineOf(builder.length);
   const reject = (problem: string): never => {
-    throw new HistoryFileError(file, blanks.lineOf(builder.length), problem);
+    throw new HistoryFileError(file, number, problem);
   };
   if (line.trim() === '') return blanks.add(builder.length);
-  const found = eventIn(line, reject);
+  const found = withinNesting(file, number, () => eventIn(line, reject));
   if (found === notJson) reject(`expected one JSON object per line; found ${excerpt(line)}`);
   if (line.includes(replacement) && !isUtf8(bytes) && holdsReplacement(found))
     reject(`expected UTF-8 text; found ${excerpt(line)}`);
-  appendEvent(builder, found, reject, excerpt(line));
+  indices.append(builder, found, reject, excerpt(line));
 }
 
 /** Empty lines, which shift the line numbers of later events. Memory grows with the gaps, not with their length. */
@@ -163,6 +171,7 @@ function eventIn(line: string, reject: (problem: string) => never): unknown {
   try {
     return parseEvent(line);
   } catch (error) {
+    if (error instanceof TooDeep) throw error;
     if (error instanceof DuplicateName && isJson(line)) reject(`${error.message}; found ${excerpt(line)}`);
     return notJson;
   }

@@ -11,6 +11,7 @@ import { readTable } from '../tables/readTable.ts';
 import { columnsOf } from '../tables/roles.ts';
 import { Table, type Row } from '../tables/table.ts';
 import { Times } from '../tables/times.ts';
+import { withoutTotals } from '../tables/totals.ts';
 import { csv } from './csv.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat } from './format.ts';
@@ -33,9 +34,18 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
   return {
     ...format,
     read: (name, onBytes, mapping) => {
+      const skipped: string[] = [];
       const all = Table.of(
         name,
-        parts.flatMap((part, at) => rowsOf(part, at, onBytes)),
+        parts.flatMap((part, at) => {
+          const rows = rowsOf(part, onBytes);
+          const { warnings = [] } =
+            part.format === csv ? withoutTotals(Table.of(part.file, rows), mapping?.columns) : {};
+          skipped.push(...warnings);
+          return rows
+            .slice(0, rows.length - warnings.length)
+            .map(({ line, fields }) => ({ line: at * linesPerFile + line, fields }));
+        }),
       );
       const { process = 'process' } = columnsOf(all.names, mapping?.columns);
       const table = all.with(process, (row) => {
@@ -43,7 +53,8 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
         const { file = '' } = parts[at] ?? {};
         return client === 'nemesis' ? client : `${at} ${keyText(client ?? basename(file, extname(file)))}`;
       });
-      const read = readTable(table, mapping, format === csv);
+      const found = readTable(table, mapping, format === csv);
+      const read = { ...found, warnings: [...skipped, ...found.warnings] };
       if (read.mapped === undefined) return read;
       rejectIncomparable(read.mapped, format === csv);
       if (read.mapped.mapping.columns.event === undefined) return read;
@@ -53,13 +64,12 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
   };
 }
 
-function rowsOf({ file, format: { name, rows } }: Part, at: number, onBytes?: OnBytes): Row[] {
+function rowsOf({ file, format: { name, rows } }: Part, onBytes?: OnBytes): Row[] {
   if (rows === undefined)
     throw new UsageError(
       `${file}: only tables and JSON can be merged; concatenate ${name} files and pass --sort time`,
     );
-  const numbered = ({ line, fields }: Row): Row => ({ line: at * linesPerFile + line, fields });
-  return withBytesOf(file, (source) => Array.from(rows(file, source), numbered), onBytes);
+  return withBytesOf(file, (source) => [...rows(file, source)], onBytes);
 }
 
 /**

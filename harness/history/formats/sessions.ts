@@ -9,7 +9,7 @@
  *     [x:=1 y==2 z==?]                 DBCop's text; ! after an aborted transaction, --- between sessions
  */
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../base/json.ts';
-import { exactNumber, parseExactly } from '../../text/exactJson.ts';
+import { exactNumber, parseBounded, TooDeep } from '../../text/exactJson.ts';
 import type { OpType } from '../../contract/event.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { defaultReading } from '../columns/events.ts';
@@ -197,8 +197,9 @@ function readJsonSessions(transactions: Transactions, lines: readonly Line[], re
       rejectAt(number, `expected sessions like ${example}; ${problem}`);
     let value: Json;
     try {
-      value = parseExactly(text);
+      value = parseBounded(text);
     } catch (error) {
+      if (error instanceof TooDeep) throw error;
       return reject(messageOf(error));
     }
     const data =

@@ -1,6 +1,6 @@
 /** Parses the text of a cell as a value or an operation name. */
 import type { Json } from '../../base/json.ts';
-import { exactNumber, exactString, parseExactly } from '../../text/exactJson.ts';
+import { exactNumber, exactString, parseBounded, TooDeep } from '../../text/exactJson.ts';
 import { inEnglish } from '../inEnglish.ts';
 
 /** How databases, data frames and cache clients print null. */
@@ -8,7 +8,7 @@ const nullSpellings = /^(?:\\N|[(<]?(?:null|nil|none)[)>]?|undefined|nan|nat|#?n
 
 export const spellsNull = (cell: Json): boolean => typeof cell === 'string' && nullSpellings.test(cell);
 
-/** Parses JSON in its canonical form. Anything else stays text, so that different cells never become equal. */
+/** Parses JSON in its canonical form. Anything else stays text, so that different cells never become equal. Throws TooDeep. */
 export function literalOf(text: string): Json {
   if (text === '') return null;
   if (/^(?:0|-?[1-9]\d*)$/.test(text)) return exactNumber(text);
@@ -16,8 +16,9 @@ export function literalOf(text: string): Json {
   if (text === 'true' || text === 'false') return text === 'true';
   if (!/^[[{"]/.test(text)) return exactString(text);
   try {
-    return parseExactly(text);
-  } catch {
+    return parseBounded(text);
+  } catch (error) {
+    if (error instanceof TooDeep) throw error;
     return exactString(text);
   }
 }

@@ -81,6 +81,12 @@ export class Table {
     return new Table(this.file, this.lines, new Map(this.columns).set(name, column));
   }
 
+  /** The first `length` rows. */
+  head(length: number): Table {
+    const columns = Array.from(this.columns, ([name, column]) => [name, column.slice(0, length)] as const);
+    return new Table(this.file, this.lines.slice(0, length), new Map(columns));
+  }
+
   reject(row: number, problem: string): never {
     throw new HistoryFileError(this.file, this.lines[row] ?? 1, problem);
   }

@@ -18,6 +18,8 @@ export interface Alternative {
   readonly choice: string;
   /** The input under this alternative. Absent if only the user can supply it; it then counts as decisive. */
   readonly apply?: () => CheckInput;
+  /** A warning about the file that is pointless if this alternative gives the same verdict. */
+  readonly warning?: string;
 }
 
 /** `valid` is the verdict so far. Most alternatives can only make an invalid history valid. */
@@ -33,11 +35,12 @@ export function remapped({ recording, options }: CheckInput, changes: Mapping): 
 const mappingFlag = (mapping: Mapping): string => `--mapping ${shellQuote(JSON.stringify(mapping))}`;
 
 export function* eventOrders({ recording, options }: CheckInput, valid: boolean): Iterable<Alternative> {
-  if (recording.isOutOfOrder !== true || options.sort !== undefined) return;
+  if (recording.outOfOrderWarning === undefined || options.sort !== undefined) return;
   const sorted = { ...options, sort: 'time' } as const;
   const [inFileOrder, inTimeOrder] = valid ? ['valid', 'invalid'] : ['invalid', 'valid'];
   yield {
     choice: `the history is ${inFileOrder} in file order but ${inTimeOrder} in time order; pass --sort file or --sort time`,
+    warning: recording.outOfOrderWarning,
     apply: () => checkInputOf(readRecording(recording.source, sorted), sorted),
   };
 }

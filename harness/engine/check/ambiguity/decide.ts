@@ -40,8 +40,12 @@ export function decide(input: CheckInput, effort: Effort): CheckedFile {
   // Operations may seem to have failed only because the file was read in the wrong way.
   const valid = judged === 'unknown' && gaps !== undefined ? verdictOf(input, effort) : judged;
   if (valid === 'unknown') return result;
-  const choice = decisiveChoice(input, valid, kinds, effort);
-  return choice === undefined ? result : withoutVerdict(input, choice, milliseconds);
+  const pointless = new Set<string>();
+  const choice = decisiveChoice(input, valid, kinds, effort, pointless);
+  if (choice !== undefined) return withoutVerdict(input, choice, milliseconds);
+  if (pointless.size === 0) return result;
+  const warnings = result.input.warnings.filter((warning) => !pointless.has(warning));
+  return checkedFileOf({ ...result.input, warnings }, result.outcome, milliseconds);
 }
 
 export function withoutVerdict(input: CheckInput, reason: string, milliseconds: number): CheckedFile {
@@ -54,19 +58,21 @@ export function withoutVerdict(input: CheckInput, reason: string, milliseconds: 
   );
 }
 
-/** The first alternative that reverses the verdict, alone or together with later ones. */
+/** The first alternative that reverses the verdict, alone or together with later ones. Adds to `pointless` the warnings of alternatives that confirm it. */
 function decisiveChoice(
   input: CheckInput,
   valid: boolean,
   generators: readonly Alternatives[],
   effort: Effort,
+  pointless?: Set<string>,
 ): string | undefined {
   for (const [at, alternativesOf] of generators.entries())
-    for (const { choice, apply } of alternativesOf(input, valid)) {
+    for (const { choice, apply, warning } of alternativesOf(input, valid)) {
       if (apply === undefined) return choice;
       const other = unlessRejected(apply);
       const verdict = other && verdictOf(other, effort);
       if (verdict === !valid) return choice;
+      if (verdict === valid && warning !== undefined) pointless?.add(warning);
       if (
         other &&
         !valid &&

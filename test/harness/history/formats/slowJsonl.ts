@@ -5,6 +5,8 @@ import { parseEvent } from '../../../../harness/history/eventText.ts';
 import { normalizeEvent } from '../../../../harness/history/formats/jsonEvent.ts';
 import { HistoryFileError } from '../../../../harness/history/historyWriter.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { orElse } from '../../../../harness/base/orElse.ts';
+import { TooDeep } from '../../../../harness/text/exactJson.ts';
 import { fieldsOf, type Json } from '../../../../harness/base/json.ts';
 
 /** The result of reading a file: its events and warnings, or the rejected line and the start of the reason. */
@@ -37,10 +39,13 @@ function readSlowly(bytes: Uint8Array): Outcome {
   /** The line number of each event. */
   const lineNumbers: number[] = [];
   const isTorn = !isBlank(last) && !isJson(last.toString());
-  for (const [at, line] of [...lines, ...(isTorn ? [] : [last])].entries()) {
+  const whole = [...lines, ...(isTorn ? [] : [last])];
+  const [constant, second] = whole.filter((line) => !isBlank(line)).map(indexIn);
+  const isConstant = constant !== undefined && constant === second;
+  for (const [at, line] of whole.entries()) {
     if (isBlank(line)) continue;
     lineNumbers.push(at + 1);
-    ops.push(parseLine(line, ops.length, at + 1));
+    ops.push(parseLine(line, ops.length, at + 1, isConstant && indexIn(line) === constant));
   }
   try {
     operationsOf(ops);
@@ -50,7 +55,7 @@ function readSlowly(bytes: Uint8Array): Outcome {
     throw error;
   }
   const settled = renumbered(ops);
-  return { ...settled, warnings: settled.warnings + (isTorn ? 1 : 0) };
+  return { ...settled, warnings: settled.warnings + (isTorn ? 1 : 0) + (isConstant ? 1 : 0) };
 }
 
 /** Renumbers processes that continue after an `info`, with one warning for all of them. */
@@ -72,12 +77,25 @@ export function renumbered(ops: readonly Op[]): { readonly ops: readonly Op[]; r
 
 const isBlank = (line: Buffer): boolean => line.toString().trim() === '';
 
+function indexIn(line: Buffer): Json | undefined {
+  return orElse(() => fieldsOf(parseEvent(line.toString()))['index'] ?? undefined, undefined);
+}
+
 function isJson(line: string): boolean {
   try {
     JSON.parse(line);
     return true;
   } catch {
     return false;
+  }
+}
+
+function isTooDeep(line: string): boolean {
+  try {
+    parseEvent(line);
+    return false;
+  } catch (error) {
+    return error instanceof TooDeep;
   }
 }
 
@@ -94,15 +112,16 @@ function isNotUtf8(bytes: Buffer, event: Json): boolean {
   return !isUtf8(bytes) && JSON.stringify([f, key, value]).includes('\ufffd');
 }
 
-function parseLine(bytes: Buffer, index: number, place: number): Op {
+function parseLine(bytes: Buffer, index: number, place: number, ignoresIndex: boolean): Op {
   const reject = (problem: string): never => {
     throw new HistoryFileError('f', place, problem);
   };
   const line = bytes.toString();
+  if (isTooDeep(line)) reject('the value is nested deeper than 256 levels');
   if (!isJson(line)) reject('expected one JSON object per line');
   const found = parsed(line, reject);
   if (isNotUtf8(bytes, found)) reject('expected UTF-8 text');
-  const event = normalizeEvent(found, index);
+  const event = normalizeEvent(ignoresIndex ? { ...fieldsOf(found), index } : found, index);
   const { process } = fieldsOf(event);
   if (typeof process === 'string' && /^-?\d.*[NM]$/.test(process))
     reject(
