@@ -6,7 +6,7 @@ import { anyReplica } from '../checkers/objects/index.ts';
 import { isQueue } from '../checkers/objects/totalQueue.ts';
 import { boundedCounter, counter, summingCounter } from '../specs/counter.ts';
 import { set } from '../specs/set.ts';
-import { checkerOf, measuresOf, objectCheckers, type Subject } from './levels.ts';
+import { checkerOf, ignoreRealTime, measuresOf, objectCheckers, type Subject } from './levels.ts';
 
 export interface CheckPlan {
   /** The guarantees to check. */
@@ -26,10 +26,10 @@ export interface CheckPlan {
    */
   readonly holdsIfAllFailed?: boolean;
   /**
-   * Whether valid levels outweigh an unknown result from `always`. A recorded queue that was never drained can still be
-   * linearizable, whereas a run must account for every element.
+   * The names of the checks in `always` whose unknown result does not count if the levels are valid. A recorded queue
+   * that was never drained can still be linearizable, whereas a run must account for every element.
    */
-  readonly isSettledByLevels?: boolean;
+  readonly settledByLevels?: readonly string[];
   /** Why there is nothing to check. The verdict is then unknown at best. */
   readonly nothing?: string;
   /** The evidence that the history lacks (results/evidence). With any gap, the verdict is unknown at best. */
@@ -43,6 +43,7 @@ export function checkPlanOf(
   extra: readonly Checker[] = [],
 ): CheckPlan {
   const { spec } = subject;
+  const invariants = objectCheckers(subject, levels);
   return {
     levels,
     checkerOf: (level) => {
@@ -50,7 +51,8 @@ export function checkPlanOf(
       return level === 'no-lost-writes' && checker ? anyReplica(checker) : checker;
     },
     whyNot: (level) => `${spec.name} has no checker for ${level}`,
-    always: [...objectCheckers(subject, levels), ...extra],
+    always: [...invariants, ...extra],
+    ...(ignoreRealTime(levels) && { settledByLevels: namesOf(invariants) }),
     measures: measuresOf(subject),
     observers: spec.observers,
   };
@@ -64,12 +66,14 @@ export function recordedCheckPlan(
 ): CheckPlan {
   const { spec } = subject;
   const isSummed = [counter, boundedCounter, summingCounter].some(({ name }) => name === spec.name);
+  const isSettled = (isSummed || isQueue(spec) || spec.name === set.name) && levels.includes('linearizable');
   return {
     ...checkPlanOf(subject, levels, extra),
-    isSettledByLevels:
-      (isSummed || isQueue(spec) || spec.name === set.name) && levels.includes('linearizable'),
+    ...(isSettled && { settledByLevels: namesOf(objectCheckers(subject, levels)) }),
   };
 }
+
+const namesOf = (checkers: readonly Checker[]): readonly string[] => checkers.map(({ name }) => name);
 
 /** Weakens a plan that rests on an assumption: a valid result for a selected level becomes unknown, with `reason`. */
 export function inconclusive(

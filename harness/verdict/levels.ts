@@ -157,6 +157,27 @@ function impliedBy(level: Guarantee): ReadonlySet<Guarantee> {
   return new Set([level, ...levels[level].implies.flatMap((weaker) => [...impliedBy(weaker)])]);
 }
 
+const realTimeLevels: ReadonlySet<Guarantee> = new Set([
+  'strict-serializable',
+  'strong-snapshot-isolation',
+  'linearizable',
+  'regular',
+  'convergence',
+  'no-lost-writes',
+  'never-oversold',
+  'mutual-exclusion',
+]);
+
+/** Whether a level compares the times of different processes. */
+export function comparesTimes(level: Guarantee): boolean {
+  return realTimeLevels.has(level);
+}
+
+/** Whether there are levels, and all of them allow the operations of different processes to be reordered freely. */
+export function ignoreRealTime(requested: readonly Guarantee[]): boolean {
+  return requested.length > 0 && !requested.some(comparesTimes);
+}
+
 /** The levels of `held` that no other level in it implies, in their original order. */
 export function strongest(held: readonly Guarantee[]): Guarantee[] {
   return held.filter((level) => !held.some((other) => other !== level && implies(other, level)));
@@ -310,6 +331,7 @@ export function objectCheckers(
     ...initialOption(subject),
     isOneCopy,
     mayRollBack,
+    ignoresRealTime: ignoreRealTime(requested),
   });
   if (!hasTransactions(subject.spec)) return checkers;
   const isForkForbidden = requested.some((level) => implies(level, 'snapshot-isolation'));

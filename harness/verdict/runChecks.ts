@@ -110,8 +110,9 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
     verdict: run(checker, shareOf(budget, measureShare)),
   }));
   const deciding = [...requested, ...always];
-  const isSettled =
-    plan.isSettledByLevels === true && requested.every(({ verdict }) => verdict.valid === true);
+  const settled = requested.every(({ verdict }) => verdict.valid === true)
+    ? (plan.settledByLevels ?? [])
+    : [];
   const explained = explainer(history, {
     observers: plan.observers,
     ...(effort.minimisedMax !== undefined && { minimisedMax: effort.minimisedMax }),
@@ -121,7 +122,9 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
     history,
     plan,
     valid: worst([
-      ...deciding.map(({ verdict }) => (isSettled && verdict.valid === 'unknown' ? true : verdict.valid)),
+      ...deciding.map(({ name, verdict: { valid } }) =>
+        valid === 'unknown' && settled.includes(name) ? true : valid,
+      ),
       ...(plan.nothing === undefined && (plan.gaps ?? []).length === 0 ? [] : (['unknown'] as const)),
     ]),
     levels,

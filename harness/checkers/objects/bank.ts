@@ -96,7 +96,7 @@ function openedIn({ operations, events }: History, rows: Int32Array): Opened | u
   const acknowledged = opened.filter((row) => operations.outcome[row] === okOutcome);
   return {
     balances: Object.assign({}, ...balances) as Json,
-    since: Math.min(...acknowledged.map((row) => operations.completion[row] ?? 0)),
+    since: Math.min(...acknowledged.map((row) => operations.end[row] ?? 0)),
   };
 }
 

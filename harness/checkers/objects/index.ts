@@ -4,6 +4,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { longFork } from '../transactions/longFork.ts';
 import { anyReplica } from './anyReplica.ts';
+import { anyTiming } from './anyTiming.ts';
 import { appliedOnce } from './appliedOnce.ts';
 import { bank } from './bank.ts';
 import { counterBounds } from './counterBounds.ts';
@@ -44,6 +45,8 @@ export interface ObjectOptions {
   readonly isOneCopy?: boolean;
   /** Whether an unacknowledged write may be read and then rolled back. */
   readonly mayRollBack?: boolean;
+  /** Whether an operation may take effect before it starts or after it ends, as under sequential consistency. */
+  readonly ignoresRealTime?: boolean;
 }
 
 type Factories = readonly ((spec: SequentialSpec, options: ObjectOptions) => Checker)[];
@@ -83,5 +86,6 @@ const factoriesBySpec: Readonly<Record<string, Factories>> = {
 export function objectCheckers(spec: SequentialSpec, options: ObjectOptions = {}): readonly Checker[] {
   const factories = Object.hasOwn(factoriesBySpec, spec.name) ? (factoriesBySpec[spec.name] ?? []) : [];
   if (options.isOneCopy ?? true) return factories.map((make) => make(spec, options));
-  return factories.filter((make) => make !== writeOrder).map((make) => anyReplica(make(spec, options)));
+  const checkers = factories.filter((make) => make !== writeOrder).map((make) => make(spec, options));
+  return (options.ignoresRealTime === true ? checkers.map(anyTiming) : checkers).map(anyReplica);
 }

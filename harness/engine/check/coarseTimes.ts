@@ -4,7 +4,7 @@
  */
 import type { History } from '../../history/columns/history.ts';
 import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
-import { comparesTimes } from './untimed.ts';
+import { comparesTimes } from '../../verdict/levels.ts';
 
 const reason =
   'some operations start at exactly the time at which others end; finer timestamps are needed to order them';

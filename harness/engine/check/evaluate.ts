@@ -9,12 +9,12 @@ import { ignoredColumns, type Mapping } from '../../history/tables/mapping.ts';
 import { specNameOf } from '../../history/operationNames.ts';
 import { requiringEvidence } from '../../results/evidence/index.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
+import { comparesTimes } from '../../verdict/levels.ts';
 import { runChecks, unknownReasons, type CheckOutcome } from '../../verdict/runChecks.ts';
 import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
 import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
 import { runFactsOf } from './storedRun.ts';
-import { comparesTimes } from './untimed.ts';
 import { isKeyValue, valueFlow } from './valueFlow.ts';
 
 /** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */

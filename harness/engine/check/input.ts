@@ -12,13 +12,14 @@ import { counter } from '../../specs/counter.ts';
 import { specs, whyNotInitial } from '../../specs/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
+import { comparesTimes } from '../../verdict/levels.ts';
 import { inferSpecs, mismatchOf, operationNames, specsWith } from './inferSpec.ts';
 import type { InputOptions } from './options.ts';
 import { customInputOf } from './customInput.ts';
 import { planFor } from './plan.ts';
 import type { Recording } from './recording.ts';
 import { inferenceCaveat, shapeMismatch } from './shapes.ts';
-import { comparesTimes, untimedPlan } from './untimed.ts';
+import { untimedPlan } from './untimed.ts';
 import { isNullAlias, readBeforeWritten, readingAsNull } from './valueFlow.ts';
 
 export interface CheckInput {

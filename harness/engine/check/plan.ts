@@ -4,11 +4,11 @@ import { counterBounds } from '../../checkers/objects/index.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { claimPlan } from '../../results/claimPlan.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { checkerOf, defaultLevels, type Subject } from '../../verdict/levels.ts';
+import { checkerOf, comparesTimes, defaultLevels, type Subject } from '../../verdict/levels.ts';
 import { checkPlanOf, recordedCheckPlan, type CheckPlan } from '../../verdict/checkPlan.ts';
 import type { InputOptions } from './options.ts';
 import type { Recording } from './recording.ts';
-import { comparesTimes, untimedLevel, untimedPlan } from './untimed.ts';
+import { untimedLevel, untimedPlan } from './untimed.ts';
 import type { StoredRun } from './storedRun.ts';
 
 /** A run is checked as it was originally, unless the options change the spec or the initial state. */

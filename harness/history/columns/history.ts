@@ -130,6 +130,15 @@ export class History {
     return part;
   }
 
+  /** The same operations, all ending after the last event, so that none precedes another. */
+  overlapping(): History {
+    const { start, end } = this.operations;
+    const result = new History(this.events, this.reading);
+    result.paired = this.operations.select(start.map((_, row) => row));
+    result.paired.end.set(end.map((event) => Math.max(event, this.length)));
+    return result;
+  }
+
   /**
    * The history as of the event at this index: operations that succeed later are open, but failures remain known.
    * `operation(row)` still returns the later completions.
