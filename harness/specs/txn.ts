@@ -1,13 +1,24 @@
 /**
  * Transactions over a key-value store, each a list of micro-operations that take effect atomically. `list-append`
- * holds one list per key, and `rw-register` one value. An unwritten key reads as null (or, for a list, as []).
+ * holds one list per key, and `rw-register` one value. An unwritten key reads as its initial value, by default null (or,
+ * for a list, []).
  */
-import type { Json } from '../base/json.ts';
-import { describeMicros, nameOfValue, sameValue, formatValue, elideMiddle } from './describe.ts';
+import { isObject, type Json } from '../base/json.ts';
+import { describeMicros, keyText, nameOfValue, sameValue, formatValue, elideMiddle } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
-/** Maps key names to values. Empty keys are omitted. */
+/** Maps key names to values. Keys that hold their initial value are omitted. */
 export type Store = ReadonlyMap<string, Json>;
+
+/** The entry of a `Store` that holds its initial state, unless that is empty. No key has this name. */
+const initialEntry = '';
+
+/** An initial state is either an object with the value of each key, or the one value of all keys. */
+export function initialValueOf(initial: Json, key: Json): Json {
+  if (!isObject(initial)) return initial;
+  const name = keyText(key);
+  return Object.hasOwn(initial, name) ? (initial[name] ?? null) : null;
+}
 
 export type MicroOperation = readonly [f: string, key: Json, value?: Json];
 
@@ -31,9 +42,10 @@ function stepBy(microStep: MicroStep): SequentialSpec<Store>['step'] {
     const next = new Map(state);
     for (const [micro, key, argument = null] of microOperationsOf(hasOutput ? output.value : value)) {
       const name = nameOfValue(key);
-      const left = microStep(next.get(name) ?? null, micro, argument, hasOutput);
+      const first = initialValueOf(state.get(initialEntry) ?? null, key);
+      const left = microStep(next.has(name) ? (next.get(name) ?? null) : first, micro, argument, hasOutput);
       if (left === undefined) return 'inconsistent';
-      if (left === null) next.delete(name);
+      if (sameValue(left, first)) next.delete(name);
       else next.set(name, left);
     }
     return next;
@@ -50,7 +62,7 @@ function appendStep(held: Json, f: string, value: Json, hasOutput: boolean): Jso
     case 'r':
       if (value !== null && !Array.isArray(value))
         throw new TypeError(`a read must return a list, not ${JSON.stringify(value)}`);
-      return !hasOutput || sameValue(held, normalize(value)) ? held : undefined;
+      return !hasOutput || sameValue(normalize(held), normalize(value)) ? held : undefined;
     default:
       throw new TypeError(`a micro-operation on a list must be 'append' or 'r', not '${f}'`);
   }
@@ -68,8 +80,12 @@ function registerStep(held: Json, f: string, value: Json, hasOutput: boolean): J
 }
 
 function nameOfStore(state: Store): string {
-  const entries = [...state].map(([name, value]) => `${name}: ${nameOfValue(value)}`);
-  return `{${entries.sort().join(', ')}}`;
+  const entries = [...state].flatMap(([name, value]) =>
+    name === initialEntry ? [] : `${name}: ${nameOfValue(value)}`,
+  );
+  const initial = state.get(initialEntry);
+  const others = initial === undefined ? [] : [`otherwise ${nameOfValue(initial)}`];
+  return `{${[...entries.sort(), ...others].join(', ')}}`;
 }
 
 /** `txn(append x 1, r y → [2])`. Read results are omitted if the outcome is unknown. */
@@ -98,13 +114,7 @@ function store(
         answered: `the same list, with each read filled in: ${held}`,
       },
     ],
-    init: (initial = null) =>
-      new Map(
-        Object.entries((initial ?? {}) as Readonly<Record<string, Json>>).map(([key, value]) => [
-          nameOfValue(key),
-          value,
-        ]),
-      ),
+    init: (initial = null) => new Map(initial === null ? [] : [[initialEntry, initial]]),
     step: stepBy(step),
     nameOf: nameOfStore,
     byKey: false,

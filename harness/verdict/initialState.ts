@@ -1,6 +1,7 @@
 /** Adapts checkers to histories whose initial state differs from the one that they assume. */
 import type { Json } from '../base/json.ts';
 import type { Checker } from '../checkers/checker.ts';
+import { isEmptyStart, needsEmptyStart } from '../checkers/emptyStart.ts';
 import { unknownVerdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import { preexistingBankOf } from '../specs/index.ts';
@@ -38,13 +39,7 @@ function opensAccounts({ operations, events }: History): boolean {
   return operations.f.includes(events.fNames.find('open'));
 }
 
-/**
- * The transaction and list checkers match reads to writes, and initial contents have no writer. So the result is
- * unknown unless the history starts empty.
- */
+/** For checkers of lists: the result is unknown unless the history starts empty. */
 export function requiringEmptyStart(checker: Checker, initial: Json = null): Checker {
-  const isEmpty = initial === null || (typeof initial === 'object' && Object.keys(initial).length === 0);
-  if (isEmpty) return checker;
-  const reason = 'this guarantee can only be checked for histories that start empty';
-  return { ...checker, check: () => unknownVerdict(reason) };
+  return isEmptyStart(initial) ? checker : { ...checker, check: () => unknownVerdict(needsEmptyStart) };
 }

@@ -237,12 +237,12 @@ function singleObjectLevel(make: (subject: Subject) => Checker): Level['checker'
 
 function isolationLevel(level: IsolationLevel & Guarantee): Level['checker'] {
   return ({ spec, initial }) =>
-    isTransactional(spec) ? requiringEmptyStart(orReplayed(isolation(level, spec), spec), initial) : null;
+    isTransactional(spec) ? orReplayed(isolation(level, spec, initial), spec, initial) : null;
 }
 
 function visibilityLevel(level: VisibilityLevel): Level['checker'] {
   return ({ spec, initial }) =>
-    hasVisibility(spec) ? requiringEmptyStart(orReplayed(visibility(level, spec), spec), initial) : null;
+    hasVisibility(spec) ? orReplayed(visibility(level, spec, initial), spec, initial) : null;
 }
 
 function causalLevel(level: CausalLevel): Level['checker'] {
@@ -297,7 +297,7 @@ function orSearch(quick: Checker, search: Checker): Checker {
 function strictSerializable(subject: Subject): Checker | null {
   const { spec, initial } = subject;
   if (hasTransactions(spec))
-    return requiringEmptyStart(orReplayed(isolation('strict-serializable', spec), spec), initial);
+    return orReplayed(isolation('strict-serializable', spec, initial), spec, initial);
   const checker = levels.linearizable.checker(subject);
   return checker && { ...checker, name: 'strict-serializable', sameAs: 'linearizable' };
 }
@@ -335,7 +335,5 @@ export function objectCheckers(
   });
   if (!hasTransactions(subject.spec)) return checkers;
   const isForkForbidden = requested.some((level) => implies(level, 'snapshot-isolation'));
-  return checkers
-    .filter(({ name }) => isForkForbidden || name !== 'long-fork')
-    .map((checker) => requiringEmptyStart(checker, subject.initial));
+  return checkers.filter(({ name }) => isForkForbidden || name !== 'long-fork');
 }

@@ -1,9 +1,12 @@
 /**
- * Handles transactions that write the same value to a key twice, as in Knossos's multi-register tests. Reads cannot
- * be matched to writes, so dependency analysis is inconclusive. Instead, a search replays the spec to find an order.
+ * Handles transactions whose reads cannot be matched to writes: they write the same value to a key twice, as in
+ * Knossos's multi-register tests, or their lists do not start empty. Dependency analysis is then inconclusive. Instead,
+ * a search replays the spec to find an order.
  */
+import type { Json } from '../base/json.ts';
 import { shareOf } from '../checkers/budget.ts';
 import type { Checker } from '../checkers/checker.ts';
+import { needsEmptyStart } from '../checkers/emptyStart.ts';
 import { linearizable } from '../checkers/linearizable/linearizable.ts';
 import { bySpec } from '../checkers/sequential/bySpec.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
@@ -17,8 +20,8 @@ const exact: ReadonlySet<string> = new Set(['strict-serializable', 'strong-sessi
 /** The share of the budget for the search. The rest is left for the levels that are checked afterwards. */
 const replayShare = 0.5;
 
-/** Wraps the checker of an isolation level so that it falls back on the search if values repeat. */
-export function orReplayed(checker: Checker, spec: SequentialSpec): Checker {
+/** Wraps the checker of an isolation level so that it falls back on the search if inference cannot decide. */
+export function orReplayed(checker: Checker, spec: SequentialSpec, initial?: Json): Checker {
   // Lists with single-key appends have their own searches.
   if (spec.byKey) return checker;
   return {
@@ -26,11 +29,13 @@ export function orReplayed(checker: Checker, spec: SequentialSpec): Checker {
     check: (history, budget) => {
       const inferred = checker.check(history, budget);
       const isReplayable = history.reading.ownWrites !== 'unseen';
-      if (inferred.stats['repeatedValues'] === undefined || !isReplayable) return inferred;
+      const isUnmatched =
+        inferred.stats['repeatedValues'] !== undefined || inferred.reason === needsEmptyStart;
+      if (!isUnmatched || !isReplayable) return inferred;
       const share = shareOf(budget, replayShare);
       const replayed = realTime.has(checker.name)
-        ? linearizable(spec).check(history, share)
-        : bySpec(history, spec, undefined, share);
+        ? linearizable(spec, initial === undefined ? {} : { initial }).check(history, share)
+        : bySpec(history, spec, initial, share);
       if (replayed.valid === true) return { valid: true, anomalies: [], stats: inferred.stats };
       return replayed.valid === false && exact.has(checker.name) ? replayed : inferred;
     },

@@ -1,4 +1,5 @@
 /** Anomalies and dependencies inferred from a history's transactions. Computed once and shared by all levels. */
+import type { Json } from '../../base/json.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget } from '../checker.ts';
 import { type Graph, graphOf } from './edges.ts';
@@ -36,22 +37,23 @@ export function analysisOf(
   dialect: Dialect,
   budget: Budget,
   keys?: KeyAssumption,
+  initial: Json = null,
 ): Analysis {
   const ofHistory = cache.get(history) ?? new Map<string, Analysis>();
   cache.set(history, ofHistory);
-  const cacheKey = `${dialect} ${keys ?? ''}`;
+  const cacheKey = `${dialect} ${keys ?? ''} ${JSON.stringify(initial)}`;
   const analysis =
     ofHistory.get(cacheKey) ??
     (keys === undefined
-      ? analyse(history, dialect, budget)
-      : withAssumption(keys, analysisOf(history, dialect, budget), budget));
+      ? analyse(history, dialect, budget, initial)
+      : withAssumption(keys, analysisOf(history, dialect, budget, undefined, initial), budget));
   ofHistory.set(cacheKey, analysis);
   return analysis;
 }
 
-function analyse(history: History, dialect: Dialect, budget: Budget): Analysis {
+function analyse(history: History, dialect: Dialect, budget: Budget, initial: Json): Analysis {
   const spend = (): void => spendOn(budget, history.operations.length);
-  const all = transactionsOf(history, dialect, budget);
+  const all = transactionsOf(history, dialect, budget, initial);
   spend();
   const writersOfAll = new Writers(all);
   spend();

@@ -52,19 +52,25 @@ export class Describer {
     return text === '' ? 'the list' : truncated(text);
   }
 
-  /** The value that a micro-operation wrote. */
+  /** The value that a micro-operation wrote, or that the read of a register returned. */
   element(micro: number): string {
-    return this.token(this.txns.token[micro] ?? noToken);
+    const token = this.txns.token[micro] ?? noToken;
+    return token === noToken ? this.initial(this.txns.key[micro] ?? 0) : this.token(token);
+  }
+
+  /** The initial value of a register. */
+  initial(key: number): string {
+    return truncated(this.txns.initialText(key));
   }
 
   token(token: number): string {
-    return token === noToken ? 'null' : truncated(this.txns.tokens.textOf(token));
+    return truncated(this.txns.tokens.textOf(token));
   }
 
   /** The value that a read returned. */
   read(micro: number): string {
-    const { dialect, token, listStart, listEnd, bytes } = this.txns;
-    if (dialect === 'registers') return this.token(token[micro] ?? noToken);
+    const { dialect, listStart, listEnd, bytes } = this.txns;
+    if (dialect === 'registers') return this.element(micro);
     const start = listStart[micro] ?? 0;
     return `[${elided(decoder, bytes, start, listEnd[micro] ?? 0)}]`;
   }

@@ -8,7 +8,7 @@
  * strong-snapshot-isolation and strong-session-snapshot-isolation strengthen snapshot-isolation in the same way.
  * Sources: Adya, "Weak Consistency" (1999), §4; Cerone & Gotsman (PODC 2016); Elle (VLDB 2020), §6.
  */
-import type { History } from '../../history/columns/history.ts';
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import {
@@ -24,7 +24,7 @@ import { type AnomalyKind, type CycleClass, splitKind } from './findings.ts';
 import { needsSearch, searchVerdict } from './search/index.ts';
 import type { PromisedOrder } from './search/points.ts';
 import type { OrderKind } from './successors.ts';
-import type { Dialect } from './transactions.ts';
+import type { Dialect, Transactions } from './transactions.ts';
 import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import { type Analysis, analysisOf } from './analysis.ts';
 
@@ -129,7 +129,7 @@ export function levelsRefutedBy(kind: AnomalyKind): IsolationLevel[] {
 }
 
 /** The checker for one level, on `list-append`, `rw-register` or `append` histories. Near-linear in the history. */
-export function isolation(level: IsolationLevel, spec: SequentialSpec): Checker {
+export function isolation(level: IsolationLevel, spec: SequentialSpec, initial: Json = null): Checker {
   const dialect = dialects[spec.name];
   const { meaning } = levels[level];
   return {
@@ -138,7 +138,9 @@ export function isolation(level: IsolationLevel, spec: SequentialSpec): Checker 
     check: (history, budget) =>
       dialect === undefined
         ? unknownVerdict(`${spec.name} histories have no transactions`)
-        : checkTransactions(history, dialect, budget, (analysis) => decide(levels[level], analysis, budget)),
+        : checkTransactions(history, { dialect, initial }, budget, (analysis) =>
+            decide(levels[level], analysis, budget),
+          ),
   };
 }
 
@@ -152,7 +154,7 @@ function decide(level: Level, analysis: Analysis, budget: Budget): Verdict {
   const isHeld = isOpen && verdict.valid === true;
   if (isHeld || analysis.txns.dialect !== 'registers' || order === 'none') return verdict;
   // A violation on a single key is easier to understand than one that spans several.
-  const byKey = orUnknown(() => checkKeyOrder(level, order, analysis.txns.history, budget));
+  const byKey = orUnknown(() => checkKeyOrder(level, order, analysis.txns, budget));
   return byKey.valid === false || verdict.valid === true ? byKey : verdict;
 }
 
@@ -164,13 +166,13 @@ function decide(level: Level, analysis: Analysis, budget: Budget): Verdict {
 function checkKeyOrder(
   level: Level,
   order: 'process' | 'realtime',
-  history: History,
+  { history, initial }: Transactions,
   budget: Budget,
 ): Verdict {
   const keys = order === 'process' ? 'sequential' : 'linearizable';
   const { anomalies, ...verdict } = phenomenaIn(
     level,
-    analysisOf(history, 'registers', budget, keys),
+    analysisOf(history, 'registers', budget, keys, initial),
     budget,
   );
   const withSuffix = (kind: string): string => `${splitKind(kind)[0]}-${order}`;

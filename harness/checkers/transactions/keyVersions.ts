@@ -46,11 +46,12 @@ function report(
   const { kind, key, owner } = txns;
   const cycle = cycleOf(txns, previous, pairs);
   const micro = cycle.find(({ to }) => to < kind.length)?.to ?? 0;
-  const name = (version: number): string => (version < kind.length ? describer.element(version) : 'null');
+  const name = (version: number): string =>
+    version < kind.length ? describer.element(version) : describer.initial(version - kind.length);
   const step = ({ from, to, before, after }: VersionPair): string => {
     if (before >= 0)
       return `${describer.who(before)} accessed ${describer.key(micro)} = ${name(from)} before ${describer.who(after)} accessed ${describer.key(micro)} = ${name(to)}`;
-    if (from >= kind.length) return `the initial null precedes ${name(to)}`;
+    if (from >= kind.length) return `the initial ${name(from)} precedes ${name(to)}`;
     return `${describer.who(owner[to] ?? 0)} had read ${name(from)} when it wrote ${name(to)}`;
   };
   const shown = cycle.flatMap(({ from, to, before, after }) => {

@@ -4,6 +4,7 @@
  * transactions read groups of keys. The reads of a group must then form a chain, each seeing every write that the
  * previous one saw.
  */
+import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { eventsOfRows } from '../explain.ts';
@@ -17,13 +18,16 @@ import type { Analysis } from './analysis.ts';
 const forksMax = 8;
 
 /** O(n log n) in the reads. */
-export function longFork(spec: SequentialSpec): Checker {
+export function longFork(
+  spec: SequentialSpec,
+  { initial = null }: { readonly initial?: Json } = {},
+): Checker {
   return {
     name: 'long-fork',
     meaning: 'no two transactions see two writes in opposite orders',
     check: (history, budget) =>
       spec.name === 'long-fork' || spec.name === 'rw-register'
-        ? checkTransactions(history, 'registers', budget, verdictOf)
+        ? checkTransactions(history, { dialect: 'registers', initial }, budget, verdictOf)
         : unknownVerdict(`${spec.name} histories have no read/write register transactions`),
   };
 }

@@ -1,8 +1,10 @@
 /** Builds a verdict from the forbidden anomalies that inference alone can find. */
+import type { Json } from '../../base/json.ts';
 import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget } from '../checker.ts';
 import { budgetUsedUp } from '../conclude.ts';
+import { isEmptyStart, needsEmptyStart } from '../emptyStart.ts';
 import { type Analysis, analysisOf } from './analysis.ts';
 import { cycleAnomaly, findingAnomaly } from './anomalies.ts';
 import { Cycles, type Forbidden } from './cycles.ts';
@@ -34,13 +36,15 @@ export const g1Classes: readonly CycleClass[] = ['G0', 'G1c'];
  */
 export function checkTransactions(
   history: History,
-  dialect: Dialect,
+  { dialect, initial }: { readonly dialect: Dialect; readonly initial: Json },
   budget: Budget,
   verdictOn: (analysis: Analysis) => Verdict,
 ): Verdict {
   if (!budget.spend(1)) return unknownVerdict(budgetUsedUp);
+  const isOfLists = dialect !== 'registers';
+  if (isOfLists && !isEmptyStart(initial)) return unknownVerdict(needsEmptyStart);
   return orUnknown(() => {
-    const analysis = analysisOf(history, dialect, budget);
+    const analysis = analysisOf(history, dialect, budget, undefined, isOfLists ? null : initial);
     const verdict = verdictOn(analysis);
     const { ambiguity, repeatedValues } = analysis;
     return verdict.valid === true && ambiguity !== undefined

@@ -2,11 +2,14 @@
  * Transactions in columnar form: each row of `history.operations` with its micro-operations, and keys and elements as
  * numbers. Lists that were read stay in the canonical text of the response and are compared as bytes.
  */
+import type { Json } from '../../base/json.ts';
+import { canonicalText } from '../../history/columns/canonical.ts';
 import { GrowableArray } from '../../history/columns/growing.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName, nullId } from '../../history/columns/interner.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
+import { initialValueOf } from '../../specs/txn.ts';
 import type { Budget } from '../checker.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import { appendMicro, MicroScanner, readMicro, writeMicro } from '../../history/columns/microScanner.ts';
@@ -23,12 +26,14 @@ export const unseen = 2;
 /** The type of value that keys hold, and how transactions are recorded. */
 export type Dialect = 'lists' | 'registers' | 'single-lists';
 
-/** No token: a register's initial value, a write of null, or any read of a list. */
+/** No token: a register's initial value, whether read or written, or any read of a list. */
 export const noToken = -1;
 
 export interface Transactions extends Links {
   readonly history: History;
   readonly dialect: Dialect;
+  /** The initial state of the registers (`initialValueOf`). Lists start empty. */
+  readonly initial: Json;
   readonly length: number;
   /** Per transaction (a row of `history.operations`): `committed`, `aborted` or `unseen`. */
   readonly status: Uint8Array;
@@ -49,6 +54,8 @@ export interface Transactions extends Links {
   readonly tokens: Tokens;
   /** The canonical text of a key. */
   keyText(key: number): string;
+  /** The canonical text of a register's initial value. */
+  initialText(key: number): string;
 }
 
 /** Thrown if a history cannot be checked. The message gives the reason. */
@@ -60,8 +67,13 @@ export class NotApplicable extends Error {
  * Decodes the transactions of a history. O(size of the responses). Throws NotApplicable if the history is unsuitable
  * or the budget runs out.
  */
-export function transactionsOf(history: History, dialect: Dialect, budget: Budget): Transactions {
-  const decoder = new Decoder(history, dialect);
+export function transactionsOf(
+  history: History,
+  dialect: Dialect,
+  budget: Budget,
+  initial: Json = null,
+): Transactions {
+  const decoder = new Decoder(history, dialect, initial);
   for (let row = 0; row < history.operations.length; row++) {
     if (row % rowsPerSpend === 0) spendOn(budget, rowsPerSpend);
     decoder.decode(row);
@@ -105,6 +117,9 @@ const rowsPerSpend = 4096;
 class Decoder {
   private readonly history: History;
   private readonly dialect: Dialect;
+  private readonly initial: Json;
+  /** By key. */
+  private readonly initialTokens: number[] = [];
   private readonly bytes: Uint8Array;
   private readonly scanner: MicroScanner;
   private readonly tokens = new Tokens();
@@ -121,11 +136,12 @@ class Decoder {
   private readonly listStart: GrowableArray<Uint32Array>;
   private readonly listEnd: GrowableArray<Uint32Array>;
 
-  constructor(history: History, dialect: Dialect) {
+  constructor(history: History, dialect: Dialect, initial: Json) {
     const { fNames, values } = history.events;
     const rows = history.operations.length;
     this.history = history;
     this.dialect = dialect;
+    this.initial = initial;
     this.bytes = values.textBytes;
     this.scanner = new MicroScanner(this.bytes);
     this.nullToken = this.tokens.ofText('null');
@@ -200,17 +216,34 @@ class Decoder {
     return start === end ? this.nullToken : this.tokens.of(this.bytes, start, end);
   }
 
-  /** Null is also a register's initial value. */
+  private initialToken(key: number): number {
+    const { initial, tokens, keys } = this;
+    if (initial === null) return this.nullToken;
+    return (this.initialTokens[key] ??= tokens.ofText(
+      canonicalText(initialValueOf(initial, JSON.parse(tokens.textOf(keys.get(key))) as Json)),
+    ));
+  }
+
+  private registerToken(key: number, token: number): number {
+    return token === this.initialToken(key) ? noToken : token;
+  }
+
   private write(kind: number, key: number, token: number): void {
-    const isNull = this.dialect === 'registers' && token === this.nullToken;
-    this.push(kind, key, isNull ? noToken : token, 0, 0);
+    this.push(kind, key, this.dialect === 'registers' ? this.registerToken(key, token) : token, 0, 0);
   }
 
   private read(row: number, key: number, start: number, end: number): void {
     const isNull = start === end || isNullText(this.bytes, start, end);
     if (isNull && this.isNullUnknown) return;
-    if (isNull) this.push(readMicro, key, noToken, 0, 0);
-    else if (this.dialect === 'registers') this.push(readMicro, key, this.tokenAt(start, end), 0, 0);
+    if (this.dialect === 'registers')
+      this.push(
+        readMicro,
+        key,
+        this.registerToken(key, isNull ? this.nullToken : this.tokenAt(start, end)),
+        0,
+        0,
+      );
+    else if (isNull) this.push(readMicro, key, noToken, 0, 0);
     else if (this.bytes[start] === 0x5b) this.push(readMicro, key, noToken, start + 1, end - 1);
     else throw this.malformed(row);
   }
@@ -230,12 +263,13 @@ class Decoder {
   }
 
   transactions(): Transactions {
-    const { history, dialect, status, isOk, firstMicro, bytes, tokens, keys } = this;
+    const { history, dialect, initial, status, isOk, firstMicro, bytes, tokens, keys } = this;
     const key = this.key.filled();
     const kind = this.kind.filled();
     return {
       history,
       dialect,
+      initial,
       length: history.operations.length,
       status,
       isOk,
@@ -251,6 +285,7 @@ class Decoder {
       tokens,
       keyText: (keyId) =>
         dialect === 'single-lists' ? singleKeyText(history, keys.get(keyId)) : tokens.textOf(keys.get(keyId)),
+      initialText: (keyId) => tokens.textOf(this.initialToken(keyId)),
     };
   }
 }

@@ -42,12 +42,12 @@ export class Writers {
       if (kind[micro] === readMicro || (status[owner[micro] ?? 0] === aborted) !== failed) continue;
       const slot = this.slotOf(key[micro] ?? 0, token[micro] ?? 0);
       const known = (this.slots[slot] ?? 0) - 1;
-      const isNull = token[micro] === noToken;
-      if (!failed && (known >= 0 || isNull)) {
+      const isInitial = token[micro] === noToken;
+      if (!failed && (known >= 0 || isInitial)) {
         this.isAmbiguous[slot] = 1;
         this.repeatedValues++;
         this.ambiguousKeys.add(key[micro] ?? 0);
-        this.ambiguity ??= isNull ? this.writtenNull(micro) : this.writtenTwice(known, micro);
+        this.ambiguity ??= isInitial ? this.writtenInitial(micro) : this.writtenTwice(known, micro);
       }
       if (known < 0) this.slots[slot] = micro + 1;
     }
@@ -77,9 +77,10 @@ export class Writers {
     }
   }
 
-  private writtenNull(write: number): string {
+  private writtenInitial(write: number): string {
     const op = this.txns.history.operations.start[this.txns.owner[write] ?? 0];
-    return `op ${op} writes null, which is also the initial value: reads cannot distinguish the two`;
+    const value = describeValue(JSON.parse(this.txns.initialText(this.txns.key[write] ?? 0)) as Json);
+    return `op ${op} writes ${value}, which is also the initial value: reads cannot distinguish the two`;
   }
 
   private writtenTwice(first: number, second: number): string {

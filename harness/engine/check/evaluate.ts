@@ -8,6 +8,7 @@ import { History } from '../../history/columns/history.ts';
 import { ignoredColumns, type Mapping } from '../../history/tables/mapping.ts';
 import { specNameOf } from '../../history/operationNames.ts';
 import { requiringEvidence } from '../../results/evidence/index.ts';
+import { rwRegister } from '../../specs/txn.ts';
 import type { CheckPlan } from '../../verdict/checkPlan.ts';
 import { comparesTimes } from '../../verdict/levels.ts';
 import { runChecks, unknownReasons, type CheckOutcome } from '../../verdict/runChecks.ts';
@@ -15,7 +16,7 @@ import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
 import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
 import { runFactsOf } from './storedRun.ts';
-import { isKeyValue, valueFlow } from './valueFlow.ts';
+import { isKeyValue, observes, valueFlow } from './valueFlow.ts';
 
 /** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */
 export interface CheckRow {
@@ -129,13 +130,14 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
   const { recording, options, spec, history } = input;
   const budget = effort.startBudget(history.operations.length);
   const { format, path } = recording.source;
-  const triesBothInitials =
-    format.allowsInitialZero && isInitialUnspecified(input) && /^(?:cas-)?register$/.test(spec.name);
+  const triesBothInitials = format.allowsInitialZero && isInitialUnspecified(input) && mayStartAtZero(input);
   const outcome = runChecks(history, planOf(input), {
     ...effort,
     budget: triesBothInitials ? shareOf(budget, nilAttemptShare) : budget,
   });
-  if (!triesBothInitials || outcome.valid !== false) return { input, outcome };
+  if (!triesBothInitials || outcome.valid === true) return { input, outcome };
+  // Reads of 0 leave weak isolation levels undecided from nil, if a transaction also writes 0.
+  if (outcome.valid === 'unknown' && spec.name !== rwRegister.name) return { input, outcome };
   const { plan } = checkInputOf(recording, {
     ...options,
     mapping: { ...options.mapping, spec: spec.name, initial: 0 },
@@ -145,9 +147,19 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
     fromZero.levels.violated.length - outcome.levels.violated.length,
     anomalyCount(fromZero) - anomalyCount(outcome),
   ];
-  if (fromZero.valid === false && (violated || anomalies) >= 0) return { input, outcome };
+  const isBetter =
+    outcome.valid === 'unknown'
+      ? fromZero.valid === true
+      : fromZero.valid !== false || (violated || anomalies) < 0;
+  if (!isBetter) return { input, outcome };
   const warning = `${path}: ${zeroStartWarnings.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to set the initial value`;
   return { input: { ...input, plan, warnings: [...input.warnings, warning] }, outcome: fromZero };
+}
+
+/** A transaction's read of nil is never ignored, so it settles the question. */
+function mayStartAtZero({ history, spec }: CheckInput): boolean {
+  if (spec.name !== rwRegister.name) return /^(?:cas-)?register$/.test(spec.name);
+  return !observes(history, spec, null) && observes(history, spec, 0);
 }
 
 /** Limits the search done for a hint. */

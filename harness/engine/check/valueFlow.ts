@@ -2,13 +2,14 @@
  * Tracks the values that operations store and return, and finds reads that no write explains. All functions are
  * O(operations).
  */
-import type { Json } from '../../base/json.ts';
+import { isObject, type Json } from '../../base/json.ts';
 import { History } from '../../history/columns/history.ts';
 import { falseId, nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { isTransaction, transactionF } from '../../history/formats/transactions.ts';
 import { sameValue } from '../../specs/describe.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
+import { listAppend } from '../../specs/txn.ts';
 
 type Kind = 'read' | 'write' | 'cas' | 'txn';
 
@@ -24,11 +25,17 @@ export function kindsOf({ events: { fNames } }: History, { observers, accesses }
 type Visit = (row: number, value: number) => void;
 
 /** Visits the id of every value that was written, whatever the outcome, and of every value that was observed. */
-function visitValues(history: History, spec: SequentialSpec, onWrite: Visit, onRead: Visit): void {
+function visitValues(
+  history: History,
+  spec: SequentialSpec,
+  onWrite: Visit,
+  onRead: Visit,
+  isDone: () => boolean = () => false,
+): void {
   const { length, f, input, output, outcome } = history.operations;
   const { values } = history.events;
   const kinds = kindsOf(history, spec);
-  for (let row = 0; row < length; row++) {
+  for (let row = 0; row < length && !isDone(); row++) {
     const [kind, isOk] = [kinds[f[row] ?? 0], outcome[row] === okOutcome];
     const [given, returned] = [input[row] ?? nullId, output[row] ?? nullId];
     if (kind === 'write') onWrite(row, given);
@@ -119,7 +126,7 @@ export function readingAsNull(history: History, spec: SequentialSpec, tokens: re
 
 /**
  * Whether an initial value that is never written stands for null. It does if there are deletes, after which reads return
- * it again, and in transactions, because the isolation checkers assume an empty start.
+ * it again.
  */
 export function isNullAlias(history: History, spec: SequentialSpec, initial: Json): boolean {
   const { fNames, values } = history.events;
@@ -129,9 +136,27 @@ export function isNullAlias(history: History, spec: SequentialSpec, initial: Jso
   if (initial === null || !(hasTransactions || hasDeletes)) return false;
   const { written, unwritten } = valueFlow(history, spec);
   const isEarly = unwritten.get(values.idOf(initial));
-  return hasTransactions
-    ? !written.has(values.idOf(initial))
-    : (isEarly ?? false) || (isEarly === false && isNullToken(initial));
+  if (!hasTransactions) return (isEarly ?? false) || (isEarly === false && isNullToken(initial));
+  if (written.has(values.idOf(initial))) return false;
+  // An object that no read returns gives the value of each key.
+  if (isObject(initial)) return isEarly !== undefined;
+  return spec.name === listAppend.name ? !Array.isArray(initial) : observes(history, spec, null);
+}
+
+/** Whether a successful operation saw this value. */
+export function observes(history: History, spec: SequentialSpec, value: Json): boolean {
+  const wanted = history.events.values.idOf(value);
+  let isFound = false;
+  visitValues(
+    history,
+    spec,
+    () => undefined,
+    (_, seen) => {
+      isFound ||= seen === wanted;
+    },
+    () => isFound,
+  );
+  return isFound;
 }
 
 /** Whether every operation reads or replaces a whole value. */

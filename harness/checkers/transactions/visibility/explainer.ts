@@ -49,7 +49,7 @@ export class Explainer {
     const viewer = reader.at(contradiction) ?? 0;
     const keyId = key.at(contradiction) ?? 0;
     const saw = this.saw(viewer, writer, names);
-    const lacking = this.hasLists ? 'without' : 'as null instead of';
+    const lacking = this.hasLists ? 'without' : `as ${this.analysis.describer.initial(keyId)} instead of`;
     const text = `${saw.replace(/,$/, '')}, but it read ${this.key(keyId)} ${lacking} ${this.written(writer, keyId)}.`;
     const causal = later.at(contradiction) === initialSource ? 'WriteCOInitRead' : 'WriteCORead';
     return this.anomaly(this.kind(causal), names, text);

@@ -2,6 +2,7 @@
  * Exact checkers for levels that constrain what a transaction sees but guarantee no total execution order: read
  * atomic (Bailis et al., SIGMOD 2014) and causal consistency.
  */
+import type { Json } from '../../../base/json.ts';
 import { unknownVerdict, type Verdict } from '../../../contract/verdict.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 import type { Budget, Checker } from '../../checker.ts';
@@ -54,7 +55,7 @@ export function hasVisibility({ name }: SequentialSpec): boolean {
   return Object.hasOwn(dialects, name);
 }
 
-export function visibility(level: VisibilityLevel, spec: SequentialSpec): Checker {
+export function visibility(level: VisibilityLevel, spec: SequentialSpec, initial: Json = null): Checker {
   const { meaning, ...phenomena } = levels[level];
   const dialect = hasVisibility(spec) ? dialects[spec.name] : undefined;
   return {
@@ -62,7 +63,7 @@ export function visibility(level: VisibilityLevel, spec: SequentialSpec): Checke
     meaning,
     check: (history, budget) =>
       dialect !== undefined
-        ? checkTransactions(history, dialect, budget, (analysis) => {
+        ? checkTransactions(history, { dialect, initial }, budget, (analysis) => {
             const verdict = phenomenaIn(phenomena, analysis, budget);
             return verdict.valid === true ? decide(level, analysis, verdict, budget) : verdict;
           })
