@@ -43,6 +43,12 @@ export function joinedParts(f: string, object: JsonObject): Json | undefined {
   return parts === cas ? found.map(([, value]) => value) : Object.fromEntries(found);
 }
 
+/** Those of the names from which `joinedParts` would assemble the operation's value. */
+export function partNames(f: string, names: readonly string[]): string[] {
+  const joined = joinedParts(f, Object.fromEntries(names.map((name) => [name, name])));
+  return Object.values(joined ?? {}) as string[];
+}
+
 /** The value of an operation, assembled from separate columns or fields if necessary. */
 export function wholeValue(f: string, given: Json, fields: JsonObject): Json {
   const isWhole = (typeof given === 'object' && given !== null) || typeof given === 'boolean';

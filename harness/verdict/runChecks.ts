@@ -110,9 +110,6 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
     verdict: run(checker, shareOf(budget, measureShare)),
   }));
   const deciding = [...requested, ...always];
-  const settled = requested.every(({ verdict }) => verdict.valid === true)
-    ? (plan.settledByLevels ?? [])
-    : [];
   const explained = explainer(history, {
     observers: plan.observers,
     ...(effort.minimisedMax !== undefined && { minimisedMax: effort.minimisedMax }),
@@ -121,12 +118,7 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
   return {
     history,
     plan,
-    valid: worst([
-      ...deciding.map(({ name, verdict: { valid } }) =>
-        valid === 'unknown' && settled.includes(name) ? true : valid,
-      ),
-      ...(plan.nothing === undefined && (plan.gaps ?? []).length === 0 ? [] : (['unknown'] as const)),
-    ]),
+    valid: validityOf(plan, requested, always),
     levels,
     checkers: new Map([
       ...deciding.map(({ name, checker, verdict }) => [name, explained(checker, verdict, budget)] as const),
@@ -142,6 +134,20 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
     // A requested level may also be among the checks that always apply.
     deciding: [...new Set(deciding.map(({ name }) => name))],
   };
+}
+
+type Named = readonly { readonly name: string; readonly verdict: Verdict }[];
+
+function validityOf(plan: CheckPlan, requested: Named, always: Named): Validity {
+  const ofLevels = requested.map(({ verdict }) => verdict.valid);
+  const settled = ofLevels.every((valid) => valid === true) ? (plan.settledByLevels ?? []) : [];
+  return worst([
+    ...ofLevels,
+    ...always.map(({ name, verdict: { valid } }) =>
+      valid === 'unknown' && settled.includes(name) ? true : valid,
+    ),
+    ...(plan.nothing === undefined && (plan.gaps ?? []).length === 0 ? [] : (['unknown'] as const)),
+  ]);
 }
 
 /**

@@ -71,13 +71,16 @@ function describeTable({
   ignoredColumns,
   outcomes,
 }: NonNullable<CheckedFile['row']['table']>): string[] {
-  const { columns = {}, operations = {}, statuses = {}, nulls = [], timeUnit } = mapping;
+  const { columns = {}, operations = {}, statuses = {}, flags = {}, nulls = [], timeUnit } = mapping;
   const changes = (names: Readonly<Record<string, string>>): string[] =>
     Object.entries(names).flatMap(([from, to]) => (from === to ? [] : [`${from} → ${to}`]));
   const parts = {
     columns: Object.entries(columns).map(([role, name]) => (role === name ? role : `${role}=${name}`)),
     operations: changes(operations),
     statuses: changes(statuses),
+    flags: Object.entries(flags).flatMap(([name, meanings]) =>
+      changes(meanings).map((one) => `${name} ${one}`),
+    ),
     null: nulls.map((token) => JSON.stringify(token)),
     'time unit': timeUnit === undefined ? [] : [timeUnit],
     'ignored columns': ignoredColumns,

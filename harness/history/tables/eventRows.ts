@@ -6,6 +6,7 @@ import type { HistoryRead } from '../formats/format.ts';
 import { appendEvent } from '../formats/jsonEvent.ts';
 import { pairedInEitherOrder } from '../formats/pairedEvents.ts';
 import { wholeValue } from '../parts.ts';
+import { flaggedRows } from './flags.ts';
 import type { MappedTable } from './mapping.ts';
 import { ProcessNames } from './processNames.ts';
 import { unitOfColumn, type Role } from './roles.ts';
@@ -21,7 +22,9 @@ import {
 import { Times } from './times.ts';
 
 /** O(rows). */
-export function readEventRows({ table, mapping }: MappedTable): HistoryRead {
+export function readEventRows(mapped: MappedTable): HistoryRead {
+  const { table, mapping } = mapped;
+  const flagged = flaggedRows(mapped);
   const { columns, operations, statuses } = mapping;
   const builder = new HistoryBuilder();
   const processes = new ProcessNames();
@@ -57,7 +60,9 @@ export function readEventRows({ table, mapping }: MappedTable): HistoryRead {
       unknown: cell('unknown'),
       swapped: cell('swapped'),
     };
-    appendEvent(builder, event, reject, JSON.stringify(fields));
+    const flag = flagged.get(row);
+    const changes = flag === 'info' ? { unknown: true } : flag && { value: flag.output };
+    appendEvent(builder, { ...event, ...changes }, reject, JSON.stringify(fields));
     const time = times.read(cell('time'), unit);
     // An event without a timestamp uses its row number as the time.
     timeNs[row] = time ?? row;

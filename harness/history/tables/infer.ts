@@ -5,6 +5,7 @@ import { isTransaction } from '../formats/transactions.ts';
 import { inEnglish } from '../inEnglish.ts';
 import { withCallsSplit } from './calls.ts';
 import { operationNamed, spellsNull } from './cells.ts';
+import { rejectUnusableFlags } from './flags.ts';
 import type { MappedTable, Mapping } from './mapping.ts';
 import { columnsOf, namesOf, rejectMissingColumns, unitOfColumn, type Columns } from './roles.ts';
 import { invocationField, isOutcome, statusNamed } from './statuses.ts';
@@ -18,9 +19,10 @@ export function inferMapping(raw: Table, given: Mapping, isText: boolean): Mappe
   const nullTokens = raw.names.flatMap((name) =>
     isText ? [...new Set(raw.values(name).filter(spellsNull))] : [],
   );
-  const { nulls = [...new Set(nullTokens)], columns: chosen = {} } = given;
+  const { nulls = [...new Set(nullTokens)], columns: chosen = {}, flags } = given;
   const table = withJoinedKey(withCallsSplit(isText ? withNulls(raw, nulls) : raw, chosen), chosen);
   rejectMissingColumns(table.file, table.names, chosen);
+  rejectUnusableFlags(table, Object.keys(flags ?? {}));
   const event = chosen.event ?? eventColumn(table, chosen);
   const columns =
     event === undefined ? operationColumns(table, chosen) : eventColumns(table, { ...chosen, event });
@@ -33,7 +35,10 @@ export function inferMapping(raw: Table, given: Mapping, isText: boolean): Mappe
   const hasBoth = columns.start !== undefined && columns.end !== undefined;
   const { timeUnit = hasBoth ? (unitOfColumn(columns.start) ?? unitOfColumn(columns.end)) : undefined } =
     given;
-  return { table, mapping: { columns, operations, statuses, nulls, ...(timeUnit && { timeUnit }) } };
+  return {
+    table,
+    mapping: { columns, operations, statuses, ...(flags && { flags }), nulls, ...(timeUnit && { timeUnit }) },
+  };
 }
 
 /** The meaning of each distinct cell: the given one, or else the inferred one. */

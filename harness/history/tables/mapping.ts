@@ -2,10 +2,14 @@
 import type { Json } from '../../base/json.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { partNames } from '../parts.ts';
 import type { Columns } from './roles.ts';
 import type { Status } from './statuses.ts';
 import type { Table } from './table.ts';
 import type { TimeUnit } from './times.ts';
+
+/** `refused`: a read found nothing, or an operation such as cas returned false. `info`: the outcome is unknown. */
+export type FlagMeaning = 'refused' | 'info';
 
 export interface Mapping {
   /** The column for each role. `key` may join several, as in `table+id`. */
@@ -14,6 +18,8 @@ export interface Mapping {
   readonly operations?: Readonly<Record<string, string>>;
   /** The meaning of each value in the status column. */
   readonly statuses?: Readonly<Record<string, Status>>;
+  /** For true/false columns without a role, what their values say about an operation that otherwise succeeded. */
+  readonly flags?: Readonly<Record<string, { readonly true?: FlagMeaning; readonly false?: FlagMeaning }>>;
   /** Values that stand for null. */
   readonly nulls?: readonly Json[];
   /** The unit of times that have none in their cells or in their column's name. */
@@ -43,12 +49,16 @@ export function overridden(mapping: Mapping, changes: Mapping): Mapping {
 }
 
 /** Whether a mapping has fields that only apply to tables. */
-export function describesTable({ columns, statuses, timeUnit }: Mapping = {}): boolean {
-  return (columns ?? statuses ?? timeUnit) !== undefined;
+export function describesTable({ columns, statuses, flags, timeUnit }: Mapping = {}): boolean {
+  return (columns ?? statuses ?? flags ?? timeUnit) !== undefined;
 }
 
-/** The named columns that have no role. */
-export function ignoredColumns({ table, mapping: { columns } }: MappedTable): string[] {
-  const used = new Set(['', ...Object.values(columns), ...(columns.key?.split('+') ?? [])]);
-  return table.names.filter((name) => !used.has(name));
+/** The named columns that have no role, and hold no part of a value. */
+export function ignoredColumns({
+  table,
+  mapping: { columns, operations, flags = {} },
+}: MappedTable): string[] {
+  const parts = [...new Set(Object.values(operations))].flatMap((f) => partNames(f, table.names));
+  const used = new Set(['', ...Object.values(columns), ...(columns.key?.split('+') ?? []), ...parts]);
+  return table.names.filter((name) => !used.has(name) && Object.keys(flags[name] ?? {}).length === 0);
 }

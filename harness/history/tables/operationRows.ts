@@ -10,6 +10,7 @@ import { sortedByTime } from '../formats/timeOrder.ts';
 import { isTransaction, normalized, transactionF } from '../formats/transactions.ts';
 import { hasParts, wholeValue } from '../parts.ts';
 import { isObserver, valueOfCell } from './cells.ts';
+import { flaggedRows, type Flagged } from './flags.ts';
 import { holdsResponses } from './infer.ts';
 import type { MappedTable } from './mapping.ts';
 import { ProcessNames } from './processNames.ts';
@@ -32,15 +33,13 @@ export function readOperationRows(mapped: MappedTable): HistoryRead {
   const processes = new ProcessNames();
   const times = new Times();
   const intervalOf = intervalReader(mapped, times);
+  const flagged = flaggedRows(mapped);
   const isShared = holdsResponses(table, columns.status);
   const { status: shared = '', ...withoutStatus } = columns;
   for (let row = 0; row < table.length; row++) {
     const isResponse = isShared && !isOutcome(table.cell(shared, row));
-    const { f, input, output, outcome } = callIn(
-      mapped,
-      row,
-      isResponse ? { ...withoutStatus, output: shared } : columns,
-    );
+    const call = callIn(mapped, row, isResponse ? { ...withoutStatus, output: shared } : columns);
+    const { f, input, output, outcome } = withFlag(call, flagged.get(row));
     const [start, end] = intervalOf(row, outcome);
     const cell = (role: Role): Json => table.cell(columns[role], row);
     const [key, client, node, error] = [cell('key'), cell('process'), cell('node'), cell('error')];
@@ -77,6 +76,11 @@ export function readOperationRows(mapped: MappedTable): HistoryRead {
     lineOf: (index) => table.lines[(origin[index] ?? 0) >> 1] ?? 1,
     warnings: isTimeless ? [...read.warnings, `${table.file}: ${advice}`] : read.warnings,
   };
+}
+
+function withFlag(call: Call, flag: Flagged | undefined): Call {
+  if (flag === undefined || call.outcome !== 'ok') return call;
+  return flag === 'info' ? { ...call, output: call.input, outcome: 'info' } : { ...call, ...flag };
 }
 
 /** Rejects a number such as 1.76543E+18, which has lost the digits that distinguished it from its neighbours. */

@@ -3,6 +3,7 @@ import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { microNamed, transactionF } from '../formats/transactions.ts';
 import { inEnglish } from '../inEnglish.ts';
+import { flaggedRows, refusals } from './flags.ts';
 import type { MappedTable } from './mapping.ts';
 import type { Role } from './roles.ts';
 import { statusOf } from './statuses.ts';
@@ -30,7 +31,10 @@ export function groupedByTransaction(mapped: MappedTable): MappedTable {
   if ((start === undefined) !== (end === undefined))
     table.reject(0, 'statements need both a start and an end time; pass --columns start=NAME,end=NAME');
   const hasCommits = table.lines.some((_, row) => commit.test(wordOf(row)));
+  const flagged = flaggedRows(mapped);
+  const isAbsent = (row: number): boolean => flagged.get(row) === refusals.read;
   const isOk = (row: number): boolean =>
+    (!flagged.has(row) || isAbsent(row)) &&
     statusOf(
       '',
       { status: cell('status', row), error: cell('error', row), output: null },
@@ -44,14 +48,17 @@ export function groupedByTransaction(mapped: MappedTable): MappedTable {
       .filter((row) => !control.test(wordOf(row)))
       .map((row) => ({ row, f: microNamed(wordOf(row)) ?? table.reject(row, notAStatement(cell('f', row))) }))
       .filter(({ row, f }) => f !== 'r' || isOk(row));
-    const isOpen = (hasCommits && !has(commit)) || statements.some(({ row }) => !isOk(row));
+    const isOpen =
+      (hasCommits && !has(commit)) ||
+      (flagged.has(last) && commit.test(wordOf(last))) ||
+      statements.some(({ row }) => !isOk(row));
     const status = has(abort) ? 'fail' : isOpen ? 'info' : cell('status', last);
     const isCommitted = !has(abort) && !isOpen && (status === null || isOk(last));
     const result = mapping.columns.output === undefined ? 'value' : 'output';
     const value = statements.map(({ row, f }) => [
       f,
       cell('key', row),
-      f !== 'r' ? cell('value', row) : isCommitted ? cell(result, row) : null,
+      f !== 'r' ? cell('value', row) : isCommitted && !isAbsent(row) ? cell(result, row) : null,
     ]);
     const fields = { ...table.fields(first), [end ?? '']: cell('end', last), f: transactionF, value, status };
     return value.length === 0 ? [] : [{ line: table.lines[first] ?? 1, fields }];
@@ -62,6 +69,7 @@ export function groupedByTransaction(mapped: MappedTable): MappedTable {
     mapping: {
       ...mapping,
       columns: { ...Object.fromEntries(kept), f: 'f', value: 'value', status: 'status' },
+      flags: {},
       operations: { [transactionF]: transactionF },
       statuses: { ...mapping.statuses, fail: 'fail', info: 'info' },
     },

@@ -19,7 +19,7 @@ export const isRun = (name: string): boolean =>
   );
 
 /** An ignored column may still have a known meaning, such as a transaction id in a table of events. */
-function unknownColumns(mapped: MappedTable): string[] {
+export function unknownColumns(mapped: MappedTable): string[] {
   const known = Object.values(columnsOf(mapped.table.names, mapped.mapping.columns));
   return ignoredColumns(mapped).filter((name) => !known.includes(name));
 }

@@ -28,11 +28,11 @@ export type Alternatives = (input: CheckInput, valid: boolean) => Iterable<Alter
 /** Applies a changed mapping, and reads the file again if that is needed. */
 export function remapped({ recording, options }: CheckInput, changes: Mapping): () => CheckInput {
   const changed = { ...options, mapping: overridden(options.mapping, changes) };
-  const isReread = (changes.columns ?? changes.statuses) !== undefined;
+  const isReread = (changes.columns ?? changes.statuses ?? changes.flags) !== undefined;
   return () => checkInputOf(isReread ? readRecording(recording.source, changed) : recording, changed);
 }
 
-const mappingFlag = (mapping: Mapping): string => `--mapping ${shellQuote(JSON.stringify(mapping))}`;
+export const mappingFlag = (mapping: Mapping): string => `--mapping ${shellQuote(JSON.stringify(mapping))}`;
 
 export function* eventOrders({ recording, options }: CheckInput, valid: boolean): Iterable<Alternative> {
   if (recording.outOfOrderWarning === undefined || options.sort !== undefined) return;

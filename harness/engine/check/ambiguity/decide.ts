@@ -17,6 +17,7 @@ import {
   statusColumns,
   type Alternatives,
 } from './alternatives.ts';
+import { outcomeFlags } from './flags.ts';
 import { uncertainOutcomes } from './outcomes.ts';
 import { relatedSpecs } from './specs.ts';
 
@@ -24,6 +25,7 @@ import { relatedSpecs } from './specs.ts';
 const kinds: readonly Alternatives[] = [
   eventOrders,
   statusColumns,
+  outcomeFlags,
   missingKeys,
   relatedSpecs,
   nullTokens,

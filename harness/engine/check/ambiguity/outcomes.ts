@@ -8,6 +8,7 @@ import { History } from '../../../history/columns/history.ts';
 import { falseId, nullId, trueId } from '../../../history/columns/interner.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { retireProcesses } from '../../../history/formats/retiredProcesses.ts';
+import { infallible } from '../../../history/tables/flags.ts';
 import { failureWords } from '../../../history/tables/statuses.ts';
 import { describeValue, elideMiddle } from '../../../specs/describe.ts';
 import type { CheckInput } from '../input.ts';
@@ -18,8 +19,6 @@ import type { Alternative } from './alternatives.ts';
 /** Errors after which a request may or may not have taken effect. */
 const indefinite =
   /time[-_ ]?out|timed[-_ ]?out|deadline|reset|broken pipe|hang ?up|hung up|\beof\b|closed|aborted connection|\b50[0234]\b/i;
-/** Operations that cannot fail in their spec, so `false` means either an error or that nothing changed. */
-const infallible = /^(?:write|put|add|append|enqueue|push|send)$/;
 /** Responses to an acquire that could mean either granted or still waiting. */
 const waiting = /held|taken|lock|wait|queue|pending|already/i;
 

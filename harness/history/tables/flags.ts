@@ -1,0 +1,108 @@
+/** True/false columns that say how an operation ended, such as `won` for a cas or `exists` for a read. */
+import type { Json } from '../../base/json.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { keyText } from '../../specs/describe.ts';
+import { inEnglish } from '../inEnglish.ts';
+import { canonicalName } from '../operationNames.ts';
+import type { MappedTable } from './mapping.ts';
+import { isCallWord, statusOf, typeOf } from './statuses.ts';
+import type { Table } from './table.ts';
+import { isRead } from './unmapped.ts';
+
+/** Operations that cannot be refused in their spec, so `false` means either an error or that nothing changed. */
+export const infallible = /^(?:write|put|add|append|enqueue|push|send)$/;
+
+export type OperationKind = 'read' | 'conditional' | 'infallible';
+
+/** The successful rows of one operation, split by a column that varies among them. */
+export interface Split {
+  readonly kind: OperationKind;
+  readonly rows: Readonly<Record<'true' | 'false', readonly number[]>>;
+}
+
+function booleanIn(cell: Json): boolean | undefined {
+  if (typeof cell === 'boolean') return cell;
+  if (typeof cell !== 'string') return cell === 0 || cell === 1 ? cell === 1 : undefined;
+  const word = inEnglish(cell);
+  return /^(?:true|t|yes|y|false|f|no|n)$/.test(word) ? /^[ty]/.test(word) : undefined;
+}
+
+/** The first row that is neither true, false nor empty, or −1. */
+function otherRow(table: Table, name: string): number {
+  return table.lines.findIndex((_, row) => booleanIn(table.cell(name, row) ?? false) === undefined);
+}
+
+export const isFlag = (table: Table, name: string): boolean => otherRow(table, name) < 0;
+
+function kindOf(f: string): OperationKind {
+  if (isRead(f)) return 'read';
+  return infallible.test(canonicalName(f) ?? f) ? 'infallible' : 'conditional';
+}
+
+/**
+ * How a true/false column splits each operation. An operation in which it is constant is left out, because programs
+ * often print `false` in fields that do not apply. O(rows).
+ */
+export function splitsBy(mapped: MappedTable, name: string): Split[] {
+  const { table, mapping } = mapped;
+  const groups = new Map<string, Record<'true' | 'false' | 'blank', number[]>>();
+  for (let row = 0; row < table.length; row++) {
+    const f = mapping.operations[keyText(table.cell(mapping.columns.f, row))] ?? 'txn';
+    if (!isSuccess(mapped, f, row)) continue;
+    const group = groups.get(f) ?? { true: [], false: [], blank: [] };
+    const cell = table.cell(name, row);
+    group[cell === null ? 'blank' : booleanIn(cell) ? 'true' : 'false'].push(row);
+    groups.set(f, group);
+  }
+  return [...groups].flatMap(([f, group]) => {
+    // If only one value is ever written, as with Go's `omitempty`, an empty cell is the other.
+    const orBlank = (rows: number[]): number[] => (rows.length > 0 ? rows : group.blank);
+    const rows = { true: orBlank(group.true), false: orBlank(group.false) };
+    const varies = rows.true.length > 0 && rows.false.length > 0 && rows.true !== rows.false;
+    return varies ? [{ kind: kindOf(f), rows }] : [];
+  });
+}
+
+function isSuccess({ table, mapping: { columns, statuses } }: MappedTable, f: string, row: number): boolean {
+  const event = table.cell(columns.event, row);
+  if (isCallWord(event) || (typeOf(event) ?? 'ok') !== 'ok') return false;
+  const cells = {
+    status: table.cell(columns.status, row),
+    error: table.cell(columns.error, row),
+    output: null,
+  };
+  return (statusOf(f, cells, statuses) ?? 'ok') === 'ok';
+}
+
+/** Throws UsageError unless these are true/false columns. */
+export function rejectUnusableFlags(table: Table, names: readonly string[]): void {
+  for (const name of names) {
+    if (!table.names.includes(name))
+      throw new UsageError(
+        `${table.file} has no column '${name}'; its columns are ${table.names.join(', ')}`,
+      );
+    const row = otherRow(table, name);
+    if (row >= 0)
+      table.reject(row, `expected true or false in ${name}, found ${JSON.stringify(table.cell(name, row))}`);
+  }
+}
+
+/** What a flag makes of a successful row: another response, or an unknown outcome. */
+export type Flagged = { readonly output: null | false } | 'info';
+
+export const refusals: Readonly<Record<OperationKind, Flagged>> = {
+  read: { output: null },
+  conditional: { output: false },
+  infallible: 'info',
+};
+
+/** The rows that the mapping's `flags` change. */
+export function flaggedRows(mapped: MappedTable): ReadonlyMap<number, Flagged> {
+  const flagged = new Map<number, Flagged>();
+  for (const [name, meanings] of Object.entries(mapped.mapping.flags ?? {}))
+    for (const { kind, rows } of splitsBy(mapped, name))
+      for (const value of ['true', 'false'] as const)
+        for (const row of meanings[value] === undefined ? [] : rows[value])
+          flagged.set(row, meanings[value] === 'refused' ? refusals[kind] : 'info');
+  return flagged;
+}
