@@ -2,13 +2,13 @@
 import { guarantees } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
-import type { Op } from '../harness/contract/event.ts';
 import type { Problem } from '../harness/contract/results.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
 import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.ts';
 import { linearizationsOf } from '../harness/verdict/linearizations.ts';
+import { viewOfColumns } from './data/columns.ts';
 import { describerOf } from './data/describe.ts';
-import { historyDataOf, type HistoryResults, type HistoryView } from './data/view.ts';
+import { type HistoryResults, type HistoryView } from './data/view.ts';
 import { renderPage } from './report.tsx';
 
 export interface CheckReportInput {
@@ -33,9 +33,10 @@ export interface CheckReportInput {
 export function renderCheckReport(input: CheckReportInput): string {
   const { outcome, spec, title, budget, hasUnknownUnit = false } = input;
   const { plan } = outcome;
-  const recorded = [...outcome.history.ops()];
-  const isTimed = !hasUnknownUnit && hasTimes(recorded);
-  const history = isTimed ? fromZero(recorded) : recorded.map((op) => ({ ...op, timeNs: op.index }));
+  const { timeNs } = outcome.history.events;
+  const isTimed = !hasUnknownUnit && hasTimes(timeNs);
+  const zeroNs = isTimed ? zeroOf(timeNs) : 0;
+  const timeOf = (index: number): number => (isTimed ? (timeNs[index] ?? 0) - zeroNs : index);
   const results = resultsOf(input);
   const checkers = [
     ...plan.measures,
@@ -44,10 +45,9 @@ export function renderCheckReport(input: CheckReportInput): string {
   ];
   const view = {
     // The other records do not follow a history whose times were changed.
-    ...(history === recorded && input.records),
-    history,
+    ...(isTimed && zeroNs === 0 && input.records),
     results,
-    ...historyDataOf(history, describerOf(spec)),
+    ...viewOfColumns(outcome.history, timeOf, describerOf(spec)),
     isTimed,
     meanings: Object.fromEntries(checkers.map(({ name, meaning }) => [name, meaning])),
     linearizations: linearizationsOf(
@@ -88,20 +88,13 @@ function resultsOf({ outcome, model, problem, warnings = [], repro }: CheckRepor
  * Whether the history has real timestamps. Parsers number the events of a file without them, and no real clock ticks
  * only once or twice per event.
  */
-function hasTimes(history: readonly Op[]): boolean {
-  const spanNs = (history.at(-1)?.timeNs ?? 0) - (history[0]?.timeNs ?? 0);
-  return (
-    spanNs > 10 * history.length &&
-    history.every(({ timeNs }, at) => timeNs >= (history[at - 1]?.timeNs ?? timeNs))
-  );
+function hasTimes(timesNs: Float64Array): boolean {
+  const spanNs = (timesNs.at(-1) ?? 0) - (timesNs[0] ?? 0);
+  return spanNs > 10 * timesNs.length && timesNs.every((timeNs, at) => timeNs >= (timesNs[at - 1] ?? timeNs));
 }
 
-/**
- * Shifts times to start at zero. A clock with an earlier epoch, such as Unix time, would leave the plots mostly
- * empty.
- */
-function fromZero(history: readonly Op[]): readonly Op[] {
-  const [firstNs = 0, lastNs = 0] = [history[0]?.timeNs, history.at(-1)?.timeNs];
-  const isOffset = firstNs < 0 || firstNs > lastNs - firstNs;
-  return isOffset ? history.map((op) => ({ ...op, timeNs: op.timeNs - firstNs })) : history;
+/** The time to show as zero. A clock with an earlier epoch, such as Unix time, would leave the plots mostly empty. */
+function zeroOf(timesNs: Float64Array): number {
+  const [firstNs = 0, lastNs = 0] = [timesNs[0], timesNs.at(-1)];
+  return firstNs < 0 || firstNs > lastNs - firstNs ? firstNs : 0;
 }

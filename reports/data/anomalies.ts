@@ -4,7 +4,7 @@ import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { SimTrace } from '../../harness/contract/trace.ts';
 import { findingOf, type Finding } from '../messages/finding.ts';
 import { finderOf, type FindMessages } from '../messages/transit.ts';
-import { contextOf, type Checked } from '../story/context.ts';
+import { contextOf, type RunContext, type Checked } from '../story/context.ts';
 import { diagnose, isLostWithoutFault, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
 import { observationsOf, type Witness } from '../story/witness.ts';
 import type { HistoryData, HistoryResults, TimedOperation } from './view.ts';
@@ -62,15 +62,13 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
     ...locate(anomaly, byEvent),
     ofKey: byKey.get(anomaly.key) ?? [],
   }));
-  const isRecorded = view.results.isRecorded === true;
-  const ofHistory = contextOf(view, view.results);
-  const losesWithoutFault =
-    !isRecorded && proofs.some((proof) => isLostWithoutFault(diagnose(proof, ofHistory), view.bands));
-  const context = { ...ofHistory, losesWithoutFault };
-  const find = isRecorded ? undefined : finderOf(view);
+  // The context takes several passes over the history.
+  const isDiagnosed = view.results.isRecorded !== true && proofs.length > 0;
+  const context = isDiagnosed ? contextFor(proofs, view) : undefined;
+  const find = isDiagnosed ? finderOf(view) : undefined;
   return proofs
     .map((proof) => {
-      const diagnosis = isRecorded ? undiagnosed(proof) : diagnose(proof, context);
+      const diagnosis = context ? diagnose(proof, context) : undiagnosed(proof);
       return { ...proof, minimal: containsWitness(proof.minimal, diagnosis) ? proof.minimal : [], diagnosis };
     })
     .sort(
@@ -82,10 +80,16 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
     )
     .map(({ ofKey, ...item }, at) => {
       // The order depends on the history alone, so that all accounts of a run begin with the same violation.
-      if (at > 0 || find === undefined) return { number: at + 1, ...item };
+      if (at > 0 || !context || find === undefined) return { number: at + 1, ...item };
       const lookUp = (witness: Witness): Finding => findingOf(witness, item.anomaly.key, { ...view, find });
       return { number: 1, ...item, diagnosis: diagnose({ ...item, ofKey }, context, lookUp) };
     });
+}
+
+function contextFor(proofs: readonly Parameters<typeof diagnose>[0][], view: CheckedHistory): RunContext {
+  const context = contextOf(view, view.results);
+  const losesWithoutFault = proofs.some((proof) => isLostWithoutFault(diagnose(proof, context), view.bands));
+  return { ...context, losesWithoutFault };
 }
 
 /**

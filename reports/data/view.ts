@@ -147,10 +147,20 @@ export function historyDataOf(
     operations: operations.map((operation) =>
       timed(describe ? { ...operation, description: describe(operation) } : operation, endNs),
     ),
-    bands: bandsOf(history, endNs),
-    breakpoints: history.filter(isBreakpoint).map(({ value }) => value as unknown as BreakpointHit),
+    ...nemesisDataOf(history, endNs),
     endNs,
     malformed,
+  };
+}
+
+/** What the nemesis events say. */
+export function nemesisDataOf(
+  history: readonly Op[],
+  endNs: number,
+): Pick<HistoryData, 'bands' | 'breakpoints'> {
+  return {
+    bands: bandsOf(history, endNs),
+    breakpoints: history.filter(isBreakpoint).map(({ value }) => value as unknown as BreakpointHit),
   };
 }
 

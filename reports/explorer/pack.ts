@@ -1,6 +1,6 @@
 /** Packs a checked history for the page's script. Long strings are shortened until the page fits its size limit. */
-import { deflateSync } from 'node:zlib';
-import type { Op } from '../../harness/contract/event.ts';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import type { Op, Operation } from '../../harness/contract/event.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import { keyText } from '../../harness/specs/describe.ts';
 import type { Json } from '../../harness/base/json.ts';
@@ -8,15 +8,18 @@ import type { FoundAnomaly } from '../data/anomalies.ts';
 import { describeOperation } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { shortened } from '../data/text.ts';
-import type { HistoryView } from '../data/view.ts';
+import type { HistoryView, TimedOperation } from '../data/view.ts';
 import { culpritIn } from '../data/violationWindow.ts';
+import { batchesOf, deflatedJson, type Streamed } from './deflatedJson.ts';
 import { firstWhere } from './model.ts';
 import { outcomes, type PackedHistory, type PackedOrder, type PackedViolation } from './packed.ts';
 
 /** In base64 this is 2.6 MB for 100,000 operations, which leaves room for the panels in a 3 MB page. */
 const bytesPerOperationMax = 19.5;
 const operationsMin = 100_000;
-const textLengths = [240, 60, 24, 12, 6];
+const textLengths = [240, 60, 24, 12];
+/** The last resort, whatever size it gives. */
+const textLengthMin = 6;
 const violationsMax = 200;
 const statesMax = 20;
 
@@ -30,20 +33,29 @@ interface Parts {
 export function pack(parts: Parts): Uint8Array {
   const { operations } = parts.view;
   const bytesMax = bytesPerOperationMax * Math.max(operationsMin, operations.length);
-  const labels = operations.map(({ operation }) => describeOperation(operation, Infinity));
-  let bytes = new Uint8Array();
+  const labels = labelsOf(operations);
   for (const lengthMax of textLengths) {
-    bytes = deflateSync(JSON.stringify(packed(parts, labels, lengthMax)), { level: 4 });
-    if (bytes.length <= bytesMax) break;
+    const bytes = deflatedJson(packed(parts, labels(), lengthMax), bytesMax);
+    if (bytes) return bytes;
   }
-  return bytes;
+  return deflatedJson(packed(parts, labels(), textLengthMin), Infinity) ?? new Uint8Array();
 }
 
+/** The full labels, for any number of passes. They are slow to compute and large, so they are kept compressed. */
+function labelsOf(operations: readonly TimedOperation[]): () => Iterable<string> {
+  const labels = mapped(operations, ({ operation }) => describeOperation(operation, Infinity));
+  const kept = Array.from(batchesOf(labels), (batch) => deflateRawSync(JSON.stringify(batch), { level: 1 }));
+  return function* () {
+    for (const batch of kept) yield* JSON.parse(inflateRawSync(batch).toString()) as string[];
+  };
+}
+
+/** The columns are computed as they are consumed, which must be in order: `names` collects those of the others. */
 function packed(
   { view, anomalies, faults }: Parts,
-  labels: readonly string[],
+  labels: Iterable<string>,
   lengthMax: number,
-): PackedHistory {
+): Streamed<PackedHistory> {
   const { operations, history, bands, linearizations = [] } = view;
   const short = (text: string): string => shortened(text, lengthMax);
   const ids = new Map<string | undefined, number>([[undefined, 0]]);
@@ -51,26 +63,32 @@ function packed(
   const rows = new Int32Array((operations.at(-1)?.index ?? 0) + 1);
   for (const [row, { index }] of operations.entries()) rows[index] = row;
   const rowOf = (index: number): number => rows[index] ?? 0;
-  const pairs = operations.map(({ operation }) => operation);
+  const column = <T>(of: (operation: Operation) => T): Iterable<T> =>
+    mapped(operations, ({ operation }) => of(operation));
   // Microseconds halve the size of the timestamps, and are precise enough unless events are very dense.
   const tickNs = view.endNs > 10_000 * history.length ? 1_000 : 1;
   let latest = 0;
   const columns = {
     tickNs: view.isTimed ? tickNs : null,
-    timeGaps: gapsOf(history.map(({ timeNs }) => (latest = Math.max(latest, Math.round(timeNs / tickNs))))),
-    invocationGaps: gapsOf(operations.map(({ index }) => index)),
-    lengths: pairs.map(({ invocation, completion = invocation }) => completion.index - invocation.index),
-    processes: pairs.map(({ invocation }) => Number(invocation.process)),
-    outcomes: operations.map(({ outcome }) => outcomes.indexOf(outcome)),
-    labels: labels.map((label) => shortened(label, lengthMax + 8)),
-    keys: pairs.map(({ invocation }) => keysOf(invocation).map(idOf)),
-    nodes: pairs.map(({ invocation, completion }) => idOf(completion?.node ?? invocation.node)),
-    errors: pairs.map(({ completion }) => idOf(completion?.error)),
-    orders: linearizations.map((order) => ({ key: idOf(order.key), ...packedOrder(order, rowOf, short) })),
+    timeGaps: gapsOf(
+      mapped(history, ({ timeNs }) => (latest = Math.max(latest, Math.round(timeNs / tickNs)))),
+    ),
+    invocationGaps: gapsOf(mapped(operations, ({ index }) => index)),
+    lengths: column(({ invocation, completion = invocation }) => completion.index - invocation.index),
+    processes: column(({ invocation }) => Number(invocation.process)),
+    outcomes: mapped(operations, ({ outcome }) => outcomes.indexOf(outcome)),
+    labels: mapped(labels, (label) => shortened(label, lengthMax + 8)),
+    keys: column(({ invocation }) => keysOf(invocation).map(idOf)),
+    nodes: column(({ invocation, completion }) => idOf(completion?.node ?? invocation.node)),
+    errors: column(({ completion }) => idOf(completion?.error)),
+    orders: mapped(linearizations, (order) => ({
+      key: idOf(order.key),
+      ...packedOrder(order, rowOf, short),
+    })),
   };
   return {
     ...columns,
-    names: [...ids.keys()].map((name = '') => short(name)),
+    names: mapped(ids.keys(), (name = '') => short(name)),
     faults: bands.map(({ fault, label, index, toNs }) => {
       const { label: name = fault, color = 'gray' } = faults.get(fault) ?? {};
       const to = firstWhere(history.length - 1, (at) => at >= index && (history[at]?.timeNs ?? 0) >= toNs);
@@ -89,7 +107,7 @@ function packedOrder(
   return {
     valid,
     initial: short(initial),
-    rowGaps: gapsOf(steps.map(({ op }) => rowOf(op))),
+    rowGaps: [...gapsOf(mapped(steps, ({ op }) => rowOf(op)))],
     states: steps.map(({ state }, at) => (state === (steps[at - 1]?.state ?? initial) ? 0 : short(state))),
     ...(blocked && { blocked: { row: rowOf(blocked.op), states: states.map(short) } }),
   };
@@ -117,6 +135,14 @@ function keysOf({ f, key, value }: Op): readonly string[] {
   return [...new Set(micros.map(([, accessed = null]) => keyText(accessed)))];
 }
 
-function gapsOf(numbers: readonly number[]): number[] {
-  return numbers.map((number, at) => number - (numbers[at - 1] ?? 0));
+function* gapsOf(numbers: Iterable<number>): Generator<number> {
+  let before = 0;
+  for (const number of numbers) {
+    yield number - before;
+    before = number;
+  }
+}
+
+function* mapped<T, U>(items: Iterable<T>, of: (item: T) => U): Generator<U> {
+  for (const item of items) yield of(item);
 }
