@@ -125,11 +125,14 @@ class Minimiser {
 
   /** The sorted events of the minimal sub-history, or undefined if no part reproduces the anomaly. */
   result(): number[] | undefined {
-    const suspect = this.suspect();
-    const { history, anomaly } = this.input;
-    const namedRows = new Set(rowsOf(history, new Set(anomaly.ops)));
+    const { history, anomaly, sources } = this.input;
+    const witness = rowsOf(history, new Set(anomaly.ops));
+    // Transactions read from transactions that read too, so a late witness may need most of the history.
+    if (witness.length <= keptMax && sources.needed(witness, keptMax).size > keptMax) return undefined;
+    const suspect = this.suspect(witness);
+    const namedRows = new Set(witness);
     let fallback: Part | undefined;
-    for (const rows of this.startingSets()) {
+    for (const rows of this.startingSets(witness)) {
       const excerpt = excerptOf(history, rows);
       const named = new Set(rows.flatMap((row, own) => (namedRows.has(row) ? [own] : [])));
       const part = { excerpt, rows: rows.map((_, own) => own), culprit: rows.indexOf(suspect), named };
@@ -143,9 +146,8 @@ class Minimiser {
   }
 
   /** The last operation that the anomaly mentions and that is not a source for the others. */
-  private suspect(): number {
-    const { history, anomaly, sources } = this.input;
-    const named = rowsOf(history, new Set(anomaly.ops));
+  private suspect(named: readonly number[]): number {
+    const { sources } = this.input;
     return named.findLast((row) => !sources.closure(without(named, row)).includes(row)) ?? noRow;
   }
 
@@ -154,10 +156,10 @@ class Minimiser {
    * to the anomaly. The whole history comes last, for anomalies that depend on later events (e.g. an element that a
    * read missed but that was not lost).
    */
-  private *startingSets(): Generator<readonly number[]> {
+  private *startingSets(witness: readonly number[]): Generator<readonly number[]> {
     const { history, anomaly, sources } = this.input;
     const last = anomaly.ops.at(-1) ?? history.length - 1;
-    yield sources.closure(rowsOf(history, new Set(anomaly.ops)));
+    yield sources.closure(witness);
     const { start, key, length } = history.operations;
     const keyId = anomaly.key === undefined ? noName : history.events.keyNames.find(anomaly.key);
     const until: number[] = [];
@@ -184,9 +186,15 @@ class Minimiser {
     let rows = all;
     const reduceBy = (unitOf: (row: number) => number): readonly number[] => {
       const last = new Set(rows.filter((row) => named.has(row)).map(unitOf));
-      const unnamed = rows.map(unitOf).filter((unit) => !last.has(unit));
+      // Removing a source that the anomaly's operations need would only bring it back, at the cost of a closure.
+      const removable = (among: readonly number[]): number[] => {
+        if (among.length <= sourcesMax) return among.map(unitOf);
+        const needed = sources.needed(among.filter((row) => named.has(row)));
+        return among.filter((row) => named.has(row) || !needed.has(row)).map(unitOf);
+      };
+      const unnamed = removable(rows).filter((unit) => !last.has(unit));
       const fewest = removeUnits(rows, { unitOf, among: unnamed }, sources, fails);
-      return removeUnits(fewest, { unitOf, among: fewest.map(unitOf) }, sources, fails);
+      return removeUnits(fewest, { unitOf, among: removable(fewest) }, sources, fails);
     };
     if (isLarge) rows = reduceBy((row) => key[row] ?? noName);
     if (isLarge) rows = reduceBy((row) => process[row] ?? 0);

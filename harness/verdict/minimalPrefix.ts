@@ -8,6 +8,7 @@ import type { Anomaly } from '../contract/verdict.ts';
 
 /** Maximum total number of events in all the prefixes checked. */
 const eventsCheckedMax = 2_000_000;
+const strideGrowth = 4;
 
 /**
  * The index of an event such that the history up to it passes the check, but fails once the next event is added.
@@ -35,14 +36,17 @@ export function lastHeld(
   /** The lengths of the longest prefix known to pass and the shortest known to fail. */
   let [held, failed] = [0, history.length];
   const first = firstProven(anomalies, history.length);
-  const guesses = [first, first - 1];
+  // The answer is usually near the first anomaly, so the search moves away from it in growing strides, until it has
+  // passed the answer.
+  let [next, stride] = [first < failed ? first : failed - 1, 1];
   while (held + 1 < failed) {
-    const guess = guesses.shift() ?? held + Math.floor((failed - held) / 2);
-    if (guess <= held || guess >= failed) continue;
+    const guess = next > held && next < failed ? next : held + Math.floor((failed - held) / 2);
     const passes = holds(guess);
     if (passes === undefined) return undefined;
     if (passes) held = guess;
     else failed = guess;
+    next = guess + (passes ? stride : -stride);
+    stride *= strideGrowth;
   }
   return held - 1;
 }

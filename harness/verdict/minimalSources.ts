@@ -19,6 +19,11 @@ export interface Sources {
    * one.
    */
   closure(rows: readonly number[]): number[];
+  /**
+   * The rows, and transitively the sources that have no alternative. Every closure of a superset of the rows contains
+   * them. Stops as soon as there are more than `countMax`.
+   */
+  needed(rows: readonly number[], countMax?: number): ReadonlySet<number>;
 }
 
 /** The sources of a history, indexed on first use. O(total size of the written values). */
@@ -27,7 +32,35 @@ export function sourcesIn(history: History, observers: readonly string[]): Sourc
   return {
     observers,
     closure: (rows) => closureOf((index ??= new Index(history, observers)), rows),
+    needed: (rows, countMax = Infinity) =>
+      neededBy((index ??= new Index(history, observers)), rows, countMax),
   };
+}
+
+/** Identifies a value or element at a key. The key is an id, or that of a micro-operation. */
+type OnTrace = (key: Json, value: Json) => void;
+
+/** A map from JSON values. Only arrays and objects are serialised, because most traces are numbers. */
+class JsonMap<V> {
+  readonly scalars = new Map<Json, V>();
+  private composites: Map<string, V> | undefined;
+
+  get(key: Json): V | undefined {
+    return typeof key === 'object' ? this.composites?.get(JSON.stringify(key)) : this.scalars.get(key);
+  }
+
+  set(key: Json, value: V): V {
+    if (typeof key === 'object') (this.composites ??= new Map()).set(JSON.stringify(key), value);
+    else this.scalars.set(key, value);
+    return value;
+  }
+}
+
+/** The traces of one key. */
+interface KeyTraces {
+  readonly numbers: JsonMap<number>;
+  /** Per string that was built by appends, the written strings that it contains. */
+  pieces?: Map<string, readonly number[]>;
 }
 
 /**
@@ -36,27 +69,19 @@ export function sourcesIn(history: History, observers: readonly string[]): Sourc
  */
 class Index {
   private readonly history: History;
-  private readonly numbers = new Map<string, number>();
-  /**
-   * Per trace, the rows that wrote it (`writers`). Per row other than an observer, the traces that it wrote (`left`).
-   */
+  private readonly keys = new JsonMap<KeyTraces>();
+  private readonly observerIds: ReadonlySet<number>;
+  /** Per trace, the rows that wrote it. */
   private readonly writers: number[][] = [];
-  private readonly left = new Map<number, readonly number[]>();
   private readonly seen = new Map<number, readonly number[]>();
-  /** Per key, the strings written, for splitting up a string that was built by appends. */
-  private readonly texts = new Map<string, string[]>();
-  private readonly pieces = new Map<string, readonly number[]>();
   /** Per key, the rows that may have changed its sum. */
   private readonly terms = new Map<number, number[]>();
 
   constructor(history: History, observers: readonly string[]) {
     this.history = history;
+    this.observerIds = idsOf(history, observers);
     this.addTerms(history);
-    this.addTraces(history, observers);
-    for (const trace of this.numbers.keys()) {
-      const { key, text } = textIn(trace);
-      if (text !== '') pushTo(this.texts, key, text);
-    }
+    this.addTraces(history);
   }
 
   private addTerms({ operations, events }: History): void {
@@ -68,22 +93,16 @@ class Index {
     }
   }
 
-  private addTraces(history: History, observers: readonly string[]): void {
+  private addTraces(history: History): void {
     const { length, f } = history.operations;
-    const observerIds = idsOf(history, observers);
-    for (let row = 0; row < length; row++) {
-      if (observerIds.has(f[row] ?? 0)) continue;
-      const traces = leftBy(history, row).map((trace) => this.numberOf(trace));
-      this.left.set(row, traces);
-      for (const trace of traces) this.writers[trace]?.push(row);
-    }
-  }
-
-  private numberOf(trace: string): number {
-    const known = this.numbers.get(trace);
-    if (known !== undefined) return known;
-    this.numbers.set(trace, this.writers.length);
-    return this.writers.push([]) - 1;
+    let row = 0;
+    const add: OnTrace = (key, value) => {
+      const { numbers } = this.keys.get(key) ?? this.keys.set(key, { numbers: new JsonMap() });
+      const known = numbers.get(value);
+      if (known === undefined) numbers.set(value, this.writers.push([row]) - 1);
+      else this.writers[known]?.push(row);
+    };
+    for (; row < length; row++) if (!this.observerIds.has(f[row] ?? 0)) visitLeft(history, row, add);
   }
 
   /**
@@ -109,34 +128,41 @@ class Index {
     return this.writers[trace] ?? [];
   }
 
+  /** The traces that the row wrote. */
   leftBy(row: number): readonly number[] {
-    return this.left.get(row) ?? [];
-  }
-
-  /** The traces that the row saw and that some operation wrote. */
-  seenBy(row: number): readonly number[] {
-    const known = this.seen.get(row);
-    if (known) return known;
-    const seen = seenBy(this.history, row).flatMap((trace) => this.piecesOf(trace));
-    this.seen.set(row, seen);
-    return seen;
+    const left: number[] = [];
+    visitLeft(this.history, row, (key, value) => left.push(this.keys.get(key)?.numbers.get(value) ?? -1));
+    return left;
   }
 
   /**
-   * The trace itself if it was written whole, and otherwise the written strings that it contains (appends to a
-   * string).
+   * The traces that the row saw and that some operation wrote. A string that was not written whole stands for the
+   * written strings that it contains (appends to a string).
    */
-  private piecesOf(trace: string): readonly number[] {
-    const own = this.numbers.get(trace);
-    if (own !== undefined) return [own];
-    const known = this.pieces.get(trace);
+  seenBy(row: number): readonly number[] {
+    const known = this.seen.get(row);
     if (known) return known;
-    const { key, text: whole } = textIn(trace);
-    const within = (this.texts.get(key) ?? []).filter((text) => whole.includes(text));
-    const pieces = within.map((text) => this.numberOf(`${key} "${text}"`));
-    this.pieces.set(trace, pieces);
-    return pieces;
+    const seen: number[] = [];
+    visitSeen(this.history, row, (key, value) => {
+      const traces = this.keys.get(key);
+      const own = traces?.numbers.get(value);
+      if (own !== undefined) seen.push(own);
+      else if (traces && typeof value === 'string')
+        for (const piece of piecesOf(traces, value)) seen.push(piece);
+    });
+    this.seen.set(row, seen);
+    return seen;
   }
+}
+
+function piecesOf(traces: KeyTraces, whole: string): readonly number[] {
+  const known = (traces.pieces ??= new Map<string, readonly number[]>()).get(whole);
+  if (known) return known;
+  const pieces: number[] = [];
+  for (const [text, trace] of traces.numbers.scalars)
+    if (typeof text === 'string' && text !== '' && whole.includes(text)) pieces.push(trace);
+  traces.pieces.set(whole, pieces);
+  return pieces;
 }
 
 function pushTo<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
@@ -145,10 +171,24 @@ function pushTo<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
   else lists.set(key, [value]);
 }
 
-/** Splits a trace into its key and its unquoted string. Both are empty if the value is not a string. */
-function textIn(trace: string): { readonly key: string; readonly text: string } {
-  const [, key = '', text = ''] = /^(.*?) "(.*)"$/s.exec(trace) ?? [];
-  return { key, text };
+function neededBy(index: Index, rows: readonly number[], countMax: number): ReadonlySet<number> {
+  const needed = new Set(rows);
+  const open = [...needed];
+  for (let row = open.pop(); row !== undefined && needed.size <= countMax; row = open.pop()) {
+    const terms = index.termsOf(row);
+    if (terms !== undefined) {
+      for (const term of terms) needed.add(term);
+      continue;
+    }
+    for (const trace of index.seenBy(row)) {
+      const writers = index.writersOf(trace);
+      const source = writers[0] ?? row;
+      if (writers.length > 1 || needed.has(source)) continue;
+      needed.add(source);
+      open.push(source);
+    }
+  }
+  return needed;
 }
 
 function closureOf(index: Index, rows: readonly number[]): number[] {
@@ -181,49 +221,51 @@ function closureOf(index: Index, rows: readonly number[]): number[] {
   return [...kept].sort((a, b) => a - b);
 }
 
-/** The traces that a row wrote. A trace identifies a value or element at a key. */
-function leftBy(history: History, row: number): string[] {
+/** Visits the traces that a row wrote. */
+function visitLeft(history: History, row: number, onTrace: OnTrace): void {
   const { f, input, key } = history.operations;
   const { fNames, values } = history.events;
   const at = key[row] ?? 0;
   const argument = values.get(input[row] ?? 0);
   const name = fNames.get(f[row] ?? 0);
-  if (name === 'remove') return [];
-  if (name === 'txn')
-    return [...microOperations(argument)].flatMap(({ isRead, traces }) => (isRead ? [] : traces));
-  if (name === 'cas' && Array.isArray(argument))
-    return tracesOf(at, (argument as readonly Json[])[1] ?? null);
-  return tracesOf(at, argument);
+  if (name === 'txn') visitMicros(argument, false, onTrace);
+  else if (name === 'cas' && Array.isArray(argument))
+    visitValue(at, (argument as readonly Json[])[1] ?? null, onTrace);
+  else if (name !== 'remove') visitValue(at, argument, onTrace);
 }
 
-function seenBy(history: History, row: number): string[] {
+/** Visits the traces that a row saw. */
+function visitSeen(history: History, row: number, onTrace: OnTrace): void {
   const { f, input, output, outcome, key } = history.operations;
   const { fNames, values } = history.events;
   const at = key[row] ?? 0;
-  const argument = values.get(input[row] ?? 0);
   const name = fNames.get(f[row] ?? 0);
-  if (name === 'cas' && Array.isArray(argument))
-    return output[row] === falseId ? [] : tracesOf(at, (argument as readonly Json[])[0] ?? null);
-  if (outcome[row] !== okOutcome || output[row] === input[row]) return [];
-  if (name === 'contains') return output[row] === trueId ? tracesOf(at, argument) : [];
-  const result = values.get(output[row] ?? 0);
-  if (name === 'txn')
-    return [...microOperations(result)].flatMap(({ isRead, traces }) => (isRead ? traces : []));
-  return tracesOf(at, result);
+  const argument = name === 'txn' ? null : values.get(input[row] ?? 0);
+  if (name === 'cas' && Array.isArray(argument)) {
+    if (output[row] !== falseId) visitValue(at, (argument as readonly Json[])[0] ?? null, onTrace);
+    return;
+  }
+  if (outcome[row] !== okOutcome || output[row] === input[row]) return;
+  if (name === 'txn') visitMicros(values.get(output[row] ?? 0), true, onTrace);
+  else if (name !== 'contains') visitValue(at, values.get(output[row] ?? 0), onTrace);
+  else if (output[row] === trueId) visitValue(at, argument, onTrace);
 }
 
-/** The micro-operations of a transaction, `[f, key, value]` each. */
-function* microOperations(txn: Json): Generator<{ readonly isRead: boolean; readonly traces: string[] }> {
+/** Visits the reads or the writes among the micro-operations of a transaction, `[f, key, value]` each. */
+function visitMicros(txn: Json, visitsReads: boolean, onTrace: OnTrace): void {
   if (!Array.isArray(txn)) return;
   for (const micro of txn as readonly Json[]) {
     if (!Array.isArray(micro)) continue;
-    const [f, key = null, value = null] = micro as readonly Json[];
-    yield { isRead: f === 'r', traces: tracesOf(JSON.stringify(key), value) };
+    const parts = micro as readonly Json[];
+    if ((parts[0] === 'r') === visitsReads) visitValue(parts[1] ?? null, parts[2] ?? null, onTrace);
   }
 }
 
-/** The traces of a value, or of the elements of a list. Null has no trace. */
-function tracesOf(key: number | string, value: Json): string[] {
-  const parts = Array.isArray(value) ? (value as readonly Json[]) : [value];
-  return parts.flatMap((part) => (part === null ? [] : `${key} ${JSON.stringify(part)}`));
+/** Visits the trace of a value, or of each element of a list. Null has no trace. */
+function visitValue(key: Json, value: Json, onTrace: OnTrace): void {
+  if (!Array.isArray(value)) {
+    if (value !== null) onTrace(key, value);
+    return;
+  }
+  for (const element of value as readonly Json[]) if (element !== null) onTrace(key, element);
 }

@@ -39,9 +39,17 @@ export interface LevelsAsked {
 
 const rounds = 2;
 
+/**
+ * On a long history, these levels come first. Inference usually decides them in one pass, whereas the weaker levels
+ * that they imply take several passes each, or a search. On a short history, those get verdicts of their own.
+ */
+const shortcuts: readonly Guarantee[] = ['strong-session-serializable', 'serializable'];
+const longOperationsMin = 10_000;
+
 /** Decides as many levels as the budget allows. Deterministic for budgets that count nodes. */
 export function findStrongest({ history, checkerOf, budget, known }: LevelsAsked): LevelsFound {
-  const applicable = levelsByCost.flatMap((level) => {
+  const isLong = history.operations.length >= longOperationsMin;
+  const applicable = [...new Set([...(isLong ? shortcuts : []), ...levelsByCost])].flatMap((level) => {
     const checker = checkerOf(level);
     return checker === null ? [] : [{ level, checker }];
   });
