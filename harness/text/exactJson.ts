@@ -20,7 +20,7 @@ export class DuplicateName extends Error {
  */
 export function parseExactly(text: string, exactFields?: ReadonlySet<string>): Json {
   try {
-    return parseBounded(text, exactFields);
+    return new Reader(text, exactFields, depthMax).whole();
   } catch (error) {
     // Code that stores values rejects such deep nesting with its own error.
     if (error instanceof TooDeep) return JSON.parse(text) as Json;
@@ -28,9 +28,9 @@ export function parseExactly(text: string, exactFields?: ReadonlySet<string>): J
   }
 }
 
-/** Like `parseExactly`, but throws TooDeep instead of returning a value that recursive code cannot traverse. */
+/** Like `parseExactly`, but throws TooDeep for text that is nested too deeply for a history. */
 export function parseBounded(text: string, exactFields?: ReadonlySet<string>): Json {
-  return new Reader(text, exactFields).whole();
+  return new Reader(text, exactFields, boundedDepthMax).whole();
 }
 
 /** Text that does not match this pattern is safe to parse with JSON.parse. */
@@ -138,6 +138,8 @@ export class TooDeep extends Error {
 
 /** Well below the stack limit. */
 const depthMax = 1_000;
+/** The 256 levels that a value in a history may have, and room for the objects around it. */
+const boundedDepthMax = 272;
 
 const quote = 0x22;
 const comma = 0x2c;
@@ -159,11 +161,13 @@ const constants = [
 class Reader {
   private readonly text: string;
   private readonly exactFields: ReadonlySet<string> | undefined;
+  private readonly depthMax: number;
   private isExact: boolean;
   private at = 0;
 
-  constructor(text: string, exactFields: ReadonlySet<string> | undefined) {
+  constructor(text: string, exactFields: ReadonlySet<string> | undefined, levels: number) {
     this.text = text;
+    this.depthMax = levels;
     this.exactFields = exactFields;
     this.isExact = exactFields === undefined;
   }
@@ -198,7 +202,7 @@ class Reader {
   }
 
   private array(depth: number): Json {
-    if (depth > depthMax) throw new TooDeep('the value is nested too deeply');
+    if (depth > this.depthMax) throw new TooDeep('the value is nested too deeply');
     const items: Json[] = [];
     this.at++;
     if (this.peek() === arrayEnd) this.at++;
@@ -209,7 +213,7 @@ class Reader {
   }
 
   private object(depth: number): Json {
-    if (depth > depthMax) throw new TooDeep('the value is nested too deeply');
+    if (depth > this.depthMax) throw new TooDeep('the value is nested too deeply');
     const object: Record<string, Json> = {};
     this.at++;
     if (this.peek() === objectEnd) this.at++;

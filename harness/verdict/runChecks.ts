@@ -5,6 +5,7 @@
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { History } from '../history/columns/history.ts';
 import { atMost, shareOf } from '../checkers/budget.ts';
+import { budgetUsedUp } from '../checkers/conclude.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
 import { withMinimal, type MinimalOptions } from './minimal.ts';
 import { runOnce } from './run.ts';
@@ -93,9 +94,7 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
   const isViolated = first.some(({ verdict }) => verdict.valid === false);
   const isOpen = first.some(({ verdict }) => verdict.valid !== true);
   const wantsStrongest = effort.strongest === 'when-open' ? isOpen : effort.strongest !== 'never';
-  const levels = wantsStrongest
-    ? findStrongest({ history, checkerOf, budget: strongestBudget(history, effort), known })
-    : levelsIn(known);
+  const levels = wantsStrongest ? strongestLevels(history, checkerOf, known, effort) : levelsIn(known);
   const others = [...levels.verdicts].flatMap(([name, verdict]) =>
     known.has(name) ? [] : [{ name, checker: checkerOf(name), verdict }],
   );
@@ -161,6 +160,24 @@ export function unknownReasons({ valid, plan, checkers, deciding }: CheckOutcome
     return found === 'unknown' && !gaps.includes(reason) ? [`${name}: ${reason}`] : [];
   });
   return [...gaps, ...(plan.nothing === undefined ? [] : [plan.nothing]), ...own];
+}
+
+const triedBriefly = 'not requested, so tried only briefly';
+
+/** Levels that were not requested get a small allowance of their own, which a larger budget would hardly raise. */
+function strongestLevels(
+  history: History,
+  checkerOf: CheckPlan['checkerOf'],
+  known: ReadonlyMap<Guarantee, Verdict>,
+  effort: Effort,
+): LevelsFound {
+  const found = findStrongest({ history, checkerOf, budget: strongestBudget(history, effort), known });
+  if (effort.strongest === 'asked') return found;
+  const verdicts = new Map(found.verdicts);
+  for (const [level, verdict] of verdicts)
+    if (!known.has(level) && verdict.valid === 'unknown' && verdict.reason?.includes(budgetUsedUp))
+      verdicts.set(level, { ...verdict, reason: triedBriefly });
+  return { ...found, verdicts };
 }
 
 function strongestBudget({ operations }: History, { budget, strongest }: Effort): Budget {

@@ -60,7 +60,7 @@ function titleOf({ key, valid, steps }: Order): string {
       : valid === false
         ? 'Longest partial linearization'
         : 'Partial linearization';
-  const note = valid === 'unknown' ? ' (the search ran out of budget)' : '';
+  const note = valid === 'unknown' ? ' (the search for this order was cut short)' : '';
   return `${name}${key && ` of ${key}`}: ${plural(steps.length, 'step')}${note}`;
 }
 

@@ -167,7 +167,7 @@ function describeLevels({ verdicts, ...found }: LevelsFound, isRequested: boolea
   );
   const byReason = new Map<string, Guarantee[]>();
   for (const level of unknown) {
-    const reason = verdicts.get(level)?.reason ?? 'the budget ran out';
+    const reason = verdicts.get(level)?.reason ?? (isRequested ? 'the budget ran out' : 'not requested');
     byReason.set(reason, [...(byReason.get(reason) ?? []), level]);
   }
   return [
