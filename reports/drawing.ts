@@ -7,8 +7,8 @@
  * `-|` completes, `-x` fails, `-?` is indeterminate. Boxes overlap exactly when their operations did.
  */
 import { legible } from './data/text.ts';
-import { isKeyless } from '../harness/checkers/describe.ts';
-import type { Operation, Process } from '../harness/contract/event.ts';
+import { isKeyless, processName } from '../harness/checkers/describe.ts';
+import type { Op, Operation, Process } from '../harness/contract/event.ts';
 import type { Output, SequentialSpec } from '../harness/specs/spec.ts';
 
 /** Larger drawings are unreadable. */
@@ -22,8 +22,9 @@ export function drawingOf(operations: readonly Operation[], spec: SequentialSpec
   placeInTime(boxes);
   const lanes = new Map<Process, string>();
   const processes = [...new Set(boxes.map(({ process }) => process))].sort((a, b) => Number(a) - Number(b));
-  const margin = Math.max(...processes.map((process) => `p${process}`.length)) + 2;
-  for (const process of processes) lanes.set(process, `p${process}`.padEnd(margin));
+  const names = new Map(operations.map(({ invocation }) => [invocation.process, laneName(invocation)]));
+  const margin = Math.max(...[...names.values()].map(columnsOf)) + 2;
+  for (const process of processes) lanes.set(process, names.get(process) ?? '');
   for (const { process, column, width, text, mark } of boxes) {
     const lane = lanes.get(process) ?? '';
     const gap = ' '.repeat(Math.max(0, margin + column - columnsOf(lane)));
@@ -31,6 +32,11 @@ export function drawingOf(operations: readonly Operation[], spec: SequentialSpec
   }
   const lines = [...lanes.values()];
   return lines.some((line) => columnsOf(line) > widthMax) ? undefined : lines;
+}
+
+/** `p3`, or the client's name. */
+export function laneName(op: Op): string {
+  return processName(op).replace(/^\d+$/, 'p$&');
 }
 
 /** Columns that a box needs around its text, excluding one dash. */

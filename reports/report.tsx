@@ -108,7 +108,7 @@ export function renderPage(
         {sections.nodes && <Nodes view={view} faults={faults} />}
         {isChecked && (
           <>
-            <Explorer view={view} />
+            <Explorer view={view} hasCycle={anomalies.some(({ anomaly }) => anomaly.dependencies?.length)} />
             {hasTimeline && <Overview view={view} anomalies={anomalies} faults={faults} />}
             {slowest}
             <Checks view={view} anomalies={anomalies} />

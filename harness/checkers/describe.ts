@@ -4,7 +4,7 @@
  */
 import type { Json } from '../base/json.ts';
 import type { Op, Operation } from '../contract/event.ts';
-import { describeInput, describeValue, isSaleOf, elideMiddle } from '../specs/describe.ts';
+import { describeInput, describeValue, isSaleOf, elideMiddle, onlyAcknowledges } from '../specs/describe.ts';
 
 /** The indices of an operation's events. */
 export function indicesOf({ invocation, completion }: Operation): number[] {
@@ -29,9 +29,14 @@ export function atNode(operation: Operation): string {
   return node === undefined ? '' : ` at ${elideMiddle(node)}`;
 }
 
+/** What to call an event's process: its name in the file, or else its number. */
+export function processName(op: Pick<Op, 'process' | 'processName'>): string {
+  return op.processName ?? String(op.process);
+}
+
 /** `process 7, ops 120–123`, which locates the operation in the history. */
 export function processAndOps(operation: Operation): string {
-  return `process ${operation.invocation.process}, ${reference(operation)}`;
+  return `process ${processName(operation.invocation)}, ${reference(operation)}`;
 }
 
 function describeRequest(op: Op): string {
@@ -51,7 +56,7 @@ export function isKeyless({ value, key }: Pick<Op, 'value' | 'key'>): boolean {
 export function describeOperation(operation: Operation): string {
   const { invocation } = operation;
   return nodeOf(operation) === undefined
-    ? `${describeRequest(invocation)} by process ${invocation.process} (${reference(operation)})`
+    ? `${describeRequest(invocation)} by process ${processName(invocation)} (${reference(operation)})`
     : `${describeRequest(invocation)}${atNode(operation)} (${processAndOps(operation)})`;
 }
 
@@ -59,8 +64,7 @@ export function describeOperation(operation: Operation): string {
 export function describeWithResponse(operation: Operation, verb = 'returned'): string {
   const { invocation, completion } = operation;
   if (completion?.type !== 'ok') return describeOperation(operation);
-  const repeats = JSON.stringify(completion.value) === JSON.stringify(invocation.value);
-  return repeats && invocation.value !== null
+  return onlyAcknowledges(invocation, completion.value)
     ? describeOperation(operation)
     : `${describeOperation(operation)} ${verb} ${describeValue(completion.value)}`;
 }

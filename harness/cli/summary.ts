@@ -10,6 +10,7 @@ import { legible, visible } from '../../reports/data/text.ts';
 import { en } from '../../reports/story/en.ts';
 import { withRoleNames } from '../../reports/story/names.ts';
 import type { Validity } from '../contract/verdict.ts';
+import { unreadNote } from '../../reports/data/unjudged.ts';
 
 /** Several lines, without a final newline. `explanation` describes the run's first violation, if any. */
 export function summary(given: Results, explanation?: Explanation): string {
@@ -141,11 +142,11 @@ function metricLines(results: Results): string[] {
   ];
 }
 
-function lostLine({ figures }: Results, lost: number): string {
+function lostLine({ figures, checkers }: Results, lost: number): string {
   const what = figures?.isLostOrRepeated
     ? 'final totals with lost or repeated updates'
     : 'acknowledged writes lost';
-  return `  ${what}: ${lost === 0 ? 'none' : count(lost)}`;
+  return `  ${what}: ${lost === 0 ? 'none' : count(lost)}${unreadNote(checkers)}`;
 }
 
 /** The metrics of Maelstrom runs, and whether a challenge is solved. */

@@ -24,6 +24,8 @@ export interface Op {
   /** Nanoseconds since the start of the run, on a single monotonic clock. */
   readonly timeNs: number;
   readonly process: Process;
+  /** What an imported file calls the process, if not its number. It is ready to be shown, and need not be unique. */
+  readonly processName?: string;
   readonly type: OpType;
   /** The operation, such as `read`, `write` or `cas`. For the nemesis, the fault action. */
   readonly f: string;

@@ -15,6 +15,22 @@ export interface Anomaly {
   readonly prefix?: readonly { readonly op: number; readonly state: string }[];
   /** The events of the smallest sub-history found that the same checker rejects for the same reason. */
   readonly minimal?: readonly number[];
+  /** The invocations of the transactions that the explanation calls T1, T2, …, in that order. */
+  readonly transactions?: readonly number[];
+  /**
+   * Set if the transactions contradict each other, so that none of them is the wrong one. Empty if the contradiction is
+   * not a single cycle.
+   */
+  readonly dependencies?: readonly Dependency[];
+}
+
+/** Why the transaction invoked at `from` must precede the one invoked at `to`. */
+export interface Dependency {
+  readonly from: number;
+  readonly to: number;
+  /** `to` overwrote (`ww`) or read (`wr`) a write of `from`, overwrote what it read (`rw`), or came after it. */
+  readonly kind: 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
+  readonly key?: string;
 }
 
 export interface Verdict {

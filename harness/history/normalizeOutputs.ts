@@ -106,6 +106,24 @@ function withoutEchoes(history: History): History {
   return new History({ ...events, value }, history.reading);
 }
 
+/** Knossos copies a read's result into its invocation, where it would be described as an argument. */
+function withoutForeseenResults(history: History, spec: SequentialSpec): History {
+  const { events } = history;
+  const reads = spec.operations.flatMap(({ f, invoked }) =>
+    invoked === 'null' ? [events.fNames.find(f)] : [],
+  );
+  const hasValue = (id: number, index: number): boolean =>
+    id !== nullId && events.type[index] === invokeType && reads.includes(events.f[index] ?? 0);
+  if (!events.value.some(hasValue)) return history;
+  const { length, start, input, output, outcome } = history.operations;
+  const value = Int32Array.from(events.value);
+  for (let row = 0; row < length; row++) {
+    const [id, index] = [input[row] ?? nullId, start[row] ?? 0];
+    if (outcome[row] === okOutcome && output[row] === id && hasValue(id, index)) value[index] = nullId;
+  }
+  return new History({ ...events, value }, history.reading);
+}
+
 /** In a lock history, adds the owner to responses that lack one: the name in the request, or else the process. */
 function withOwners(history: History): History {
   const { operations, events } = history;
@@ -121,7 +139,8 @@ function withOwners(history: History): History {
 }
 
 /** Converts a history's responses to the forms that the spec expects. O(events). */
-export function normalizeOutputs(history: History, spec: SequentialSpec): History {
+export function normalizeOutputs(recorded: History, spec: SequentialSpec): History {
+  const history = withoutForeseenResults(recorded, spec);
   if (spec.name === 'log') return withoutEchoes(history);
   if (spec.name === ownerLock.name || spec.name === reentrantLock.name) return withOwners(history);
   const { events } = history;

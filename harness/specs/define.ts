@@ -86,7 +86,9 @@ export function defineSpec<S extends Json>(definition: SpecDefinition<S>): Seque
     },
     nameOf: (state) => definition.nameOf?.(state) ?? nameOfValue(state),
     describe: definition.describeOperation ? guarded(definition.describeOperation) : describeOperation,
-    ...(definition.describeState && { describeState: guarded(definition.describeState.bind(definition)) }),
+    ...(definition.describeState && {
+      describeState: guarded((state: S) => definition.describeState?.(state) ?? ''),
+    }),
     ...(definition.partition && { partition: definition.partition }),
   };
 }

@@ -92,12 +92,19 @@ export function describeMicros(value: Json, hasOutput: boolean): string | undefi
   return texts.includes(undefined) ? undefined : texts.join(', ');
 }
 
+/** Whether a response only repeats the request. Null is a result, except from a lock without owners. */
+export function onlyAcknowledges({ f, value }: Input, response: Json): boolean {
+  if (value === null) return response === null && (f === 'acquire' || f === 'release');
+  return value === response || JSON.stringify(value) === JSON.stringify(response);
+}
+
 /** `write(5)`, `read() → 3`, `dequeue() → ?` when the outcome is unknown. */
 export function describeOperation(input: Input, output: Output): string {
   const call = `${input.f}(${input.value === null ? '' : elideMiddle(describeInput(input))})`;
   if (output === 'unknown') return `${call} → ?`;
-  const repeats = JSON.stringify(output.value) === JSON.stringify(input.value);
-  return repeats && input.value !== null ? call : `${call} → ${elideMiddle(describeOutput(output.value))}`;
+  return onlyAcknowledges(input, output.value)
+    ? call
+    : `${call} → ${elideMiddle(describeOutput(output.value))}`;
 }
 
 const isPlain = (value: Json): value is null | boolean | number | string =>

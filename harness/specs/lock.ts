@@ -56,6 +56,11 @@ export const lock: SequentialSpec<LockState> = {
   init: (initial = null) => (initial === null ? free : { by: initial }),
   step,
   nameOf: (state) => (state.by === undefined ? 'free' : `held by ${nameOfValue(state.by)}`),
+  describeState: ({ by }, process) => {
+    if (by === undefined) return 'free';
+    if (by !== null) return `held by ${nameOfValue(by)}`;
+    return process === undefined ? 'held' : `held by process ${process}`;
+  },
   byKey: true,
   observers: [],
   describe: describeOperation,

@@ -98,6 +98,6 @@ export interface SequentialSpec<S = unknown> {
   recognises?(input: Input, output: Output): boolean;
   /** Formats an operation: `write(5)`, `read() → 3`. */
   describe(input: Input, output: Output): string;
-  /** Formats a state for reports. Default: its name. */
-  describeState?(state: S): string;
+  /** Formats a state for reports. Default: its name. `process` names the process that brought it about, if known. */
+  describeState?(state: S, process?: string): string;
 }

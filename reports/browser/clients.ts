@@ -1,16 +1,19 @@
 /** Draws the explorer's viewport: faults, the state of the selected key, and a lane of operations for each client. */
 import { atSeconds } from '../data/format.ts';
 import { matches } from '../explorer/filter.ts';
-import { firstWhere, isBlamed, type Order, type Row } from '../explorer/model.ts';
+import { firstWhere, isBlamed, type Model, type Order, type Row } from '../explorer/model.ts';
 import { outcomes } from '../explorer/packed.ts';
 import { characterWidth, type Scene } from '../explorer/scene.ts';
 import { clamp, rect, secondTicks, svg } from './dom.ts';
+import { arrowsOf, type Box } from '../data/arrows.ts';
 
 /** The width of the row labels. */
-export const margin = 92;
+export const margin = 100;
 const axisHeight = 22;
 const rowHeight = 24;
 const laneHeight = 34;
+/** Leaves room for arrows and their labels. */
+const cycleLaneHeight = 58;
 const barHeight = 21;
 /**
  * Above this many visible operations, bars are merged into one path, so that drawing takes the same time at any zoom.
@@ -18,6 +21,12 @@ const barHeight = 21;
 const barsMax = 400;
 /** Above this many lanes, only lanes with a visible operation are drawn. */
 const lanesMax = 200;
+
+/** How many lanes fit in this height, below the axis, the faults and the state. */
+export function lanesIn(height: number, { faults }: Model): number {
+  const rows = new Set(faults.map(({ name }) => name)).size + 1;
+  return Math.floor((height - axisHeight - rows * rowHeight - 2) / laneHeight);
+}
 
 export class Clients {
   readonly height: number;
@@ -27,32 +36,36 @@ export class Clients {
   /** The y coordinate of each drawn lane. */
   private readonly tops: ReadonlyMap<number, number>;
   private readonly stateTop: number;
+  private readonly laneHeight: number;
 
   constructor(scene: Scene) {
     this.scene = scene;
+    this.laneHeight = scene.isolated?.arrows.length ? cycleLaneHeight : laneHeight;
     const inView = scene.rows.filter((row) => this.right(row) >= 0 && this.left(row) <= scene.width);
-    const lanesOf = (rows: readonly Row[]): number[] => [...new Set(rows.map((row) => this.lane(row)))];
+    const lanesOf = (rows: readonly Row[]): number[] => [...new Set(rows.map((row) => this.scene.lane(row)))];
     const all = lanesOf(scene.rows);
     const lanes = (all.length > lanesMax ? lanesOf(inView).slice(0, lanesMax) : all).sort((a, b) => a - b);
     this.faultNames = [...new Set(scene.model.faults.map(({ name }) => name))];
     this.stateTop = axisHeight + this.faultNames.length * rowHeight;
-    const top = this.stateTop + (scene.selected?.order ? rowHeight + 2 : 0);
-    this.tops = new Map(lanes.map((lane, at) => [lane, top + at * laneHeight]));
-    this.visible = inView.filter((row) => this.tops.has(this.lane(row)));
-    this.height = top + lanes.length * laneHeight;
+    const top = this.stateTop + (this.scene.order ? rowHeight + 2 : 0);
+    this.tops = new Map(lanes.map((lane, at) => [lane, top + at * this.laneHeight]));
+    this.visible = inView.filter((row) => this.tops.has(this.scene.lane(row)));
+    this.height = top + lanes.length * this.laneHeight;
   }
 
   elements(): SVGElement[] {
     const { selected, width } = this.scene;
     const isDense = this.visible.length > barsMax;
-    const bars = isDense ? this.visible.filter(isBlamed).slice(0, barsMax) : this.visible;
-    const order = selected?.order && this.linearization(selected.order);
+    const bars = isDense
+      ? this.visible.filter((row) => isBlamed(row) || row.violation?.culprit === row).slice(0, barsMax)
+      : this.visible;
+    const order = this.scene.order && this.linearization(this.scene.order);
     const plot = svg(
       'g',
       { transform: `translate(${margin})` },
       ...[...this.tops.values()]
         .filter((_, at) => at % 2 === 0)
-        .map((top) => rect(0, top, width, laneHeight, { class: 'stripe' })),
+        .map((top) => rect(0, top, width, this.laneHeight, { class: 'stripe' })),
       ...this.axis(),
       ...this.faults(),
       ...(order?.below ?? []),
@@ -60,13 +73,16 @@ export class Clients {
       ...bars.map((row) => this.bar(row)),
       ...(selected && this.visible.includes(selected) ? this.selection(selected) : []),
       ...(order?.above ?? []),
+      ...this.arrows(),
     );
     return [plot, rect(0, 0, margin, this.height, { class: 'margin' }), ...this.rowLabels()];
   }
 
   /** The operation at a viewport pixel, or within a few pixels of it. */
   rowAt(x: number, y: number): Row | undefined {
-    const inLane = this.visible.filter((row) => Math.abs(this.top(row) + barHeight / 2 - y) < laneHeight / 2);
+    const inLane = this.visible.filter(
+      (row) => Math.abs(this.top(row) + barHeight / 2 - y) < this.laneHeight / 2,
+    );
     const near = (tolerance: number): Row | undefined =>
       inLane.find((row) => this.left(row) - tolerance <= x && x <= this.right(row) + tolerance);
     return near(0) ?? near(6);
@@ -80,12 +96,8 @@ export class Clients {
     return this.scene.xOf(this.scene.positionOf(end));
   }
 
-  private lane({ process }: Row): number {
-    return this.scene.laneOf.get(process) ?? 0;
-  }
-
   private top(row: Row): number {
-    return (this.tops.get(this.lane(row)) ?? 0) + (laneHeight - barHeight) / 2;
+    return (this.tops.get(this.scene.lane(row)) ?? 0) + (this.laneHeight - barHeight) / 2;
   }
 
   /** Browsers render huge coordinates incorrectly, so clip everything to just outside the viewport. */
@@ -105,7 +117,10 @@ export class Clients {
     const [from, to] = [this.clipped(left), this.clipped(right)];
     const x = Math.max(from, 0) + 6;
     const lengthMax = Math.floor((to - x - 3) / characterWidth);
-    const shown = text.length <= lengthMax ? text : lengthMax < 3 ? '' : `${text.slice(0, lengthMax - 1)}…`;
+    // A transaction keeps its name, however narrow its bar is.
+    const [tag = ''] = /^T\d+(?=: )/.exec(text) ?? [];
+    const shown =
+      text.length <= lengthMax ? text : lengthMax < tag.length + 3 ? tag : `${text.slice(0, lengthMax - 1)}…`;
     return svg(
       'g',
       { class: kind },
@@ -116,9 +131,12 @@ export class Clients {
   }
 
   private bar(row: Row): SVGElement {
-    const { selected } = this.scene;
-    const isProof = (selected?.violation ?? row.violation)?.rows.includes(row) === true;
-    const role = isBlamed(row) ? 'blamed' : isProof ? 'proof' : row.order === selected?.order ? '' : 'other';
+    const { selected, violation } = this.scene;
+    const isProof = (violation ?? row.violation)?.rows.includes(row) === true;
+    const isCulprit = this.scene.isolated
+      ? !violation?.isMutual && violation?.culprit === row
+      : isBlamed(row);
+    const role = isCulprit ? 'blamed' : isProof ? 'proof' : row.order === selected?.order ? '' : 'other';
     return this.box(
       `op ${row.outcome} ${role}`,
       this.left(row),
@@ -126,6 +144,37 @@ export class Clients {
       this.top(row),
       this.scene.labelOf(row),
     );
+  }
+
+  /** The dependencies of the marked violation. */
+  private arrows(): SVGElement[] {
+    const boxOf = (row: Row): Box => {
+      const top = this.top(row);
+      return {
+        left: this.clipped(this.left(row)),
+        right: this.clipped(this.right(row)),
+        top,
+        bottom: top + barHeight,
+      };
+    };
+    const links = (this.scene.violation?.arrows ?? [])
+      .filter(({ from, to }) => this.visible.includes(from) || this.visible.includes(to))
+      .filter(({ from, to }) => [from, to].every((row) => this.isDrawn(row)))
+      .map(({ from, to, label }) => ({ from: boxOf(from), to: boxOf(to), label }));
+    return arrowsOf(links, this.scene.width).map(({ line, head, label, x, y }) =>
+      svg(
+        'g',
+        { class: 'dependency' },
+        svg('path', { d: line }),
+        svg('path', { class: 'head', d: head }),
+        svg('text', { x, y }, label),
+      ),
+    );
+  }
+
+  /** Whether the operation has a place in a lane, even if that is outside the viewport. */
+  private isDrawn(row: Row): boolean {
+    return matches(row, this.scene.filter) && this.tops.has(this.scene.lane(row));
   }
 
   /** Highlights the selected operation. The column behind it shows which operations were concurrent with it. */
@@ -162,25 +211,32 @@ export class Clients {
     const last = firstWhere(steps.length, (step) => xAt(step) > scene.width);
     const note = (text: string, x: number): SVGElement =>
       svg('text', { class: 'tick', x: Math.max(0, this.clipped(x)) + 6, y: this.stateTop + 15 }, text);
-    if (last - first > barsMax) return { below: [note('zoom in to see states', 0)], above: [] };
+    // The steps of hidden operations take no space.
+    if (last - first > barsMax && !scene.isolated)
+      return { below: [note('zoom in to see states', 0)], above: [] };
 
     const below: SVGElement[] = [];
     let [from, state] = [-8, steps[first - 1]?.state ?? order.initial];
     for (const [at, step] of steps.slice(first, last).entries()) {
       if (step.state === state) continue;
-      below.push(this.box('state', from, xAt(first + at), this.stateTop, state));
+      if (xAt(first + at) - from >= 1)
+        below.push(this.box('state', from, xAt(first + at), this.stateTop, state));
       [from, state] = [xAt(first + at), step.state];
     }
     const end = valid === true ? Infinity : blocked ? this.right(blocked.row) : xAt(steps.length - 1);
-    if (end > from) below.push(this.box('state', from, end, this.stateTop, state));
+    // The last state is the one that rules out the blocked operation, so it gets room for its text.
+    const roomy = blocked ? Math.max(end, from + Math.min(state.length, 24) * characterWidth + 12) : end;
+    if (end > from) below.push(this.box('state', from, roomy, this.stateTop, state));
     if (valid !== true)
-      below.push(note(blocked ? 'no linearization from here' : 'the search stopped here', end));
+      below.push(
+        note(blocked ? 'no linearization from here' : 'the search stopped here', end > from ? roomy : end),
+      );
 
     const around = Math.max(0, first - 1);
     const marks = steps
       .slice(around, last + 1)
       .map(({ row }, at) => ({ row, x: clamp(xAt(around + at), -1e4, 1e4), y: this.top(row) }))
-      .filter(({ row }) => matches(row, scene.filter) && this.tops.has(this.lane(row)));
+      .filter(({ row }) => this.isDrawn(row));
     const path = (kind: string, d: string): SVGElement => svg('path', { class: kind, d });
     const late = marks.filter(({ row, x }) => x > this.right(row));
     below.push(
@@ -188,7 +244,8 @@ export class Clients {
       path('tail', late.map(({ row, x, y }) => `M${this.clipped(this.right(row))} ${y}H${x}`).join('')),
     );
     const above = [path('points', marks.map(({ x, y }) => `M${x} ${y}h0`).join(''))];
-    if (blocked) above.push(path('stuck', `M${this.clipped(end)} ${this.stateTop}V${this.height}`));
+    if (blocked)
+      above.push(path('stuck', `M${this.clipped(end)} ${this.stateTop + barHeight}V${this.height}`));
     return { below, above };
   }
 
@@ -225,23 +282,25 @@ export class Clients {
   /** Labels each lane with its first visible process, or else with the last process before the viewport. */
   private rowLabels(): SVGElement[] {
     const { rows, selected } = this.scene;
-    const processes = new Map<number, number>();
+    const processes = new Map<number, string>();
     for (const row of rows)
-      if (!processes.has(this.lane(row)) || this.right(row) < 0) processes.set(this.lane(row), row.process);
-    for (const row of this.visible.toReversed()) processes.set(this.lane(row), row.process);
-    if (selected && this.visible.includes(selected)) processes.set(this.lane(selected), selected.process);
+      if (!processes.has(this.scene.lane(row)) || this.right(row) < 0)
+        processes.set(this.scene.lane(row), row.laneLabel);
+    for (const row of this.visible.toReversed()) processes.set(this.scene.lane(row), row.laneLabel);
+    if (selected && this.visible.includes(selected))
+      processes.set(this.scene.lane(selected), selected.laneLabel);
     const label = (text: string, y: number): SVGElement =>
       svg(
         'text',
         { class: 'tick', x: margin - 8, y, 'text-anchor': 'end' },
-        text.length > 13 ? `${text.slice(0, 12)}…` : text,
+        text.length > 15 ? `${text.slice(0, 14)}…` : text,
       );
     return [
       ...this.faultNames.map((name, at) => label(name, axisHeight + at * rowHeight + 15)),
-      ...(selected?.order
-        ? [label(`state${selected.order.key && ` of ${selected.order.key}`}`, this.stateTop + 15)]
+      ...(this.scene.order
+        ? [label(`state${this.scene.order.key && ` of ${this.scene.order.key}`}`, this.stateTop + 15)]
         : []),
-      ...[...this.tops].map(([lane, top]) => label(`process ${processes.get(lane)}`, top + 21)),
+      ...[...this.tops].map(([lane, top]) => label(processes.get(lane) ?? '', top + this.laneHeight / 2 + 4)),
     ];
   }
 }

@@ -4,7 +4,7 @@ import type { Model, Row } from '../explorer/model.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { margin } from './clients.ts';
 import { listedRows, positionIn } from './details.ts';
-import { byId, clamp, html } from './dom.ts';
+import { boundsOf, byId, clamp, html } from './dom.ts';
 import { Explorer } from './explorer.ts';
 
 /** Returns a function that follows a link such as `#op=12`. */
@@ -22,6 +22,8 @@ export function startExplorer(model: Model): (link: string) => void {
     const row = rowOfEvent(model, op);
     scene.arrange(filter, scene.isToScale, row);
     scene.select(row);
+    // A link with other filters was made from a view, and restores it.
+    if (filterFields.every((name) => name === 'key' || filter[name] === '')) scene.revealProof();
     update();
     if (op && !row)
       byId('selected').prepend(html('p', { class: 'warning' }, `This history has no op ${op}.`));
@@ -44,7 +46,9 @@ export function startExplorer(model: Model): (link: string) => void {
   new ResizeObserver(() => {
     const { width } = scene;
     explorer.measure();
-    if (scene.width !== width) explorer.draw();
+    if (scene.width === width) return;
+    if (scene.isolated) scene.arrange(scene.filter, scene.isToScale);
+    explorer.draw();
   }).observe(stage);
   listenToKeys(explorer, update);
   listenToPointer(explorer, update);
@@ -80,6 +84,7 @@ function showViolation(scene: Scene, row: Row | undefined): void {
   const isOnKey =
     row?.order?.key !== '' && (row?.violation?.rows ?? []).every(({ keys }) => keys.includes(key));
   scene.arrange({ ...noFilter, key: isOnKey ? key : '' }, scene.isToScale, row);
+  scene.revealProof();
 }
 
 function actionsOf({ scene, blamed, stage }: Explorer): Readonly<Record<string, () => void>> {
@@ -151,7 +156,7 @@ function listenToPointer(explorer: Explorer, update: () => void): void {
   const { scene, minimap } = explorer;
   const clients = byId<SVGSVGElement>('clients');
   const pointOf = ({ clientX, clientY }: MouseEvent): [x: number, y: number] => {
-    const { left, top } = clients.getBoundingClientRect();
+    const { left, top } = boundsOf(clients);
     return [clientX - left - margin, clientY - top];
   };
   let origin = { x: 0, from: 0 };
@@ -181,7 +186,7 @@ function listenToPointer(explorer: Explorer, update: () => void): void {
   minimap.onpointerdown = minimap.onpointermove = ({ type, pointerId, clientX }) => {
     if (type === 'pointerdown') minimap.setPointerCapture(pointerId);
     if (!minimap.hasPointerCapture(pointerId)) return;
-    const { left, width } = minimap.getBoundingClientRect();
+    const { left, width } = boundsOf(minimap);
     scene.panTo(((clientX - left) / width) * scene.extent - (scene.width * scene.unit) / 2);
     explorer.draw();
   };

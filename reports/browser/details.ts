@@ -17,8 +17,8 @@ const meanings = {
 };
 
 /** The rows of the table: the selected key's linearization, or all filtered operations if it has none. */
-export function listedRows({ selected, rows }: Scene): readonly Row[] {
-  const { steps, blocked } = selected?.order ?? {};
+export function listedRows({ order, rows }: Scene): readonly Row[] {
+  const { steps, blocked } = order ?? {};
   return steps ? [...steps.map(({ row }) => row), ...(blocked ? [blocked.row] : [])] : rows;
 }
 
@@ -30,13 +30,13 @@ export function positionIn(rows: readonly Row[], selected: Row): number {
 }
 
 export function stepsPane(scene: Scene, selected: Row): HTMLElement[] {
-  const { order } = selected;
+  const { order } = scene;
   const listed = listedRows(scene);
   const position = positionIn(listed, selected);
   const lines = listed.slice(Math.max(0, position - rowsAround), position + rowsAround).map((row) => {
     const cells = order
       ? stepCells(row, order)
-      : [String(row.id), scene.labelOf(row), String(row.process), row.outcome];
+      : [String(row.id), scene.labelOf(row), row.client, row.outcome];
     const isBlocked = row === order?.blocked?.row;
     const isUnchanged = order !== undefined && !isBlocked && stateBefore(row, order) === cells[3];
     const kind = isBlocked ? 'impossible' : isUnchanged ? 'unchanged' : '';
@@ -64,20 +64,22 @@ function titleOf({ key, valid, steps }: Order): string {
   return `${name}${key && ` of ${key}`}: ${plural(steps.length, 'step')}${note}`;
 }
 
-function stepCells({ step, label, process }: Row, { steps }: Order): string[] {
+function stepCells({ step, label, client }: Row, { steps }: Order): string[] {
   return step === undefined
-    ? ['✗', label, String(process), 'impossible']
-    : [count(step + 1), label, String(process), steps[step]?.state ?? ''];
+    ? ['✗', label, client, 'impossible']
+    : [count(step + 1), label, client, steps[step]?.state ?? ''];
 }
 
 function stateBefore({ step = 0 }: Row, { steps, initial }: Order): string {
   return steps[step - 1]?.state ?? initial;
 }
 
-export function selectedPane({ model, filter }: Scene, row: Row): HTMLElement[] {
-  const { id, end, outcome, violation, keys } = row;
+export function selectedPane(scene: Scene, row: Row): HTMLElement[] {
+  const { model, filter, violation } = scene;
+  const { id, end, outcome, keys } = row;
+  const tagged = (one: Row, text: string): string => `${scene.tagOf(one) && `${scene.tagOf(one)}: `}${text}`;
   const link = (to: Row): HTMLElement =>
-    html('a', { href: linkTo(to.id, filter) }, `${to.label.slice(0, 32)} (op ${to.id})`);
+    html('a', { href: linkTo(to.id, filter) }, tagged(to, `${to.label.slice(0, 32)} (op ${to.id})`));
   const links = (rows: readonly Row[]): Child[] => [
     ...rows.slice(0, linksMax).map(link),
     ...(rows.length > linksMax ? [` and ${count(rows.length - linksMax)} more`] : []),
@@ -96,10 +98,10 @@ export function selectedPane({ model, filter }: Scene, row: Row): HTMLElement[] 
       html('a', { href: linkTo(id, filter) }, outcome === 'open' ? `op ${id}` : `ops ${id}–${end}`),
       model.isTimed ? ` at ${time}` : '',
     ],
-    client: [`process ${row.process}${row.node && `, served by ${row.node}`}`],
+    client: [`process ${row.client}${row.node && `, served by ${row.node}`}`],
     [keys.length > 1 ? 'keys' : 'key']: keys.length > 0 ? [keys.join(', ')] : [],
     outcome: [`${outcome}${row.error && `: ${row.error}`}${meanings[outcome]}`],
-    linearization: row.order ? describePosition(row, row.order) : [],
+    linearization: row.order && !violation?.isMutual ? describePosition(row, row.order) : [],
     concurrent: links(concurrent),
     ...(violation && {
       [`violation ${violation.number}`]: [violation.explanation],
@@ -108,7 +110,7 @@ export function selectedPane({ model, filter }: Scene, row: Row): HTMLElement[] 
   };
   const entries = Object.entries(facts).filter(([, children]) => children.length > 0);
   return [
-    html('h3', {}, row.label),
+    html('h3', {}, tagged(row, row.label)),
     html(
       'dl',
       {},

@@ -7,6 +7,10 @@ export function byId<E extends Element = HTMLElement>(id: string): E {
   return document.querySelector(`#${id}`) as E;
 }
 
+export function boundsOf(element: Element): DOMRect {
+  return element.getBoundingClientRect();
+}
+
 export function html(name: string, attributes: Attributes, ...children: readonly Child[]): HTMLElement {
   return populate(document.createElement(name), attributes, children);
 }

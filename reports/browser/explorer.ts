@@ -3,13 +3,15 @@ import { count, plural } from '../data/format.ts';
 import { filterFields } from '../explorer/filter.ts';
 import { isBlamed, type Model, type Row } from '../explorer/model.ts';
 import { Scene } from '../explorer/scene.ts';
-import { Clients, margin } from './clients.ts';
+import { Clients, lanesIn, margin } from './clients.ts';
 import { selectedPane, stepsPane } from './details.ts';
-import { byId, html, rect } from './dom.ts';
+import { boundsOf, byId, html, rect } from './dom.ts';
 import { minimapHeight, minimapOf } from './minimap.ts';
 
 /** A longer drop-down would be slow and unusable. Other values are reachable by text search or by link. */
 const choicesMax = 1_000;
+/** The part of the window's height that the lanes may take, as in the style sheet. */
+const stageShare = 0.7;
 
 export class Explorer {
   readonly scene: Scene;
@@ -35,19 +37,28 @@ export class Explorer {
     const violated = new Set(this.blamed.flatMap(({ keys }) => keys));
     const keys = [...new Set([...violated, ...rows.flatMap((row) => row.keys)])];
     fillChoices('key', keys, (key) => (violated.has(key) ? `${key} ✗` : key));
-    fillChoices('process', [...this.scene.laneOf.keys()].sort((a, b) => a - b).map(String));
+    fillChoices('process', [
+      ...new Set(rows.toSorted((a, b) => a.process - b.process).map(({ client }) => client)),
+    ]);
+    fillChoices(
+      'violation',
+      violations.map(({ number }) => String(number)),
+      (number) => `only ${number}`,
+    );
     fillChoices('outcome', ['ok', 'fail', 'info']);
     this.measure();
   }
 
   measure(): void {
     this.scene.width = Math.max(100, this.stage.clientWidth - margin);
+    this.scene.lanesInView = lanesIn(stageShare * innerHeight, this.scene.model);
   }
 
   draw(): void {
     const { scene, drawn } = this;
     const { rows, selected, width, extent, from, unit } = scene;
     this.clients = new Clients(scene);
+    this.stage.classList.toggle('whole', scene.isolated !== undefined);
     byId('clients').setAttribute('height', String(this.clients.height));
     byId('clients').replaceChildren(...this.clients.elements());
 
@@ -74,7 +85,7 @@ export class Explorer {
       const field = byId<HTMLSelectElement | HTMLInputElement>(`filter-${name}`);
       if (field.value !== filter[name]) field.value = filter[name];
       // The drop-down lacks the value if it was truncated, or if the link refers to a value that does not exist.
-      if (field.value !== filter[name]) field.append(html('option', { selected: '' }, filter[name]));
+      if (field.value !== filter[name]) field.append(new Option(filter[name], filter[name], true, true));
     }
     const all = plural(model.rows.length, 'operation');
     byId('matching').textContent =
@@ -95,7 +106,7 @@ export class Explorer {
       ? current.offsetTop - list.clientHeight / 2
       : (list.scrollHeight - list.clientHeight) / 2;
     const ring = this.stage.querySelector('.ring')?.getBoundingClientRect();
-    const { top, bottom } = this.stage.getBoundingClientRect();
+    const { top, bottom } = boundsOf(this.stage);
     if (ring && (ring.top < top || ring.bottom > bottom))
       this.stage.scrollTop += ring.top - (top + bottom) / 2;
   }

@@ -34,6 +34,8 @@ export function minimapOf(scene: Scene, width: number): SVGElement {
   const faults = scene.model.faults.map(({ from, to, color }) =>
     rect(xOf(from), bottom + 2, xOf(to) - xOf(from), 4, { fill: color }),
   );
-  const marks = scene.rows.filter(isBlamed).map(({ id }) => `M${xOf(id)} ${top}l-5 -9h10z`);
+  const marks = scene.rows
+    .filter((row) => isBlamed(row) || row.violation?.culprit === row)
+    .map(({ id }) => `M${xOf(id)} ${top}l-5 -9h10z`);
   return svg('g', {}, ...layers, ...faults, svg('path', { class: 'blamed', d: marks.join('') }));
 }

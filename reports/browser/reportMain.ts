@@ -4,7 +4,7 @@
 import { unpack } from '../explorer/model.ts';
 import type { PackedHistory } from '../explorer/packed.ts';
 import { startExplorer } from './controls.ts';
-import { byId } from './dom.ts';
+import { boundsOf, byId } from './dom.ts';
 import { startSteps } from './steps.ts';
 import { startTimeline } from './timeline.ts';
 
@@ -26,9 +26,12 @@ function startDiagram(names: Element): void {
     if (frame.scrollLeft > 0) names.setAttribute('transform', `translate(${frame.scrollLeft})`);
     else names.removeAttribute('transform');
   };
-  const box = frame.getBoundingClientRect();
+  const box = boundsOf(frame);
   const bar = frame.querySelector('.culprit')?.getBoundingClientRect();
   if (bar && bar.right > box.right) frame.scrollLeft = (bar.left + bar.right - box.width) / 2 - box.left;
+  // A cycle has no culprit, and is read from its first transaction.
+  const first = bar ? undefined : frame.querySelector('.offending')?.getBoundingClientRect();
+  if (first && first.right > box.right) frame.scrollLeft = first.left - boundsOf(names).right - 8;
 }
 
 async function embeddedHistory(): Promise<PackedHistory> {

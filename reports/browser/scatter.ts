@@ -2,7 +2,7 @@
 import { atSeconds, duration } from '../data/format.ts';
 import { firstWhere, type Model, type Row } from '../explorer/model.ts';
 import { outcomes } from '../explorer/packed.ts';
-import { byId, clamp, html } from './dom.ts';
+import { boundsOf, byId, clamp, html } from './dom.ts';
 
 /** The geometry used by plots/latencyScatter.tsx, in plot units. */
 type Plot = Readonly<
@@ -48,7 +48,7 @@ export class Scatter {
   }
 
   pointOf({ clientX, clientY }: MouseEvent): { x: number; y: number } {
-    const { left, top } = this.canvas.getBoundingClientRect();
+    const { left, top } = boundsOf(this.canvas);
     return { x: clamp((clientX - left) / this.scale, 0, this.plot.width), y: (clientY - top) / this.scale };
   }
 

@@ -62,6 +62,11 @@ class EventAt {
     return processes.processOf(process[this.index] ?? 0);
   }
 
+  get processName(): string | undefined {
+    const { clientNames, process } = this.source.history.events;
+    return clientNames?.get(process[this.index] ?? 0);
+  }
+
   get type(): OpType {
     return opTypes[this.source.history.events.type[this.index] ?? 0] ?? 'info';
   }

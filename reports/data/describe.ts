@@ -7,6 +7,7 @@ import {
   describeMicros,
   describeValue,
   formatValue,
+  onlyAcknowledges,
 } from '../../harness/specs/describe.ts';
 import { specs } from '../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
@@ -53,10 +54,9 @@ export function describeOperation(operation: DescribedOperation, lengthMax?: num
     f === 'txn' ? formatSafely(completion.value, (value) => describeMicros(value, true) ?? '') : '';
   if (micros !== '') return `${f} ${visible(micros, lengthMax)}`;
   // A write echoes its argument, which is not worth repeating.
-  const isSame = (): boolean =>
-    invocation.value === completion.value ||
-    JSON.stringify(invocation.value) === JSON.stringify(completion.value);
-  const hasResult = invocation.value === null || (completion.value !== null && !isSame());
+  const hasResult =
+    (invocation.value === null || completion.value !== null) &&
+    !onlyAcknowledges(invocation, completion.value);
   return hasResult
     ? `${request} → ${visible(formatSafely(completion.value, describeOutput), lengthMax)}`
     : request;

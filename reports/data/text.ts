@@ -39,6 +39,14 @@ export function shortened(text: string, lengthMax: number): string {
   return truncated(text, Math.ceil((2 * lengthMax) / 3)) + truncated(end, Infinity);
 }
 
+/** `process 3`, or a client's name, shortened to fit beside a lane. The end is kept, where similar names differ. */
+export function laneLabel(name: string): string {
+  if (/^\d+$/.test(name)) return `process ${name}`;
+  return name.length <= 15
+    ? name
+    : `${name.slice(0, cutAt(name, 6))}…${name.slice(cutAt(name, name.length - 8))}`;
+}
+
 /** Never splits a surrogate pair. */
 function cutAt(text: string, lengthMax: number): number {
   return isHighSurrogate(text.charCodeAt(lengthMax - 1)) ? lengthMax - 1 : lengthMax;

@@ -7,6 +7,7 @@ import type { Json } from '../../harness/base/json.ts';
 import type { FoundAnomaly } from './anomalies.ts';
 import { observationsOf } from '../story/witness.ts';
 import type { HistoryView, TimedOperation } from './view.ts';
+import type { Anomaly } from '../../harness/contract/verdict.ts';
 
 export const shownMax = 16;
 /** Keeps a client that polls a key from filling the diagram. */
@@ -46,9 +47,20 @@ export function violationWindowOf(view: HistoryView, found: FoundAnomaly): Viola
   const shown = [...offending, ...earlier, ...later].sort((a, b) => a.index - b.index);
   const { key } = anomaly;
   const ofKey = candidates.length > 0 || key === undefined ? candidates.length : transactionsOn(key, view);
-  return { shown, offending, culprit, ofKey };
+  return { shown, offending, culprit: isMutual(anomaly) ? undefined : culprit, ofKey };
 }
 
+/** Whether the operations contradict each other, so that none of them is marked as the incorrect one. */
+export function isMutual({ dependencies }: Anomaly): boolean {
+  return dependencies !== undefined;
+}
+
+/** `T2`, if the explanation has such a name for the operation invoked at this index. */
+export function tagOf({ transactions = [] }: Anomaly, index: number): string {
+  return transactions.includes(index) ? `T${transactions.indexOf(index) + 1}` : '';
+}
+
+/** The operation at which a violation is shown, even if it is mutual. */
 export function culpritIn(found: FoundAnomaly): TimedOperation | undefined {
   return mentionedIn(found)[0];
 }
@@ -82,11 +94,23 @@ const minimalMax = 24;
  */
 export function minimalWindowOf(found: FoundAnomaly): ViolationWindow | undefined {
   const { witness } = found.diagnosis;
-  const minimal = witness.kind === 'stale' && witness.isElement ? found.offending : found.minimal;
+  const minimal = witness.kind === 'stale' && witness.isElement ? found.offending : withFailedReleases(found);
   if (minimal.length === 0 || (witness.kind !== 'other' && minimal.length > offendingMax)) return undefined;
   const [culprit] = mentionedIn(found);
+  // Minimising can end with another cycle than the one that is explained.
+  if (isMutual(found.anomaly) && !found.offending.every((one) => minimal.includes(one))) return undefined;
   const shown = [...nearest(minimal, culprit, minimalMax)].sort((a, b) => a.index - b.index);
+  if (isMutual(found.anomaly))
+    return { shown, offending: new Set(found.offending), culprit: undefined, ofKey: minimal.length };
   return { shown, offending: new Set(culprit ? [culprit] : []), culprit, ofKey: minimal.length };
+}
+
+/** A failed release has no effect, so minimising drops it, but it shows why the lock was still held. */
+function withFailedReleases({ minimal, offending }: FoundAnomaly): readonly TimedOperation[] {
+  const failed = offending.filter(
+    ({ operation, outcome }) => outcome === 'fail' && operation.invocation.f === 'release',
+  );
+  return minimal.length === 0 ? [] : [...new Set([...minimal, ...failed])];
 }
 
 /** The last few operations of each process, latest first. */

@@ -6,17 +6,20 @@ export interface Filter {
   readonly key: string;
   readonly process: string;
   readonly outcome: string;
+  /** The number of the violation whose proof is shown alone. */
+  readonly violation: string;
   /** Text to search for in the operation's label, keys, node and error. */
   readonly find: string;
 }
 
-export const noFilter: Filter = { key: '', process: '', outcome: '', find: '' };
-export const filterFields = ['key', 'process', 'outcome', 'find'] as const;
+export const noFilter: Filter = { key: '', process: '', outcome: '', violation: '', find: '' };
+export const filterFields = ['key', 'process', 'outcome', 'violation', 'find'] as const;
 
-export function matches(row: Row, { key, process, outcome, find }: Filter): boolean {
+export function matches(row: Row, { key, process, outcome, violation, find }: Filter): boolean {
   return (
     (key === '' || row.keys.includes(key)) &&
-    (process === '' || String(row.process) === process) &&
+    (process === '' || row.client === process) &&
+    (violation === '' || row.proves?.some(({ number }) => String(number) === violation) === true) &&
     // Open operations are indeterminate, so they match `info`.
     (outcome === '' || outcome === (row.outcome === 'open' ? 'info' : row.outcome)) &&
     (find === '' ||

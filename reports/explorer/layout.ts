@@ -1,7 +1,7 @@
 /**
  * The explorer's layout: a lane for each client, a position for each event, and a point for each linearization step.
  */
-import type { Order, Row } from './model.ts';
+import type { Order, Row, Violation } from './model.ts';
 
 /** Above this many lanes, processes share lanes whether or not they crashed. */
 const lanesMax = 32;
@@ -25,19 +25,30 @@ function sharedLanes(
   const lanes: number[][] = [];
   const laneOf = new Map<number, number[]>();
   const free: number[][] = [];
-  for (const { process, id } of rows) {
+  const clientOf = (process = 0): string | undefined => lastRows.get(process)?.client;
+  for (const { process, client, id } of rows) {
     if (laneOf.has(process)) continue;
     while ((endings.at(-1)?.end ?? Infinity) < id)
       free.push(laneOf.get((endings.pop() as Row).process) ?? []);
     // Jepsen and Ordeal number a crashed process's successor by adding the number of clients.
     const own = free.findIndex(([first = 0]) => (process - first) % lanes.length === 0);
-    const [lane = []] = free.splice(Math.max(0, own), 1);
+    const named = free.findIndex(([first]) => clientOf(first) === client);
+    // A client with a name does not continue under another.
+    const isNew = named === -1 && !/^\d+$/.test(client) && countMax !== Infinity;
+    const [lane = []] = isNew ? [] : free.splice(named === -1 ? Math.max(0, own) : named, 1);
     if (lane.length === 0 && lanes.push(lane) > countMax) return undefined;
     lane.push(process);
     laneOf.set(process, lane);
   }
   lanes.sort(([a = 0], [b = 0]) => a - b);
   return new Map(lanes.flatMap((processes, lane) => processes.map((process) => [process, lane] as const)));
+}
+
+/** One lane per process. A cycle runs from top to bottom, so that only its last arrow has to cross other lanes. */
+export function lanesOfProof({ rows, arrows }: Violation): ReadonlyMap<number, number> {
+  const others = rows.map(({ process }) => process).sort((a, b) => a - b);
+  const processes = new Set([...arrows.map(({ from }) => from.process), ...others]);
+  return new Map([...processes].map((process, lane) => [process, lane]));
 }
 
 /** Minimum distance between two events, in pixels. */

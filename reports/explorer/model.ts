@@ -1,7 +1,13 @@
 /**
  * Unpacks the embedded history into the objects that the page's script uses. Runs in the browser, but needs no DOM.
  */
-import { outcomes, type PackedFault, type PackedHistory, type PackedOrder } from './packed.ts';
+import {
+  outcomes,
+  type PackedFault,
+  type PackedHistory,
+  type PackedOrder,
+  type PackedViolation,
+} from './packed.ts';
 
 export interface Row {
   /** Index of the invocation. Links and explanations use it to identify the operation. */
@@ -9,6 +15,9 @@ export interface Row {
   /** Index of the completion, or of the last event if the operation is still open. */
   readonly end: number;
   readonly process: number;
+  /** The file's name for the process, or else its number. */
+  readonly client: string;
+  readonly laneLabel: string;
   readonly outcome: (typeof outcomes)[number];
   readonly label: string;
   readonly keys: readonly string[];
@@ -19,6 +28,8 @@ export interface Row {
   step?: number;
   /** The first violation with this operation as its culprit, or else the first whose proof includes it. */
   violation?: Violation;
+  /** All violations whose proofs include it. */
+  proves?: readonly Violation[];
 }
 
 export interface Order extends Pick<PackedOrder, 'valid' | 'initial'> {
@@ -27,11 +38,10 @@ export interface Order extends Pick<PackedOrder, 'valid' | 'initial'> {
   readonly blocked: { readonly row: Row; readonly states: readonly string[] } | undefined;
 }
 
-export interface Violation {
-  readonly number: number;
-  readonly explanation: string;
+export interface Violation extends Omit<PackedViolation, 'culprit' | 'rows' | 'arrows'> {
   readonly culprit: Row;
   readonly rows: readonly Row[];
+  readonly arrows: readonly { readonly from: Row; readonly to: Row; readonly label: string }[];
 }
 
 export interface Model {
@@ -49,10 +59,14 @@ export function unpack(packed: PackedHistory): Model {
   const nameOf = (id = 0): string => names[id] ?? '';
   const rows = sumsOf(packed.invocationGaps).map((id, at): Row => {
     const length = packed.lengths[at] ?? 0;
+    const process = packed.processes[at] ?? 0;
+    const [client, laneLabel] = packed.clients[process] ?? [String(process), `process ${process}`];
     return {
       id,
       end: length === 0 ? timesNs.length - 1 : id + length,
-      process: packed.processes[at] ?? 0,
+      process,
+      client,
+      laneLabel,
       outcome: outcomes[packed.outcomes[at] ?? 0] ?? 'open',
       label: packed.labels[at] ?? '',
       keys: packed.keys[at]?.map(nameOf) ?? [],
@@ -71,9 +85,14 @@ export function unpack(packed: PackedHistory): Model {
     ...one,
     culprit: rowAt(one.culprit),
     rows: one.rows.map(rowAt),
+    arrows: one.arrows.map(({ from, to, label }) => ({ from: rowAt(from), to: rowAt(to), label })),
   }));
   for (const violation of violations) violation.culprit.violation ??= violation;
-  for (const violation of violations) for (const row of violation.rows) row.violation ??= violation;
+  for (const violation of violations)
+    for (const row of violation.rows) {
+      row.violation ??= violation;
+      row.proves = [...(row.proves ?? []), violation];
+    }
   return { isTimed: tickNs !== null, timesNs, rows, faults: packed.faults, violations };
 }
 
@@ -94,8 +113,9 @@ function sumsOf(gaps: readonly number[]): number[] {
   return gaps.map((gap) => (sum += gap));
 }
 
-/** Whether the operation is a violation's culprit, or blocks the linearization of its key. */
+/** Whether the operation is a violation's culprit, or blocks the linearization of its key. A cycle has no culprit. */
 export function isBlamed(row: Row): boolean {
+  if (row.violation?.isMutual) return false;
   return row.violation?.culprit === row || row.order?.blocked?.row === row;
 }
 

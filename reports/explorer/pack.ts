@@ -5,11 +5,12 @@ import type { Linearization } from '../../harness/contract/linearization.ts';
 import { keyText } from '../../harness/specs/describe.ts';
 import type { Json } from '../../harness/base/json.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
+import { dependencyLabel } from '../data/arrows.ts';
 import { describeOperation } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { shortened } from '../data/text.ts';
+import { laneLabel, shortened } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
-import { culpritIn } from '../data/violationWindow.ts';
+import { culpritIn, isMutual, tagOf } from '../data/violationWindow.ts';
 import { batchesOf, deflatedJson, type Streamed } from './deflatedJson.ts';
 import { firstWhere } from './model.ts';
 import { outcomes, type PackedHistory, type PackedOrder, type PackedViolation } from './packed.ts';
@@ -21,6 +22,9 @@ const textLengths = [240, 60, 24, 12];
 /** The last resort, whatever size it gives. */
 const textLengthMin = 6;
 const violationsMax = 200;
+const proofMax = 24;
+/** A longer proof lists every write of a repeated value, and the minimal sub-history is clearer. */
+const shortProofMax = 4;
 const statesMax = 20;
 
 interface Parts {
@@ -76,6 +80,7 @@ function packed(
     invocationGaps: gapsOf(mapped(operations, ({ index }) => index)),
     lengths: column(({ invocation, completion = invocation }) => completion.index - invocation.index),
     processes: column(({ invocation }) => Number(invocation.process)),
+    clients: clientsOf(operations),
     outcomes: mapped(operations, ({ outcome }) => outcomes.indexOf(outcome)),
     labels: mapped(labels, (label) => shortened(label, lengthMax + 8)),
     keys: column(({ invocation }) => keysOf(invocation).map(idOf)),
@@ -98,6 +103,15 @@ function packed(
   };
 }
 
+function clientsOf(operations: readonly TimedOperation[]): PackedHistory['clients'] {
+  const clients: Record<number, readonly [string, string]> = {};
+  for (const { operation } of operations) {
+    const { process, processName: name } = operation.invocation;
+    if (name !== undefined) clients[Number(process)] ??= [name, laneLabel(name)];
+  }
+  return clients;
+}
+
 function packedOrder(
   { valid, initial, steps, blocked }: Linearization,
   rowOf: (index: number) => number,
@@ -116,15 +130,37 @@ function packedOrder(
 function packedViolation(found: FoundAnomaly, rowOf: (index: number) => number): PackedViolation[] {
   const culprit = culpritIn(found);
   if (culprit === undefined) return [];
-  const proof = new Set([...found.offending.slice(-24), culprit]);
+  const { anomaly } = found;
+  const { dependencies = [] } = anomaly;
+  const proof = [...new Set([...counterexampleOf(found), culprit])]
+    .map(({ index }) => index)
+    .sort((a, b) => a - b);
   return [
     {
       number: found.number,
-      explanation: shortened(found.anomaly.explanation.replaceAll('\n', ' '), 600),
+      explanation: shortened(
+        found.anomaly.explanation.replaceAll('\n', ' '),
+        isMutual(anomaly) ? 3_000 : 600,
+      ),
       culprit: rowOf(culprit.index),
-      rows: [...proof].map(({ index }) => rowOf(index)),
+      rows: proof.map(rowOf),
+      tags: proof.map((index) => tagOf(anomaly, index)),
+      isMutual: isMutual(anomaly),
+      arrows: dependencies
+        .filter(({ from, to }) => proof.includes(from) && proof.includes(to))
+        .map((one) => ({ from: rowOf(one.from), to: rowOf(one.to), label: dependencyLabel(one) })),
     },
   ];
+}
+
+/** The operations that the explorer outlines, and brings into view. */
+function counterexampleOf({ anomaly, offending, minimal }: FoundAnomaly): readonly TimedOperation[] {
+  // Minimising drops failed operations, and may drop some that the explanation names.
+  const named = offending.filter(({ index, outcome }) => outcome === 'fail' || tagOf(anomaly, index) !== '');
+  // The minimal sub-history of a cycle adds the writers of everything that was read, which explains nothing.
+  const isUsable = !isMutual(anomaly) && minimal.length > 0 && minimal.length <= proofMax;
+  if (!isUsable) return [...named.slice(0, proofMax), ...offending.slice(-proofMax)];
+  return [...minimal, ...(offending.length <= shortProofMax ? offending : named.slice(0, proofMax))];
 }
 
 /** An operation's key, or the keys that a transaction accesses. */

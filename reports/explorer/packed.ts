@@ -16,6 +16,8 @@ export interface PackedHistory {
   /** Per row: number of events until the completion, or 0 if there is none. */
   readonly lengths: readonly number[];
   readonly processes: readonly number[];
+  /** The file's names for its processes, by number: in full, and shortened to fit beside a lane. */
+  readonly clients: Readonly<Record<number, readonly [name: string, laneLabel: string]>>;
   /** Per row: an index into `outcomes`. */
   readonly outcomes: readonly number[];
   readonly labels: readonly string[];
@@ -57,4 +59,10 @@ export interface PackedViolation {
   /** Rows of the culprit and of all operations in the proof. */
   readonly culprit: number;
   readonly rows: readonly number[];
+  /** Per element of `rows`: its name in the explanation, such as `T1`, or an empty string. */
+  readonly tags: readonly string[];
+  /** Set if the operations contradict each other. The culprit is then only the one to select first. */
+  readonly isMutual: boolean;
+  /** The dependencies of a cycle, between rows. */
+  readonly arrows: readonly { readonly from: number; readonly to: number; readonly label: string }[];
 }

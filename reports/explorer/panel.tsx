@@ -1,5 +1,6 @@
 /** The history explorer's controls and empty containers. The script in browser/ fills them. */
 import type { JSX } from 'preact';
+import { arrowLegend } from '../data/arrows.ts';
 import type { HistoryView } from '../data/view.ts';
 
 const shortcuts = [
@@ -14,7 +15,13 @@ const shortcuts = [
   ['Esc', 'clear filters'],
 ];
 
-export function Explorer({ view }: { readonly view: HistoryView }): JSX.Element {
+export function Explorer({
+  view,
+  hasCycle,
+}: {
+  readonly view: HistoryView;
+  readonly hasCycle: boolean;
+}): JSX.Element {
   return (
     <section id="history">
       <h2>History</h2>
@@ -38,6 +45,7 @@ export function Explorer({ view }: { readonly view: HistoryView }): JSX.Element 
             >
               <svg id="clients" aria-hidden="true" />
             </div>
+            {hasCycle && <p class="note">In a cycle, {arrowLegend}.</p>}
             <p class="note" id="shortcuts">
               Drag to pan, Ctrl + wheel to zoom.
               {shortcuts.map(([keys, action]) => (
@@ -61,7 +69,7 @@ export function Explorer({ view }: { readonly view: HistoryView }): JSX.Element 
 function Toolbar({ isTimed }: { readonly isTimed: boolean }): JSX.Element {
   return (
     <div class="toolbar">
-      {['key', 'process', 'outcome'].map((name) => (
+      {['key', 'process', 'outcome', 'violation'].map((name) => (
         <label key={name}>
           {name} <select id={`filter-${name}`} />
         </label>

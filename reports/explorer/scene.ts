@@ -1,13 +1,15 @@
 /** The explorer's state: the filtered operations, the selection and the viewport. Does not use the DOM. */
 import { matches, noFilter, type Filter } from './filter.ts';
-import { lanesOf, pointsOf, spacedEvents } from './layout.ts';
-import { firstWhere, type Model, type Order, type Row } from './model.ts';
+import { lanesOf, lanesOfProof, pointsOf, spacedEvents } from './layout.ts';
+import { firstWhere, type Model, type Order, type Row, type Violation } from './model.ts';
 
 /** Character width of the monospaced labels, in pixels. */
 export const characterWidth = 7.3;
 const labelLengthMax = 36;
 /** The space before the first event and after the last, in pixels. */
 const padding = 24;
+/** How far the view may zoom out to show a proof among the other operations. Labels are cut short beyond that. */
+const zoomOutMax = 1.3;
 
 export class Scene {
   readonly model: Model;
@@ -27,6 +29,10 @@ export class Scene {
   from = 0;
   unit = 1;
   width = 1;
+  /** How many lanes fit without scrolling. */
+  lanesInView = Infinity;
+  /** The lanes of a proof that is shown alone. */
+  private ownLanes: ReadonlyMap<number, number> | undefined;
   private points = new Map<Order, Float64Array>();
 
   constructor(model: Model) {
@@ -40,21 +46,31 @@ export class Scene {
     const { rows, timesNs } = this.model;
     [this.filter, this.isToScale] = [filter, isToScale];
     this.rows = rows.filter((row) => matches(row, filter));
-    const widthOf = (row: Row): number =>
-      Math.min(this.labelOf(row).length, labelLengthMax) * characterWidth + 14;
-    this.positions = isToScale ? timesNs : spacedEvents(this.rows, timesNs.length, widthOf);
-    this.points = new Map();
+    this.ownLanes = this.isolated && lanesOfProof(this.isolated);
     const at = this.indexOf(wanted);
     this.selected = this.rows[at] ?? this.rows.at(-1);
+    // A proof that is shown alone has room for longer labels.
+    const lengthMax = filter.violation === '' ? labelLengthMax : 2 * labelLengthMax;
+    const widthOf = (row: Row): number => Math.min(this.labelOf(row).length, lengthMax) * characterWidth + 14;
+    this.positions = isToScale ? timesNs : spacedEvents(this.rows, timesNs.length, widthOf);
+    this.points = new Map();
     const [before, after] = [this.rows[Math.max(0, at - 10)], this.rows[at + 10] ?? this.rows.at(-1)];
     const nearby = this.positionOf(after?.id) - this.positionOf(before?.id);
     this.unit = isToScale ? Math.max(nearby, this.lengthOf(this.selected) * 2, 1) / this.width : 1;
     this.centreOn(this.selected);
   }
 
-  labelOf({ keys, label }: Row): string {
+  labelOf(row: Row): string {
+    const { keys, label } = row;
+    const tag = this.tagOf(row);
     const isNamed = this.hasKeys && this.filter.key === '' && keys.length > 0 && !label.startsWith('txn ');
-    return isNamed ? `${keys.join()}: ${label}` : label.replace(/^txn /, '');
+    return `${tag && `${tag}: `}${isNamed ? `${keys.join()}: ${label}` : label.replace(/^txn /, '')}`;
+  }
+
+  /** `T1`, if the explanation of the marked violation calls the operation that. */
+  tagOf(row: Row): string {
+    const violation = row.proves && this.violation;
+    return violation?.tags[violation.rows.indexOf(row)] ?? '';
   }
 
   /** The operation's index in `rows`, or its insertion point if it is filtered out. */
@@ -75,19 +91,59 @@ export class Scene {
     if (fits ? left < 0 || right > this.width : right < 0 || left > this.width) this.centreOn(row);
   }
 
-  /**
-   * Pans to show the lead-up to the operation. Zooms out slightly if that brings a violation's whole proof into view.
-   */
+  /** Pans to show the lead-up to the operation, or the whole proof if it is shown alone. */
   centreOn(row: Row | undefined): void {
-    const start = this.positionOf(row?.id);
+    if (this.isolated) return this.fit(this.rows);
     const length = Math.min(this.lengthOf(row), (this.width * this.unit) / 2);
-    this.panTo(start + length / 2 - 0.7 * this.width * this.unit);
-    if (row?.violation?.culprit !== row || row === undefined) return;
-    const first = Math.min(...(row.violation?.rows ?? []).map(({ id }) => this.positionOf(id)));
-    const unit = Math.max(this.unit, (start + length - first) / (this.width - 2 * padding));
-    if (first >= this.from || unit > 1.25 * this.unit) return;
-    this.unit = unit;
-    this.panTo(first - padding * unit);
+    this.panTo(this.positionOf(row?.id) + length / 2 - 0.7 * this.width * this.unit);
+  }
+
+  /**
+   * Brings the whole proof into view if the selected operation is a violation's culprit. Other operations are hidden if
+   * it does not fit among them, or has arrows that would cross them.
+   */
+  revealProof(): void {
+    const { selected, violation, unit } = this;
+    if (violation === undefined || violation.culprit !== selected || this.isolated) return;
+    const { rows, arrows, number } = violation;
+    this.fit(rows);
+    const lowest = Math.max(...rows.map((row) => this.lane(row)));
+    const lanes = new Set(this.rows.map((row) => this.lane(row)).filter((lane) => lane <= lowest));
+    const fits = this.unit <= zoomOutMax * unit && lanes.size <= this.lanesInView;
+    if (!fits || arrows.length > 0 || !rows.every((row) => matches(row, this.filter)))
+      this.arrange({ ...noFilter, violation: String(number) }, this.isToScale);
+  }
+
+  /** The violation whose proof is shown alone. */
+  get isolated(): Violation | undefined {
+    return this.model.violations.find(({ number }) => String(number) === this.filter.violation);
+  }
+
+  /** The violation whose proof is marked. */
+  get violation(): Violation | undefined {
+    return this.isolated ?? this.selected?.violation;
+  }
+
+  /** The linearization to show. Beside a cycle, it would suggest that one of the transactions is to blame. */
+  get order(): Order | undefined {
+    return this.violation?.isMutual ? undefined : this.selected?.order;
+  }
+
+  lane({ process }: Row): number {
+    return this.ownLanes?.get(process) ?? this.laneOf.get(process) ?? 0;
+  }
+
+  /** Zooms out and pans as little as it takes to show these operations. Of one that never ends, the start is enough. */
+  private fit(rows: readonly Row[]): void {
+    const shownOf = (row: Row): number =>
+      row.outcome === 'open'
+        ? Math.min(this.lengthOf(row), labelLengthMax * characterWidth * this.unit)
+        : this.lengthOf(row);
+    const first = Math.min(this.extent, ...rows.map(({ id }) => this.positionOf(id)));
+    const last = Math.max(first, ...rows.map((row) => this.positionOf(row.id) + shownOf(row)));
+    this.unit = Math.max(this.unit, (last - first) / (this.width - 2 * padding));
+    const [earliest, latest] = [last - (this.width - padding) * this.unit, first - padding * this.unit];
+    this.panTo(Math.min(latest, Math.max(earliest, this.from)));
   }
 
   panTo(from: number): void {

@@ -55,7 +55,7 @@ export function Picture({
         of={of}
         translate={words.translate}
       />
-      {minimal && <figcaption class="note">{words.proof}</figcaption>}
+      {minimal?.culprit && <figcaption class="note">{words.proof}</figcaption>}
     </figure>
   );
 }

@@ -16,6 +16,7 @@ import { labelOf, partAbout } from './contents.ts';
 import type { Run, Selection } from './selection.ts';
 import type { Trace } from './trace.ts';
 import { carries, type TracedValue } from './transit.ts';
+import { processName } from '../../harness/checkers/describe.ts';
 
 /** All clients share this lane. No node can have its name. */
 export const clients = ' clients';
@@ -122,7 +123,8 @@ function clientSteps(run: Run, timed: TimedOperation, repeats: number, trace: Hi
   const { operation, startNs, endNs, outcome } = timed;
   const { node } = observationOf(timed);
   if (node === undefined) return [];
-  const { process, key } = operation.invocation;
+  const { key } = operation.invocation;
+  const process = processName(operation.invocation);
   const emphasis = timed !== trace.blamed ? undefined : trace.isViolation ? 'wrong' : 'slow';
   const asked = `${describeRequest(operation)}${key === undefined ? '' : ` on ${truncated(key, 40)}`}`;
   const request: Step = {

@@ -161,6 +161,10 @@ summary{cursor:pointer;color:var(--link)}
 .lanes .bar.offending .bar-label{font-weight:700}
 .lanes .bar.culprit .bar-label{fill:var(--bad)}
 .lanes .bar-node{fill:var(--muted);font-size:10.5px;font-weight:400}
+.dependency{pointer-events:none}
+.dependency path{fill:none;stroke:var(--ink);stroke-width:1.4}
+.dependency .head{fill:var(--ink);stroke:none}
+.dependency text{font-size:11px;font-weight:700;text-anchor:middle;dominant-baseline:central;paint-order:stroke;stroke:var(--panel);stroke-width:5;stroke-linejoin:round}
 .legal-path{fill:none;stroke:var(--good);stroke-width:1.2;opacity:.4}
 .legal-order circle{fill:var(--good);stroke:var(--panel);stroke-width:1.2}
 .lanes .step{font-size:10.5px;fill:var(--good)}

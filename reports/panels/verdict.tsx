@@ -13,6 +13,7 @@ import { Fact, type FactProps } from './fact.tsx';
 import { Challenge, trafficFacts } from './traffic.tsx';
 import { verdictWord, VerdictIcon, validityClass } from './validity.tsx';
 import { ProblemText } from './problem.tsx';
+import { unjudgedReadsNote, unreadNote } from '../data/unjudged.ts';
 
 interface VerdictProps {
   readonly view: HistoryView;
@@ -149,15 +150,22 @@ function claimFact(guarantee: Results['guarantee']): FactProps {
 }
 
 /** Convergence time, lost writes and stale reads. If a metric is missing, the checks panel gives the reason. */
-function metricsOf({ results: { figures } }: HistoryView): readonly FactProps[] {
+function metricsOf({ results: { figures, checkers } }: HistoryView): readonly FactProps[] {
   const { convergedMs = null, lost = null, staleReads = null } = figures ?? {};
   const loss = figures?.isLostOrRepeated ? 'wrong totals' : 'lost writes';
   return [
     ...(convergedMs === null ? [] : [{ name: 'convergence time', value: `${count(convergedMs)} ms` }]),
-    ...(lost === null ? [] : [{ name: loss, value: lost === 0 ? 'none' : count(lost) }]),
+    ...(lost === null
+      ? []
+      : [{ name: loss, value: `${lost === 0 ? 'none' : count(lost)}${unreadNote(checkers)}` }]),
     ...(staleReads === null
       ? []
-      : [{ name: 'stale reads', value: `${count(staleReads.stale)} of ${count(staleReads.reads)}` }]),
+      : [
+          {
+            name: 'stale reads',
+            value: `${count(staleReads.stale)} of ${count(staleReads.reads)}${unjudgedReadsNote(checkers)}`,
+          },
+        ]),
   ];
 }
 

@@ -5,12 +5,13 @@ import type { FaultPlot } from '../data/faultPlots.ts';
 import { capitalised, listed, plural } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import { withRoles, type HistoryView } from '../data/view.ts';
-import { culpritIn, minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
+import { culpritIn, isMutual, minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
 import { linkTo } from '../explorer/filter.ts';
 import { en } from '../story/en.ts';
 import { describeViolation } from '../story/explanation.ts';
 import { ViolationOutput } from './printed.tsx';
 import { SwimLanes } from '../plots/swimLanes.tsx';
+import { arrowLegend } from '../data/arrows.ts';
 
 interface ViolationProps {
   readonly view: HistoryView;
@@ -26,6 +27,11 @@ export function Violation({ view, found, faults }: ViolationProps): JSX.Element 
       <ViolationOutput view={view} found={found} />
     </article>
   );
+}
+
+function legendOf({ anomaly }: FoundAnomaly): string {
+  if (!isMutual(anomaly)) return '✗ marks the incorrect operation';
+  return anomaly.dependencies?.length ? arrowLegend : 'the outlined transactions contradict each other';
 }
 
 /** The page header already describes the first violation. The checker's own text adds processes and event numbers. */
@@ -86,7 +92,7 @@ function Diagram({ view, found, faults }: ViolationProps): JSX.Element {
         of={minimal ? 'minimal' : 'surroundings'}
       />
       <p class="note">
-        Time runs left to right, in order but not to scale, and ✗ marks the incorrect operation.{' '}
+        Time runs left to right, in order but not to scale, and {legendOf(found)}.{' '}
         <ExplorerLink found={found} />
       </p>
     </>

@@ -31,6 +31,7 @@ export interface LaneLayout {
 export const laneHeight = 56;
 /** Vertical offset of a bar within its lane. */
 export const barTop = 18;
+export const barHeight = 14;
 
 const gap = 16;
 /** Maximum width of an idle period. Longer periods are compressed. */
@@ -41,6 +42,8 @@ export interface LaneOptions {
   readonly widthMin: number;
   labelWidth(operation: TimedOperation): number;
   readonly barWidthMin: number;
+  /** The operations whose lanes come first, in this order. */
+  readonly first?: readonly TimedOperation[];
 }
 
 interface LaneEvent {
@@ -72,7 +75,8 @@ export function layOut(operations: readonly TimedOperation[], options: LaneOptio
   const natural = Math.max(x, ...free.values()) + edge;
   const width = Math.max(options.widthMin, natural);
   const stretch = (width - edge) / Math.max(1, natural - edge);
-  const lanes = [...new Set(operations.map(processOf))].sort((a, b) => a - b);
+  const { first = [] } = options;
+  const lanes = [...new Set([...first.map(processOf), ...operations.map(processOf).sort((a, b) => a - b)])];
   return {
     bars: operations.map((operation) => ({
       operation,

@@ -9,18 +9,21 @@ import type { FoundAnomaly } from '../data/anomalies.ts';
 import { describeOperation, labelOf, outcomeMeaning } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds, duration } from '../data/format.ts';
-import { visible } from '../data/text.ts';
+import { laneLabel, visible } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
-import type { ViolationWindow } from '../data/violationWindow.ts';
+import { tagOf, type ViolationWindow } from '../data/violationWindow.ts';
 import { bandHeight, bandRows, FaultRows, head } from './faultRows.tsx';
 import { round } from './frame.tsx';
-import { barTop, laneHeight, layOut, type LaneBar, type LaneLayout } from './lanes.ts';
+import { barHeight, barTop, laneHeight, layOut, type LaneBar, type LaneLayout } from './lanes.ts';
 import { LegalOrder } from './legalOrder.tsx';
+import { processName } from '../../harness/checkers/describe.ts';
+import { Dependencies } from './dependencies.tsx';
 
-const barHeight = 14;
 const leftMargin = 112;
 const drawingWidthMin = 1020;
 const barWidthMin = 18;
+/** Keeps the arrows of a cycle apart. */
+const cycleBarWidthMin = 150;
 /** A diagram this wide is still legible when scaled down by a third. */
 const phoneWidthMax = 540;
 
@@ -44,9 +47,8 @@ const untranslated = (english: string): string => english;
  * nothing.
  */
 export function SwimLanes(props: SwimLanesProps): JSX.Element {
-  const { window, of } = props;
-  const narrow = of === 'minimal' ? layoutOf(window, 0) : undefined;
-  const wide = layoutOf(window, drawingWidthMin);
+  const narrow = props.of === 'minimal' ? layoutOf(props, 0) : undefined;
+  const wide = layoutOf(props, drawingWidthMin);
   if (narrow === undefined || leftMargin + narrow.width > phoneWidthMax)
     return <Drawing {...props} layout={wide} />;
   return (
@@ -57,8 +59,17 @@ export function SwimLanes(props: SwimLanesProps): JSX.Element {
   );
 }
 
-function layoutOf({ shown }: ViolationWindow, widthMin: number): LaneLayout {
-  return layOut(shown, { widthMin, labelWidth, barWidthMin });
+function layoutOf({ window, found }: SwimLanesProps, widthMin: number): LaneLayout {
+  const tagWidth = ({ index }: TimedOperation): number => (tagOf(found.anomaly, index) === '' ? 0 : 36);
+  const first = (found.anomaly.dependencies ?? []).flatMap(({ from }) =>
+    window.shown.filter(({ index }) => index === from),
+  );
+  return layOut(window.shown, {
+    first,
+    widthMin,
+    labelWidth: (one) => labelWidth(one) + tagWidth(one),
+    barWidthMin: first.length > 0 ? cycleBarWidthMin : barWidthMin,
+  });
 }
 
 interface DrawingProps extends SwimLanesProps {
@@ -108,8 +119,13 @@ function Drawing(props: DrawingProps): JSX.Element {
           <g transform={`translate(0 ${top})`}>
             <Lanes layout={layout} />
             {layout.bars.map((bar) => (
-              <Bar key={bar.operation.index} {...{ bar, window, translate, isTimed }} />
+              <Bar
+                key={bar.operation.index}
+                {...{ bar, window, translate, isTimed }}
+                tag={tagOf(found.anomaly, bar.operation.index)}
+              />
             ))}
+            <Dependencies layout={layout} found={found} />
             {!isMinimal && <LegalOrder layout={layout} found={found} translate={translate} />}
           </g>
         </g>
@@ -120,7 +136,7 @@ function Drawing(props: DrawingProps): JSX.Element {
               y: head + at * bandHeight + 14,
             })),
             ...layout.lanes.map((process, lane) => ({
-              name: `process ${process}`,
+              name: laneLabelIn(window, process),
               y: top + lane * laneHeight + laneHeight / 2 + 4,
             })),
           ]}
@@ -130,6 +146,11 @@ function Drawing(props: DrawingProps): JSX.Element {
       </svg>
     </div>
   );
+}
+
+function laneLabelIn({ shown }: ViolationWindow, process: number): string {
+  const first = shown.find(({ operation }) => operation.invocation.process === process);
+  return laneLabel(processName(first?.operation.invocation ?? { process }));
 }
 
 /** Long labels would make the diagram wide and sparse. A bar's tooltip has a longer description. */
@@ -249,7 +270,9 @@ function Bar({
   window,
   translate,
   isTimed,
+  tag,
 }: Translating & {
+  readonly tag: string;
   readonly isTimed: boolean;
   readonly bar: LaneBar;
   readonly window: ViolationWindow;
@@ -259,7 +282,7 @@ function Bar({
   const { invocation } = operation.operation;
   const offending = window.offending.has(operation);
   const culprit = operation === window.culprit;
-  const label = translate(labelOf(operation.operation, labelLengthMax));
+  const label = `${tag && `${tag}: `}${translate(labelOf(operation.operation, labelLengthMax))}`;
   const solidTo = isOpenEnded ? Math.min(to, from + labelWidth(operation)) : to;
   const times = isOpenEnded
     ? `from ${atSeconds(startNs)}`
@@ -281,7 +304,7 @@ function Bar({
       </text>
       <title>
         {translate(
-          `event ${index}: ${describeOperation(operation.operation, 300)} by process ${invocation.process}${isTimed ? `, ${times}` : ''}; ${outcomeMeaning[outcome]}`,
+          `event ${index}: ${describeOperation(operation.operation, 300)} by process ${processName(invocation)}${isTimed ? `, ${times}` : ''}; ${outcomeMeaning[outcome]}`,
         )}
       </title>
     </g>

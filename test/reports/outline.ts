@@ -11,7 +11,7 @@ export function decoded(text: string): string {
 }
 
 export function outlineOf(html: string): string {
-  const body = html.slice(html.indexOf('<body>'));
+  const body = html.slice(html.indexOf('<body>')).replace(/<script[^]*?<\/script>/g, '');
   const lines = [...body.matchAll(landmarks)].map(([, element = '', attributes = '', text = '']) => {
     const [, id] = / id="([^"]*)"/.exec(` ${attributes}`) ?? [];
     const name = element.replace(/ class="(.*)"/, '.$1');

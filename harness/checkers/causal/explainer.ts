@@ -1,7 +1,7 @@
 /** Describes sequences of operations: "process 1 wrote 5 to x (ops 0–1); process 2 read that (ops 2–3), then …". */
 import type { Operation } from '../../contract/event.ts';
 import { describeValue } from '../../specs/describe.ts';
-import { casPairOf, valueSeenBy, describeAction } from '../describe.ts';
+import { casPairOf, valueSeenBy, describeAction, processName } from '../describe.ts';
 import { anomalyOfRows } from '../explain.ts';
 import { fromInitial, none, type ReadsFrom } from '../readsFrom.ts';
 import type { Path } from './paths.ts';
@@ -44,8 +44,8 @@ export class Explainer {
     return text;
   }
 
-  process(id: number): number | 'nemesis' {
-    return this.operation(id).invocation.process;
+  process(id: number): string {
+    return processName(this.operation(id).invocation);
   }
 
   /** The key, or `the value` if the history has no keys. */

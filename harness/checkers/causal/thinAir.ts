@@ -1,6 +1,6 @@
 /** Reads of values that were never written (ThinAirRead), which no causal level allows. */
 import { explainUnwritten, anomalyOfRows } from '../explain.ts';
-import { valueSeenBy, describeAction } from '../describe.ts';
+import { valueSeenBy, describeAction, processName } from '../describe.ts';
 import type { ReadsFrom } from '../readsFrom.ts';
 import { explainedMax } from './explain.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
@@ -14,7 +14,7 @@ export function explainThinAir({ history, thinAir }: ReadsFrom): Anomaly[] {
       row,
       history.events.values.idOf(valueSeenBy(operation)),
     );
-    const read = `process ${operation.invocation.process} ${describeAction(operation, { isRead: true })}`;
+    const read = `process ${processName(operation.invocation)} ${describeAction(operation, { isRead: true })}`;
     return anomalyOfRows(history, 'ThinAirRead', [row, ...rows], `${read}, but ${words}`);
   });
 }

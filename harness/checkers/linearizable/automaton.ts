@@ -115,8 +115,8 @@ export class Automaton {
   }
 
   /** Formats a state for display. */
-  describeState(state: number): string {
-    return this.spec.describeState?.(this.states[state]) ?? this.nameOf(state);
+  describeState(state: number, process?: string): string {
+    return this.spec.describeState?.(this.states[state], process) ?? this.nameOf(state);
   }
 
   /** The path of a state (see `SequentialSpec.pathOf`); the spec must have paths. */

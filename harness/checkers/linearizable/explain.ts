@@ -11,13 +11,13 @@ import type { Operation } from '../../contract/event.ts';
 import type { Json } from '../../base/json.ts';
 import { sameValue } from '../../specs/describe.ts';
 import type { Values } from '../../specs/spec.ts';
-import { inconsistent, type Automaton } from './automaton.ts';
+import { inconsistent } from './automaton.ts';
 import { coreOf } from './core.ts';
 import type { Effort } from './effort.ts';
 import { describeOutcome, listed, describeWithResponse } from '../describe.ts';
-import type { Furthest } from './furthest.ts';
 import type { Order } from './order.ts';
 import type { Problem } from './problem.ts';
+import type { Reason, Violation } from './reason.ts';
 import {
   newOldInversion,
   explainKnown,
@@ -27,24 +27,8 @@ import {
   eventsOfRows,
 } from '../explain.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
-
-/** A key that is not linearizable. */
-export interface Violation {
-  readonly history: History;
-  readonly key: string | undefined;
-  readonly problem: Problem;
-  readonly automaton: Automaton;
-  readonly furthest: Furthest;
-  /** Whether to search for the conflicting operations, which takes a few milliseconds. */
-  readonly isDetailed: boolean;
-  readonly effort: Effort;
-}
-
-/** A reason for the violation, and the operations that it mentions. */
-interface Reason {
-  readonly sentence: string;
-  readonly rows: readonly number[];
-}
+import { clientOf } from '../../history/clientNames.ts';
+import { reasonByHolder } from './heldLock.ts';
 
 /**
  * A core larger than `describedMax` is only counted in the message. One larger than `listedMax` is also left out of
@@ -63,9 +47,10 @@ export function explain(violation: Violation): Anomaly {
   const { problem, automaton, furthest, effort } = violation;
   const { blocked } = furthest;
   const core = violation.isDetailed ? coreOf(automaton, problem, blocked, effort) : [blocked];
-  const reason = reasonByValue(violation, core) ?? reasonByStates(violation, core);
+  const reason =
+    reasonByHolder(violation) ?? reasonByValue(violation, core) ?? reasonByStates(violation, core);
   // If values repeat, the core may contain every write of the value that was read, which is too long to be useful.
-  const proof = core.length > listedMax ? [blocked] : core;
+  const proof = core.length > (reason.isComplete ? describedMax : listedMax) ? [blocked] : core;
   const ops = eventsOfRows(violation.history, [
     ...proof.map((place) => problem.row[place] as number),
     ...reason.rows,
@@ -74,7 +59,7 @@ export function explain(violation: Violation): Anomaly {
     kind: 'non-linearizable',
     ops,
     explanation: `${describeOutcome(operationAt(violation, blocked))}, but ${reason.sentence}.${caveat(effort)}`,
-    prefix: prefixOf(furthest.order, problem, automaton),
+    prefix: prefixOf(violation.history, furthest.order, violation),
     ...(violation.key === undefined ? {} : { key: violation.key }),
   };
 }
@@ -84,17 +69,23 @@ export function caveat({ isCutShort }: Effort): string {
   return isCutShort ? ' (The search ran out of budget; an earlier or smaller counterexample may exist.)' : '';
 }
 
-/** Converts an order to the `prefix` field of an anomaly. */
+/** The last steps of an order, each with the state after it: the `prefix` field of an anomaly. */
 export function prefixOf(
+  { events }: History,
   { length, place, state }: Order,
-  { start }: Problem,
-  automaton: Automaton,
+  { problem: { start }, automaton }: Pick<Violation, 'problem' | 'automaton'>,
+  stepsMax = prefixMax,
 ): { readonly op: number; readonly state: string }[] {
-  const from = Math.max(0, length - prefixMax);
-  return Array.from({ length: length - from }, (_, at) => ({
-    op: start[place[from + at] as number] as number,
-    state: automaton.describeState(state[from + at] as number),
-  }));
+  const steps = [];
+  let changer: string | undefined;
+  for (let at = 0; at < length; at++) {
+    const op = start[place[at] as number] as number;
+    if (state[at] !== (state[at - 1] ?? automaton.initial))
+      changer = clientOf(events, events.process[op] ?? 0);
+    if (at >= length - stepsMax)
+      steps.push({ op, state: automaton.describeState(state[at] as number, changer) });
+  }
+  return steps;
 }
 
 function operationAt({ history, problem }: Violation, place: number): Operation {

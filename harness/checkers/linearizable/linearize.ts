@@ -11,6 +11,7 @@ import { atMost } from '../budget.ts';
 import type { Budget } from '../checker.ts';
 import { attempt } from './attempt.ts';
 import { Effort, explanationShare } from './effort.ts';
+import { prefixOf } from './explain.ts';
 import { furthestOf } from './furthest.ts';
 import { orderOf, type Order } from './order.ts';
 import { partsOf } from './parts.ts';
@@ -45,7 +46,7 @@ export function linearize(
       const search = searchOf(history, rows, spec, initial, { wordsLeft: limit(wordLimits) });
       found.push({
         ...(key !== noName && { key: history.events.keyNames.get(key) }),
-        ...longestOrder(search, limit(nodeLimits), limit(wordLimits), budget),
+        ...longestOrder(history, search, limit(nodeLimits), limit(wordLimits), budget),
       });
     } catch (error) {
       if (!(error instanceof SpecError)) throw error;
@@ -54,16 +55,19 @@ export function linearize(
   return found;
 }
 
-function longestOrder(search: Search, nodesMax: number, wordsMax: number, budget: Budget): Linearization {
+function longestOrder(
+  history: History,
+  search: Search,
+  nodesMax: number,
+  wordsMax: number,
+  budget: Budget,
+): Linearization {
   const { automaton, problem, window } = search;
   while (search.status === 'searching' && search.nodes < nodesMax)
     if (!budget.spend(search.run(nodesPerSpend))) break;
   const described = (order: Order | undefined): Pick<Linearization, 'initial' | 'steps'> => ({
     initial: automaton.describeState(automaton.initial),
-    steps: Array.from(order?.place ?? [], (place, at) => ({
-      op: problem.start[place] as number,
-      state: automaton.describeState(order?.state[at] as number),
-    })),
+    steps: order ? prefixOf(history, order, search, Infinity) : [],
   });
   if (search.status === 'linearizable') return { valid: true, ...described(orderOf(search, window.count)) };
 

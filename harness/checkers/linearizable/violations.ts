@@ -113,7 +113,7 @@ export class Violations {
     const search = searchOf(this.history, ascending, this.spec, this.initial, allowance);
     search.run(nodesForPrefixMax);
     if (search.status !== 'not-linearizable') return [];
-    return prefixOf(furthestOf(search, effort).order, search.problem, search.automaton);
+    return prefixOf(this.history, furthestOf(search, effort).order, search);
   }
 }
 

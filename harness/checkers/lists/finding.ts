@@ -2,7 +2,7 @@
 import type { Json } from '../../base/json.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { garbageRead, anomalyOfRows } from '../explain.ts';
-import { describeAction } from '../describe.ts';
+import { describeAction, processName } from '../describe.ts';
 import { none, type Lists } from './lists.ts';
 import type { Orders } from './orders.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
@@ -28,7 +28,7 @@ export function action({ history, row }: Lists, node: number): string {
 /** `process 1 appended 3 to x (ops 0–1)`. */
 export function act(lists: Lists, node: number): string {
   const { invocation } = lists.history.operation(lists.row[node] ?? 0);
-  return `process ${invocation.process} ${action(lists, node)}`;
+  return `process ${processName(invocation)} ${action(lists, node)}`;
 }
 
 /** The element that an append added. */

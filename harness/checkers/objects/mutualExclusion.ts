@@ -15,7 +15,8 @@ import { lock } from '../../specs/lock.ts';
 import { ownerIn, ownerLock, reentrantLock } from '../../specs/ownerLock.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { reference } from '../describe.ts';
+import { processName, reference } from '../describe.ts';
+import { failedRelease } from '../failedRelease.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import { checkTokens } from './fencingTokens.ts';
 import { Findings } from './findings.ts';
@@ -25,6 +26,10 @@ import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 
 /** Locks that are held until they are explicitly released. */
 const heldLocks: readonly string[] = [lock.name, ownerLock.name, reentrantLock.name];
+
+/** Why this check can hold for a history that is not linearizable. */
+export const holdingRule =
+  'it counts a holder only until a release that may have freed the lock is invoked; without owners, that release can be by any process, and can overlap the acquire';
 
 /**
  * Checks that holders do not overlap or, for `fenced-lock`, that tokens increase. `initial` is the initial owner of
@@ -36,7 +41,7 @@ export function mutualExclusion(
 ): Checker {
   return {
     name: 'mutual-exclusion',
-    meaning: 'a lock has at most one holder at a time',
+    meaning: `a lock has at most one holder at a time${heldLocks.includes(spec.name) ? `; ${holdingRule}` : ''}`,
     check: (history, budget) => check(history, budget, spec, initial),
   };
 }
@@ -172,10 +177,18 @@ function report(history: History, findings: Findings, { row: first, to }: Hold, 
       [second],
       (acquired) => `${acquired} succeeded while the initial owner held the lock, and ${until}`,
     );
-  else
-    findings.add('two-holders', [first, second], (_, acquired) => {
+  else {
+    const isExplained = findings.explains('two-holders');
+    const release = isExplained
+      ? failedRelease(history, first, history.operations.end[second] ?? 0)
+      : undefined;
+    const rows = release === undefined ? [first, second] : [first, second, release];
+    findings.add('two-holders', rows, (_, acquired) => {
       const held = history.operation(first);
-      const holder = `process ${held.invocation.process} held the lock (${reference(held)})`;
-      return `${acquired} succeeded while ${holder}, and ${until}`;
+      const holder = `process ${processName(held.invocation)} held the lock (${reference(held)})`;
+      const kept =
+        release === undefined ? until : `its release (${reference(history.operation(release))}) failed`;
+      return `${acquired} succeeded while ${holder}, and ${kept}`;
     });
+  }
 }

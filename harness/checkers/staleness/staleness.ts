@@ -4,6 +4,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { shareOf } from '../budget.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { notAccesses } from '../conclude.ts';
+import { counted } from '../describe.ts';
 import { kAtomic } from './kAtomic.ts';
 import { stalenessOf, type StalenessOptions, type StalenessReport } from './stalenessOf.ts';
 import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
@@ -96,13 +97,21 @@ const fraction = (part: number, whole: number): number => (whole === 0 ? 0 : par
 /** Summarises a `staleness` verdict in one line: `2 of 31 reads were stale, by at most 1 version and 12.3 ms; …`. */
 export function summarizeStaleness({ stats }: Verdict): string {
   const { reads = 0, staleReads = 0, ageMaxMs, versionsBehindMax = 0, leastK: k, deltaMs } = stats;
-  if (reads === 0) return 'the history has no read whose staleness can be measured';
+  const { unjudgedReads = 0 } = stats;
+  const unjudged = `could not be judged, because no single write explains ${unjudgedReads === 1 ? 'its value' : 'their values'}`;
+  if (reads === 0)
+    return unjudgedReads === 0
+      ? 'the history has no read whose staleness can be measured'
+      : `the staleness of ${counted(unjudgedReads, 'read')} ${unjudged}`;
   const behind = [
     `${versionsBehindMax} ${versionsBehindMax === 1 ? 'version' : 'versions'}`,
     ...(ageMaxMs === undefined ? [] : [milliseconds(ageMaxMs)]),
   ].join(' and ');
+  const stale = `were stale${staleReads === 0 ? '' : `, by at most ${behind}`}`;
+  if (unjudgedReads > 0)
+    return `${staleReads} of ${reads} judged reads ${stale}; ${unjudgedReads} more ${unjudged}`;
   return [
-    `${staleReads} of ${reads} reads were stale${staleReads === 0 ? '' : `, by at most ${behind}`}`,
+    `${staleReads} of ${reads} reads ${stale}`,
     ...(k === undefined
       ? []
       : [`every read returned ${k === 1 ? 'the latest value' : `one of the last ${k} values`}`]),

@@ -11,6 +11,8 @@ import { clockOf } from './clock.ts';
 import { measureReads, unmatchedReads, type MeasuredRead } from './reads.ts';
 import { SlackNeeded } from './slackNeeded.ts';
 import { versionsByKey } from './versions.ts';
+import { okType } from '../../history/columns/events.ts';
+import { failOutcome } from '../../history/columns/operations.ts';
 
 export interface StalenessOptions {
   /** The initial value of every key. */
@@ -38,7 +40,7 @@ export interface Bucket {
 export interface StalenessReport {
   /** Completed reads whose version is known. */
   readonly reads: number;
-  /** Reads of values that were written several times, never, or only later. */
+  /** Reads of values that were written several times, never, or only later, and ignored reads of nil. */
   readonly unjudged: number;
   /** A lower bound on the reads that started after a newer version had been acknowledged. */
   readonly stale: number;
@@ -84,6 +86,7 @@ export function stalenessOf(
 
   const clock = clockOf(history.events);
   const tally = new Tally();
+  tally.unjudged = ignoredReads(history);
   const slack = new SlackNeeded(clock, scratchOf(history.events).atEvent, options.budget ?? unlimited);
   for (const [key, versions] of versionsByKey(accesses, initial)) {
     tally.unjudged += unmatchedReads(key, versions);
@@ -93,6 +96,11 @@ export function stalenessOf(
     slack.add(versions);
   }
   return { ...tally.report(), ...slack.report() };
+}
+
+/** The reads that succeeded, but count as failed because they returned nil (`Reading.nilRead`). */
+function ignoredReads({ operations: { outcome, completion }, events: { type } }: History): number {
+  return outcome.filter((each, row) => each === failOutcome && type[completion[row] ?? 0] === okType).length;
 }
 
 /** Accumulates read measurements. */

@@ -7,14 +7,24 @@ import { unknownSource } from './inference.ts';
 import { explainCycle, evidenceOf } from './explainCycle.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
 import type { Analysis } from './analysis.ts';
+import { dependency, keyField } from './dependencies.ts';
 
 export function findingAnomaly(analysis: Analysis, { kind, txns, key, explain }: Finding): Anomaly {
-  const text = key < 0 ? '' : analysis.txns.keyText(key);
+  const [one = 0, other = 0] = txns;
   return {
     kind,
     ...witnessOf(analysis, txns),
     explanation: explain(),
-    ...(text === '' ? {} : { key: text.startsWith('"') ? (JSON.parse(text) as string) : text }),
+    ...keyField(analysis, key),
+    // Each of the two read a value that the other overwrote.
+    ...(kind === 'lost-update' && {
+      dependencies: [
+        dependency(analysis, [one, other], 'rw', key),
+        dependency(analysis, [other, one], 'rw', key),
+      ],
+    }),
+    // Either of the two reads may be the wrong one.
+    ...(kind === 'incompatible-order' && one !== other && { dependencies: [] }),
   };
 }
 
@@ -23,7 +33,7 @@ export function cycleAnomaly(analysis: Analysis, { kind, steps }: Cycle): Anomal
     const pair = evidenceOf(analysis, step);
     return pair ? [step.from, pair.before, pair.after] : [step.from];
   });
-  return { kind, ...witnessOf(analysis, txns), explanation: explainCycle(analysis, steps) };
+  return { kind, ...witnessOf(analysis, txns), ...explainCycle(analysis, steps) };
 }
 
 /** A sub-history with more transactions than this is too large to be a useful explanation. */

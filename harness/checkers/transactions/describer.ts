@@ -4,6 +4,7 @@ import { describeValue } from '../../specs/describe.ts';
 import { reference } from '../describe.ts';
 import { appendMicro, readMicro } from '../../history/columns/microScanner.ts';
 import { noToken, type Transactions } from './transactions.ts';
+import { clientOf } from '../../history/clientNames.ts';
 
 /** Longer texts are truncated. */
 const textMax = 72;
@@ -32,9 +33,9 @@ export class Describer {
     return `[${this.micros(txn)}] by process ${this.process(txn)} (${this.where(txn)})`;
   }
 
-  process(txn: number): number | string {
+  process(txn: number): string {
     const { operations, events } = this.txns.history;
-    return events.processes.processOf(operations.process[txn] ?? 0);
+    return clientOf(events, operations.process[txn] ?? 0);
   }
 
   /** `ops 10–11`. */

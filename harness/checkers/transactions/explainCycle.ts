@@ -5,17 +5,27 @@ import { readMicro } from '../../history/columns/microScanner.ts';
 import { orderStep, type Step } from './shortestCycle.ts';
 import { noToken, type Transactions } from './transactions.ts';
 import type { Analysis } from './analysis.ts';
+import type { Anomaly } from '../../contract/verdict.ts';
+import { dependencyOfStep, invocationOf } from './dependencies.ts';
+
+type Explained = Pick<Anomaly, 'explanation' | 'transactions' | 'dependencies'>;
 
 /** The middle of a longer cycle is elided. */
 const stepsMax = 12;
 
 /** `Let T1 = …, T2 = …. Then T1 < T2, because …; however, T2 < T1, because …: a contradiction.` */
-export function explainCycle(analysis: Analysis, found: readonly Step[]): string {
+export function explainCycle(analysis: Analysis, found: readonly Step[]): Explained {
   const steps = rotated(found);
   const shown = steps.length <= stepsMax ? steps : [...steps.slice(0, stepsMax - 1), ...steps.slice(-1)];
-  const { who, name } = introduce(analysis, [...new Set(shown.flatMap(({ from, to }) => [from, to]))]);
+  const { who, name, transactions } = introduce(analysis, [
+    ...new Set(shown.flatMap(({ from, to }) => [from, to])),
+  ]);
   const omitted = shown.length < steps.length ? [`… (${steps.length} steps in all)`] : [];
-  return `${who} Then ${cycleText(analysis, shown, name, omitted)}: a contradiction.`;
+  return {
+    explanation: `${who} Then ${cycleText(analysis, shown, name, omitted)}: a contradiction.`,
+    transactions,
+    dependencies: steps.map((step) => dependencyOfStep(analysis, step)),
+  };
 }
 
 /** The cycle that results from assuming an order for pairs of transactions whose order is unknown. */
@@ -29,13 +39,14 @@ export function explainCases(
   analysis: Analysis,
   txns: readonly number[],
   cases: readonly ExplainedCase[],
-): string {
-  const { who, name } = introduce(analysis, txns);
+): Explained {
+  const { who, name, transactions } = introduce(analysis, txns);
   const sentences = cases.map(({ assumed, steps }) => {
     const conditions = assumed.map(([first, second]) => `${name(first)} < ${name(second)}`);
     return ` If ${conditions.join(' and ')}, then ${consequence(analysis, steps, name)}.`;
   });
-  return `${who}${sentences.join('')} So no order of these transactions explains their reads.`;
+  const explanation = `${who}${sentences.join('')} So no order of these transactions explains their reads.`;
+  return { explanation, transactions, dependencies: [] };
 }
 
 /** Lists the transactions when there are too many for a written proof. */
@@ -62,7 +73,11 @@ function consequence(analysis: Analysis, steps: readonly Step[], name: (txn: num
 function introduce(analysis: Analysis, txns: readonly number[]) {
   const name = (txn: number): string => `T${txns.indexOf(txn) + 1}`;
   const who = txns.map((txn) => `${name(txn)} = ${analysis.describer.what(txn)}`);
-  return { who: `Let ${who.join(', ')}.`, name };
+  return {
+    who: `Let ${who.join(', ')}.`,
+    name,
+    transactions: txns.map((txn) => invocationOf(analysis, txn)),
+  };
 }
 
 /** Explains why each transaction precedes the next, and the last precedes the first. */

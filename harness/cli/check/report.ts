@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { plural } from '../../../reports/data/format.ts';
-import { legible, visible } from '../../../reports/data/text.ts';
+import { legible } from '../../../reports/data/text.ts';
 import { en } from '../../../reports/story/en.ts';
 import { isKeyless, listed, reference } from '../../checkers/describe.ts';
 import { stats } from '../../results/evidence/successes.ts';
@@ -17,10 +17,11 @@ import type { Output, SequentialSpec } from '../../specs/spec.ts';
 import type { CheckInput } from '../../engine/check/input.ts';
 import type { CheckedFile } from '../../engine/check/evaluate.ts';
 import { operationsAt } from '../../history/operationsAt.ts';
-import { drawingOf } from '../../../reports/drawing.ts';
+import { drawingOf, laneName } from '../../../reports/drawing.ts';
 import { explainStored } from '../../engine/explainStored.ts';
 import { explanationLines, marked } from '../summary.ts';
 import type { Anomaly, Validity, Verdict } from '../../contract/verdict.ts';
+import { holdingRule } from '../../checkers/objects/mutualExclusion.ts';
 
 const verdictWords = new Map<Validity, string>([
   [true, 'holds'],
@@ -50,19 +51,9 @@ export function describeFile(checked: CheckedFile): string {
   const headline = gap === undefined ? name : `${name}: ${gap.text}`;
   const reasons =
     problem === undefined
-      ? withProcessNames(reasonsOf(checked), checked.input.recording.processNames)
+      ? reasonsOf(checked)
       : ['  not checked:', ...problem.explanation.split('\n').map((line) => `    ${line}`)];
   return `${marked(valid, legible(headline))}\n${legible(reasons.join('\n'))}\n`;
-}
-
-/** Adds the file's own name for a process to each line that mentions its number: `process 2 (quito, ops 4–5)`. */
-function withProcessNames(lines: readonly string[], names?: ReadonlyMap<number, string>): readonly string[] {
-  return lines.map((line) =>
-    line.replaceAll(/\bprocess (\d+)\b( \()?/g, (text, number: string, bracket?: string) => {
-      const name = names?.get(Number(number));
-      return name === undefined ? text : `process ${number} (${visible(name, 40)}${bracket ? ', ' : ')'}`;
-    }),
-  );
 }
 
 /** How a table was read. Operations and statuses are listed only if they were renamed. */
@@ -112,7 +103,14 @@ function reasonsOf({ row, input, outcome }: CheckedFile): readonly string[] {
   for (const { name, verdict } of verdicts) {
     // The explanation of a run replaces the checkers' proofs.
     const isExplained = explanation.length > 0 && verdict.valid === false;
-    if (gaps.includes(verdict.reason ?? '')) lines.push(`  ${name} ${verdictWords.get(verdict.valid)}`);
+    if (
+      name === 'mutual-exclusion' &&
+      verdict.valid === true &&
+      row.valid === false &&
+      'held' in verdict.stats
+    )
+      lines.push(`  ${name} holds, because ${holdingRule}`);
+    else if (gaps.includes(verdict.reason ?? '')) lines.push(`  ${name} ${verdictWords.get(verdict.valid)}`);
     else
       lines.push(
         ...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, input, printed),
@@ -235,9 +233,9 @@ function describeMinimal(
 
 function describeOperation(operation: Operation, spec: SequentialSpec): string {
   const { invocation, completion } = operation;
-  const { f, value, key, process } = invocation;
+  const { f, value, key } = invocation;
   const output: Output = completion?.type === 'ok' ? { value: completion.value } : 'unknown';
   const what = spec.describe({ f, value }, output);
   const on = isKeyless(invocation) ? '' : `${elideMiddle(String(key))}: `;
-  return `p${process}  ${on}${what} (${reference(operation)})`;
+  return `${laneName(invocation)}  ${on}${what} (${reference(operation)})`;
 }

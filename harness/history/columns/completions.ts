@@ -4,6 +4,7 @@ import type { History } from './history.ts';
 import { noName, type Values } from './interner.ts';
 import { MicroScanner, readMicro } from './microScanner.ts';
 import { noEvent, okOutcome } from './operations.ts';
+import { clientOf } from '../clientNames.ts';
 
 /**
  * Throws MalformedHistory if a completion has a different operation name or key from its invocation. A completion may
@@ -128,6 +129,6 @@ class Transactions {
   }
 }
 
-function malformed({ processes, process }: History['events'], index: number, what: string): MalformedHistory {
-  return new MalformedHistory(index, `process ${processes.processOf(process[index] ?? 0)} ${what}`);
+function malformed(events: History['events'], index: number, what: string): MalformedHistory {
+  return new MalformedHistory(index, `process ${clientOf(events, events.process[index] ?? 0)} ${what}`);
 }

@@ -49,6 +49,8 @@ export interface Events {
   readonly nodeNames: Names;
   readonly values: Values;
   readonly processes: Processes;
+  /** What the file calls its clients, by process code. A process that it calls by its own number has no entry. */
+  readonly clientNames?: ReadonlyMap<number, string>;
   readonly errors: Errors;
   /** The events marked `:final? true`: reads made after the system had time to converge. */
   readonly finalReads?: ReadonlySet<number>;

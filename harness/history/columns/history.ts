@@ -7,7 +7,7 @@
  * the history (`readAs`), not to a checker.
  */
 import type { NodeId } from '../../base/ids.ts';
-import { findingEvents, type Op, type Operation } from '../../contract/event.ts';
+import { findingEvents, type Op, type Operation, type Process } from '../../contract/event.ts';
 import { Errors } from './errors.ts';
 import { EventColumns } from './eventColumns.ts';
 import { nemesisProcess, opTypes, defaultReading, type Events, type Reading } from './events.ts';
@@ -66,10 +66,12 @@ export class History {
     const error = this.events.errors.of(index);
     const keyId = key[index] ?? noName;
     const nodeId = node[index] ?? noName;
+    const processName = this.events.clientNames?.get(process[index] ?? 0);
     return {
       index,
       timeNs: timeNs[index] ?? 0,
       process: this.events.processes.processOf(process[index] ?? 0),
+      ...(processName === undefined ? {} : { processName }),
       type: opTypes[type[index] ?? 0] ?? 'info',
       f: fNames.get(f[index] ?? 0),
       ...(keyId === noName ? {} : { key: keyNames.get(keyId) }),
@@ -158,6 +160,7 @@ export class HistoryBuilder {
   readonly values = new Values();
   readonly processes = new Processes();
   readonly errors = new Errors();
+  private readonly clientNames = new Map<number, string>();
   private readonly columns: EventColumns;
   /** For each key id, the number of events in which the key was not a string. */
   private readonly nonStringKeys: number[] = [];
@@ -175,6 +178,7 @@ export class HistoryBuilder {
   append(op: Op): void {
     const value = this.values.idOf(op.value);
     if (op.error !== undefined) this.errors.add(this.length, this.errors.texts.idOf(op.error));
+    if (op.processName !== undefined) this.nameProcess(op.process, op.processName);
     this.appendIds(
       opTypes.indexOf(op.type),
       this.processes.codeOf(op.process),
@@ -199,6 +203,10 @@ export class HistoryBuilder {
     this.columns.push(type, process, f, key, value, timeNs, node);
   }
 
+  nameProcess(process: Process, name: string): void {
+    this.clientNames.set(this.processes.codeOf(process), name);
+  }
+
   /** Records that a key was not a string in this many events, because 1 and "1" are different keys. */
   countNonStringKey(name: string, events = 1): void {
     const id = this.keyNames.idOf(name);
@@ -207,7 +215,7 @@ export class HistoryBuilder {
 
   /** Returns the history. The builder must not be used afterwards. */
   build(reading: Reading = defaultReading): History {
-    const { length, fNames, keyNames, nodeNames, values, processes, errors } = this;
+    const { length, fNames, keyNames, nodeNames, values, processes, clientNames, errors } = this;
     const columns = this.columns.filled();
     const twoKeys = this.findAmbiguousKey(columns.key);
     return new History(
@@ -219,6 +227,7 @@ export class HistoryBuilder {
         nodeNames,
         values,
         processes,
+        ...(clientNames.size > 0 && { clientNames }),
         errors,
         ...(twoKeys !== undefined && { twoKeys }),
       },

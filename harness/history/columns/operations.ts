@@ -16,6 +16,7 @@ import {
 } from './events.ts';
 import { falseId, nullId } from './interner.ts';
 import { Numbers } from './numbers.ts';
+import { clientOf } from '../clientNames.ts';
 
 /** The operation took effect. */
 export const okOutcome = okType;
@@ -150,8 +151,8 @@ function fillIn(operations: Operations, events: Events, session: Int32Array, ses
   }
 }
 
-function malformed({ processes, process }: Events, index: number, what: string): MalformedHistory {
-  return new MalformedHistory(index, `process ${processes.processOf(process[index] ?? 0)} ${what}`);
+function malformed(events: Events, index: number, what: string): MalformedHistory {
+  return new MalformedHistory(index, `process ${clientOf(events, events.process[index] ?? 0)} ${what}`);
 }
 
 /** The number of client invocations, and the highest process code. */

@@ -9,6 +9,7 @@ import { Errors } from '../columns/errors.ts';
 import { invokeType, nemesisProcess, okType, type Events } from '../columns/events.ts';
 import type { History } from '../columns/history.ts';
 import { noEvent } from '../columns/operations.ts';
+import { withProcesses } from '../clientNames.ts';
 
 export interface ByTime {
   readonly events: Events;
@@ -70,7 +71,7 @@ export function byTime(history: History, isLoose = false): ByTime {
   const origin = Int32Array.from(timeNs, (_, index) => index);
   origin.sort((a, b) => (timeNs[a] ?? 0) - (timeNs[b] ?? 0) || (rank[a] ?? 0) - (rank[b] ?? 0) || a - b);
   return {
-    events: reordered({ ...events, process }, origin),
+    events: reordered(withProcesses(events, process), origin),
     origin,
     isOrderChosen: !isLoose && claimsOrder(events, process, rank, origin),
     isSplit: isSplit && !isLoose,

@@ -65,7 +65,13 @@ function dequeues(op: Op, inFlight: InFlight | undefined): Op[] {
   const { drain, first } = inFlight;
   return drain.map((element, at) => {
     const value = op.type === 'ok' ? element : null;
-    return { ...op, process: first + at, f: 'dequeue', value };
+    return {
+      ...op,
+      process: first + at,
+      processName: op.processName ?? String(op.process),
+      f: 'dequeue',
+      value,
+    };
   });
 }
 

@@ -11,8 +11,6 @@ export interface HistoryRead {
   readonly history: History;
   /** Irregularities that were tolerated, one sentence each. */
   readonly warnings: readonly string[];
-  /** The file's own names for its processes, by number. */
-  readonly processNames?: ReadonlyMap<number, string>;
   /** Set if invocation times are missing, so that only the order within each process is known. */
   readonly isTimeless?: boolean;
   /** Set if times have an unknown unit instead of nanoseconds. */

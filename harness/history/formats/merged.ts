@@ -48,11 +48,7 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
         }),
       );
       const { process = 'process' } = columnsOf(all.names, mapping?.columns);
-      const table = all.with(process, (row) => {
-        const [at, client] = [Math.floor((all.lines[row] ?? 0) / linesPerFile), all.cell(process, row)];
-        const { file = '' } = parts[at] ?? {};
-        return client === 'nemesis' ? client : `${at} ${keyText(client ?? basename(file, extname(file)))}`;
-      });
+      const table = all.with(process, clientsOf(all, process, parts));
       const found = readTable(table, mapping, format === csv);
       const read = { ...found, warnings: [...skipped, ...found.warnings] };
       if (read.mapped === undefined) return read;
@@ -61,6 +57,25 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
       const { origin, ...sorted } = sortedByTime(name, read.history, read.warnings);
       return { ...read, ...sorted, lineOf: (index) => read.lineOf?.(origin[index] ?? 0) ?? 1 };
     },
+  };
+}
+
+/** Names each row's client. A client without a name takes its file's, and a name in several files is qualified. */
+function clientsOf(all: Table, column: string, parts: readonly Part[]): (row: number) => string {
+  const fileOf = (row: number): string => parts[Math.floor((all.lines[row] ?? 0) / linesPerFile)]?.file ?? '';
+  const nameOf = (row: number): string =>
+    keyText(all.cell(column, row) ?? basename(fileOf(row), extname(fileOf(row))));
+  const firstFiles = new Map<string, string>();
+  // A file called `nemesis` holds a client.
+  const shared = new Set(['nemesis']);
+  for (let row = 0; row < all.length; row++) {
+    const name = nameOf(row);
+    if (!firstFiles.has(name)) firstFiles.set(name, fileOf(row));
+    else if (firstFiles.get(name) !== fileOf(row)) shared.add(name);
+  }
+  return (row) => {
+    const name = nameOf(row);
+    return shared.has(name) && all.cell(column, row) !== 'nemesis' ? `${fileOf(row)}:${name}` : name;
   };
 }
 

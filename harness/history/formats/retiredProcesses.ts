@@ -4,6 +4,7 @@
  */
 import { infoType, invokeType, nemesisProcess, type Events } from '../columns/events.ts';
 import { unnamedProcess } from './ednEvents.ts';
+import { clientOf, withProcesses } from '../clientNames.ts';
 
 const retired = -3;
 /**
@@ -55,11 +56,14 @@ export function retireProcesses(events: Events): Renumbered {
     process[index] = code === retired ? given : code;
     current.set(given, type[index] === infoType ? retired : code);
   }
-  return { events: { ...events, process }, warnings: first === undefined ? [] : [warningOf(events, first)] };
+  return {
+    events: withProcesses(events, process),
+    warnings: first === undefined ? [] : [warningOf(events, first)],
+  };
 }
 
-function warningOf({ processes }: Events, first: number): string {
-  const name = first === unnamedProcess ? 'without a number' : processes.processOf(first);
+function warningOf(events: Events, first: number): string {
+  const name = first === unnamedProcess ? 'without a number' : clientOf(events, first);
   return (
     'some processes continue after an operation with an unknown outcome (for example, ' +
     `process ${name}); Ordeal assigns their later operations to new processes`

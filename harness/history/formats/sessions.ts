@@ -22,6 +22,7 @@ import type { HistoryFormat, HistoryRead } from './format.ts';
 import { linesOf, type Line } from './lines.ts';
 import { pairedEvents } from './pairedEvents.ts';
 import { transactionF } from './transactions.ts';
+import { shownName } from '../clientNames.ts';
 
 /** DBCop writes the whole history on one line. */
 const documentBytesMax = 256 * 1024 * 1024;
@@ -38,13 +39,16 @@ type Micro = readonly [f: 'r' | 'w', key: Json, value: Json];
 class Transactions {
   private readonly micros: Micro[][] = [];
   private readonly sessions: string[] = [];
+  /** The file's own session number for each transaction, if its form has them. */
+  private readonly names: (string | undefined)[] = [];
   private readonly types: OpType[] = [];
   private readonly lines = new GrowableArray(Int32Array);
   private readonly written = new Set<string>();
 
   /** Starts a transaction and returns its number. */
-  begin(session: string, type: OpType, line: number): number {
+  begin(session: string, type: OpType, line: number, name?: string): number {
     this.sessions.push(session);
+    this.names.push(name);
     this.types.push(type);
     this.lines.push(line);
     return this.micros.push([]) - 1;
@@ -68,7 +72,11 @@ class Transactions {
       if (micros.length === 0) continue;
       const session = this.sessions[at] ?? '';
       let client = processes.get(session);
-      if (client === undefined) processes.set(session, (client = processes.size));
+      if (client === undefined) {
+        processes.set(session, (client = processes.size));
+        const name = this.names[at] ?? String(client);
+        if (name !== String(client)) builder.nameProcess(client, shownName(name));
+      }
       builder.append({
         index: builder.length,
         timeNs: builder.length,
@@ -123,7 +131,7 @@ function calls(transactions: Transactions, rejectAt: RejectAt): (line: Line) => 
     const id = isAborted ? `aborted ${number}` : `${session} ${name}`;
     let transaction = started.get(id);
     if (transaction === undefined) {
-      transaction = transactions.begin(isAborted ? id : session, isAborted ? 'fail' : 'ok', number);
+      transaction = transactions.begin(isAborted ? id : session, isAborted ? 'fail' : 'ok', number, session);
       started.set(id, transaction);
     }
     if (isAborted && f === 'r') return;

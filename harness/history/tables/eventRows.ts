@@ -27,7 +27,7 @@ export function readEventRows(mapped: MappedTable): HistoryRead {
   const flagged = flaggedRows(mapped);
   const { columns, operations, statuses } = mapping;
   const builder = new HistoryBuilder();
-  const processes = new ProcessNames();
+  const processes = new ProcessNames(builder);
   const times = new Times();
   const unit = unitOfColumn(columns.time) ?? mapping.timeUnit;
   const timeNs = new Float64Array(table.length);
@@ -70,5 +70,5 @@ export function readEventRows(mapped: MappedTable): HistoryRead {
   }
   const history = new History({ ...builder.build().events, timeNs: timeNs.map((time) => time - earliest) });
   const read = pairedInEitherOrder(table.file, history, (index) => table.lines[index] ?? 1, []);
-  return { ...read, processNames: processes.names, repeatsArguments: false, hasUnknownUnit: !times.isInNs };
+  return { ...read, repeatsArguments: false, hasUnknownUnit: !times.isInNs };
 }

@@ -30,7 +30,7 @@ export function readOperationRows(mapped: MappedTable): HistoryRead {
   const { table, mapping } = mapped;
   const { columns } = mapping;
   const builder = new HistoryBuilder(2 * table.length);
-  const processes = new ProcessNames();
+  const processes = new ProcessNames(builder);
   const times = new Times();
   const intervalOf = intervalReader(mapped, times);
   const flagged = flaggedRows(mapped);
@@ -70,7 +70,6 @@ export function readOperationRows(mapped: MappedTable): HistoryRead {
     ...read,
     ...(looser && !isTimeless && { looser }),
     isTimeless,
-    processNames: processes.names,
     hasUnknownUnit: !times.isInNs,
     hasWallClocks: times.isWallClock,
     lineOf: (index) => table.lines[(origin[index] ?? 0) >> 1] ?? 1,

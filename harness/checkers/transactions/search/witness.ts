@@ -51,6 +51,7 @@ export function anomalyOf(analysis: Analysis, whole: Footprints, { part, promise
     kind: `${promise.isSnapshot ? 'G-nonadjacent' : 'G2-item'}${suffix}`,
     ...witnessOf(analysis, rows),
     explanation: explainMany(analysis, rows),
+    dependencies: [],
   };
 }
 
@@ -69,7 +70,7 @@ function anomalyOfCases(analysis: Analysis, whole: Footprints, part: Part, cases
   return {
     kind: mildest(steps.map((each) => kindOfCycle(each, graph, process))),
     ...witnessOf(analysis, rows),
-    explanation: steps.length === 1 ? explainCycle(shown, only) : explainCases(shown, rows, explained),
+    ...(steps.length === 1 ? explainCycle(shown, only) : explainCases(shown, rows, explained)),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Explains violations of read atomic and causal consistency. */
-import type { Anomaly } from '../../../contract/verdict.ts';
+import type { Anomaly, Dependency } from '../../../contract/verdict.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
 import type { Analysis } from '../analysis.ts';
 import { witnessOf } from '../anomalies.ts';
@@ -7,6 +7,7 @@ import { initialSource } from '../inference.ts';
 import type { Footprints } from '../search/footprints.ts';
 import type { Conflicts } from './conflicts.ts';
 import type { VisibilityGraph } from './graph.ts';
+import { dependency, invocationOf } from '../dependencies.ts';
 
 /** Names transactions T1, T2, … in order of first mention. */
 class TxnNames {
@@ -16,6 +17,13 @@ class TxnNames {
     if (!this.txns.includes(txn)) this.txns.push(txn);
     return `T${this.txns.indexOf(txn) + 1}`;
   };
+}
+
+/** The index of the conflict that orders these transactions, which must exist. */
+function conflictBetween(txn: number, next: number, conflicts: Conflicts | undefined): number {
+  let at = 0;
+  while (conflicts?.earlier.at(at) !== txn || conflicts.later.at(at) !== next) at++;
+  return at;
 }
 
 export class Explainer {
@@ -39,7 +47,20 @@ export class Explainer {
     });
     const last = steps.pop() ?? '';
     const kind = conflicts ? this.kind('CyclicCF') : 'G1c-process';
-    return this.anomaly(kind, names, `Then ${steps.join('; ')}; however, ${last}: a contradiction.`);
+    return {
+      ...this.anomaly(kind, names, `Then ${steps.join('; ')}; however, ${last}: a contradiction.`),
+      dependencies: cycle.map((txn, at) =>
+        this.dependency(txn, cycle[(at + 1) % cycle.length] ?? txn, conflicts),
+      ),
+    };
+  }
+
+  private dependency(txn: number, next: number, conflicts: Conflicts | undefined): Dependency {
+    const rows = [this.footprints.row[txn] ?? 0, this.footprints.row[next] ?? 0] as const;
+    if (!this.graph.seenBy(next).includes(txn))
+      return dependency(this.analysis, rows, 'ww', conflicts?.key.at(conflictBetween(txn, next, conflicts)));
+    const key = this.graph.keyBetween(next, txn);
+    return dependency(this.analysis, rows, key === undefined ? 'process' : 'wr', key);
   }
 
   /** Explains the first read that misses a write visible to its transaction. */
@@ -62,9 +83,8 @@ export class Explainer {
 
   private reason(txn: number, next: number, conflicts: Conflicts | undefined, names: TxnNames): string {
     if (this.graph.seenBy(next).includes(txn)) return this.saw(next, txn, names).replace(/,$/, '');
-    const { earlier, later, reader, key } = conflicts ?? {};
-    let at = 0;
-    while (earlier?.at(at) !== txn || later?.at(at) !== next) at++;
+    const { reader, key } = conflicts ?? {};
+    const at = conflictBetween(txn, next, conflicts);
     const viewer = reader?.at(at) ?? 0;
     const keyId = key?.at(at) ?? 0;
     const values = `${this.written(next, keyId)} instead of ${this.written(txn, keyId)}`;
@@ -105,6 +125,11 @@ export class Explainer {
   private anomaly(kind: string, { txns, of }: TxnNames, text: string): Anomaly {
     const rows = txns.map((txn) => this.footprints.row[txn] ?? 0);
     const who = txns.map((txn, at) => `${of(txn)} = ${this.analysis.describer.what(rows[at] ?? 0)}`);
-    return { kind, ...witnessOf(this.analysis, rows), explanation: `Let ${who.join(', ')}. ${text}` };
+    return {
+      kind,
+      ...witnessOf(this.analysis, rows),
+      explanation: `Let ${who.join(', ')}. ${text}`,
+      transactions: rows.map((row) => invocationOf(this.analysis, row)),
+    };
   }
 }

@@ -160,7 +160,7 @@ describe('npm run check on third-party events', () => {
     const late = 'session,event,op,value\nn,info,cut,\na,invoke,write,1\na,ok,write,1\n';
     await assert.rejects(
       check(file('a.csv', late)),
-      /a\.csv:2: process 0 completes an operation that it never/,
+      /a\.csv:2: process n completes an operation that it never/,
     );
   });
 

@@ -54,7 +54,7 @@ describe('check --merge', () => {
     ];
     const { exitCode, stdout } = await check('--merge', ...files, '--guarantee', 'sequential');
     assert.equal(exitCode, 1);
-    assert.match(stdout, /client-4\.csv \+ .*client-7\.csv \(register, 3 operations[^]*process 4/);
+    assert.match(stdout, /client-4\.csv \+ .*client-7\.csv \(register, 3 operations[^]*process client-4/);
   });
 
   it('is off by default: each file is a history', async () => {

@@ -1,0 +1,100 @@
+/** What the explorer and the diagrams show of a counterexample when a page opens. */
+import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
+import { check, renderReport, type OperationInput } from '../../harness/index.ts';
+import { pageOpener } from './chromium.ts';
+
+const reportOf = (history: readonly OperationInput[], spec: string): string =>
+  renderReport(
+    check(history, { spec, guarantee: spec === 'list-append' ? 'strict-serializable' : 'linearizable' }),
+  );
+
+/** Reads one key as empty, and appends to another. */
+const skewed = (process: number, read: string, written: string): OperationInput => ({
+  process,
+  f: 'txn',
+  input: [
+    ['r', read, null],
+    ['append', written, 1],
+  ],
+  output: [
+    ['r', read, []],
+    ['append', written, 1],
+  ],
+  call: process,
+  return: 10 + process,
+});
+
+/** A stale read, 300 operations and 40 lanes away from the write that it missed. */
+const distant: OperationInput[] = [
+  { process: 0, f: 'write', input: 1, call: 0, return: 1 },
+  { process: 1, f: 'write', input: 2, call: 2, return: 3 },
+  ...Array.from({ length: 300 }, (_, at) => ({
+    process: 2 + (at % 40),
+    f: 'read',
+    output: 2,
+    call: 4 + 2 * at,
+    return: 5 + 2 * at,
+  })),
+  { process: 50, f: 'read', output: 1, call: 700, return: 701 },
+];
+
+const textsOf = (page: Page, selector: string): Promise<string[]> => page.locator(selector).allTextContents();
+
+/** The number of outlined bars, after checking that each lies inside the explorer's frame and right of the lane names. */
+async function barsInView(page: Page): Promise<number> {
+  const [frame, names] = await Promise.all(
+    ['#stage', '#clients .margin'].map((one) => page.locator(one).boundingBox()),
+  );
+  const bars = await page.locator('#clients :is(.proof, .blamed) rect').all();
+  for (const bar of bars) {
+    const box = await bar.boundingBox();
+    assert.ok(frame && names && box);
+    assert.ok(box.x >= names.x + names.width && box.x + box.width <= frame.x + frame.width, 'horizontally');
+    assert.ok(box.y >= frame.y && box.y + box.height <= frame.y + frame.height, 'vertically');
+  }
+  return bars.length;
+}
+
+describe('a counterexample in a browser', () => {
+  const open = pageOpener();
+
+  it('labels the transactions of a write skew, joins them with arrows, and blames neither', async () => {
+    const html = reportOf([skewed(0, 'x', 'y'), skewed(1, 'y', 'x')], 'list-append');
+    const { page, consoleMessages } = await open(html, { width: 390 });
+    assert.deepEqual(
+      (await textsOf(page, '#clients .op text')).map((text) => text.slice(0, 7)),
+      ['T1: r x', 'T2: r y'],
+    );
+    assert.deepEqual(await textsOf(page, '#clients .dependency text'), ['rw x', 'rw y']);
+    assert.deepEqual((await textsOf(page, '#violation-1 .dependency text')).slice(0, 2), ['rw x', 'rw y']);
+    assert.equal(await page.locator('.blamed.op, .bar.culprit').count(), 0);
+    assert.doesNotMatch((await page.textContent('#violation-1')) ?? '', /incorrect/);
+    assert.equal(await barsInView(page), 2);
+    assert.deepEqual(consoleMessages, []);
+  });
+
+  it('shows a scattered counterexample alone, until the filter is cleared', async () => {
+    const html = reportOf(distant, 'register');
+    for (const options of [{ width: 390 }, { width: 1280, link: '#op=604' }]) {
+      const { page } = await open(html, options);
+      assert.ok((await barsInView(page)) >= 3);
+      assert.deepEqual(await textsOf(page, '#clients .blamed title'), ['read → 1']);
+      assert.match((await page.textContent('#matching')) ?? '', /^\d of 303 operations$/);
+      await page.selectOption('#filter-violation', '');
+      assert.equal(await page.textContent('#matching'), '303 operations');
+    }
+  });
+
+  it('names the holder of a lock, and shows its failed release', async () => {
+    const history: OperationInput[] = [
+      { process: 3, f: 'acquire', call: 0, return: 1 },
+      { process: 3, f: 'release', outcome: 'fail', call: 2, return: 3 },
+      { process: 0, f: 'acquire', call: 4, return: 5 },
+    ];
+    const { page } = await open(reportOf(history, 'lock'), { width: 390 });
+    assert.deepEqual(await textsOf(page, '#clients .state title'), ['free', 'held by process 3']);
+    assert.deepEqual(await textsOf(page, '#clients .op title'), ['acquire', 'release ✕', 'acquire']);
+    assert.equal(await barsInView(page), 3);
+  });
+});
