@@ -14,10 +14,11 @@ const preactNotice = '/*! Includes Preact: MIT licence, copyright (c) 2015-prese
  * the DOM, of a built-in object or of the embedded data, or be looked up by a string.
  */
 const ownMembers = `
-  arrange blamed centreOn clipped draw drawPanes drawToolbar extent faultNames fromNs hasKeys isDrawn isTimed
-  isToScale isolated labelOf lane laneHeight laneLabel laneOf lanesInView lengthOf measure merged minimap model
-  order overview ownLanes panTo pointOf pointsOf positionOf positions proves revealProof rowAt rowLabels
-  rowsBetween scene selected selection spanNs stage stateTop steps tagOf timesNs tops unit visible xOf zoom`;
+  arrange axis blamed box centreOn clipped draw drawPanes drawToolbar elements extent faultNames fromNs hasKeys
+  isDrawn isTimed isToScale isolated labelOf lane laneHeight laneLabel laneOf lanesInView lengthOf measure
+  merged minimap model order overview ownLanes panTo pointOf points pointsOf positionOf positions proves
+  revealProof rowAt rowLabels rowsBetween scene selected selection spanNs stage stateTop steps tagOf timesNs
+  tops unit visible xOf zoom`;
 
 /** The script of a run's report, and that of a benchmark's. */
 export function browserScripts(): { readonly script: string; readonly benchScript: string } {
