@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { shellQuote } from '../../text/shellQuote.ts';
 import { isExecutable } from '../../runtime/netns/systemPath.ts';
@@ -28,6 +29,8 @@ export interface PorcupineSettings {
   /** Log files, or folders whose *.log files are used. */
   readonly logs: readonly string[];
   readonly rounds: number;
+  /** Whether `check` explains the violations. Otherwise it runs with `--brief`. */
+  readonly explain?: boolean;
   readonly signal: AbortSignal;
   readonly onRound: (round: PorcupineRound) => void;
 }
@@ -68,7 +71,10 @@ export async function benchPorcupine(settings: PorcupineSettings): Promise<Porcu
   };
   const rounds: PorcupineRound[] = [];
   while (rounds.length < settings.rounds) {
-    const ordeal = await run('check', [...check, '--brief', '--spec', 'cas-register'], parseCheck);
+    const command = [...check, '--spec', 'cas-register'];
+    const ordeal = await (settings.explain
+      ? run('check', command, parseExplained)
+      : run('check', [...command, '--brief'], parseCheck));
     const round = { ordeal, porcupine: await run('the peer', [peer], parsePeer) };
     onRound(round);
     rounds.push(round);
@@ -113,6 +119,12 @@ function parseCheck(stdout: string): readonly string[] {
   return lines.map((line) =>
     line.endsWith(': valid') ? 'true' : line.endsWith(': violated') ? 'false' : 'unknown',
   );
+}
+
+/** The text about each file starts with a mark, and its other lines are indented. */
+function parseExplained(stdout: string): readonly string[] {
+  const headlines = stripVTControlCharacters(stdout).match(/^\S/gmu) ?? [];
+  return headlines.map((mark) => (mark === '✓' ? 'true' : mark === '✗' ? 'false' : 'unknown'));
 }
 
 function parsePeer(stdout: string): readonly string[] {

@@ -5,10 +5,10 @@ import type { RoundRequest } from '../../bench/self/checkers/benchCase.ts';
 import type { CheckersSettings } from '../../bench/self/checkers/benchCheckers.ts';
 import { benchCases } from '../../bench/self/checkers/cases.ts';
 import { measure } from '../../bench/self/checkers/round.ts';
-import { describeGrowth, duration, tableOf } from '../../bench/self/checkers/table.ts';
+import { describeGrowth, describeOutputCost, duration, tableOf } from '../../bench/self/checkers/table.ts';
 import type { HarnessRound, HarnessSettings } from '../../bench/self/harness.ts';
 import type { MaelstromBenchSettings, MaelstromBenchSummary } from '../../bench/self/maelstrom.ts';
-import type { PorcupineRound } from '../../bench/self/porcupine.ts';
+import type { PorcupineRound, PorcupineSettings } from '../../bench/self/porcupine.ts';
 import type { SimBenchSummary } from '../../bench/self/sim.ts';
 import type { Times } from '../../bench/self/timedProcess.ts';
 import { exitCodes, HarnessError, Interrupted } from '../../contract/exit.ts';
@@ -84,6 +84,7 @@ export function benchCheckersCommand(): Command {
       print(json, summary, [
         tableOf(summary.cases),
         ...summary.growth.map(describeGrowth),
+        ...summary.outputCosts.map(describeOutputCost),
         `${plural(flags.rounds, 'round')} per case, each in a fresh process; Node ${node}, ${cores} × ${processor}, load ${load.toFixed(1)}. '!' marks a time above its target.`,
       ]);
       const wrong = summary.cases.filter(({ isExpected }) => !isExpected).map(({ name }) => name);
@@ -172,25 +173,32 @@ export function benchPorcupineCommand(): Command {
     )
     .argument('[logs...]', 'Jepsen logs of a CAS register, or folders of *.log files; empty logs are skipped')
     .option('--rounds <n>', 'rounds; each runs check, then the peer', wholeNumber(1, 100), 5)
-    .action(async (peer: string, logs: readonly string[], { json, rounds }: Counts<'rounds'>) => {
-      const { benchPorcupine } = await import('../../bench/self/porcupine.ts');
-      const check = ownCommand('check');
-      const summary = await interruptibly((signal) =>
-        benchPorcupine({ check, peer, logs, rounds, signal, onRound }),
-      );
-      const { ratio, skipped, disputed } = summary;
-      print(json, summary, [
-        `check      ${times(summary.ordeal)}`,
-        `Porcupine  ${times(summary.porcupine)}`,
-        `Ordeal takes ${ratio.wall.toFixed(2)} times Porcupine's wall time and ${ratio.cpu.toFixed(2)} times its CPU time (median of ${plural(rounds, 'round')})`,
-        `the verdicts ${summary.agree ? 'agree on all' : `DIFFER on ${disputed.length} of`} ${plural(summary.logs, 'log')}`,
-        ...skipped.map((log) => `skipped ${log}: it is empty`),
-      ]);
-      const differences = disputed.map(
-        ({ log, ordeal, porcupine }) => `${log} (check ${ordeal}, Porcupine ${porcupine})`,
-      );
-      if (differences.length > 0) throw new HarnessError(`the verdicts differ: ${differences.join(', ')}`);
-    });
+    .option('--explain', 'time check with its explanations, instead of check --brief')
+    .action(
+      async (
+        peer: string,
+        logs: readonly string[],
+        { json, ...flags }: Flags<PorcupineSettings, 'rounds' | 'explain'>,
+      ) => {
+        const { benchPorcupine } = await import('../../bench/self/porcupine.ts');
+        const check = ownCommand('check');
+        const summary = await interruptibly((signal) =>
+          benchPorcupine({ ...flags, check, peer, logs, signal, onRound }),
+        );
+        const { ratio, skipped, disputed } = summary;
+        print(json, summary, [
+          `check      ${times(summary.ordeal)}`,
+          `Porcupine  ${times(summary.porcupine)}`,
+          `Ordeal takes ${ratio.wall.toFixed(2)} times Porcupine's wall time and ${ratio.cpu.toFixed(2)} times its CPU time (median of ${plural(flags.rounds, 'round')})`,
+          `the verdicts ${summary.agree ? 'agree on all' : `DIFFER on ${disputed.length} of`} ${plural(summary.logs, 'log')}`,
+          ...skipped.map((log) => `skipped ${log}: it is empty`),
+        ]);
+        const differences = disputed.map(
+          ({ log, ordeal, porcupine }) => `${log} (check ${ordeal}, Porcupine ${porcupine})`,
+        );
+        if (differences.length > 0) throw new HarnessError(`the verdicts differ: ${differences.join(', ')}`);
+      },
+    );
 }
 
 export function benchSimCommand(): Command {

@@ -4,9 +4,9 @@ import { cpus, loadavg } from 'node:os';
 import { resolve } from 'node:path';
 import { UsageError } from '../../../contract/exit.ts';
 import { withTemporaryFolder } from '../../../runtime/temporaryFolder.ts';
-import { benchCases, growthPairs } from './cases.ts';
+import { benchCases, growthPairs, outputPairs } from './cases.ts';
 import { runCase, type CaseSummary, type RoundSettings } from './rounds.ts';
-import { growthOf, type Growth } from './table.ts';
+import { growthOf, outputCostsOf, type Growth, type OutputCost } from './table.ts';
 
 export interface CheckersSettings extends Omit<RoundSettings, 'place'> {
   /** Selects the cases whose name contains this string. */
@@ -28,6 +28,7 @@ export interface CheckersSummary {
   };
   readonly cases: readonly CaseSummary[];
   readonly growth: readonly Growth[];
+  readonly outputCosts: readonly OutputCost[];
 }
 
 /** If interrupted, returns the cases that have finished. */
@@ -59,5 +60,11 @@ export async function benchCheckers(settings: CheckersSettings): Promise<Checker
     cores: cpus().length,
     load: loadavg()[0] ?? 0,
   };
-  return { rounds, machine, cases, growth: growthOf(growthPairs, cases) };
+  return {
+    rounds,
+    machine,
+    cases,
+    growth: growthOf(growthPairs, cases),
+    outputCosts: outputCostsOf(outputPairs, cases),
+  };
 }

@@ -13,6 +13,7 @@ import { registerHistory } from './registerHistory.ts';
 import { registerTransactions } from './registerTransactions.ts';
 import { untimedTransactions } from './untimedTransactions.ts';
 import { renderWork } from './rendering.ts';
+import { wholeCheck } from './wholeChecks.ts';
 
 const seed = 1;
 const million = 1_000_000;
@@ -186,6 +187,33 @@ const report: BenchCase = {
   prepare: () => renderWork(withCorruptedRead(casRegister(30_000, 10))),
 };
 
+const wholeChecks: readonly BenchCase[] = [
+  {
+    name: 'file-100k-brief',
+    meaning: 'check --brief on a file of 100,000 list-append transactions with a stale read',
+    aimMs: 3000,
+    ...wholeCheck({ transactions: 100_000, isStale: true, output: 'brief' }),
+  },
+  {
+    name: 'file-100k-explained',
+    meaning: 'the same with explanations',
+    aimMs: 4500,
+    ...wholeCheck({ transactions: 100_000, isStale: true, output: 'plain' }),
+  },
+  {
+    name: 'file-1m-plain',
+    meaning: 'check on a file of 1,000,000 valid list-append transactions',
+    aimMs: 25_000,
+    ...wholeCheck({ transactions: million, isStale: false, output: 'plain' }),
+  },
+  {
+    name: 'file-1m-report',
+    meaning: 'the same with --report',
+    aimMs: 50_000,
+    ...wholeCheck({ transactions: million, isStale: false, output: 'report' }),
+  },
+];
+
 export const benchCases: readonly BenchCase[] = [
   recorded,
   ...casRegisters,
@@ -197,6 +225,13 @@ export const benchCases: readonly BenchCase[] = [
   ids,
   reading,
   report,
+  ...wholeChecks,
+];
+
+/** Pairs of cases that differ only in their output. */
+export const outputPairs: readonly { readonly less: string; readonly more: string }[] = [
+  { less: 'file-100k-brief', more: 'file-100k-explained' },
+  { less: 'file-1m-plain', more: 'file-1m-report' },
 ];
 
 /** Pairs of cases that differ only in size. Their times should grow in proportion. */

@@ -1,4 +1,5 @@
-/** Makes a valid history of a single CAS register invalid by changing one response. */
+/** Makes a valid history invalid by changing one response. */
+import type { Json } from '../../../base/json.ts';
 import { History } from '../../../history/columns/history.ts';
 import { falseId } from '../../../history/columns/interner.ts';
 import { noEvent, okOutcome } from '../../../history/columns/operations.ts';
@@ -8,7 +9,7 @@ import { casOf } from '../../../specs/register.ts';
 const windowRows = 300;
 
 /**
- * A copy of the history in which one read in the last quarter returns a stale value that was really written. No
+ * A copy of a CAS register's history in which one read in the last quarter returns a stale value that was really written. No
  * linearization exists: another write started after all writes of that value had completed, and completed before the
  * read started.
  */
@@ -21,6 +22,24 @@ export function withCorruptedRead(history: History): History {
     if (stale === undefined) continue;
     const value = events.value.slice();
     value[operations.completion[row] ?? noEvent] = stale;
+    return new History({ ...events, value }, history.reading);
+  }
+  throw new RangeError('the history has no read to corrupt');
+}
+
+/** A stale read loses this many elements of a list that is at least twice as long. */
+const missedElements = 8;
+
+/** A copy of a list-append history in which one late transaction, a single read, misses the last elements of its list. */
+export function withStaleList(history: History): History {
+  const { operations, events } = history;
+  for (let row = Math.floor(0.75 * operations.length); row < operations.length; row++) {
+    const micros = events.values.get(operations.output[row] ?? 0) as readonly (readonly Json[])[];
+    const [f = null, key = null, list] = micros[0] ?? [];
+    if (micros.length > 1 || !Array.isArray(list) || list.length < 2 * missedElements) continue;
+    const value = events.value.slice();
+    const stale = (list as readonly Json[]).slice(0, -missedElements);
+    value[operations.completion[row] ?? noEvent] = events.values.idOf([[f, key, stale]]);
     return new History({ ...events, value }, history.reading);
   }
   throw new RangeError('the history has no read to corrupt');

@@ -55,3 +55,35 @@ export function growthOf(
 export function describeGrowth({ small, large, operationsRatio, timeRatio }: Growth): string {
   return `${large} has ${operationsRatio.toPrecision(2)} times the operations of ${small}, and takes ${timeRatio.toPrecision(2)} times as long`;
 }
+
+/** What more output costs on the same input: the figures of the case `more` divided by those of `less`. */
+export interface OutputCost {
+  readonly less: string;
+  readonly more: string;
+  readonly timeRatio: number;
+  readonly cpuRatio: number;
+  readonly memoryRatio: number;
+}
+
+/** The cost for each pair whose cases were both measured. */
+export function outputCostsOf(
+  pairs: readonly Pick<OutputCost, 'less' | 'more'>[],
+  summaries: readonly CaseSummary[],
+): OutputCost[] {
+  return pairs.flatMap((pair) => {
+    const [less, more] = [pair.less, pair.more].map((wanted) =>
+      summaries.find(({ name }) => name === wanted),
+    );
+    if (!less || !more) return [];
+    return {
+      ...pair,
+      timeRatio: more.medianMs / less.medianMs,
+      cpuRatio: more.medianCpuMs / less.medianCpuMs,
+      memoryRatio: more.peakMib / less.peakMib,
+    };
+  });
+}
+
+export function describeOutputCost({ less, more, timeRatio, cpuRatio, memoryRatio }: OutputCost): string {
+  return `${more} takes ${timeRatio.toFixed(2)} times the time of ${less}, ${cpuRatio.toFixed(2)} times its CPU time and ${memoryRatio.toFixed(2)} times its peak memory`;
+}

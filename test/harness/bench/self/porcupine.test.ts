@@ -43,6 +43,13 @@ describe('bench:porcupine', () => {
     assert(summary.ordeal.cpuMs > 0);
   });
 
+  it('reads the same verdicts from the explanations', async () => {
+    writePeer('echo true; echo false');
+    const { code, stdout, stderr } = await bench(peer, logs, '--explain');
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /verdicts agree on all 2 logs/);
+  });
+
   it('fails if the verdicts differ, and names the log', async () => {
     writePeer('echo true; echo true');
     const { code, stdout, stderr } = await bench(
