@@ -3,7 +3,7 @@
  * take longer than many commands do. V8 rejects bytecode from another version or with other flags. But it checks only
  * the length of the source, and does not verify the bytecode, so the cache stores a checksum of each.
  */
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import Module, { createRequire, findSourceMap, SourceMap } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
@@ -15,6 +15,8 @@ import { crc32 } from 'node:zlib';
  * time, because on a busy machine every run is long.
  */
 const longWorkMs = 300;
+/** Serialising takes 40 ms, so once it has found nothing new, it is not tried again for this long. */
+const settledMs = 600_000;
 /**
  * How much bytecode a function executes before V8 considers optimising it: six times the default. A small check
  * finishes before optimisation would pay off, and optimising would take longer than the check; a long check gets
@@ -46,10 +48,12 @@ export function runProgram(file, use) {
   const cachedBytes = cached === undefined || script.cachedDataRejected ? 0 : cached.length;
   process.once('exit', () => {
     const { user, system } = process.cpuUsage();
-    if (cachedBytes > 0 && user + system < 1000 * longWorkMs) return;
+    const marker = codeFile.replace(/code$/, 'settled.code');
+    if (cachedBytes > 0 && (user + system < 1000 * longWorkMs || isRecent(marker))) return;
     const code = script.createCachedData();
     // V8 flushes unused bytecode, so never replace the cache with a smaller one.
     if (code.length > cachedBytes) writeCache(codeFile, sourceChecksum, code);
+    else writeCache(marker, sourceChecksum, Buffer.alloc(0));
   });
   Error.prepareStackTrace = (error, frames) => stackOf(file, error, frames);
   const programModule = { exports: {} };
@@ -62,6 +66,11 @@ export function runProgram(file, use) {
     file,
     dirname(file),
   );
+}
+
+/** @param {string} file */
+function isRecent(file) {
+  return Date.now() - (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) < settledMs;
 }
 
 /** @param {string} file */
