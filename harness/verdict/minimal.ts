@@ -15,6 +15,7 @@
  */
 import type { History } from '../history/columns/history.ts';
 import { noName } from '../history/columns/interner.ts';
+import { firstNotBelow } from '../history/columns/sorted.ts';
 import { shareOf } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
 import { lastHeld } from './minimalPrefix.ts';
@@ -118,6 +119,8 @@ class Minimiser {
   private readonly input: MinimiserInput;
   private checksLeft = checksMax;
   private rowsLeft = rowsCheckedMax;
+  /** Per excerpt, the results so far. Each pass of the reduction repeats many checks of the one before. */
+  private readonly results = new WeakMap<History, Map<string, boolean>>();
 
   constructor(input: MinimiserInput) {
     this.input = input;
@@ -152,14 +155,15 @@ class Minimiser {
   }
 
   /**
-   * The starting points, smallest first: the anomaly's operations, its key up to the anomaly, and all operations up
-   * to the anomaly. The whole history comes last, for anomalies that depend on later events (e.g. an element that a
-   * read missed but that was not lost).
+   * The starting points, smallest first: the anomaly's operations, the same with their sources in its legal order, its
+   * key up to the anomaly, and all operations up to the anomaly. The whole history comes last, for anomalies that
+   * depend on later events (e.g. an element that a read missed but that was not lost).
    */
   private *startingSets(witness: readonly number[]): Generator<readonly number[]> {
     const { history, anomaly, sources } = this.input;
     const last = anomaly.ops.at(-1) ?? history.length - 1;
     yield sources.closure(witness);
+    if (anomaly.prefix !== undefined) yield sources.closure(this.withOrderedSources(witness, anomaly.prefix));
     const { start, key, length } = history.operations;
     const keyId = anomaly.key === undefined ? noName : history.events.keyNames.find(anomaly.key);
     const until: number[] = [];
@@ -167,6 +171,25 @@ class Minimiser {
     if (keyId !== noName) yield until.filter((row) => key[row] === keyId);
     yield until;
     if (until.length < length) yield Array.from({ length }, (_, row) => row);
+  }
+
+  /**
+   * Adds, for each operation that saw a value, the one that last changed the state before it in a legal order. If
+   * values repeat, `closure` may choose a source that was overwritten too early.
+   */
+  private withOrderedSources(witness: readonly number[], order: NonNullable<Anomaly['prefix']>): number[] {
+    const { history, sources } = this.input;
+    const kept = new Set(witness);
+    let isSourceMissing = false;
+    for (let at = order.length - 1; at >= 0; at--) {
+      const row = firstNotBelow(history.operations.start, order[at]?.op ?? 0);
+      if (isSourceMissing && order[at]?.state !== order[at - 1]?.state) {
+        kept.add(row);
+        isSourceMissing = false;
+      }
+      if (kept.has(row) && sources.hasSource(row)) isSourceMissing = true;
+    }
+    return [...kept];
   }
 
   private reduced({ excerpt, rows: all, culprit, named }: Part): readonly number[] {
@@ -219,9 +242,16 @@ class Minimiser {
       return undefined;
     this.rowsLeft -= rows.length;
     if (rows.length === 0 || rows.length >= before) return false;
+    const results = this.results.get(history) ?? new Map<string, boolean>();
+    this.results.set(history, results);
+    const name = rows.join();
+    const known = results.get(name);
+    if (known !== undefined) return known;
     this.checksLeft--;
     const { valid, anomalies } = runSafely(checker, history.restrictedTo(rows), budget);
-    return valid === false && anomalies.some(({ kind }) => kind === anomaly.kind);
+    const isRejected = valid === false && anomalies.some(({ kind }) => kind === anomaly.kind);
+    results.set(name, isRejected);
+    return isRejected;
   }
 }
 

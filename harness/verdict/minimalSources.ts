@@ -24,16 +24,19 @@ export interface Sources {
    * them. Stops as soon as there are more than `countMax`.
    */
   needed(rows: readonly number[], countMax?: number): ReadonlySet<number>;
+  /** Whether the row saw a value that some operation wrote. */
+  hasSource(row: number): boolean;
 }
 
 /** The sources of a history, indexed on first use. O(total size of the written values). */
 export function sourcesIn(history: History, observers: readonly string[]): Sources {
   let index: Index | undefined;
+  const indexed = (): Index => (index ??= new Index(history, observers));
   return {
     observers,
-    closure: (rows) => closureOf((index ??= new Index(history, observers)), rows),
-    needed: (rows, countMax = Infinity) =>
-      neededBy((index ??= new Index(history, observers)), rows, countMax),
+    closure: (rows) => closureOf(indexed(), rows),
+    needed: (rows, countMax = Infinity) => neededBy(indexed(), rows, countMax),
+    hasSource: (row) => indexed().seenBy(row).length > 0,
   };
 }
 

@@ -1,11 +1,13 @@
 /** Staleness measurement as a checker that never fails, and a one-line summary of its result. */
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
+import { accessesOf, initialId } from '../accesses.ts';
 import { shareOf } from '../budget.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { notAccesses } from '../conclude.ts';
 import { counted } from '../describe.ts';
 import { kAtomic } from './kAtomic.ts';
+import { mostOverwrites } from './overwritten.ts';
 import { stalenessOf, type StalenessOptions, type StalenessReport } from './stalenessOf.ts';
 import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 
@@ -47,7 +49,9 @@ function leastK(
   spec: SequentialSpec,
   options: Omit<StalenessOptions, 'budget'>,
 ): number | undefined {
-  for (let k = 1; k <= kMax; k++) {
+  const accesses = accessesOf(history, spec);
+  const refuted = accesses ? mostOverwrites(accesses, initialId(history, spec, options.initial), kMax) : 0;
+  for (let k = refuted + 1; k <= kMax; k++) {
     const { valid } = kAtomic(k, spec, options).check(history, shareOf(budget, 1 / (kMax - k + 2)));
     if (valid === true) return k;
     if (valid === 'unknown') return undefined;

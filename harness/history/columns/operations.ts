@@ -54,15 +54,17 @@ export class Operations {
 
   constructor(length: number) {
     this.length = length;
-    this.start = new Int32Array(length);
-    this.end = new Int32Array(length);
-    this.completion = new Int32Array(length);
-    this.outcome = new Uint8Array(length);
-    this.process = new Int32Array(length);
-    this.f = new Int32Array(length);
-    this.key = new Int32Array(length);
-    this.input = new Int32Array(length);
-    this.output = new Int32Array(length);
+    // One buffer, because minimising builds thousands of small parts, and allocating a buffer is slow.
+    const buffer = new ArrayBuffer(33 * length);
+    this.start = new Int32Array(buffer, 0, length);
+    this.end = new Int32Array(buffer, 4 * length, length);
+    this.completion = new Int32Array(buffer, 8 * length, length);
+    this.process = new Int32Array(buffer, 12 * length, length);
+    this.f = new Int32Array(buffer, 16 * length, length);
+    this.key = new Int32Array(buffer, 20 * length, length);
+    this.input = new Int32Array(buffer, 24 * length, length);
+    this.output = new Int32Array(buffer, 28 * length, length);
+    this.outcome = new Uint8Array(buffer, 32 * length, length);
   }
 
   /** These rows, in the order given. */
