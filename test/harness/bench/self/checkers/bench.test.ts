@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict';
-import { growthPairs, benchCases } from '../../../../../harness/bench/self/checkers/cases.ts';
+import { growthPairs, outputPairs, benchCases } from '../../../../../harness/bench/self/checkers/cases.ts';
 import type { BenchCase, Measured } from '../../../../../harness/bench/self/checkers/benchCase.ts';
 import { summaryOf } from '../../../../../harness/bench/self/checkers/rounds.ts';
-import { describeGrowth, growthOf, tableOf } from '../../../../../harness/bench/self/checkers/table.ts';
+import {
+  describeGrowth,
+  describeOutputCost,
+  growthOf,
+  outputCostsOf,
+  tableOf,
+} from '../../../../../harness/bench/self/checkers/table.ts';
 import { schemaProblems } from '../../../../../harness/contract/schemas/validate.ts';
 import { runCommand } from '../../../../command.ts';
 
@@ -59,10 +65,25 @@ describe('bench:checkers', () => {
     ]);
   });
 
+  it('compares the cases that differ only in their output', () => {
+    const summaries = [
+      summaryOf(benchCase('less', 1), [{ ...measured(10), peakMib: 100 }]),
+      summaryOf(benchCase('more', 1), [{ ...measured(15), cpuMs: 40, peakMib: 125 }]),
+    ];
+    const pairs = [
+      { less: 'less', more: 'more' },
+      { less: 'less', more: 'absent' },
+    ];
+    assert.deepEqual(outputCostsOf(pairs, summaries).map(describeOutputCost), [
+      'more takes 1.50 times the time of less, 2.00 times its CPU time and 1.25 times its peak memory',
+    ]);
+  });
+
   it('has unique case names, and growth pairs that refer to them', () => {
     const names = benchCases.map(({ name }) => name);
     assert.equal(new Set(names).size, names.length);
     for (const { small, large } of growthPairs) assert.ok(names.includes(small) && names.includes(large));
+    for (const { less, more } of outputPairs) assert.ok(names.includes(less) && names.includes(more));
   });
 
   it('measures a case in its own process, and prints JSON that matches its schema', async () => {
