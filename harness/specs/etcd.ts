@@ -1,10 +1,10 @@
 /**
  * etcd's key-value API, as its robustness tests model it: one store with a revision that every change increments.
- * A read at an older revision is checked only for the revision in its header, and watches are not modelled.
+ * Earlier revisions can be read until they are compacted. Watches are not modelled.
  *
- * Source: the etcd API guarantees, and `DeterministicModel` in etcd's tests/robustness.
+ * Source: the etcd API guarantees, and `DeterministicModel` and `validateSerializableRead` in etcd's tests/robustness.
  */
-import { isObject, type Json } from '../base/json.ts';
+import { fieldsOf, isObject, type Json } from '../base/json.ts';
 import { describeOperation, sameValue } from './describe.ts';
 import type { Input, Output, SequentialSpec } from './spec.ts';
 
@@ -35,6 +35,38 @@ interface Store {
   readonly entries: readonly Entry[];
   /** The lease ids as JSON, sorted. */
   readonly leases: readonly string[];
+  /** Revisions below this one cannot be read. It starts at -1, because etcd accepts a compaction at 0. */
+  readonly compacted: number;
+  /** The store at the previous revision. A function, so that serializing a state does not serialize its past. */
+  readonly previous?: () => Store;
+  /** A 128-bit hash of the entries at all earlier revisions, which would make a name too long. */
+  readonly past: string;
+}
+
+/** Links a changed store to the one that it replaces, if it has a new revision. */
+function following(before: Store, store: Store): Store {
+  if (store.revision === before.revision) return store;
+  return { ...store, previous: () => before, past: hashOf(before.past + JSON.stringify(before.entries)) };
+}
+
+/** Four independent 32-bit lanes, each mixed as in MurmurHash3. */
+function hashOf(text: string): string {
+  const lanes = [0xcc9e2d51, 0x1b873593, 0x85ebca6b, 0xc2b2ae35].map((factor) => {
+    let hash = factor;
+    for (let at = 0; at < text.length; at++) {
+      hash = Math.imul(hash ^ text.charCodeAt(at), factor);
+      hash ^= hash >>> 15;
+    }
+    return (hash >>> 0).toString(36);
+  });
+  return lanes.join('.');
+}
+
+/** O(revisions since then). */
+function storeAt(store: Store, revision: number): Store {
+  let earlier = store;
+  while (earlier.revision > revision && earlier.previous) earlier = earlier.previous();
+  return earlier;
 }
 
 type Result = Readonly<Record<string, Json>>;
@@ -45,7 +77,7 @@ function get({ entries }: Store, { key, end, limit, keysOnly }: Get): Result {
   const found = entries.filter(isIn);
   const kvs = found
     .slice(0, limit)
-    .map(([name, value, revision]) => [name, keysOnly ? null : value, revision]);
+    .map(([name, value, revision, version]) => [name, keysOnly ? null : value, revision, version]);
   return { kvs, count: found.length };
 }
 
@@ -73,32 +105,73 @@ function transact(before: Store, { when = [], success = [], failure = [] }: Tran
     store = { ...store, revision, entries: [...others, entry].sort(([a], [b]) => (a < b ? -1 : 1)) };
     return null;
   });
-  return [store, { succeeded, results }];
+  return [following(before, store), { succeeded, results }];
 }
 
 function revoke(store: Store, lease: Json): Store {
   const entries = store.entries.filter((entry) => entry[4] !== lease);
-  return {
+  return following(store, {
+    ...store,
     revision: store.revision + Number(entries.length < store.entries.length),
     entries,
     leases: store.leases.filter((id) => id !== JSON.stringify(lease)),
-  };
+  });
 }
 
-/** The next state, and the response without its revision. The response is omitted if it cannot be predicted. */
-function apply(store: Store, { f, value }: Input): [Store, Result?] | 'inconsistent' {
-  if (f === 'grant') return [{ ...store, leases: [...store.leases, JSON.stringify(value)].sort() }, {}];
-  if (f === 'revoke') return [revoke(store, value), {}];
+const futureRevision: Result = { error: 'future revision' };
+
+/** A compaction is answered with its own revision, because the one in etcd's header is not linearizable. */
+function compact(store: Store, revision: Json): [Store, Result] {
+  if (typeof revision !== 'number')
+    throw new TypeError(`the argument of compact must be a revision, not ${JSON.stringify(revision)}`);
+  if (revision <= store.compacted) return [store, { error: 'compacted', revision }];
+  return revision > store.revision
+    ? [store, futureRevision]
+    : [{ ...store, compacted: revision }, { revision }];
+}
+
+function range(store: Store, { revision = 0, ...keys }: Get & { readonly revision?: number }): Result {
+  if (revision > store.revision) return futureRevision;
+  if (revision > 0 && revision < store.compacted) return { error: 'compacted', revision };
+  return { ...get(revision > 0 ? storeAt(store, revision) : store, keys), revision: store.revision };
+}
+
+/** The next state, and the response. */
+function apply(store: Store, { f, value }: Input): [Store, Result] | 'inconsistent' {
+  const answered = (next: Store, result: Result = {}): [Store, Result] => [
+    next,
+    { ...result, revision: next.revision },
+  ];
+  if (f === 'grant') return answered({ ...store, leases: [...store.leases, JSON.stringify(value)].sort() });
+  if (f === 'revoke') return answered(revoke(store, value));
+  if (f === 'compact') return compact(store, value);
   if (f !== 'range' && f !== 'transact') throw new TypeError(`etcd has no operation '${f}'`);
   if (!isObject(value) || (f === 'range' && typeof value['key'] !== 'string'))
     throw new TypeError(`the argument of ${f} must be a request object, not ${JSON.stringify(value)}`);
-  if (f === 'transact') {
-    const { revisions } = value as Transaction;
-    return revisions?.includes(store.revision + 1) === false ? 'inconsistent' : transact(store, value);
-  }
-  const { revision = store.revision, ...range } = value as Get & { readonly revision?: number };
-  if (revision > store.revision) return 'inconsistent';
-  return revision === store.revision ? [store, get(store, range)] : [store];
+  if (f === 'range') return [store, range(store, value as Get)];
+  const { revisions } = value as Transaction;
+  if (revisions?.includes(store.revision + 1) === false) return 'inconsistent';
+  return answered(...transact(store, value));
+}
+
+const listOf = (value: Json | undefined): readonly Json[] =>
+  Array.isArray(value) ? (value as readonly Json[]) : [];
+
+/** The expected response without the versions that the actual one omits, as older reports do. */
+function asDetailedAs(actual: Json | undefined, expected: Json): Json {
+  if (!isObject(expected)) return expected;
+  const { kvs, results } = fieldsOf(actual);
+  return {
+    ...expected,
+    ...('kvs' in expected && {
+      kvs: listOf(expected['kvs']).map((kv, at) =>
+        listOf(listOf(kvs)[at]).length === 3 ? listOf(kv).slice(0, 3) : kv,
+      ),
+    }),
+    ...('results' in expected && {
+      results: listOf(expected['results']).map((result, at) => asDetailedAs(listOf(results)[at], result)),
+    }),
+  };
 }
 
 function step(store: Store, input: Input, output: Output): Store | 'inconsistent' {
@@ -106,10 +179,7 @@ function step(store: Store, input: Input, output: Output): Store | 'inconsistent
   if (applied === 'inconsistent') return output === 'unknown' ? store : applied;
   const [next, result] = applied;
   if (output === 'unknown') return next;
-  const { revision = null, ...response } = isObject(output.value) ? output.value : {};
-  return revision === next.revision && (result === undefined || sameValue(response, result))
-    ? next
-    : 'inconsistent';
+  return sameValue(output.value, asDetailedAs(output.value, result)) ? next : 'inconsistent';
 }
 
 export const etcd: SequentialSpec<Store> = {
@@ -119,7 +189,7 @@ export const etcd: SequentialSpec<Store> = {
     {
       f: 'range',
       invoked: '{key, end, limit, revision}; only key is required',
-      answered: '{kvs: [[key, value, revision]…], count, revision}',
+      answered: '{kvs: [[key, value, revision, version]…], count, revision}; version is optional',
     },
     {
       f: 'transact',
@@ -129,13 +199,19 @@ export const etcd: SequentialSpec<Store> = {
     },
     { f: 'grant', invoked: 'the id of a lease', answered: '{"revision": N}' },
     { f: 'revoke', invoked: 'the id of a lease', answered: '{"revision": N}' },
+    {
+      f: 'compact',
+      invoked: 'a revision N',
+      answered: '{"revision": N}, {"error": "compacted", "revision": N} or {"error": "future revision"}',
+    },
   ],
-  init: () => ({ revision: 1, entries: [], leases: [] }),
+  init: () => ({ revision: 1, entries: [], leases: [], compacted: -1, past: '' }),
   startsEmpty: true,
   step,
-  nameOf: ({ revision, entries, leases }) => JSON.stringify([revision, entries, leases]),
-  describeState: ({ revision, entries }) =>
-    `revision ${revision} {${entries.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(', ')}}`,
+  nameOf: ({ revision, entries, leases, compacted, past }) =>
+    JSON.stringify([revision, entries, leases, compacted, past]),
+  describeState: ({ revision, entries, compacted }) =>
+    `revision ${revision}${compacted < 0 ? '' : `, compacted at ${compacted}`} {${entries.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(', ')}}`,
   byKey: false,
   observers: ['range'],
   describe: describeOperation,

@@ -10,7 +10,7 @@ import { falseId, trueId } from '../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';
 
 /** Operations that change a sum that reads return. etcd's revision counts as such a sum. */
-const sumOperations: readonly string[] = ['add', 'restock', 'sell', 'transact', 'grant', 'revoke'];
+const sumOperations: readonly string[] = ['add', 'restock', 'sell', 'transact', 'grant', 'revoke', 'compact'];
 
 export interface Sources {
   readonly observers: readonly string[];

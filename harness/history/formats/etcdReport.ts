@@ -16,14 +16,15 @@ import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { objectsOfJson } from './jsonValues.ts';
 import { sortedByTime } from './timeOrder.ts';
+import { Unchecked } from './unchecked.ts';
 
 /** The operations files of the report in this folder; none if it is not a report. */
-export function clientFilesIn(folder: string): string[] {
+export function clientFilesIn(folder: string, file = 'operations.json'): string[] {
   return readdirSync(folder)
     .filter((name) => /^client-\d+$/.test(name))
     .sort()
-    .map((name) => join(folder, name, 'operations.json'))
-    .filter((file) => existsSync(file));
+    .map((name) => join(folder, name, file))
+    .filter((path) => existsSync(path));
 }
 
 function readReport(file: string, onBytes?: OnBytes): HistoryRead {
@@ -33,22 +34,24 @@ function readReport(file: string, onBytes?: OnBytes): HistoryRead {
   const builder = new HistoryBuilder();
   const lines: number[] = [];
   const warnings = isInReport
-    ? [
-        `${file}: the operations of all ${files.length} clients were checked together; watches were not checked`,
-      ]
+    ? [`${file}: the operations of all ${files.length} clients were checked together`]
     : [];
+  const unchecked = new Unchecked();
+  const watches = isInReport ? clientFilesIn(join(dirname(file), '..'), 'watch.json').length : 0;
+  if (watches > 0) unchecked.add(`the watches of ${watches} ${watches === 1 ? 'client' : 'clients'}`);
   for (const each of files)
     withBytesOf(
       each,
       (source) => {
         for (const { line, fields } of objectsOfJson(each, source, warnings)) {
-          const problem = append(builder, fields);
+          const problem = append(builder, fields, unchecked);
           if (problem !== undefined) throw new HistoryFileError(each, line, problem);
           while (lines.length < builder.length) lines.push(line);
         }
       },
       onBytes,
     );
+  warnings.push(...unchecked.warnings(file));
   const { origin, history, looser, ...read } = sortedByTime(file, builder.build(), warnings);
   return {
     ...read,
@@ -60,16 +63,19 @@ function readReport(file: string, onBytes?: OnBytes): HistoryRead {
 }
 
 /** Appends the two events of an operation, or returns an error message. */
-function append(builder: HistoryBuilder, operation: JsonObject): string | undefined {
+function append(builder: HistoryBuilder, operation: JsonObject, unchecked: Unchecked): string | undefined {
   const { ClientId: process, Call: call, Return: end } = operation;
   const [input, output] = [fieldsOf(operation['Input']), fieldsOf(operation['Output'])];
-  // Neither changes a key or the revision.
-  if (input['Type'] === 'defragment' || input['Type'] === 'compact') return undefined;
+  // It changes nothing, and the revision in its response is not linearizable.
+  if (input['Type'] === 'defragment') return undefined;
   const request = requestOf(input);
   if (request === undefined)
     return `expected an etcd request, found the type ${JSON.stringify(input['Type'] ?? null)}`;
-  const error = output['Error'] || output['ClientError'];
-  const isOpen = Boolean(error || output['Persisted'] || output['PartialResponse']);
+  const refusal = refusalOf(input, output);
+  const error = output['Error'] || (refusal === undefined && output['ClientError']);
+  const isPartial = Boolean(output['Persisted'] || output['PartialResponse']);
+  if (isPartial) unchecked.add('that a request marked as persisted took effect');
+  const isOpen = Boolean(error) || isPartial;
   // etcd sets the return time of some open operations to the largest integer.
   const endNs = typeof end === 'number' ? end : isOpen ? call : undefined;
   if (!Number.isSafeInteger(process) || typeof call !== 'number' || typeof endNs !== 'number' || endNs < call)
@@ -79,9 +85,17 @@ function append(builder: HistoryBuilder, operation: JsonObject): string | undefi
   builder.append(
     isOpen
       ? { ...event, type: 'info', timeNs: endNs, ...(typeof error === 'string' && error !== '' && { error }) }
-      : { ...event, type: 'ok', timeNs: endNs, value: responseOf(input, output) },
+      : { ...event, type: 'ok', timeNs: endNs, value: refusal ?? responseOf(input, output) },
   );
   return undefined;
+}
+
+/** The response of a compaction or a read that etcd refused because of its revision. */
+function refusalOf(input: JsonObject, { ClientError: error }: JsonObject): Json | undefined {
+  const { Revision: revision } = fieldsOf(input['Compact'] ?? input['Range']);
+  if (typeof error !== 'string' || revision === undefined) return undefined;
+  if (error.includes('has been compacted')) return { error: 'compacted', revision };
+  return error.includes('future rev') ? { error: 'future revision' } : undefined;
 }
 
 const listOf = (value: Json | undefined): readonly JsonObject[] =>
@@ -123,6 +137,8 @@ function requestOf(input: JsonObject): { readonly f: string; readonly value: Jso
       return { f: 'grant', value: fieldsOf(input['LeaseGrant'])['LeaseID'] ?? 0 };
     case 'leaseRevoke':
       return { f: 'revoke', value: fieldsOf(input['LeaseRevoke'])['LeaseID'] ?? 0 };
+    case 'compact':
+      return { f: 'compact', value: fieldsOf(input['Compact'])['Revision'] ?? 0 };
     default:
       return undefined;
   }
@@ -153,6 +169,7 @@ function responseOf(
   { Range: range, Txn: txn, Revision: revision = null }: JsonObject,
 ): Json {
   if (input['Type'] === 'range') return { ...foundIn(fieldsOf(range)), revision };
+  if (input['Type'] === 'compact') return { revision: fieldsOf(input['Compact'])['Revision'] ?? 0 };
   if (input['Type'] !== 'txn') return { revision };
   const { Failure: failed, Results: results } = fieldsOf(txn);
   const operations = listOf(fieldsOf(input['Txn'])[failed ? 'OperationsOnFailure' : 'OperationsOnSuccess']);
@@ -166,7 +183,13 @@ function responseOf(
 
 function foundIn({ KVs: kvs, Count: count = 0 }: JsonObject): JsonObject {
   return {
-    kvs: listOf(kvs).map((kv) => [keyOf(kv['Key']), valueOf(kv['Value']), kv['ModRevision'] ?? 0]),
+    // Older reports have no versions.
+    kvs: listOf(kvs).map(({ Key: key, Value: value, ModRevision: revision = 0, Version: version }) => [
+      keyOf(key),
+      valueOf(value),
+      revision,
+      ...(version === undefined ? [] : [version]),
+    ]),
     count,
   };
 }

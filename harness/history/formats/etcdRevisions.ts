@@ -25,10 +25,15 @@ export function withPossibleRevisions(history: History): History {
   /** For each event, the highest revision in any response so far. */
   const latest = new Float64Array(events.length);
   const transact = events.fNames.find('transact');
+  const compact = events.fNames.find('compact');
   const open: number[] = [];
+  /** An open compaction can explain a later error, but only if its revision was created. */
+  let compacted = 0;
   for (let row = 0; row < operations.length; row++) {
     if (operations.outcome[row] !== okOutcome) {
       if (operations.f[row] === transact) open.push(operations.start[row] ?? 0);
+      if (operations.f[row] === compact)
+        compacted = Math.max(compacted, Number(values.get(operations.input[row] ?? 0)));
       continue;
     }
     const request = fieldsOf(values.get(operations.input[row] ?? 0));
@@ -46,7 +51,7 @@ export function withPossibleRevisions(history: History): History {
   for (let event = 1; event < latest.length; event++)
     latest[event] = Math.max(latest[event] ?? 0, latest[event - 1] ?? 0);
   // No history of this length reaches a higher revision.
-  const last = Math.min(latest.at(-1) ?? 0, operations.length + 1);
+  const last = Math.min(Math.max(latest.at(-1) ?? 0, compacted), operations.length + 1);
   const unacknowledged = Array.from({ length: last }, (_, at) => at + 1).filter(
     (revision) => revision > 1 && creators.get(revision) !== null,
   );

@@ -183,9 +183,9 @@ describe('check on the files of other tools', () => {
       return checkFile(report).row;
     };
     const first: Operation = [0, txn(put('a', '1')), done(2)];
+    const second: Operation = [1, txn(put('a', '2')), done(3)];
 
     it('checks the clients of a report together, and keeps the writes in a counterexample', () => {
-      const second: Operation = [1, txn(put('a', '2')), done(3)];
       assert.equal(row(first, second, list(3, ['a', '2', 3])).valid, true);
       const { valid, anomalies } = row(first, second, list(2, ['a', '1', 2]));
       assert.equal(valid, false);
@@ -204,6 +204,76 @@ describe('check on the files of other tools', () => {
       assert.equal(row(first, [1, swap(2), failed]).valid, false);
       assert.equal(row(first, [1, swap(1), done(3)]).valid, false);
       assert.equal(row(first, [1, swap(2), done(4)]).valid, false);
+    });
+
+    /** Reads the key `a` at a revision. `kv` is its value, revision and version there. */
+    const readAt = (at: number, Revision: number, ...kv: [] | [string, number, number]): Operation => {
+      const KVs =
+        kv.length === 0 ? [] : [{ Key: 'a', Value: { Value: kv[0] }, ModRevision: kv[1], Version: kv[2] }];
+      return [
+        9,
+        { Type: 'range', Range: { Start: 'a', Revision: at } },
+        { Range: { KVs, Count: KVs.length }, Revision },
+      ];
+    };
+    const compact = (Revision: number, output: object = { Revision: -1 }, client = 8): Operation => [
+      client,
+      { Type: 'compact', Range: null, Compact: { Revision } },
+      output,
+    ];
+
+    it('checks reads at older and at future revisions, and versions', () => {
+      const valid = (read: Operation): unknown => row(first, second, read).valid;
+      for (const read of [
+        readAt(1, 3),
+        readAt(2, 3, '1', 2, 1),
+        readAt(3, 3, '2', 3, 2),
+        readAt(0, 3, '2', 3, 2),
+      ])
+        assert.equal(valid(read), true);
+      for (const read of [
+        readAt(2, 3),
+        readAt(2, 3, '2', 3, 2),
+        readAt(1, 3, '1', 2, 1),
+        readAt(4, 3, '2', 3, 2),
+      ])
+        assert.equal(valid(read), false);
+      assert.equal(valid(readAt(0, 3, '2', 3, 1)), false);
+      assert.equal(valid(readAt(2, 3, '1', 2, 2)), false);
+    });
+
+    it('lets an old read decide the order of writes that timed out', () => {
+      const open = ['x', 'y'].map((value, at): Operation => [100 + at, txn(put('a', value)), timeout]);
+      const history = [...open, [0, txn(put('a', '1')), done(4)] as const];
+      for (const [one, other] of ['xy', 'yx', 'xx'])
+        assert.equal(
+          row(...history, readAt(2, 4, one ?? '', 2, 1), readAt(3, 4, other ?? '', 3, 2)).valid,
+          one !== other,
+        );
+    });
+
+    it('checks compactions, and forbids reads below them', () => {
+      const valid = (...rest: Operation[]): unknown =>
+        row(first, second, list(3, ['a', '2', 3]), ...rest).valid;
+      const compacted = { ClientError: 'mvcc: required revision has been compacted' };
+      const future = { ClientError: 'mvcc: required revision is a future revision' };
+      assert.equal(
+        valid(compact(2), readAt(2, 3, '1', 2, 1), compact(2, compacted), compact(4, future)),
+        true,
+      );
+      assert.equal(valid(compact(3), readAt(2, 3, '1', 2, 1)), false);
+      assert.equal(valid(compact(3, timeout, 7), readAt(2, 3, '1', 2, 1), compact(3, compacted)), true);
+      for (const wrong of [compact(4), compact(2, compacted), compact(3, future)])
+        assert.equal(valid(wrong), false);
+      const unseen: Operation = [100, txn(put('b', '1')), timeout];
+      assert.equal(valid(unseen, compact(4, timeout, 7), compact(2, compacted)), true);
+    });
+
+    it('lists watches as not checked, if there are any', () => {
+      const { file, warnings } = row(first, list(2, ['a', '1', 2]));
+      assert.doesNotMatch(warnings.join(), /not checked/);
+      fileIn(join(file, 'client-0'), 'watch.json', '{}');
+      assert.match(checkFile(file).row.warnings.join(), /not checked: the watches of 1 client$/);
     });
 
     it('deletes the keys of a revoked lease', () => {
