@@ -14,7 +14,8 @@ import type { Budget, Checker } from '../checker.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import { reportCommitted } from './committedOffsets.ts';
 import type { Findings } from './findings.ts';
-import { ascending, logOf, positionOf, type Log, type Poll } from './logs.ts';
+import { ascending, logOf, partOf, positionOf, uniqueSends, type Log, type Poll } from './logs.ts';
+import { reportTransactions } from './logTransactions.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 
@@ -26,6 +27,7 @@ export function logOffsets(): Checker {
 
 function check(history: History, findings: Findings, budget: Budget): Stats | string {
   let [messages, shown] = [0, 0];
+  const transactional: Log[] = [];
   for (const rows of rowsByKey(history, logSpec)) {
     const log = logOf(history, rows);
     if (typeof log === 'string') return log;
@@ -35,10 +37,12 @@ function check(history: History, findings: Findings, budget: Budget): Stats | st
     const entries = entriesOf(history, log, findings);
     messages += entries.size;
     reportUnsent(history, log, findings);
-    reportSends(history, log, findings);
+    reportSends(history, log, entries, findings);
     reportPolls(history, log, entries, findings);
     reportCommitted(history, rows, budget, findings);
+    if (history.events.logParts) transactional.push(log);
   }
+  if (transactional.length > 0) reportTransactions(history, transactional, findings);
   if (shown === 0) findings.markUnknown('nothing to check: no poll returned a message');
   return { messages, shown };
 }
@@ -92,9 +96,11 @@ function reportUnsent(history: History, { sends, failed, polls }: Log, findings:
   for (const { row, page } of polls)
     for (const [, message] of page) {
       if ((sentAt.get(message) ?? Infinity) < (end[row] ?? 0) || reported.has(message)) continue;
+      const failedSend = failed.get(message);
+      // As in Jepsen, only a committed transaction can make an aborted read.
+      if (failedSend !== undefined && (partOf(history, row)?.outcome ?? 'ok') !== 'ok') continue;
       reported.add(message);
       const name = describeValue(events.values.get(message));
-      const failedSend = failed.get(message);
       if (failedSend === undefined)
         findings.add('invented-value', [row], (poll) => `${poll} returned ${name}, which had not been sent`);
       else
@@ -106,20 +112,34 @@ function reportUnsent(history: History, { sends, failed, polls }: Log, findings:
     }
 }
 
-/** Checks that each process's successive sends get increasing offsets. */
-function reportSends(history: History, { sends }: Log, findings: Findings): void {
+/** Checks that each process's successive sends get increasing offsets, within a transaction and across them. */
+function reportSends(
+  history: History,
+  log: Log,
+  entries: ReadonlyMap<Offset, Entry>,
+  findings: Findings,
+): void {
+  // A transaction that timed out reports no offsets, but polls show them.
+  const unique = history.events.logParts && uniqueSends(log);
+  const polledAt = new Map<number | undefined, Offset>();
+  if (unique) for (const [offset, { message }] of entries) polledAt.set(unique.get(message)?.row, offset);
   const last = new Map<number, { readonly offset: Offset; readonly row: number }>();
-  for (const { row, offset } of sends) {
-    if (offset === null) continue;
-    const process = history.operations.process[row] ?? 0;
+  for (const { row, offset: returned } of log.sends) {
+    const offset = returned ?? polledAt.get(row);
+    if (offset === undefined) continue;
+    const part = partOf(history, row);
+    const process = part?.process ?? history.operations.process[row] ?? 0;
     const before = last.get(process);
-    if (before !== undefined && offset < before.offset)
+    if (before !== undefined && offset < before.offset) {
+      const isInternal = part !== undefined && part.transaction === partOf(history, before.row)?.transaction;
+      const owner = isInternal ? 'transaction' : 'process';
       findings.add(
-        'nonmonotonic-send',
+        isInternal ? 'int-nonmonotonic-send' : 'nonmonotonic-send',
         [before.row, row],
         (one, other) =>
-          `${other} got offset ${offset}, but the same process’s earlier ${one} got ${before.offset}`,
+          `${other} got offset ${offset}, but the same ${owner}’s earlier ${one} got ${before.offset}`,
       );
+    }
     last.set(process, { offset, row });
   }
 }
@@ -133,10 +153,15 @@ function reportPolls(
 ): void {
   const offsets = [...entries.keys()].sort(ascending);
   const seen = new Set(log.polls.flatMap(({ page }) => page.map(([offset]) => offset)));
+  /** Per process, its last poll, if that was in a transaction that aborted. */
+  const aborted = new Map<number | undefined, Poll | undefined>();
   for (const poll of log.polls) {
     const { row, from, page } = poll;
     const [first] = page;
     if (first === undefined) continue;
+    const part = partOf(history, row);
+    const undone = aborted.get(part?.process);
+    aborted.set(part?.process, part?.outcome === 'fail' ? poll : undefined);
     const back = page.findIndex(([offset], at) =>
       at === 0 ? offset < (from ?? offset) : offset <= (page[at - 1]?.[0] ?? 0),
     );
@@ -153,7 +178,15 @@ function reportPolls(
     const start = positionOf(offsets, from ?? first[0]);
     // Every offset in the page is known, so comparing counts is enough to detect a gap.
     if (positionOf(offsets, page.at(-1)?.[0] ?? 0) - start + 1 === page.length) continue;
-    reportSkipped(history, poll, offsets.slice(start), entries, seen, findings);
+    const isPassed = offsets[start] !== first[0];
+    if (isPassed && undone?.page.some(([offset]) => offset === offsets[start]))
+      findings.add(
+        'poll-skip',
+        [row, undone.row],
+        (later, earlier) =>
+          `${later} continued at offset ${first[0]}, but the transaction of ${earlier} had aborted, so offset ${offsets[start]} should have been polled again`,
+      );
+    else reportSkipped(history, poll, offsets.slice(start), entries, seen, findings);
   }
 }
 

@@ -1,4 +1,5 @@
 /** Extracts the sends and polls of each log from a history. */
+import type { LogPart } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import { firstWhere } from '../../history/columns/sorted.ts';
@@ -11,7 +12,7 @@ export interface Send {
   readonly row: number;
   /** The id of the message. */
   readonly message: number;
-  /** Null if the send returned no offset. */
+  /** Null if the send returned no offset, or may not have taken effect. */
   readonly offset: Offset | null;
 }
 
@@ -49,7 +50,7 @@ export function logOf(history: History, rows: Int32Array): Log | string {
     const isOk = outcome[row] === okOutcome;
     if (f[row] === send && outcome[row] === failOutcome) failed.set(message, row);
     else if (f[row] === send) {
-      const response = isOk ? values.get(output[row] ?? 0) : null;
+      const response = isOk ? values.get(output[row] ?? 0) : (partOf(history, row)?.offset ?? null);
       const offset = response === null ? null : offsetOf(response);
       if (offset === undefined) return malformed(row, 'an offset');
       sends.push({ row, message, offset });
@@ -61,6 +62,18 @@ export function logOf(history: History, rows: Int32Array): Log | string {
     }
   }
   return { sends, failed, polls };
+}
+
+/** The transaction that this row was split from, if there was one. */
+export function partOf({ events, operations }: History, row: number): LogPart | undefined {
+  return events.logParts?.[operations.start[row] ?? 0];
+}
+
+/** The sends whose message no other send has, by message. A poll of such a message reveals its sender. */
+export function uniqueSends({ sends }: Log): ReadonlyMap<number, Send> {
+  const unique = new Map(sends.map((send) => [send.message, send]));
+  for (const send of sends) if (unique.get(send.message) !== send) unique.delete(send.message);
+  return unique;
 }
 
 /** The position of the first offset ≥ `offset` in an ascending list. O(log n). */

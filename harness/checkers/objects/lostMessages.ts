@@ -4,6 +4,7 @@
  * message, the result is unknown, unless an earlier poll returned it.
  */
 import type { History } from '../../history/columns/history.ts';
+import { okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Offset } from '../../specs/offsets.ts';
 import { describeValue } from '../../specs/describe.ts';
@@ -11,7 +12,7 @@ import type { Budget } from '../checker.ts';
 import { describeOperation } from '../describe.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import type { Findings, KeysChecked } from './findings.ts';
-import { ascending, logOf, positionOf, type Poll, type Send } from './logs.ts';
+import { ascending, logOf, partOf, positionOf, type Poll, type Send } from './logs.ts';
 import { isMarkedFinal, quiescenceOf } from './quiescence.ts';
 import { checkEachKey, nodeOf } from './rows.ts';
 import { silenceReason, silentNodes } from './silence.ts';
@@ -42,9 +43,13 @@ function checkLog(
   // Marked polls continue until every message was seen, so it does not matter which node served them.
   const replicaOf = (row: number): number => (marked.length > 0 ? 0 : nodeOf(history, row));
   const final = log.polls.filter(({ row }) => isFinal.has(row));
-  const seen = messagesIn(log.polls);
-  const left = messagesIn(final);
+  const seen = messagesIn(log.polls.filter(({ row }) => partOf(history, row)?.outcome !== 'fail'));
+  // A Kafka consumer may lag, so its last poll proves a loss only if it is marked, or if nobody saw the message.
+  const mayLag = history.events.logParts !== undefined && marked.length === 0;
+  const left = mayLag ? seen : messagesIn(final);
+  const shown = messagesIn(mayLag ? log.polls : []);
   const missing = log.sends
+    .filter(({ row }) => history.operations.outcome[row] === okOutcome)
     .filter((send): send is SendWithOffset => send.offset !== null && !left.has(send.message))
     .sort((one, other) => ascending(one.offset, other.offset));
   const offsets = missing.map(({ offset }) => offset);
@@ -60,7 +65,7 @@ function checkLog(
     const covering = coverage.map((of) => of[at]).filter((poll) => poll !== undefined);
     const name = describeValue(history.events.values.get(send.message));
     const [first, ...rest] = covering.map(({ row }) => row);
-    if (first === undefined || covering.length < coverage.length) {
+    if (first === undefined || covering.length < coverage.length || shown.has(send.message)) {
       if (covering.length > 0 || !seen.has(send.message))
         findings.markUnknown(
           `${describeOperation(history.operation(send.row))} was acknowledged, but the final polls did not reach its offset ${send.offset}: keep polling until there are no new messages`,

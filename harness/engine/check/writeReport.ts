@@ -5,6 +5,7 @@ import { renderCheckReport, type CheckReportInput } from '../../../reports/check
 import { deadlineBudget } from '../../checkers/budget.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
+import { Unchecked } from '../../history/formats/unchecked.ts';
 import { partitioned } from '../../history/partitioned.ts';
 import { readStates, runPaths } from '../../store/runFolder.ts';
 import { linearizeBudgetMs } from '../../verdict/linearizations.ts';
@@ -31,7 +32,7 @@ export function reportWriter(target: string, repro: string): (checked: CheckedFi
       model: recording.source.run?.model,
       ...(recording.source.config && recordsIn(dirname(recording.source.file))),
       problem: row.problem,
-      warnings: row.warnings,
+      warnings: [...row.warnings, ...ignoredColumnsOf(row)],
       repro,
       budget: deadlineBudget(() => performance.now(), linearizeBudgetMs),
     });
@@ -42,6 +43,13 @@ export function reportWriter(target: string, repro: string): (checked: CheckedFi
       throw new UsageError(`--report ${target} cannot be written: ${messageOf(error)}`);
     }
   };
+}
+
+/** The terminal and the JSON output list these columns with the mapping, which a report does not show. */
+function ignoredColumnsOf({ file, table }: CheckedFile['row']): string[] {
+  const unchecked = new Unchecked();
+  for (const name of table?.ignoredColumns ?? []) unchecked.addField(name, true);
+  return unchecked.warnings(file);
 }
 
 function recordsIn(folder: string): Pick<CheckReportInput, 'records'> {

@@ -1,4 +1,5 @@
 /** The event columns of a history, and the options for interpreting responses. */
+import type { Json } from '../../base/json.ts';
 import type { OpType } from '../../contract/event.ts';
 import type { Errors } from './errors.ts';
 import type { Names, Values } from './interner.ts';
@@ -28,6 +29,20 @@ export interface Reading {
 
 export const defaultReading: Reading = { nilRead: 'value', failedCas: 'drop' };
 
+/** How a send or poll of one log relates to the Kafka transaction that it was split from. */
+export interface LogPart {
+  /** The same for all parts of one transaction. */
+  readonly transaction: number;
+  /** The process that ran the transaction. Parts overlap, so each has a process of its own in the columns. */
+  readonly process: number;
+  /** How the transaction ended. A poll with a result is `ok` in the columns even if its transaction aborted. */
+  readonly outcome: Exclude<OpType, 'invoke'>;
+  /** The offset of a send whose transaction is known to have committed, even if it was not acknowledged. */
+  readonly offset?: Json;
+  /** Set for a poll if every earlier message of its log must have been polled, by some consumer. */
+  readonly followsAll?: boolean;
+}
+
 /** The columns of a history, with `length` rows each. Row i is the event with index i. */
 export interface Events {
   readonly length: number;
@@ -54,6 +69,8 @@ export interface Events {
   readonly errors: Errors;
   /** The events marked `:final? true`: reads made after the system had time to converge. */
   readonly finalReads?: ReadonlySet<number>;
+  /** For a history that was split from Kafka transactions, the part that each client event belongs to. */
+  readonly logParts?: readonly (LogPart | undefined)[];
   /** A key that occurs both as a string and as another type, such as "1" and 1. */
   readonly twoKeys?: string;
 }

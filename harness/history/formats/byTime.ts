@@ -107,12 +107,13 @@ export function reordered(events: Events, order: Int32Array): Events {
     const text = events.errors.of(before);
     if (text !== undefined) errors.add(index, errors.texts.idOf(text));
   }
-  const { finalReads } = events;
+  const { finalReads, logParts } = events;
   return {
     ...events,
     ...(finalReads && {
       finalReads: new Set([...order.keys()].filter((index) => finalReads.has(order[index] ?? 0))),
     }),
+    ...(logParts && { logParts: Array.from(order, (from) => logParts[from]) }),
     errors,
     type: Uint8Array.from(order, (from) => events.type[from] ?? 0),
     process: Int32Array.from(order, (from) => events.process[from] ?? 0),

@@ -12,11 +12,14 @@ import { History, HistoryBuilder } from '../columns/history.ts';
 import { noName } from '../columns/interner.ts';
 import { MalformedHistory, type Op } from '../../contract/event.ts';
 import type { Json } from '../../base/json.ts';
+import { Unchecked } from './unchecked.ts';
 
 export interface Drained {
   readonly events: Events;
   /** The original index of each event. */
   readonly origin: readonly number[];
+  /** Its places are original indices. */
+  readonly unchecked: Unchecked;
 }
 
 /** The results of a drain's dequeues. */
@@ -36,10 +39,13 @@ export function withoutDrains(events: Events): Drained | undefined {
   const drains = drainsIn(given);
   const builder = new HistoryBuilder(events.length);
   const origin: number[] = [];
+  const unchecked = new Unchecked();
   let free = freeProcess(given);
   const inFlight = new Map<Op['process'], InFlight>();
   for (const op of given.ops()) {
     const isDrain = isClientOp(op) && op.f === 'drain';
+    if (isDrain && op.type === 'info' && Array.isArray(op.value) && op.value.length > 0)
+      unchecked.add('the elements of a drain whose outcome is unknown', op.index);
     if (isDrain && op.type === 'invoke') {
       const drain = drains.get(op.index) ?? [];
       inFlight.set(op.process, { drain, first: free });
@@ -50,7 +56,7 @@ export function withoutDrains(events: Events): Drained | undefined {
       origin.push(op.index);
     }
   }
-  return { events: builder.build().events, origin };
+  return { events: builder.build().events, origin, unchecked };
 }
 
 /** A drain, and the first process number used for its dequeues. */

@@ -60,7 +60,7 @@ export function readEdn(
       : knossosReading;
     const drained = withoutDrains(events);
     const expanded = drained?.events ?? events;
-    const { finals, rewinds } = operations;
+    const { finals, rewinds, rebalances } = operations;
     // Marks refer to positions in the file, so they are valid only if no events were inserted.
     const areMarksValid = expanded.length === recorded.length;
     const marked = areMarksValid && finals.size > 0 ? { ...expanded, finalReads: finals } : expanded;
@@ -68,12 +68,14 @@ export function readEdn(
       history: new History(marked, reading ?? inferred),
       repeatsArguments: true,
       isTimeless: invoked !== undefined,
-      ...(areMarksValid && { rewinds }),
+      ...(areMarksValid && { consumerMarks: { rewinds, rebalances } }),
       lineOf: (index) => {
         const before = drained?.origin[index] ?? index;
         return lineOf(invoked?.origin[before] ?? before);
       },
       warnings: [
+        ...operations.unchecked.warnings(file),
+        ...(drained?.unchecked.warnings(file, (index) => lineOf(invoked?.origin[index] ?? index)) ?? []),
         ...warnings.map((warning) => `${file}: ${warning}`),
         ...(drained
           ? [`${file}: drains were expanded into dequeues, so event numbers differ from those in the file`]

@@ -23,6 +23,7 @@ import {
   openParenthesis,
 } from './ednSyntax.ts';
 import { isTransaction, normalized, transactionF } from './transactions.ts';
+import { isHarmless, Unchecked } from './unchecked.ts';
 
 /** The process code shared by all operations that have no process. */
 export const unnamedProcess = -2;
@@ -30,7 +31,7 @@ export const unnamedProcess = -2;
 /** The recognized map keys, followed by the event types. The reader interns these tokens first. */
 export const knownTokens = [
   ...['process', 'type', 'f', 'value', 'time', 'index', 'error', 'key', 'node'],
-  ...['final?', 'seek-to-beginning?'],
+  ...['final?', 'seek-to-beginning?', 'rebalance-log'],
   ...opTypes,
 ] as const;
 const tokenOf = (name: (typeof knownTokens)[number]): number => knownTokens.indexOf(name);
@@ -45,6 +46,7 @@ const keyField = tokenOf('key');
 const nodeField = tokenOf('node');
 const finalField = tokenOf('final?');
 const rewindField = tokenOf('seek-to-beginning?');
+const rebalanceField = tokenOf('rebalance-log');
 const invokeToken = tokenOf('invoke');
 
 const noType = -1;
@@ -59,8 +61,10 @@ export class EdnEvents {
   /** The events marked `:final? true`, and those marked `:seek-to-beginning? true`. */
   readonly finals = new Set<number>();
   readonly rewinds = new Set<number>();
+  readonly rebalances = new Map<number, Json>();
+  readonly unchecked = new Unchecked();
   /** The inferred role of each nonstandard field, by token. */
-  private readonly others = new Map<number, 'key' | 'value' | 'output' | 'none'>();
+  private readonly others = new Map<number, 'key' | 'value' | 'output' | 'none' | 'harmless'>();
   private readonly reader: EdnReader;
   private readonly builder: HistoryBuilder;
 
@@ -77,6 +81,9 @@ export class EdnEvents {
   private error: string | undefined;
   private key: Json | undefined;
   private node: string | undefined;
+  /** The token of a process that is a keyword. */
+  private keyword = 0;
+  private ignored: (readonly [field: number, value: Json])[] = [];
 
   constructor(reader: EdnReader, builder: HistoryBuilder) {
     this.reader = reader;
@@ -114,6 +121,7 @@ export class EdnEvents {
     this.error = undefined;
     this.key = undefined;
     this.node = undefined;
+    if (this.ignored.length > 0) this.ignored = [];
   }
 
   private readMap(): void {
@@ -163,6 +171,9 @@ export class EdnEvents {
       case rewindField:
         if (reader.form() === true) this.rewinds.add(this.builder.length);
         return;
+      case rebalanceField:
+        this.rebalances.set(this.builder.length, reader.form());
+        return;
       default:
         return this.readOther(field);
     }
@@ -175,13 +186,25 @@ export class EdnEvents {
     if (role === undefined) {
       const name = reader.tokens.get(field);
       const { key, value, output } = columnsOf([name]);
-      role = key === name ? 'key' : value === name ? 'value' : output === name ? 'output' : 'none';
+      role =
+        key === name
+          ? 'key'
+          : value === name
+            ? 'value'
+            : output === name
+              ? 'output'
+              : isHarmless(name)
+                ? 'harmless'
+                : 'none';
       this.others.set(field, role);
     }
     if (role === 'value' && !this.hasValue) this.readValue();
     else if (role === 'key' && this.key === undefined) this.key = reader.form();
-    else if (role === 'output') this.output = reader.form();
-    else reader.form();
+    else {
+      const value = reader.form();
+      if (role === 'output') this.output = value;
+      if (role !== 'harmless') this.ignored.push([field, value]);
+    }
   }
 
   private expectValue(): void {
@@ -207,7 +230,7 @@ export class EdnEvents {
   private readProcess(): void {
     const { reader } = this;
     if (reader.peek() === colon) {
-      reader.keyword();
+      this.keyword = reader.keyword();
       this.process = nemesisProcess;
       return;
     }
@@ -303,6 +326,15 @@ export class EdnEvents {
       node === undefined ? noName : builder.nodeNames.idOf(node),
     );
     this.lines.push(line);
+    if (this.type === okType) this.countUnchecked(line);
+  }
+
+  private countUnchecked(line: number): void {
+    const { tokens } = this.reader;
+    if (this.process !== nemesisProcess)
+      for (const [field, value] of this.ignored) this.unchecked.addField(tokens.get(field), value, line);
+    else if (!tokens.get(this.keyword).includes('nemesis'))
+      this.unchecked.add('an operation whose process is a keyword, which means the nemesis', line);
   }
 
   private requireF(line: number): string {

@@ -1,4 +1,5 @@
 /** A history format: its name, how its files are recognised, and a reader. */
+import type { Json } from '../../base/json.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Reading } from '../columns/events.ts';
 import type { History } from '../columns/history.ts';
@@ -6,6 +7,15 @@ import type { ByteSource } from './byteWindow.ts';
 import type { OnBytes } from './fileBytes.ts';
 import type { MappedTable, Mapping } from '../tables/mapping.ts';
 import type { Row } from '../tables/table.ts';
+import type { Unchecked } from './unchecked.ts';
+
+/** What a Kafka history says about its consumers outside the values of its events. */
+export interface ConsumerMarks {
+  /** The events marked `:seek-to-beginning? true`. */
+  readonly rewinds: ReadonlySet<number>;
+  /** The `:rebalance-log` of each event that has one. */
+  readonly rebalances: ReadonlyMap<number, Json>;
+}
 
 export interface HistoryRead {
   readonly history: History;
@@ -27,8 +37,8 @@ export interface HistoryRead {
   readonly startsEmpty?: boolean;
   /** Set if a completion repeats the argument of a write, as in Jepsen, instead of holding a response. */
   readonly repeatsArguments?: boolean;
-  /** The events marked `:seek-to-beginning? true`. */
-  readonly rewinds?: ReadonlySet<number>;
+  /** Set if the format has a place for these marks, even if the file has none. */
+  readonly consumerMarks?: ConsumerMarks;
   /** Set for a table: its cells, and how they were read. */
   readonly mapped?: MappedTable;
   /** The 1-based line of an event. By default, each event has its own line. */
@@ -49,5 +59,5 @@ export interface HistoryFormat {
    */
   read(file: string, onBytes?: OnBytes, mapping?: Mapping): HistoryRead;
   /** The uninterpreted rows of a file, if the format has named columns or fields. */
-  readonly rows?: (file: string, source: ByteSource) => Iterable<Row>;
+  readonly rows?: (file: string, source: ByteSource, unchecked?: Unchecked) => Iterable<Row>;
 }

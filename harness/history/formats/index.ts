@@ -18,7 +18,7 @@ import { withWorkloadConventions } from './jepsenWorkloads.ts';
 import { json } from './json.ts';
 import { jsonl } from './jsonl.ts';
 import { jsonLog } from './jsonLog.ts';
-import { asLogs, splitWarning } from './logClients.ts';
+import { asLogs } from './logClients.ts';
 import { firstOutOfOrder, sortedByTime } from './timeOrder.ts';
 import { withinNesting } from './nesting.ts';
 import { otherFile } from './otherFiles.ts';
@@ -105,9 +105,11 @@ export function readHistoryFile(
   try {
     const recorded = normalizeHistory(given.history).readAs({ ...given.history.reading, ...reading });
     validateCompletions(recorded);
-    const logs = asLogs(recorded, given.rewinds);
+    // Jepsen's text formats go through the EDN reader, but they omit the marks.
+    const logs = asLogs(recorded, format === edn ? given.consumerMarks : undefined);
     const history = logs?.history ?? recorded;
-    const read = { ...given, warnings: [...given.warnings, ...(logs ? [`${file}: ${splitWarning}`] : [])] };
+    const notes = logs?.warningsFor(file, lineOfGiven, isTimeless) ?? [];
+    const read = { ...given, warnings: [...given.warnings, ...notes] };
     if (logs) lineOf = (index) => lineOfGiven(logs.origin[index] ?? index);
     const outOfOrder = isTimeless ? undefined : firstOutOfOrder(history.events);
     if (outOfOrder === undefined) return { ...read, history, isTimeless, lineOf };

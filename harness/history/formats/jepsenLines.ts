@@ -11,12 +11,15 @@
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import { linesOf, notUtf8, sourceOfTexts, type Line } from './lines.ts';
+import { skippedOperation, Unchecked } from './unchecked.ts';
 
 export interface JepsenLines {
   /** The operations as EDN, each on its original line. */
   readonly source: ByteSource;
   /** The number of operations so far, and the first line that is not an operation. */
   readonly seen: { operations: number; other: Line | undefined };
+  /** The skipped lines that resemble operations. */
+  readonly unchecked: Unchecked;
 }
 
 /** `operation` matches the prefix before an operation, and `example` is used in messages. O(bytes). */
@@ -30,11 +33,13 @@ export function jepsenLines(
   const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
+  const unchecked = new Unchecked();
   const lines = linesOf(given, reject);
   const ednOf = (line: Line): string => {
     const start = operation.exec(line.text);
     if (!start) {
       if (line.text.trim() !== '') seen.other ??= line;
+      if (resemblesOperation.test(line.text)) unchecked.add(skippedOperation, line.number);
       return '\n';
     }
     if (line.isBroken) reject(line.number, notUtf8);
@@ -60,8 +65,10 @@ export function jepsenLines(
     if (text === '' && deferred) throw deferred.error;
     return text;
   };
-  return { seen, source: sourceOfTexts(nextLines) };
+  return { seen, unchecked, source: sourceOfTexts(nextLines) };
 }
+
+const resemblesOperation = /\d[ \t]{1,8}:(?:invoke|ok|fail|info)[ \t]{1,8}:/;
 
 /** The batch size, in characters. */
 const batchLength = 1 << 16;

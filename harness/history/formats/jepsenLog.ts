@@ -17,9 +17,10 @@ const example = "'INFO  jepsen.util - 3 :invoke :read nil'";
 
 /** Reads the operations of a log. `file` is used in messages. O(bytes). */
 export function readJepsenLog(file: string, given: ByteSource): HistoryRead {
-  const { source, seen } = jepsenLines(file, given, operation, example);
+  const { source, seen, unchecked } = jepsenLines(file, given, operation, example);
   const read = readEdn(file, source, defaultReading);
-  if (seen.operations > 0 || seen.other === undefined) return read;
+  if (seen.operations > 0 || seen.other === undefined)
+    return { ...read, warnings: [...read.warnings, ...unchecked.warnings(file)] };
   if (!logLine.test(seen.other.text))
     throw new HistoryFileError(
       file,

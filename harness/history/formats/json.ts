@@ -11,7 +11,7 @@ import type { ByteSource } from './byteWindow.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { renumberedWarning } from './constantIndex.ts';
-import { appendEvent } from './jsonEvent.ts';
+import { appendEvent, countIgnoredFields } from './jsonEvent.ts';
 import { withinNesting } from './nesting.ts';
 import { jsonObjects, listNames, type ObjectText } from './jsonObjects.ts';
 import { isPorcupineCall, porcupineOperations } from './porcupineEvents.ts';
@@ -23,15 +23,34 @@ import { readTable } from '../tables/readTable.ts';
 import { rolesIn } from '../tables/roles.ts';
 import { invocationField, typeOf } from '../tables/statuses.ts';
 import { Table, type Row } from '../tables/table.ts';
+import { Unchecked } from './unchecked.ts';
 
 /** Reads the objects of a stream. `file` is used in messages. O(bytes), plus sorting if they are operations. */
-export function readJson(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
+export function readJson(
+  file: string,
+  source: ByteSource,
+  mapping?: Mapping,
+  unchecked = new Unchecked(),
+): HistoryRead {
+  const read = readObjects(file, source, mapping, unchecked);
+  return { ...read, warnings: [...read.warnings, ...unchecked.warnings(file)] };
+}
+
+function readObjects(
+  file: string,
+  source: ByteSource,
+  mapping: Mapping | undefined,
+  unchecked: Unchecked,
+): HistoryRead {
   const warnings: string[] = [];
   const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
-  const pieces = jsonObjects(source, reject, (line) =>
-    warnings.push(`${file}:${line}: the file is truncated; its incomplete last entry was ignored`),
+  const pieces = jsonObjects(
+    source,
+    reject,
+    (line) => warnings.push(`${file}:${line}: the file is truncated; its incomplete last entry was ignored`),
+    unchecked,
   );
   const first = pieces.next();
   if (first.done) return { history: new HistoryBuilder().build(), warnings };
@@ -46,14 +65,19 @@ export function readJson(file: string, source: ByteSource, mapping?: Mapping): H
     isTableRow(fields) ||
     !('process' in fields || invocationField(fields))
   ) {
-    const read = readTable(Table.of(file, rowsOfObjects(file, all(first.value))), mapping);
+    const read = readTable(Table.of(file, rowsOfObjects(file, all(first.value), unchecked)), mapping);
     return { ...read, warnings: [...warnings, ...read.warnings] };
   }
-  return readEvents(file, all(first.value), warnings);
+  return readEvents(file, all(first.value), warnings, unchecked);
 }
 
 /** `warnings` may still grow while the pieces are read. */
-function readEvents(file: string, pieces: Iterable<ObjectText>, warnings: string[]): HistoryRead {
+function readEvents(
+  file: string,
+  pieces: Iterable<ObjectText>,
+  warnings: string[],
+  unchecked: Unchecked,
+): HistoryRead {
   const builder = new HistoryBuilder();
   const lines = new GrowableArray(Int32Array);
   let firstIndex: Json | undefined;
@@ -76,6 +100,7 @@ function readEvents(file: string, pieces: Iterable<ObjectText>, warnings: string
     };
     const shown = piece.text.length > 120 ? `'${piece.text.slice(0, 120)}…'` : `'${piece.text}'`;
     appendEvent(builder, event, reject, shown);
+    countIgnoredFields(event, unchecked, piece.line);
     lines.push(piece.line);
   }
   if (isRenumbered) warnings.push(renumberedWarning(file));
@@ -92,7 +117,11 @@ function parseObject(file: string, piece: ObjectText, parse: (text: string) => J
   }
 }
 
-function* rowsOfObjects(file: string, pieces: Iterator<ObjectText>): Generator<Row, undefined> {
+function* rowsOfObjects(
+  file: string,
+  pieces: Iterator<ObjectText>,
+  unchecked?: Unchecked,
+): Generator<Row, undefined> {
   const rowOf = (piece: ObjectText): Row => ({
     line: piece.line,
     fields: fieldsOf(parseObject(file, piece, parseBounded)),
@@ -105,15 +134,20 @@ function* rowsOfObjects(file: string, pieces: Iterator<ObjectText>): Generator<R
     for (let next = pieces.next(); !next.done; next = pieces.next()) yield rowOf(next.value);
   }
   for (const { line, fields } of isPorcupineCall(head.fields) ? porcupineOperations(file, all()) : all())
-    yield { line, fields: flattened(fields) };
+    yield { line, fields: flattened(fields, (name, value) => unchecked?.addField(name, value, line)) };
 }
 
-export function rowsOfJson(file: string, source: ByteSource): Iterable<Row> {
+export function rowsOfJson(file: string, source: ByteSource, unchecked?: Unchecked): Iterable<Row> {
   const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
-  const pieces = jsonObjects(source, reject, () => undefined);
-  return rowsOfObjects(file, pieces);
+  const pieces = jsonObjects(
+    source,
+    reject,
+    (line) => unchecked?.add('the incomplete last entry', line),
+    unchecked,
+  );
+  return rowsOfObjects(file, pieces, unchecked);
 }
 
 /** Whether an event has the fields of history.jsonl, and a numeric process. */

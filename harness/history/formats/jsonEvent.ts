@@ -12,7 +12,8 @@ import { namesOf, rolesIn, type Role } from '../tables/roles.ts';
 import { flagIn, typeOf } from '../tables/statuses.ts';
 import { isObserver } from '../tables/cells.ts';
 import { isTransaction, transactionF } from './transactions.ts';
-import { wholeValue } from '../parts.ts';
+import { partNames, wholeValue } from '../parts.ts';
+import type { Unchecked } from './unchecked.ts';
 
 export const example = '{"process":3,"type":"invoke","f":"read","key":"k1","value":null}';
 
@@ -75,6 +76,20 @@ export function normalizeEvent(found: unknown, position: number): unknown {
     ...(error === undefined || error === null ? {} : { error: textOf(error) }),
     ...(node === undefined || node === null ? {} : { node: textOf(node) }),
   };
+}
+
+const eventFields: ReadonlySet<string> = new Set(
+  'index timeNs time process type f key value error node'.split(' '),
+);
+
+/** Counts the fields of a successful completion that `normalizeEvent` does not use. */
+export function countIgnoredFields(found: unknown, unchecked: Unchecked, line: number): void {
+  const event = fieldsOf(found);
+  const others = Object.keys(event).filter((name) => !eventFields.has(name));
+  if (others.length === 0 || typeOf(event['type']) !== 'ok') return;
+  const { key, value, output, unknown, swapped } = rolesIn(event);
+  const used = [key, value ?? output, unknown, swapped, ...partNames(keyText(event['f'] ?? null), others)];
+  for (const name of others) if (!used.includes(name)) unchecked.addField(name, event[name] ?? null, line);
 }
 
 /** Finds a field other than `value` that holds a result, ignoring mere success indicators. */

@@ -15,20 +15,22 @@ import { defaultReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
 import type { Mapping } from '../tables/mapping.ts';
-import { rolesIn } from '../tables/roles.ts';
+import { columnsOf, rolesIn } from '../tables/roles.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { readJson, rowsOfJson } from './json.ts';
 import { linesOf, notUtf8, sourceOfTexts } from './lines.ts';
 import { valueOfCell } from '../tables/cells.ts';
+import { skippedOperation, Unchecked } from './unchecked.ts';
 
 /** Reads the operations of a log. `file` is used in messages. O(bytes). */
 export function readJsonLog(file: string, source: ByteSource, mapping?: Mapping): HistoryRead {
-  return readJson(file, operationsIn(file, source), mapping);
+  const unchecked = new Unchecked();
+  return readJson(file, operationsIn(file, source, unchecked), mapping, unchecked);
 }
 
 /** The operations as JSON, each on its original line. */
-function operationsIn(file: string, source: ByteSource): ByteSource {
+function operationsIn(file: string, source: ByteSource, unchecked?: Unchecked): ByteSource {
   const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
@@ -44,12 +46,23 @@ function operationsIn(file: string, source: ByteSource): ByteSource {
     const corrupt = prefix !== undefined && text.includes(prefix) ? text.slice(text.indexOf(prefix)) : '';
     const operation = operationOf(text) || corrupt;
     prefix ??= /^\{"[^"]*"/.exec(operation)?.[0];
+    if (operation === '' && resemblesOperation(text)) unchecked?.add(skippedOperation, next.value.number);
     if (operation !== '' && next.value.isBroken) reject(next.value.number, notUtf8);
     return `${operation}\n`;
   });
 }
 
 const pair = /(?:^|\s)([A-Za-z][\w.-]*)=("(?:[^"\\]|\\.)*"|\S*)/g;
+
+/** Whether a line has a field for an operation's name, and one for its process, key or value. */
+function resemblesOperation(line: string): boolean {
+  const names = [...line.matchAll(/"(\w{1,40})"\s?:|(?:^|\s)(\w{1,40})=/g)].map(
+    ([, one, other]) => one ?? other ?? '',
+  );
+  if (names.length < 2) return false;
+  const { f, process, key, value } = columnsOf(names);
+  return f !== undefined && (process ?? key ?? value) !== undefined;
+}
 
 /** The operation in a line, as JSON, or '' if there is none. */
 function operationOf(line: string): string {
@@ -89,5 +102,5 @@ export const jsonLog: HistoryFormat = {
     [...head.split('\n'), withoutCutValue(head)].some((line) => operationOf(line) !== ''),
   read: (file, onBytes, mapping) =>
     withBytesOf(file, (source) => readJsonLog(file, source, mapping), onBytes),
-  rows: (file, source) => rowsOfJson(file, operationsIn(file, source)),
+  rows: (file, source, unchecked) => rowsOfJson(file, operationsIn(file, source, unchecked), unchecked),
 };

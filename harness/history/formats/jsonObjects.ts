@@ -6,6 +6,7 @@ import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../base/json.ts';
 import { ByteWindow, type ByteSource } from './byteWindow.ts';
 import { microIn } from './transactions.ts';
+import type { Unchecked } from './unchecked.ts';
 
 export interface ObjectText {
   /** The text of an object. */
@@ -45,12 +46,13 @@ export function* jsonObjects(
   source: ByteSource,
   reject: RejectAt,
   onTruncated: (line: number) => void,
+  unchecked?: Unchecked,
 ): Generator<ObjectText> {
   const cursor = new Cursor(new ByteWindow(source), reject);
   /** The closing delimiters of the enclosing lists and objects. */
   const open: number[] = [];
   for (;;) {
-    const next = cursor.attempt(() => step(cursor, open, reject));
+    const next = cursor.attempt(() => step(cursor, open, reject, unchecked));
     if (next === undefined) break;
     if (typeof next === 'object') yield next;
   }
@@ -58,7 +60,12 @@ export function* jsonObjects(
 }
 
 /** Consumes one token, or a whole object, which it returns. */
-function step(cursor: Cursor, open: number[], reject: RejectAt): ObjectText | 'between' {
+function step(
+  cursor: Cursor,
+  open: number[],
+  reject: RejectAt,
+  unchecked?: Unchecked,
+): ObjectText | 'between' {
   const first = cursor.peek();
   const closing = open.at(-1);
   if (first === closing) {
@@ -66,7 +73,7 @@ function step(cursor: Cursor, open: number[], reject: RejectAt): ObjectText | 'b
     open.pop();
     return 'between';
   }
-  if (closing === objectEnd) return readField(cursor, open);
+  if (closing === objectEnd) return readField(cursor, open, unchecked);
   if (first === arrayStart) {
     cursor.at++;
     open.push(arrayEnd);
@@ -84,12 +91,18 @@ function step(cursor: Cursor, open: number[], reject: RejectAt): ObjectText | 'b
 }
 
 /** Reads a field of the enclosing object: enters the event list, and skips anything else. */
-function readField(cursor: Cursor, open: number[]): 'between' {
+function readField(cursor: Cursor, open: number[], unchecked?: Unchecked): 'between' {
   const name = cursor.name();
   if (listNames.has(name) && cursor.peek() === arrayStart) {
     cursor.at++;
     open.push(arrayEnd);
-  } else cursor.skipValue();
+    return 'between';
+  }
+  const isList = cursor.isAtListOfObjects();
+  const { line } = cursor;
+  cursor.skipValue();
+  // Other fields describe the run, but a second list of objects may hold operations, such as the final reads.
+  if (isList) unchecked?.addField(name, true, line);
   return 'between';
 }
 
@@ -181,6 +194,17 @@ class Cursor {
     this.at = at;
     this.line = line;
     return isFound;
+  }
+
+  /** Advances only to the start of the value. */
+  isAtListOfObjects(): boolean {
+    if (this.peek() !== arrayStart) return false;
+    const { at, line } = this;
+    this.at++;
+    const first = this.peek();
+    this.at = at;
+    this.line = line;
+    return first === objectStart;
   }
 
   /** Whether the object at the cursor is a micro-operation rather than an operation. Does not advance. */

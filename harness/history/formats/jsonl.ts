@@ -18,10 +18,11 @@ import { ConstantIndex } from './constantIndex.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { readJson, rowsOfJson } from './json.ts';
-import { example } from './jsonEvent.ts';
+import { countIgnoredFields, example } from './jsonEvent.ts';
 import { JsonlScanner } from './jsonlScanner.ts';
 import { withinNesting } from './nesting.ts';
 import { pairedEvents } from './pairedEvents.ts';
+import { Unchecked } from './unchecked.ts';
 
 export const jsonl: HistoryFormat = {
   name: 'jsonl',
@@ -52,7 +53,7 @@ export function readJsonl(file: string, onBytes?: OnBytes): HistoryRead {
 /** Like `readJsonl`, for any byte source. `file` is used in messages. */
 export function readBytes(file: string, source: ByteSource): HistoryRead {
   const [builder, blanks, indices] = [new HistoryBuilder(), new BlankLines(), new ConstantIndex()];
-  const target = { file, builder, blanks, indices };
+  const target = { file, builder, blanks, indices, unchecked: new Unchecked() };
   const warnings: string[] = [];
   const lineOf = (index: number): number => blanks.lineOf(index);
   const renumbered = indices.during(file, () => {
@@ -63,7 +64,11 @@ export function readBytes(file: string, source: ByteSource): HistoryRead {
       warnings.push(`${file}:${lineOf(builder.length)}: the last line is incomplete and was ignored`);
     else readLine(target, unfinished);
   });
-  return pairedEvents(file, builder.build(), lineOf, [...renumbered, ...warnings]);
+  return pairedEvents(file, builder.build(), lineOf, [
+    ...renumbered,
+    ...warnings,
+    ...target.unchecked.warnings(file),
+  ]);
 }
 
 /** What has been read of a file so far. */
@@ -72,6 +77,7 @@ interface Target {
   readonly builder: HistoryBuilder;
   readonly blanks: BlankLines;
   readonly indices: ConstantIndex;
+  readonly unchecked: Unchecked;
 }
 
 const lineFeed = 0x0a;
@@ -117,7 +123,7 @@ function scanLines(target: Target, scanner: JsonlScanner, lines: Buffer): void {
 }
 
 /** The slow path: parses and validates a line that the scanner did not recognize. Blank lines are ignored. */
-function readLine({ file, builder, blanks, indices }: Target, bytes: Buffer): void {
+function readLine({ file, builder, blanks, indices, unchecked }: Target, bytes: Buffer): void {
   const line = bytes.toString();
   const number = blanks.lineOf(builder.length);
   const reject = (problem: string): never => {
@@ -129,6 +135,7 @@ function readLine({ file, builder, blanks, indices }: Target, bytes: Buffer): vo
   if (line.includes(replacement) && !isUtf8(bytes) && holdsReplacement(found))
     reject(`expected UTF-8 text; found ${excerpt(line)}`);
   indices.append(builder, found, reject, excerpt(line));
+  countIgnoredFields(found, unchecked, number);
 }
 
 /** Empty lines, which shift the line numbers of later events. Memory grows with the gaps, not with their length. */

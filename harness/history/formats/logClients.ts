@@ -1,25 +1,20 @@
 /**
- * Translates the histories of Jepsen's and Maelstrom's kafka workloads. An operation is a list of sends and polls,
- * which report the offset of each message but not the offset at which a poll started:
- *
- *     {:f :send, :value [[:send 3 7]]}        returns [[:send 3 [12 7]]], where 12 is the offset
- *     {:f :poll, :value [[:poll]]}            returns [[:poll {3 [[12 7] [13 8]]}]]
- *     {:f :txn, :value [[:poll] [:send 3 9]]}
- *
- * Each operation is split into sends and polls of a single log. A poll resumes where the client's last one ended,
- * unless the client was assigned other logs (`:assign`), or its logs may have moved to other clients (`:subscribe`).
- * An assign with `:seek-to-beginning? true` rewinds to offset 0 and starts the final polls.
+ * Translates the histories of Jepsen's and Maelstrom's kafka workloads for the `log` spec. Each transaction is split
+ * into sends and polls of a single log, and `logParts` records which of them belong together. The polls that follow a
+ * rewind are the final polls.
  *
  * Source: jepsen.tests.kafka.
  */
-import type { Op } from '../../contract/event.ts';
 import type { Json } from '../../base/json.ts';
-import { isObject } from '../../base/json.ts';
-import { sameValue, keyText } from '../../specs/describe.ts';
-import { jsonOf, moved, pageOf } from '../../specs/offsets.ts';
-import { invokeType, type Events } from '../columns/events.ts';
+import type { Op } from '../../contract/event.ts';
+import type { LogPart } from '../columns/events.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
-import { nullId } from '../columns/interner.ts';
+import { noName } from '../columns/interner.ts';
+import type { ConsumerMarks } from './format.ts';
+import { Consumer, type Part } from './logConsumer.ts';
+import { isKafkaHistory, listOf, stepsOf, type LogStep } from './logOperations.ts';
+import { freeProcesses } from './retiredProcesses.ts';
+import { Unchecked } from './unchecked.ts';
 
 /** Client operations other than sends and polls. None of them changes a log. */
 const controlOps: ReadonlySet<string> = new Set(['assign', 'subscribe', 'crash', 'debug-topic-partitions']);
@@ -28,150 +23,115 @@ export interface SingleLogs {
   readonly history: History;
   /** The original index of each event. */
   readonly origin: readonly number[];
+  /** `lineOf` takes an original index. */
+  warningsFor(file: string, lineOf: (index: number) => number, isTimeless: boolean): string[];
 }
 
-/** A send or a poll of one log. */
-interface Part {
-  readonly f: 'send' | 'poll';
-  readonly key: string;
-  readonly input: Json;
-  /** Null if there was no response. */
-  readonly output: Json;
-  readonly process: number;
+interface Transaction {
+  readonly steps: readonly LogStep[];
+  readonly completion: Op | undefined;
 }
 
-type Micro = readonly [f: string, ...arguments: readonly Json[]];
-
-/** The sends and polls in a value, or undefined if it is not such a list. */
-function microsOf(value: Json): readonly Micro[] | undefined {
-  const isMicro = (micro: Json): boolean =>
-    Array.isArray(micro) && (micro[0] === 'send' || micro[0] === 'poll');
-  const isList = Array.isArray(value) && value.length > 0 && (value as readonly Json[]).every(isMicro);
-  return isList ? value : undefined;
-}
-
-/** Whether the history has this form, judging by its first send, poll or transaction. */
-function isKafkaHistory({ fNames, f, type, value, values }: Events): boolean {
-  const names = ['send', 'poll', 'txn'].map((name) => fNames.find(name));
-  const first = f.findIndex((id, event) => type[event] === invokeType && names.includes(id));
-  return first !== -1 && microsOf(values.get(value[first] ?? nullId)) !== undefined;
-}
-
-/** The warning for a history that was split. */
-export const splitWarning =
+const splitWarning =
   'operations were split into individual sends and polls, each on one log, so event numbers differ from those in the file';
 
-/**
- * The same history as operations on single logs; undefined for other workloads. `rewinds` are the events marked
- * `:seek-to-beginning?`. O(events).
- */
-export function asLogs(given: History, rewinds?: ReadonlySet<number>): SingleLogs | undefined {
+/** The same history as operations on single logs; undefined for other workloads. O(events + polled messages). */
+export function asLogs(given: History, marks?: ConsumerMarks): SingleLogs | undefined {
   if (!isKafkaHistory(given.events)) return undefined;
-  const completions = new Map<number, Op>();
-  let free = 0;
-  for (const { invocation, completion } of given.pairs()) {
-    free = Math.max(free, Number(invocation.process) + 1);
-    if (completion) completions.set(invocation.index, completion);
+  const unchecked = new Unchecked();
+  const transactions = new Map<number, Transaction>();
+  for (const operation of given.pairs()) {
+    const { invocation, completion } = operation;
+    if (!controlOps.has(invocation.f))
+      transactions.set(invocation.index, { steps: stepsOf(operation, unchecked), completion });
   }
+  return {
+    ...split(given, transactions, marks),
+    warningsFor: (file, lineOf, isTimeless) => {
+      if (isTimeless) unchecked.add('transactions as a whole, because the file has no invocations');
+      if (marks === undefined && given.events.fNames.find('assign') !== noName)
+        unchecked.add('where polls resume after an assign, because only history.edn shows which ones rewind');
+      return [`${file}: ${splitWarning}`, ...unchecked.warnings(file, lineOf)];
+    },
+  };
+}
+
+function split(
+  given: History,
+  transactions: ReadonlyMap<number, Transaction>,
+  marks: ConsumerMarks | undefined,
+): Pick<SingleLogs, 'history' | 'origin'> {
   const builder = new HistoryBuilder(given.length);
   const origin: number[] = [];
-  const append = (op: Op): void => {
-    builder.append(op);
+  const logParts: (LogPart | undefined)[] = [];
+  const append = (op: Op, part?: LogPart): void => {
+    const isRenumbered = part !== undefined && op.process !== part.process;
+    builder.append(isRenumbered ? { ...op, processName: op.processName ?? String(part.process) } : op);
     origin.push(op.index);
+    logParts.push(part);
   };
+  const free = freeProcesses(given.events);
+  const has = (f: string): boolean => given.events.fNames.find(f) !== noName;
+  const subscribes = has('subscribe');
+  // An assignment may start at the end of a log, and a poll without a result may have consumed anything.
+  const followsAll = !subscribes && !has('assign') && [...transactions.values()].every(hasAllResults);
+  const isCommitted = committedAmong(transactions);
   const finalReads = new Set<number>();
-  const consumers = new Map<Op['process'], Consumer>();
-  const inFlight = new Map<Op['process'], readonly Part[]>();
+  const consumers = new Map<number, Consumer>();
+  const inFlight = new Map<number, readonly (Part & { own: number; part: LogPart })[]>();
   for (const op of given.ops()) {
-    const { process, type } = op;
+    const { process, type, index } = op;
     if (process === 'nemesis') {
       append(op);
       continue;
     }
-    const consumer = consumers.get(process) ?? new Consumer();
+    const consumer = consumers.get(process) ?? new Consumer(subscribes, marks);
     consumers.set(process, consumer);
-    if (controlOps.has(op.f)) {
-      if (type !== 'invoke') consumer.forgetOffsets(op.f === 'subscribe');
-      if (type === 'ok' && op.f === 'assign' && rewinds?.has(op.index)) consumer.rewind(op.value);
-      continue;
-    }
-    if (type === 'invoke') {
-      const parts = consumer.partsOf(op, completions.get(op.index)).map((part, at): Part => ({
-        ...part,
-        process: at === 0 ? process : free++,
+    const transaction = transactions.get(index);
+    if (transaction !== undefined) {
+      const { steps, completion } = transaction;
+      const outcome = completion?.type === 'ok' || completion?.type === 'fail' ? completion.type : 'info';
+      const whole: LogPart = { transaction: index, process, outcome, followsAll };
+      const hasOffsets = outcome === 'info' && isCommitted(transaction);
+      const parts = consumer.partsOf(steps, completion).map((one, at) => ({
+        ...one,
+        own: at === 0 ? process : free(),
+        part: hasOffsets && one.f === 'send' ? { ...whole, offset: one.output } : whole,
       }));
       inFlight.set(process, parts);
-      for (const { f, key, input, process: own } of parts)
-        append({ ...op, f, key, value: input, process: own });
-      continue;
+      for (const { f, key, input, own, part } of parts)
+        append({ ...op, f, key, value: input, process: own }, part);
+    } else if (type !== 'invoke') {
+      if (controlOps.has(op.f)) consumer.control(op);
+      for (const { f, key, input, output, own, part } of inFlight.get(process) ?? []) {
+        if (f === 'poll' && consumer.hasRewound) finalReads.add(builder.length);
+        // A poll must return only committed messages, however its own transaction ends.
+        const ending = f === 'poll' ? 'ok' : type;
+        append({ ...op, type: ending, f, key, value: ending === 'ok' ? output : input, process: own }, part);
+      }
+      inFlight.delete(process);
     }
-    for (const { f, key, input, output, process: own } of inFlight.get(process) ?? []) {
-      if (f === 'poll' && consumer.hasRewound) finalReads.add(builder.length);
-      append({ ...op, f, key, value: type === 'ok' ? output : input, process: own });
-    }
-    inFlight.delete(process);
-    // A poll that did not succeed may still have advanced the position.
-    if (type !== 'ok') consumer.forgetOffsets(false);
   }
-  const { events } = builder.build();
-  return {
-    history: new History(finalReads.size > 0 ? { ...events, finalReads } : events, given.reading),
-    origin,
-  };
+  const events = { ...builder.build().events, logParts, ...(finalReads.size > 0 && { finalReads }) };
+  return { history: new History(events, given.reading), origin };
 }
 
-/** Tracks a client's position in the logs that it has polled. */
-class Consumer {
-  /** For each key, the offset at which the next poll starts, if the history reveals it. */
-  private readonly next = new Map<string, Json>();
-  /** Whether the assigned logs may change between any two polls. */
-  private isSubscribed = false;
-  hasRewound = false;
+const hasAllResults = ({ steps }: Transaction): boolean =>
+  steps.every((step) => step.f === 'send' || step.pages !== undefined);
 
-  forgetOffsets(subscribes: boolean): void {
-    this.next.clear();
-    this.isSubscribed ||= subscribes;
+/** A transaction that timed out has committed if a committed one polled a message that only it sent. */
+function committedAmong(transactions: ReadonlyMap<number, Transaction>): (one: Transaction) => boolean {
+  const nameOf = (key: string, message: Json): string => JSON.stringify([key, message]);
+  const sentBy = ({ steps }: Transaction): string[] =>
+    steps.flatMap((step) => (step.f === 'send' ? [nameOf(step.key, step.message)] : []));
+  const sends = new Map<string, number>();
+  const polled = new Set<string>();
+  for (const transaction of transactions.values()) {
+    for (const name of sentBy(transaction)) sends.set(name, (sends.get(name) ?? 0) + 1);
+    if (transaction.completion?.type !== 'ok') continue;
+    for (const step of transaction.steps)
+      for (const [key, page] of Object.entries((step.f === 'poll' && step.pages) || {}))
+        for (const pair of listOf(page)) polled.add(nameOf(key, listOf(pair)[1] ?? null));
   }
-
-  rewind(keys: Json): void {
-    this.isSubscribed = false;
-    this.hasRewound = true;
-    for (const key of Array.isArray(keys) ? (keys as readonly Json[]) : []) this.next.set(keyText(key), 0);
-  }
-
-  partsOf({ value }: Op, completion: Op | undefined): Omit<Part, 'process'>[] {
-    const invoked = microsOf(value) ?? [];
-    const completed = completion?.type === 'ok' ? (microsOf(completion.value) ?? []) : [];
-    return invoked.flatMap(([f, key = null, message = null], at) => {
-      const [, first = null, second = null] = completed[at] ?? [f];
-      if (f === 'poll') {
-        if ((completed[at]?.length ?? 0) > 1) return this.polled(isObject(first) ? first : {});
-        // The result was not recorded, so the poll may have ended anywhere.
-        this.forgetOffsets(false);
-        return [];
-      }
-      const hasOffset =
-        Array.isArray(second) &&
-        second.length === 2 &&
-        sameValue((second as readonly Json[])[1] ?? null, message);
-      const offset = hasOffset ? ((second as readonly Json[])[0] ?? null) : null;
-      return [{ f: 'send', key: keyText(key), input: message, output: offset }];
-    });
-  }
-
-  /**
-   * An entirely empty poll has reached the end of every log. Otherwise, logs missing from the result may not have
-   * been read.
-   */
-  private polled(pages: Readonly<Record<string, Json>>): Omit<Part, 'process'>[] {
-    const nonEmpty = Object.entries(pages).filter(([, page]) => Array.isArray(page) && page.length > 0);
-    if (nonEmpty.length === 0)
-      return [...this.next].map(([key, from]) => ({ f: 'poll', key, input: from, output: [] }));
-    return nonEmpty.map(([key, page]) => {
-      const part = { f: 'poll', key, input: this.next.get(key) ?? null, output: page } as const;
-      const last = pageOf(page)?.at(-1)?.[0];
-      if (last !== undefined && !this.isSubscribed) this.next.set(key, jsonOf(moved(last, 1)));
-      return part;
-    });
-  }
+  return (one) => sentBy(one).some((name) => sends.get(name) === 1 && polled.has(name));
 }

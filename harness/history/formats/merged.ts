@@ -16,6 +16,7 @@ import { csv } from './csv.ts';
 import { withBytesOf, type OnBytes } from './fileBytes.ts';
 import type { HistoryFormat } from './format.ts';
 import { sortedByTime } from './timeOrder.ts';
+import { Unchecked } from './unchecked.ts';
 
 /** A line number in the merged table is the file's index times this constant, plus the line in that file. */
 const linesPerFile = 2 ** 32;
@@ -38,10 +39,11 @@ export function mergedFormat(parts: readonly [Part, ...Part[]]): HistoryFormat {
       const all = Table.of(
         name,
         parts.flatMap((part, at) => {
-          const rows = rowsOf(part, onBytes);
+          const unchecked = new Unchecked();
+          const rows = rowsOf(part, unchecked, onBytes);
           const { warnings = [] } =
             part.format === csv ? withoutTotals(Table.of(part.file, rows), mapping?.columns) : {};
-          skipped.push(...warnings);
+          skipped.push(...warnings, ...unchecked.warnings(part.file));
           return rows
             .slice(0, rows.length - warnings.length)
             .map(({ line, fields }) => ({ line: at * linesPerFile + line, fields }));
@@ -79,12 +81,12 @@ function clientsOf(all: Table, column: string, parts: readonly Part[]): (row: nu
   };
 }
 
-function rowsOf({ file, format: { name, rows } }: Part, onBytes?: OnBytes): Row[] {
+function rowsOf({ file, format: { name, rows } }: Part, unchecked: Unchecked, onBytes?: OnBytes): Row[] {
   if (rows === undefined)
     throw new UsageError(
       `${file}: only tables and JSON can be merged; concatenate ${name} files and pass --sort time`,
     );
-  return withBytesOf(file, (source) => [...rows(file, source)], onBytes);
+  return withBytesOf(file, (source) => [...rows(file, source, unchecked)], onBytes);
 }
 
 /**

@@ -14,10 +14,12 @@ import { rolesIn } from './roles.ts';
 const requestNames = ['request', 'op', 'operation'];
 const listNames = ['ops', 'operations', 'events', 'statements', 'actions'];
 
+const presence = /^(?:exists|found)$/i;
+
 const field = (object: JsonObject, name = ''): Json => object[name] ?? null;
 
-/** Returns the same object if nothing in it is nested. */
-export function flattened(row: JsonObject): JsonObject {
+/** Returns the same object if nothing in it is nested. `onIgnored` gets the fields of a response that are left out. */
+export function flattened(row: JsonObject, onIgnored?: (name: string, value: Json) => void): JsonObject {
   const list = listNames.find((name) => isTransaction(withMicros(field(row, name))));
   if (list !== undefined) {
     const { [list]: statements = null, ...others } = row;
@@ -46,9 +48,10 @@ export function flattened(row: JsonObject): JsonObject {
     unknown: field(response, outer.unknown),
     swapped: field(response, outer.swapped ?? (hasStatus ? undefined : outer.status)),
   });
-  const isAbsent = Object.entries(response).some(
-    ([name, cell]) => cell === false && /^(?:exists|found)$/i.test(name),
-  );
+  const isAbsent = Object.entries(response).some(([name, cell]) => cell === false && presence.test(name));
+  const used = [outer.status, outer.error, outer.unknown, outer.swapped, outer.value ?? outer.output];
+  for (const [name, cell] of Object.entries(response))
+    if (!used.includes(name) && !presence.test(name)) onIgnored?.(name, cell);
   return {
     ...Object.fromEntries(ending.filter(([, cell]) => cell !== null)),
     ...others,

@@ -88,21 +88,28 @@ describe('kafka histories', () => {
       '1 poll [[:poll]] → [[:poll {1 [[0 7]]}]]',
     ],
     ['nonmonotonic-send', third, sent[0] ?? ''],
-    ['duplicate', ...sent, '1 poll [[:poll]] → [[:poll {1 [[1 8] [2 8]]}]]'],
+    ['duplicate', ...sent, '1 poll [[:poll]] → [[:poll {1 [[0 7] [1 8] [2 8]]}]]'],
     ['inconsistent-offsets', ...sent, '1 send [[:send 1 9]] → [[:send 1 [1 9]]]'],
     ['aborted-read', '0 txn [[:send 1 7]] !fail', '1 poll [[:poll]] → [[:poll {1 [[0 7]]}]]'],
     ['invented-value', '1 poll [[:poll]] → [[:poll {1 [[0 7]]}]]'],
   ] as const)
     it(`show ${kind}`, () => assert.deepEqual(kindsIn(read(...operations).history), [kind]));
 
-  it('let a poll start anywhere after an assign, a subscribe or a failed poll', () => {
-    for (const between of ['1 assign [1]', '1 subscribe [1]', '1 poll [[:poll]] !fail']) {
+  it('let a poll start anywhere after an assign without its log, a subscribe or a failed poll', () => {
+    for (const between of ['1 assign [2]', '1 subscribe [1]', '1 poll [[:poll]] !fail']) {
       const polls = [
         '1 poll [[:poll]] → [[:poll {1 [[1 8]]}]]',
         between,
         '1 poll [[:poll]] → [[:poll {1 [[0 7]]}]]',
       ];
       assert.deepEqual(kindsIn(read(...sent, ...polls).history), [], between);
+    }
+  });
+
+  it('keep the position across an assign that keeps the log, a failed send and an aborted transaction', () => {
+    for (const between of ['1 assign [1 2]', '1 send [[:send 2 1]] !fail', '1 txn [[:poll]] !fail']) {
+      const poll = '1 poll [[:poll]] → [[:poll {1 [[0 7]]}]]';
+      assert.deepEqual(kindsIn(read(...sent, poll, between, poll).history), ['nonmonotonic-poll'], between);
     }
   });
 
