@@ -30,7 +30,9 @@ export function reasonByHolder(violation: Violation): Reason | undefined {
   if (!isDefinite || !areAcquired || isReentry || mayBeReleased(violation)) return undefined;
 
   const release = failedRelease(history, row, end);
-  const named = automaton.spec.name === lock.name ? held.invocation.value : null;
+  // An owner that the response did not name is the process itself.
+  const ownName = owner === held.invocation.process ? null : owner;
+  const named = automaton.spec.name === lock.name ? held.invocation.value : ownName;
   const acquired = `it had acquired it${named === null ? '' : ` as ${describeValue(named)}`} (${reference(held)})`;
   const kept =
     release === undefined

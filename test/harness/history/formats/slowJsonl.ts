@@ -70,7 +70,8 @@ export function renumbered(ops: readonly Op[]): { readonly ops: readonly Op[]; r
     if (op.process === 'nemesis') return op;
     if (gone.delete(op.process)) current.set(op.process, next++);
     if (op.type === 'info') gone.add(op.process);
-    return { ...op, process: current.get(op.process) ?? op.process };
+    const process = current.get(op.process);
+    return process === undefined ? op : { ...op, process, processName: String(op.process) };
   });
   return { ops: found, warnings: current.size > 0 ? 1 : 0 };
 }
