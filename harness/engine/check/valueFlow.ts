@@ -64,6 +64,17 @@ export interface ValueFlow {
 }
 
 export function valueFlow(history: History, spec: SequentialSpec): ValueFlow {
+  const known = flows.get(history);
+  if (known?.spec === spec) return known.flow;
+  const flow = flowOf(history, spec);
+  flows.set(history, { spec, flow });
+  return flow;
+}
+
+/** Cached because the hints and several kinds of alternatives each need it. */
+const flows = new WeakMap<History, { readonly spec: SequentialSpec; readonly flow: ValueFlow }>();
+
+function flowOf(history: History, spec: SequentialSpec): ValueFlow {
   const { f, key, start, end, outcome } = history.operations;
   const kinds = kindsOf(history, spec);
   const written = new Set([nullId]);
