@@ -37,6 +37,9 @@ export interface Op {
   readonly node?: NodeId;
 }
 
+/** Events in order: an array, or a view that creates them on demand. */
+export type OpList = Iterable<Op> & Pick<readonly Op[], 'length' | 'at'>;
+
 /** An invocation with its completion. */
 export interface Operation {
   readonly invocation: Op;

@@ -5,7 +5,13 @@
 import { fieldsOf } from '../../harness/base/json.ts';
 import { breakpointEvent, type BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
-import { MalformedHistory, operationsOf, type Op, type Operation } from '../../harness/contract/event.ts';
+import {
+  MalformedHistory,
+  operationsOf,
+  type Op,
+  type OpList,
+  type Operation,
+} from '../../harness/contract/event.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
@@ -30,7 +36,7 @@ export interface HistoryResults extends Omit<
 }
 
 interface HistoryInput {
-  readonly history: readonly Op[];
+  readonly history: OpList;
   readonly results: HistoryResults;
   readonly linearizations?: readonly Linearization[];
   /** A one-sentence description of each checker, keyed by name. */
@@ -46,6 +52,7 @@ interface HistoryInput {
 }
 
 export interface ReportInput extends HistoryInput {
+  readonly history: readonly Op[];
   readonly config: RunConfig;
   readonly results: Results;
   readonly environment: Environment;
@@ -154,14 +161,18 @@ export function historyDataOf(
 }
 
 /** What the nemesis events say. */
-export function nemesisDataOf(
-  history: readonly Op[],
-  endNs: number,
-): Pick<HistoryData, 'bands' | 'breakpoints'> {
+export function nemesisDataOf(history: OpList, endNs: number): Pick<HistoryData, 'bands' | 'breakpoints'> {
+  const events = nemesisEventsOf(history);
   return {
-    bands: bandsOf(history, endNs),
-    breakpoints: history.filter(isBreakpoint).map(({ value }) => value as unknown as BreakpointHit),
+    bands: bandsOf(events, endNs),
+    breakpoints: events.filter(isBreakpoint).map(({ value }) => value as unknown as BreakpointHit),
   };
+}
+
+export function nemesisEventsOf(history: OpList): readonly Op[] {
+  const events: Op[] = [];
+  for (const op of history) if (op.process === 'nemesis') events.push(op);
+  return events;
 }
 
 function isBreakpoint({ process, f, value }: Op): boolean {

@@ -96,7 +96,7 @@ function packed(
     names: mapped(ids.keys(), (name = '') => short(name)),
     faults: bands.map(({ fault, label, index, toNs }) => {
       const { label: name = fault, color = 'gray' } = faults.get(fault) ?? {};
-      const to = firstWhere(history.length - 1, (at) => at >= index && (history[at]?.timeNs ?? 0) >= toNs);
+      const to = firstWhere(history.length - 1, (at) => at >= index && (history.at(at)?.timeNs ?? 0) >= toNs);
       return { name, label, color, from: index, to };
     }),
     violations: anomalies.slice(0, violationsMax).flatMap((found) => packedViolation(found, rowOf)),

@@ -7,7 +7,7 @@ import type { Band } from '../data/bands.ts';
 import { describeRequest, labelOf as labelOfOperation } from '../data/describe.ts';
 import { duration } from '../data/format.ts';
 import { truncated, visibleJson } from '../data/text.ts';
-import type { HistoryView, TimedOperation } from '../data/view.ts';
+import { nemesisEventsOf, type HistoryView, type TimedOperation } from '../data/view.ts';
 import { oneLine } from '../state/fields.tsx';
 import { outageAt } from '../state/roles.ts';
 import { isRead, observationOf } from '../story/observations.ts';
@@ -219,8 +219,8 @@ function eventSteps(
   startNs: number,
   endNs: number,
 ): readonly Step[] {
-  const others = history
-    .filter(({ process, timeNs }) => process === 'nemesis' && timeNs >= startNs && timeNs <= endNs)
+  const others = nemesisEventsOf(history)
+    .filter(({ timeNs }) => timeNs >= startNs && timeNs <= endNs)
     .filter(({ f }) => !/^(start-|stop-|heal$|node-(exited|stopped|released)$)/.test(f))
     .slice(-eventsMax)
     .map(({ timeNs, f, value }): Step => {
@@ -240,7 +240,7 @@ function eventSteps(
       timeNs: fromNs,
       label: fault === messageFault ? 'a trap catches' : `${fault} starts`,
       aside: label.replace(/^one /, ''),
-      content: history[index]?.value,
+      content: history.at(index)?.value,
     },
     ...(toNs < endNs
       ? [

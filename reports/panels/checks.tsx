@@ -116,7 +116,7 @@ function HeldUntil({
 }): JSX.Element | null {
   const { heldUntil } = verdict;
   if (heldUntil === undefined) return null;
-  const event = view.history[heldUntil];
+  const event = heldUntil < 0 ? undefined : view.history.at(heldUntil);
   return (
     <p>
       {event

@@ -6,7 +6,7 @@
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import type { HistoryView } from '../data/view.ts';
+import { nemesisEventsOf, type HistoryView } from '../data/view.ts';
 
 /** In SVG units. The page scales the plot to the window's width. */
 export const width = 1160;
@@ -35,7 +35,7 @@ export function stageOf(
   const x = scaleLinear()
     .domain([0, Math.max(view.endNs, 1e9)])
     .range([0, plotWidth]);
-  const healed = view.history.findLast((op) => op.process === 'nemesis' && op.f === 'heal');
+  const healed = nemesisEventsOf(view.history).findLast(({ f }) => f === 'heal');
   return { view, faults, x, violationsNs, healedNs: healed?.timeNs ?? null };
 }
 

@@ -46,7 +46,7 @@ describe('a view of columns', () => {
     // The reading changes what checkers see, but not what a report shows.
     const history = History.of(ops, { nilRead: 'unknown', failedCas: 'constrain' });
     const view = viewOfColumns(history, (index) => 7 * index, describeOne);
-    assert.deepEqual(view.history.map(fieldsOf), ops.map(fieldsOf));
+    assert.deepEqual(Array.from(view.history, fieldsOf), ops.map(fieldsOf));
     assert.deepEqual(contentOf(view), contentOf(historyDataOf(ops, describeOne)));
   });
 });

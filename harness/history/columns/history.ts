@@ -7,12 +7,13 @@
  * the history (`readAs`), not to a checker.
  */
 import type { NodeId } from '../../base/ids.ts';
-import { findingEvents, type Op, type Operation, type Process } from '../../contract/event.ts';
+import { findingEvents, type Op, type OpList, type Operation, type Process } from '../../contract/event.ts';
 import { Errors } from './errors.ts';
 import { EventColumns } from './eventColumns.ts';
 import { nemesisProcess, opTypes, defaultReading, type Events, type Reading } from './events.ts';
 import { Names, noName, Values } from './interner.ts';
 import { noEvent, pair, type Operations } from './operations.ts';
+import { opViewsOf } from './opViews.ts';
 import { Processes } from './processes.ts';
 
 /** An immutable history. Sub-histories keep the original event indices. */
@@ -97,6 +98,11 @@ export class History {
   /** All events as objects, in order. */
   *ops(): Generator<Op> {
     for (let index = 0; index < this.length; index++) yield this.op(index);
+  }
+
+  /** All events as objects that take no memory until they are used, with the times that `timeOf` gives. */
+  opViews(timeOf: (index: number) => number): OpList {
+    return opViewsOf(this.events, timeOf);
   }
 
   /** The same events, with their responses interpreted differently. */
