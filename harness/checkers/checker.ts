@@ -21,6 +21,8 @@ export interface Checker {
   /** The name of another checker that runs the same search, so that the two can share a verdict. */
   readonly sameAs?: string;
   check(history: History, budget: Budget): Verdict;
+  /** For a measurement: like `check`, but may omit the statistics that its one-line summary does not show. */
+  readonly checkForSummary?: Checker['check'];
   /** Finds, for reports, the order in which the operations on each key took effect. */
   linearize?(history: History, budget: Budget): readonly Linearization[];
 }

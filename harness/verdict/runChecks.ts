@@ -25,6 +25,8 @@ export interface Effort {
   readonly strongest: 'asked' | 'extra' | 'when-open' | 'never';
   /** When to run the measurements. Default: when a requested level is violated. */
   readonly measured?: 'always' | 'when-violated' | 'never';
+  /** Whether only the one-line summaries of the measurements are needed. */
+  readonly measuresForSummary?: boolean;
   /** Number of counterexamples to minimise per verdict. Default: as many as are shown. 0 turns minimisation off. */
   readonly minimisedMax?: number;
   /** Whether to skip minimisation for levels that were not requested. */
@@ -106,7 +108,7 @@ export function runChecks(history: History, plan: CheckPlan, effort: Effort): Ch
   const measured = (isMeasured ? plan.measures : []).map((checker) => ({
     name: checker.name,
     checker,
-    verdict: run(checker, shareOf(budget, measureShare)),
+    verdict: run(effort.measuresForSummary ? forSummary(checker) : checker, shareOf(budget, measureShare)),
   }));
   const deciding = [...requested, ...always];
   const explained = explainer(history, {
@@ -179,6 +181,9 @@ function strongestLevels(
       verdicts.set(level, { ...verdict, reason: triedBriefly });
   return { ...found, verdicts };
 }
+
+const forSummary = (checker: Checker): Checker =>
+  checker.checkForSummary ? { ...checker, check: checker.checkForSummary } : checker;
 
 function strongestBudget({ operations }: History, { budget, strongest }: Effort): Budget {
   if (strongest === 'asked') return shareOf(budget, strongestShare);

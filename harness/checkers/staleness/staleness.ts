@@ -16,7 +16,8 @@ export function staleness(spec: SequentialSpec, options: Omit<StalenessOptions, 
   return {
     name: 'staleness',
     meaning: `measures how stale reads were; never fails (${spec.name})`,
-    check: (history, budget) => check(history, budget, spec, options),
+    check: (history, budget) => check(history, budget, spec, options, true),
+    checkForSummary: (history, budget) => check(history, budget, spec, options, false),
   };
 }
 
@@ -25,10 +26,12 @@ function check(
   budget: Budget,
   spec: SequentialSpec,
   options: Omit<StalenessOptions, 'budget'>,
+  isFull: boolean,
 ): Verdict {
   const report = stalenessOf(history, spec, { ...options, budget });
   if (!report) return unknownVerdict(notAccesses);
-  const least = leastK(history, budget, spec, options);
+  // The search for k is the costly part, and `summarizeStaleness` shows k only if every read was judged.
+  const least = isFull || report.unjudged === 0 ? leastK(history, budget, spec, options) : undefined;
   return {
     valid: true,
     anomalies: [],

@@ -129,7 +129,7 @@ function run(
   const options: CheckFileOptions = {
     ...flags,
     ...(initial !== undefined && { initial: parseValue(initial) }),
-    measure: !json && !flags.brief,
+    measure: !json && !flags.brief && (writeReport !== undefined || 'summary'),
   };
   const rows: CheckRow[] = [];
   // A rejected file does not stop the others from being checked.

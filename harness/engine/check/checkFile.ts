@@ -63,6 +63,7 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
   const checked = decide(input, {
     strongest: options.guarantee === 'strongest' ? 'asked' : brief ? 'never' : 'when-open',
     measured: measure ? 'when-violated' : 'never',
+    measuresForSummary: measure === 'summary',
     minimisesRequestedOnly: true,
     ...(brief && { minimisedMax: 0 }),
     startBudget: (operations) =>

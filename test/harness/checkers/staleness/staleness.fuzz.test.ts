@@ -5,7 +5,7 @@ import { deltaAtomic } from '../../../../harness/checkers/staleness/deltaAtomic.
 import { kAtomic } from '../../../../harness/checkers/staleness/kAtomic.ts';
 import { lastValuesOf } from '../../../../harness/checkers/staleness/lastValues.ts';
 import { regular } from '../../../../harness/checkers/staleness/regular.ts';
-import { staleness } from '../../../../harness/checkers/staleness/staleness.ts';
+import { staleness, summarizeStaleness } from '../../../../harness/checkers/staleness/staleness.ts';
 import { stalenessOf } from '../../../../harness/checkers/staleness/stalenessOf.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
@@ -63,7 +63,10 @@ describe('staleness checkers agree with their definitions', () => {
     assert.deepEqual(valid, expected);
     assert.equal(expected[0], isAllowed(wholeOf(history, spec)));
     assert.deepEqual([...expected].sort(byText), expected, 'k-atomic, but not for a larger k');
-    const least = staleness(spec).check(history, unlimited).stats['leastK'] ?? Infinity;
+    const measured = staleness(spec).check(history, unlimited);
+    const summary = staleness(spec).checkForSummary?.(history, unlimited) ?? assert.fail();
+    assert.equal(summarizeStaleness(summary), summarizeStaleness(measured));
+    const least = measured.stats['leastK'] ?? Infinity;
     assert.deepEqual(
       [1, 2, 3].map((k) => k >= least),
       expected,
