@@ -27,10 +27,11 @@ const sessionLevels: ReadonlySet<string> = new Set<Guarantee>([
 
 /**
  * Returns a function that runs checkers on a history. Equivalent checkers (`sameAs`) run once and share the verdict.
- * A valid result becomes unknown in two cases:
+ * A valid result becomes unknown in three cases:
  * - No operation succeeded, so every guarantee holds vacuously. `holdsIfAllFailed` accepts that if all of them
  *   failed.
  * - The level depends on session order, and the history has no process ids. Such a level can only be refuted.
+ * - The level is about whole transactions, and the checker saw only their parts.
  */
 export function runOnce(history: History, holdsIfAllFailed = false): RunChecker {
   const isEmpty = holdsIfAllFailed && history.operations.outcome.every((outcome) => outcome === failOutcome);
@@ -43,6 +44,8 @@ export function runOnce(history: History, holdsIfAllFailed = false): RunChecker 
     const verdict =
       verdicts.get(name) ?? unlessVacuous(hasEvidence, history, runSafely(checker, history, budget));
     verdicts.set(name, verdict);
+    if (checker.name === 'strict-serializable' && verdict.valid === true && hasSplitTransactions(history))
+      return { ...verdict, valid: 'unknown', reason: onlyParts };
     return hasSessions || !sessionLevels.has(checker.name) || verdict.valid !== true
       ? verdict
       : { ...verdict, valid: 'unknown', reason: noSessions };
@@ -50,6 +53,15 @@ export function runOnce(history: History, holdsIfAllFailed = false): RunChecker 
 }
 
 const noSessions = 'the history has no process ids, so session order is unknown; add a "process" column';
+
+const onlyParts =
+  'the single sends and polls are linearizable, but whole Kafka transactions are not checked for isolation';
+
+function hasSplitTransactions({ events: { logParts }, operations: { start, length } }: History): boolean {
+  return (
+    logParts !== undefined && new Set(Array.from(start, (at) => logParts[at]?.transaction)).size < length
+  );
+}
 
 function unlessVacuous(hasEvidence: boolean, { operations, events }: History, verdict: Verdict): Verdict {
   if (verdict.valid !== true || hasEvidence) return verdict;

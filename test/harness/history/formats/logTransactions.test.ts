@@ -56,6 +56,18 @@ describe('kafka transactions', () => {
     assert.deepEqual(kindsIn(invoke(0, slow), later, fast, event(0, 'ok', slow)), []);
   });
 
+  it('are not called strict-serializable just because their parts are linearizable', () => {
+    const validOf = (lines: readonly string[]): unknown =>
+      checkFile(fileIn(folder(), 'kafka.edn', lines.join('')), { guarantee: 'strict-serializable' }).row
+        .valid;
+    assert.equal(
+      validOf(together('[:send :a [0 1]] [:send :b [1 2]]', '[:poll {:a [[0 1]]}] [:send :b [0 3]]')),
+      'unknown',
+    );
+    assert.equal(validOf(together('[:send :a [0 1]]', '[:poll {:a [[0 1]]}]')), true);
+    assert.equal(validOf([ran(0, '[:send :a [1 1]] [:send :b [0 2]]'), ran(1, '[:send :a [0 3]]')]), false);
+  });
+
   it('may interleave their sends', () => {
     assert.deepEqual(
       kindsIn(
