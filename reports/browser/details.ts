@@ -79,7 +79,11 @@ export function selectedPane(scene: Scene, row: Row): HTMLElement[] {
   const { id, end, outcome, keys } = row;
   const tagged = (one: Row, text: string): string => `${scene.tagOf(one) && `${scene.tagOf(one)}: `}${text}`;
   const link = (to: Row): HTMLElement =>
-    html('a', { href: linkTo(to.id, filter) }, tagged(to, `${to.label.slice(0, 32)} (op ${to.id})`));
+    html(
+      'a',
+      { href: linkTo(to.id, filter) },
+      tagged(to, `${to.label.replace(/(.{32}).+/, '$1…')} (op ${to.id})`),
+    );
   const links = (rows: readonly Row[]): Child[] => [
     ...rows.slice(0, linksMax).map(link),
     ...(rows.length > linksMax ? [` and ${count(rows.length - linksMax)} more`] : []),

@@ -56,8 +56,12 @@ export function isMutual({ dependencies }: Anomaly): boolean {
 }
 
 /** `T2`, if the explanation has such a name for the operation invoked at this index. */
-export function tagOf({ transactions = [] }: Anomaly, index: number): string {
-  return transactions.includes(index) ? `T${transactions.indexOf(index) + 1}` : '';
+export function tagOf({ transactions = [], dependencies = [] }: Anomaly, index: number): string {
+  if (transactions.includes(index)) return `T${transactions.indexOf(index) + 1}`;
+  // A Kafka transaction is split, so a cycle can enter it at one operation and leave it at another.
+  const entering = dependencies.find(({ to }) => to === index);
+  const previous = entering ? transactions.indexOf(entering.from) : -1;
+  return previous < 0 ? '' : `T${((previous + 1) % transactions.length) + 1}`;
 }
 
 /** The operation at which a violation is shown, even if it is mutual. */

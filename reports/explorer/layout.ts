@@ -47,7 +47,7 @@ function sharedLanes(
 /** One lane per process. A cycle runs from top to bottom, so that only its last arrow has to cross other lanes. */
 export function lanesOfProof({ rows, arrows }: Violation): ReadonlyMap<number, number> {
   const others = rows.map(({ process }) => process).sort((a, b) => a - b);
-  const processes = new Set([...arrows.map(({ from }) => from.process), ...others]);
+  const processes = new Set([...arrows.flatMap(({ from, to }) => [from.process, to.process]), ...others]);
   return new Map([...processes].map((process, lane) => [process, lane]));
 }
 

@@ -1,7 +1,13 @@
 /** What the explorer and the diagrams show of a counterexample when a page opens. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { checkFile } from '../../harness/engine/check/checkFile.ts';
+import { reportWriter } from '../../harness/engine/check/writeReport.ts';
 import { check, renderReport, type OperationInput } from '../../harness/index.ts';
+import { temporaryFolder } from '../e2e/folder.ts';
+import { fileIn } from '../harness/cli/check/inProcess.ts';
 import { pageOpener } from './chromium.ts';
 
 const reportOf = (history: readonly OperationInput[], spec: string): string =>
@@ -58,6 +64,7 @@ async function barsInView(page: Page): Promise<number> {
 
 describe('a counterexample in a browser', () => {
   const open = pageOpener();
+  const folder = temporaryFolder();
 
   it('labels the transactions of a write skew, joins them with arrows, and blames neither', async () => {
     const html = reportOf([skewed(0, 'x', 'y'), skewed(1, 'y', 'x')], 'list-append');
@@ -72,6 +79,46 @@ describe('a counterexample in a browser', () => {
     assert.doesNotMatch((await page.textContent('#violation-1')) ?? '', /incorrect/);
     assert.equal(await barsInView(page), 2);
     assert.deepEqual(consoleMessages, []);
+  });
+
+  it('marks the label of a link as cut off, and only if it is', async () => {
+    for (const key of ['y', 'y'.repeat(30)]) {
+      const { page } = await open(reportOf([skewed(0, 'x', key), skewed(1, key, 'x')], 'list-append'));
+      const link = await page
+        .locator('#explorer a', { hasText: /^T\d: / })
+        .first()
+        .textContent();
+      assert.equal(link?.includes('… (op '), key !== 'y');
+    }
+  });
+
+  it('labels the sends and polls of a cycle of Kafka transactions, and joins them with arrows', async () => {
+    const history = `
+      [0 :invoke :txn [[:send :a 1] [:poll]]]
+      [1 :invoke :txn [[:poll]]]
+      [1 :ok :txn [[:poll {:a [[0 1]]}]]]
+      [2 :invoke :txn [[:send :b 2]]]
+      [2 :ok :txn [[:send :b [0 2]]]]
+      [0 :ok :txn [[:send :a [0 1]] [:poll {:b [[0 2]]}]]]`;
+    const report = join(folder(), 'kafka.html');
+    reportWriter(report, '')(checkFile(fileIn(folder(), 'kafka.edn', history)));
+    const { page } = await open(readFileSync(report, 'utf8'));
+    assert.deepEqual((await textsOf(page, '#clients .op text')).map((text) => text.slice(0, 11)).sort(), [
+      'T1: a: send',
+      'T1: b: poll',
+      'T2: a: poll',
+      'T3: b: send',
+    ]);
+    assert.deepEqual(await textsOf(page, '#clients .dependency text'), ['wr a', 'real time', 'wr b']);
+    const tops = await page
+      .locator('#clients .dependency text')
+      .evaluateAll((all) => all.map((one) => Number(one.getAttribute('y'))));
+    assert.ok(
+      tops.every((top, at) => top > (tops[at - 1] ?? 0) + 20),
+      'the arrows run from top to bottom',
+    );
+    assert.equal(await page.locator('.blamed.op, .bar.culprit').count(), 0);
+    assert.equal(await barsInView(page), 4);
   });
 
   it('shows a scattered counterexample alone, until the filter is cleared', async () => {

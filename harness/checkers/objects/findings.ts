@@ -46,15 +46,17 @@ export class Findings {
     kind: string,
     rows: Rows,
     explain: (...operations: Descriptions<Rows>) => string,
+    cycle?: Pick<Anomaly, 'transactions' | 'dependencies'>,
   ): void {
     const isExplained = this.explains(kind);
     this.counts.set(kind, this.count(kind) + 1);
     if (!isExplained) return;
     const shown = rows.slice(0, operationsMax);
     const operations = shown.map((row) => describeOperation(this.history.operation(row)));
-    this.anomalies.push(
-      anomalyOfRows(this.history, kind, shown, explain(...(operations as Descriptions<Rows>))),
-    );
+    this.anomalies.push({
+      ...anomalyOfRows(this.history, kind, shown, explain(...(operations as Descriptions<Rows>))),
+      ...cycle,
+    });
   }
 
   /** Marks the result as unknown. Only the first reason is reported. */

@@ -6,6 +6,7 @@
  * Kafka does not isolate writes: the sends of concurrent transactions interleave. The order of offsets therefore adds
  * no dependencies, and G0 is allowed.
  */
+import type { Dependency } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { Digraph } from '../graph/cycles.ts';
@@ -17,6 +18,12 @@ import { partOf, uniqueSends, type Log, type Poll } from './logs.ts';
 interface Delivery {
   readonly send: number;
   readonly poll: number;
+}
+
+/** An edge of a cycle, from the transaction whose first part is in row `from`. Without a delivery, it is real time. */
+interface Step {
+  readonly from: number;
+  readonly by: Delivery | undefined;
 }
 
 /** O(operations + polled messages). */
@@ -97,7 +104,28 @@ function reportCycle(history: History, deliveries: readonly Delivery[], findings
     .filter(({ from }) => from < length);
   const rows = steps.flatMap(({ by }) => (by ? [by.send, by.poll] : []));
   const kind = steps.every(({ by }) => by !== undefined) ? 'G1c' : 'G1c-realtime';
-  findings.add(kind, rows, (...operations) => explainCycle(history, steps, operations));
+  const dependencies = dependenciesOf(history, steps);
+  findings.add(kind, rows, (...operations) => explainCycle(history, steps, operations), {
+    transactions: dependencies.map(({ from }) => from),
+    dependencies,
+  });
+}
+
+/** Real time joins the poll and the send of the adjacent deliveries, because those are the parts that are shown. */
+function dependenciesOf(history: History, steps: readonly Step[]): Dependency[] {
+  const invoked = (row: number): number => history.operations.start[row] ?? 0;
+  return steps.map(({ from, by }, at) => {
+    if (by !== undefined) {
+      const { key } = history.operation(by.send).invocation;
+      return { from: invoked(by.send), to: invoked(by.poll), kind: 'wr', ...(key !== undefined && { key }) };
+    }
+    const next = steps[(at + 1) % steps.length] as Step;
+    return {
+      from: invoked(steps.at(at - 1)?.by?.poll ?? from),
+      to: invoked(next.by?.send ?? next.from),
+      kind: 'realtime',
+    };
+  });
 }
 
 /** Maximum number of dependencies spelled out. */
@@ -106,7 +134,7 @@ const stepsMax = 12;
 /** `operations` describes the send and the poll of each delivery, in order. */
 function explainCycle(
   { operations: { input }, events }: History,
-  steps: readonly { readonly by: Delivery | undefined }[],
+  steps: readonly Step[],
   operations: readonly string[],
 ): string {
   let next = 0;
