@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runProgram } from './program.js';
+import { delayOptimising, runProgram } from './program.js';
 
 /** Compiled together, since they share most of their sources. */
 const programs = {
@@ -12,11 +12,13 @@ const programs = {
 };
 
 export async function launch() {
+  delayOptimising();
   const command = process.argv[2] ?? '';
   runProgram(await compiledProgram(command === 'check' ? 'checkMain' : 'main'), command);
 }
 
 export async function launchWorker() {
+  delayOptimising();
   runProgram(await compiledProgram('workerMain'), 'run');
 }
 

@@ -15,18 +15,32 @@ import { crc32 } from 'node:zlib';
  * time, because on a busy machine every run is long.
  */
 const longWorkMs = 300;
-/** Serialising takes 40 ms, so once it has found nothing new, it is not tried again for this long. */
+/** Serialising takes 40 ms, so once it has found little that is new, it is not tried again for this long. */
 const settledMs = 600_000;
+/** The size of the bytecode varies slightly between identical runs. */
+const settledGrowth = 1.01;
 /**
  * How much bytecode a function executes before V8 considers optimising it: six times the default. A small check
  * finishes before optimisation would pay off, and optimising would take longer than the check; a long check gets
  * optimised code 20 ms later. From Node 22, V8 counts calls instead, and waits longer by default.
  */
 const bytesBeforeOptimising = 400_000;
+/** The modules of Node that every command loads. */
+const commonModules = ['node:child_process', 'node:os', 'node:worker_threads'];
 /** The fallback for a missing source map. */
 const emptyMap = '{"version":3,"sources":[],"names":[],"mappings":""}';
 /** The cache file's header: checksums of the source and of the bytecode. */
 const headerBytes = 8;
+
+/**
+ * Makes V8 wait longer before optimising. V8 accepts only bytecode generated under the same flags, so call this before
+ * `runProgram`. That also goes for the bytecode of Node's own modules, which are therefore loaded first.
+ */
+export function delayOptimising() {
+  if (!process.version.startsWith('v20.')) return;
+  for (const name of commonModules) process.getBuiltinModule(name);
+  setFlagsFromString(`--interrupt-budget=${bytesBeforeOptimising}`);
+}
 
 /**
  * Runs the program. `use` selects the cache file, since each command needs different functions.
@@ -34,8 +48,6 @@ const headerBytes = 8;
  * @param {string} use
  */
 export function runProgram(file, use) {
-  // Set before loading bytecode: V8 accepts only bytecode generated under the same flags.
-  if (process.version.startsWith('v20.')) setFlagsFromString(`--interrupt-budget=${bytesBeforeOptimising}`);
   const codeFile = `${file}.${use.replace(/[^a-z-]/g, '')}.code`;
   const text = readFileSync(file);
   const sourceChecksum = crc32(text);
@@ -53,7 +65,7 @@ export function runProgram(file, use) {
     const code = script.createCachedData();
     // V8 flushes unused bytecode, so never replace the cache with a smaller one.
     if (code.length > cachedBytes) writeCache(codeFile, sourceChecksum, code);
-    else writeCache(marker, sourceChecksum, Buffer.alloc(0));
+    if (code.length < cachedBytes * settledGrowth) writeCache(marker, sourceChecksum, Buffer.alloc(0));
   });
   Error.prepareStackTrace = (error, frames) => stackOf(file, error, frames);
   const programModule = { exports: {} };
