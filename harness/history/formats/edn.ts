@@ -45,9 +45,14 @@ export function readEdn(
   windowBytes?: number,
 ): HistoryRead {
   const reader = new EdnReader(new EdnCursor(new ByteWindow(source, windowBytes), file), knownTokens);
-  const builder = new HistoryBuilder();
-  const operations = new EdnEvents(reader, builder);
+  const operations = new EdnEvents(reader, new HistoryBuilder());
   readAll(reader, () => operations.read());
+  return historyOfEvents(file, operations, reading);
+}
+
+/** Builds the history once all operations are read. Throws HistoryFileError. */
+export function historyOfEvents(file: string, operations: EdnEvents, reading?: Reading): HistoryRead {
+  const { reader, builder } = operations;
   const lines = operations.lines.filled();
   const lineOf = (index: number): number => lines[index] ?? 1;
   try {

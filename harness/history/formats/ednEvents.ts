@@ -52,6 +52,14 @@ const invokeToken = tokenOf('invoke');
 const noType = -1;
 const example = 'a map like {:process 0, :type :invoke, :f :read, :value nil}';
 
+/** An event whose value holds no text, and so needs no validation. The numbers are the builder's ids. */
+export interface PlainEvent {
+  readonly type: number;
+  readonly f: number;
+  readonly value: number;
+  readonly error: string | undefined;
+}
+
 /** Reads operations into a builder, one at a time. */
 export class EdnEvents {
   /** The line of each event. */
@@ -65,8 +73,8 @@ export class EdnEvents {
   readonly unchecked = new Unchecked();
   /** The inferred role of each nonstandard field, by token. */
   private readonly others = new Map<number, 'key' | 'value' | 'output' | 'none' | 'harmless'>();
-  private readonly reader: EdnReader;
-  private readonly builder: HistoryBuilder;
+  readonly reader: EdnReader;
+  readonly builder: HistoryBuilder;
 
   // The fields of the operation being read.
   private process = unnamedProcess;
@@ -105,6 +113,15 @@ export class EdnEvents {
     else if (first === openParenthesis) this.readTuple(closeParenthesis);
     else reader.cursor.reject(`expected an operation, ${example}, found ${reader.cursor.excerpt()}`);
     this.append(line);
+  }
+
+  /** Appends a client's operation that the caller has parsed. */
+  appendPlain(line: number, process: number, { type, f, value, error }: PlainEvent): void {
+    const { builder } = this;
+    const index = builder.length;
+    if (error !== undefined) builder.errors.add(index, builder.errors.texts.idOf(error));
+    builder.appendIds(type, builder.processes.codeOf(process), f, noName, value, index, noName);
+    this.lines.push(line);
   }
 
   private clear(): void {

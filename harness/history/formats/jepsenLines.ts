@@ -5,18 +5,26 @@
  *     3	:info	:cas	[1 2]	127.0.0.1:2379: connection refused
  *
  * Process, type, operation and value are EDN, separated by tabs or spaces, and may be followed by a free-form error.
- * Each line is rewritten as the equivalent history.edn tuple or map, so that one reader handles all these formats.
+ * Lines with plain values are appended directly. All others are rewritten as history.edn maps, for the EDN reader.
  * Source: jepsen.print (`op->str`).
  */
+import type { Json } from '../../base/json.ts';
+import { opTypes, type Reading } from '../columns/events.ts';
+import { HistoryBuilder } from '../columns/history.ts';
 import { HistoryFileError } from '../historyWriter.ts';
-import type { ByteSource } from './byteWindow.ts';
+import { ByteWindow, type ByteSource } from './byteWindow.ts';
+import { historyOfEvents } from './edn.ts';
+import { EdnCursor, ended } from './ednCursor.ts';
+import { EdnEvents, knownTokens, type PlainEvent } from './ednEvents.ts';
+import { EdnReader } from './ednReader.ts';
+import { lineFeed } from './ednSyntax.ts';
+import type { HistoryRead } from './format.ts';
 import { linesOf, notUtf8, sourceOfTexts, type Line } from './lines.ts';
 import { skippedOperation, Unchecked } from './unchecked.ts';
 
 export interface JepsenLines {
-  /** The operations as EDN, each on its original line. */
-  readonly source: ByteSource;
-  /** The number of operations so far, and the first line that is not an operation. */
+  readonly read: HistoryRead;
+  /** The number of operations, and the first line that is not an operation. */
   readonly seen: { operations: number; other: Line | undefined };
   /** The skipped lines that resemble operations. */
   readonly unchecked: Unchecked;
@@ -28,54 +36,107 @@ export function jepsenLines(
   given: ByteSource,
   operation: RegExp,
   example: string,
+  reading?: Reading,
 ): JepsenLines {
   const seen: JepsenLines['seen'] = { operations: 0, other: undefined };
   const reject = (line: number, problem: string): never => {
     throw new HistoryFileError(file, line, problem);
   };
   const unchecked = new Unchecked();
-  const lines = linesOf(given, reject);
-  const ednOf = (line: Line): string => {
+  const parser = new LineParser(file, example);
+  for (const line of linesOf(given, reject)) {
     const start = operation.exec(line.text);
     if (!start) {
       if (line.text.trim() !== '') seen.other ??= line;
       if (resemblesOperation.test(line.text)) unchecked.add(skippedOperation, line.number);
-      return '\n';
+      continue;
     }
     if (line.isBroken) reject(line.number, notUtf8);
     seen.operations++;
-    const text = line.text.slice(start.index + start[0].length);
-    if (plain.test(text)) return `[${text}]\n`;
-    return `${mapOf(text, (what) => reject(line.number, `expected ${what} in a line like ${example}, found '${text.slice(0, 80)}'`))}\n`;
-  };
-  /** An error is deferred until the preceding lines have been read. */
-  let deferred: { readonly error: unknown } | undefined;
-  /** The next batch of lines, or '' at the end. */
-  const nextLines = (): string => {
-    let text = '';
-    try {
-      while (!deferred && text.length < batchLength) {
-        const next = lines.next();
-        if (next.done) break;
-        text += ednOf(next.value);
-      }
-    } catch (error) {
-      deferred = { error };
-    }
-    if (text === '' && deferred) throw deferred.error;
-    return text;
-  };
-  return { seen, unchecked, source: sourceOfTexts(nextLines) };
+    parser.append(line.number, line.text.slice(start.index + start[0].length));
+  }
+  return { seen, unchecked, read: historyOfEvents(file, parser.events, reading) };
 }
 
 const resemblesOperation = /\d[ \t]{1,8}:(?:invoke|ok|fail|info)[ \t]{1,8}:/;
 
-/** The batch size, in characters. */
-const batchLength = 1 << 16;
+/** Splits a client's operation into its process and its event. */
+const ofClient = /^(0|[1-9]\d{0,14})[ \t]+(.*)\r?$/;
 
-/** Most lines only need brackets to become EDN tuples. */
-const plain =
-  /^\d{1,15}[ \t]+:(?:invoke|ok|fail|info)[ \t]+:[\w-]+[ \t]+(?:nil|\d{1,15}|\[\d{1,15} \d{1,15}\])\r?$/;
+const atom = String.raw`(?:nil|0|[1-9]\d{0,14})`;
+const item = String.raw`(?:${atom}|\[${atom} ${atom}\])`;
+/** An event of a register, with or without a key. A keyword in place of the value may be the reason for a failure. */
+const plain = new RegExp(
+  String.raw`^:(invoke|ok|fail|info)[ \t]+:([\w-]+)[ \t]+(?:(${atom}|\[${atom} ${item}\])|:([\w-]+))$`,
+);
+
+function plainValue(text: string): Json {
+  if (!text.startsWith('[')) return text === 'nil' ? null : Number(text);
+  const gap = text.indexOf(' ');
+  return [plainValue(text.slice(1, gap)), plainValue(text.slice(gap + 1, -1))];
+}
+
+/** Bounds the memory for logs whose values do not repeat. */
+const rememberedMax = 1_024;
+
+class LineParser {
+  readonly events: EdnEvents;
+  private readonly example: string;
+  private readonly window: ByteWindow;
+  /** The first plain events, by their text. */
+  private readonly remembered = new Map<string, PlainEvent>();
+  /** The EDN that the window receives next. */
+  private unread = '';
+
+  constructor(file: string, example: string) {
+    this.example = example;
+    this.window = new ByteWindow(sourceOfTexts(() => this.takeUnread()));
+    const reader = new EdnReader(new EdnCursor(this.window, file), knownTokens);
+    this.events = new EdnEvents(reader, new HistoryBuilder());
+  }
+
+  append(line: number, text: string): void {
+    const parts = ofClient.exec(text);
+    const rest = parts?.[2] ?? '';
+    const event = this.remembered.get(rest) ?? this.plainEvent(rest);
+    if (event) this.events.appendPlain(line, Number(parts?.[1]), event);
+    else this.appendAsEdn(line, text);
+  }
+
+  private plainEvent(text: string): PlainEvent | undefined {
+    const parts = plain.exec(text);
+    if (!parts) return undefined;
+    const { 1: type, 2: f = '', 3: value = 'nil', 4: error } = parts;
+    if (error !== undefined && type !== 'fail' && type !== 'info') return undefined;
+    const { fNames, values } = this.events.builder;
+    const event = {
+      type: opTypes.findIndex((name) => name === type),
+      f: fNames.idOf(f),
+      value: values.idOf(plainValue(value)),
+      error,
+    };
+    if (this.remembered.size < rememberedMax) this.remembered.set(text, event);
+    return event;
+  }
+
+  private appendAsEdn(line: number, text: string): void {
+    const { cursor } = this.events.reader;
+    const reject = (what: string): never =>
+      cursor.reject(`expected ${what} in a line like ${this.example}, found '${text.slice(0, 80)}'`, line);
+    this.unread = `${mapOf(text, reject)}\n`;
+    this.window.advance(this.window.end);
+    cursor.at = 0;
+    cursor.line = line;
+    if (cursor.attempt(() => this.events.read()) === ended) reject('the rest of the operation');
+    if (cursor.attempt(() => cursor.byteAt(cursor.at)) !== lineFeed) reject('one operation');
+  }
+
+  private takeUnread(): string {
+    const { unread } = this;
+    this.unread = '';
+    return unread;
+  }
+}
 
 const fields = /^(\S+)[\s,]+(\S+)[\s,]+(\S+)(?:[\s,]+(.*))?$/s;
 
@@ -108,7 +169,8 @@ const closing: Readonly<Record<string, string>> = { '[': ']', '(': ')', '{': '}'
 function endOfForm(text: string): number | undefined {
   const tokens = /"(?:[^"\\]|\\[^])*"|\\[^][^\s,"[\]{}();]*|[[({\])}]|#|[^\s,"[\]{}();\\#]+|[\s,]+|[^]/g;
   const open: string[] = [];
-  for (const { 0: token, index } of text.matchAll(tokens)) {
+  for (let match = tokens.exec(text); match; match = tokens.exec(text)) {
+    const { 0: token, index } = match;
     const close = closing[token];
     if (close !== undefined) open.push(close);
     else if (token === ')' || token === ']' || token === '}') {

@@ -2,7 +2,6 @@
 import { defaultReading } from '../columns/events.ts';
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
-import { readEdn } from './edn.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { jepsenLines } from './jepsenLines.ts';
@@ -17,8 +16,7 @@ const example = "'INFO  jepsen.util - 3 :invoke :read nil'";
 
 /** Reads the operations of a log. `file` is used in messages. O(bytes). */
 export function readJepsenLog(file: string, given: ByteSource): HistoryRead {
-  const { source, seen, unchecked } = jepsenLines(file, given, operation, example);
-  const read = readEdn(file, source, defaultReading);
+  const { read, seen, unchecked } = jepsenLines(file, given, operation, example, defaultReading);
   if (seen.operations > 0 || seen.other === undefined)
     return { ...read, warnings: [...read.warnings, ...unchecked.warnings(file)] };
   if (!logLine.test(seen.other.text))

@@ -1,7 +1,7 @@
 /** Reads the `history.txt` in a Jepsen store folder, which has the same operations as history.edn, one per line. */
 import { HistoryFileError } from '../historyWriter.ts';
 import type { ByteSource } from './byteWindow.ts';
-import { edn, readEdn } from './edn.ts';
+import { edn } from './edn.ts';
 import { withBytesOf } from './fileBytes.ts';
 import type { HistoryFormat, HistoryRead } from './format.ts';
 import { jepsenLines } from './jepsenLines.ts';
@@ -19,8 +19,7 @@ const example = "'0 :invoke :read nil'";
  * Reads the operations, skipping other lines because errors may span several. `file` is used in messages. O(bytes).
  */
 export function readJepsenText(file: string, given: ByteSource): HistoryRead {
-  const { source, seen } = jepsenLines(file, given, start, example);
-  const read = readEdn(file, source);
+  const { read, seen } = jepsenLines(file, given, start, example);
   if (seen.other === undefined) return read;
   if (seen.operations === 0)
     throw new HistoryFileError(file, seen.other.number, `expected lines like ${example}`);
