@@ -9,12 +9,13 @@ import type { Json } from '../../base/json.ts';
 import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { shareOf } from '../budget.ts';
+import { atMost, shareOf } from '../budget.ts';
 import type { Budget } from '../checker.ts';
 import { appendTo } from '../graph/groups.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
 import { budgetUsedUp, memoryUsedUp } from '../conclude.ts';
 import { explainRefuted } from './explain.ts';
+import type { Problem } from './problem.ts';
 import { Search } from './search.ts';
 import { rowsOf, specProblem } from './specProblem.ts';
 
@@ -22,6 +23,10 @@ import { rowsOf, specProblem } from './specProblem.ts';
  * The share of the budget for linearizability, which is usually near-linear even when the sequential search is not.
  */
 const linearShare = 0.2;
+
+/** The limits of each turn of the sparing search: a share of the budget, and nodes per operation. */
+const sparingShare = 0.5;
+const sparingNodesPerOperation = 200;
 
 /** The latest search of each history, which a later check resumes. */
 const searches = new WeakMap<History, SpecSearch>();
@@ -65,6 +70,7 @@ class SpecSearch {
   private readonly rows: Int32Array;
   /** The linearizability verdict. */
   private linearVerdict: Verdict | undefined;
+  private sparing: Search | undefined;
   private whole: Search | undefined;
   /** The rows of each key for which no order has been found yet. */
   private openKeys: readonly Int32Array[] | undefined;
@@ -93,9 +99,20 @@ class SpecSearch {
       return { valid: true, anomalies: [], stats: this.linearVerdict.stats };
     this.whole ??= this.searchOf(this.rows);
     const { length: operations, sessionCount: sessions, keyCount: keys } = this.whole.problem;
-    const search = (keys > 1 && this.refutedKey(keys, budget)) || this.whole;
+    const search =
+      this.foundSparingly(this.whole.problem, budget) ||
+      (keys > 1 && this.refutedKey(keys, budget)) ||
+      this.whole;
     search.run(budget);
     return verdictOf(search, { operations, sessions, keys });
+  }
+
+  /** Continues the sparing search, and returns it if it has found an order. */
+  private foundSparingly(problem: Problem, budget: Budget): Search | undefined {
+    if (!problem.isOptional.includes(1)) return undefined;
+    this.sparing ??= new Search(problem, { isSparing: true });
+    this.sparing.run(atMost(sparingNodesPerOperation * problem.length, shareOf(budget, sparingShare)));
+    return this.sparing.status === 'found' ? this.sparing : undefined;
   }
 
   private searchOf(rows: Int32Array): Search {

@@ -41,8 +41,14 @@ export class Search {
   private depth = 0;
   private readonly deadEnds: DeadEnds;
   private spent = 0;
+  private readonly isSparing: boolean;
 
-  constructor(problem: Problem) {
+  /**
+   * A sparing search applies an optional operation only if that makes a difference to the next operation. It finds
+   * most orders much sooner, but its `refuted` proves nothing, and its `longest` may not be the longest.
+   */
+  constructor(problem: Problem, { isSparing = false } = {}) {
+    this.isSparing = isSparing;
     const { length, sessionStart, sessionCount, keyCount, isOptional } = problem;
     this.problem = problem;
     this.configuration = new Int32Array(sessionCount + keyCount).fill(problem.initialState);
@@ -129,10 +135,21 @@ export class Search {
     const state = this.state[key] ?? 0;
     const next = this.problem.step(id, state);
     if (next === impossible) return false;
+    if (this.isSparing && this.wastesOptional(id, state, next)) return false;
     if (!this.seenLeft || next === state) return true;
     // An overwritten value never returns, so no other pending operation may need it. A cas itself sees it now.
     const value = state === this.problem.initialState ? this.problem.length + 1 + key : state;
     return (this.seenLeft[value] ?? 0) === (this.problem.sees?.[id] === value ? 1 : 0);
+  }
+
+  /** Whether this step is an optional one without effect, or follows an optional one that it does not depend on. */
+  private wastesOptional(id: number, state: number, next: number): boolean {
+    const { isOptional, key } = this.problem;
+    if (isOptional[id] === 1 && next === state) return true;
+    if (this.done === 0) return false;
+    const last = this.trail[this.done - 1] ?? 0;
+    if (isOptional[last] === 0) return false;
+    return key[last] !== key[id] || this.problem.step(id, this.stateBefore[this.done - 1] ?? 0) === next;
   }
 
   private countSeen(value: number, change: number): void {

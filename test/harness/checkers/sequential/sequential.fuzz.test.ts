@@ -68,6 +68,20 @@ describe('sequential consistency agrees with its definition', () => {
     },
   );
 
+  agreesOn(
+    'with many open operations, which the first search uses sparingly',
+    sessionHistories({ ...shape, openOneIn: 2, withRepeats: true }),
+    (history) => {
+      const expected = isSequential(accessesOf(history));
+      const sparing = new Search(specProblem(History.of(history), casRegister, undefined), {
+        isSparing: true,
+      });
+      sparing.run(unlimited);
+      assert.ok(sparing.status !== 'found' || expected);
+      assert.equal(holds(history), expected);
+    },
+  );
+
   agreesOn('for each key, without a search', sessionHistories({ ...shape, openOneIn: 0 }), (history) => {
     const readsFrom = readsFromOf(History.of(history), casRegister, undefined);
     assert(readsFrom);
