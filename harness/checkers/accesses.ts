@@ -11,6 +11,7 @@ import type { History } from '../history/columns/history.ts';
 import { falseId, nullId } from '../history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../history/columns/operations.ts';
 import type { AccessKind, SequentialSpec } from '../specs/spec.ts';
+import { zeros } from './graph/arrays.ts';
 
 /** Access kinds. A cas that matched, or may have matched, is an update: it saw one value and left another. */
 export const readAccess = 0;
@@ -48,7 +49,7 @@ export interface Accesses {
 /** The accesses of a history, or undefined if any operation is not a register access. O(operations). */
 export function accessesOf(history: History, spec: SequentialSpec): Accesses | undefined {
   const { length, f, outcome, start, end, process, key } = history.operations;
-  const column = (): Int32Array => new Int32Array(history.operations.length);
+  const column = (): Int32Array => zeros(length);
   const columns = {
     row: column(),
     kind: new Uint8Array(length),

@@ -57,13 +57,14 @@ export function findStrongest({ history, checkerOf, budget, known }: LevelsAsked
   for (let round = 0; round < rounds; round++) {
     const run = runOnce(history);
     let open = applicable.filter(({ level }) => decisionOf(level, verdicts) === undefined);
-    for (; open.length > 0 && budget.spend(0); open = stillOpen(open, verdicts)) {
+    while (open.length > 0 && budget.spend(0)) {
       const [first] = open;
       if (first === undefined) break;
       const verdict = run(first.checker, shareOf(budget, 1 / open.length));
       // A retry that is cut short must not hide what stopped the earlier attempt, such as the memory limit.
       const isCutShort = verdict.valid === 'unknown' && verdict.reason?.includes(budgetUsedUp) === true;
       if (!isCutShort || !verdicts.has(first.level)) verdicts.set(first.level, verdict);
+      open = open.slice(1).filter(({ level }) => !settles(first.level, verdict, level));
     }
   }
   return foundIn(verdicts, new Set(applicable.map(({ level }) => level)));
@@ -71,12 +72,9 @@ export function findStrongest({ history, checkerOf, budget, known }: LevelsAsked
 
 type Verdicts = ReadonlyMap<Guarantee, Verdict>;
 
-/** Drops the first level, and every other level that is now decided. */
-function stillOpen<T extends { readonly level: Guarantee }>(
-  [, ...rest]: readonly T[],
-  verdicts: Verdicts,
-): T[] {
-  return rest.filter(({ level }) => decisionOf(level, verdicts) === undefined);
+/** Whether the verdict on one level decides another. */
+function settles(by: Guarantee, { valid }: Verdict, level: Guarantee): boolean {
+  return valid === true ? implies(by, level) : valid === false && implies(level, by);
 }
 
 /** Whether a level holds, and which level's verdict shows that. A refutation is a proof, so it takes precedence. */

@@ -8,6 +8,7 @@
  * still not linearizable with all but a few operations relaxed, those few prove the violation.
  */
 import { never } from '../../history/columns/operations.ts';
+import { zeros } from '../graph/arrays.ts';
 import type { Automaton } from './automaton.ts';
 import { attempt, operationsPerNode } from './attempt.ts';
 import type { Effort } from './effort.ts';
@@ -53,7 +54,8 @@ export function coreOf(automaton: Automaton, problem: Problem, blocked: number, 
   for (let size = Math.ceil(kept.length / 2); size >= 1; size = nextSize(size)) {
     for (let from = 0; from < kept.length && relaxer.nodesLeft > 0;) {
       const without = [...kept.slice(0, from), ...kept.slice(from + size)];
-      if (relaxer.isViolated(without)) kept = without;
+      const isSame = kept.slice(from, from + size).every((place) => relaxer.isRelaxed(place));
+      if (isSame || relaxer.isViolated(without)) kept = without;
       else from += size;
     }
   }
@@ -92,6 +94,12 @@ class Relaxer {
     return places.length <= firstKept || this.isViolated(places) ? places : undefined;
   }
 
+  /** Whether an operation is open and has no output anyway, so that relaxing it changes nothing. */
+  isRelaxed(place: number): boolean {
+    const code = this.problem.code[place] as number;
+    return this.problem.end[place] === never && this.automaton.withUnknownOutput(code) === code;
+  }
+
   isViolated(kept: readonly number[]): boolean {
     this.isKept.fill(0);
     this.isKept[this.blocked] = 1;
@@ -110,7 +118,7 @@ class Relaxer {
   private relaxed(): Problem {
     const { row, code, start, end } = this.problem;
     const length = this.problem.length;
-    const [rows, codes, starts, ends] = [0, 1, 2, 3].map(() => new Int32Array(length)) as Columns;
+    const [rows, codes, starts, ends] = [zeros(length), zeros(length), zeros(length), zeros(length)];
     let count = 0;
     for (let place = 0; place < length; place++) {
       const isKept = this.isKept[place] === 1;
@@ -130,5 +138,3 @@ class Relaxer {
     };
   }
 }
-
-type Columns = [rows: Int32Array, codes: Int32Array, starts: Int32Array, ends: Int32Array];

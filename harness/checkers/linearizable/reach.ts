@@ -90,9 +90,9 @@ export class Reach {
    * Per code, 1 if its open operations can be useful, meaning that an operation that completes after the first of
    * them starts depends on the state they leave. The state that a useful one needs becomes a target with no deadline.
    */
-  private usefulCodes({ length, end, code, start }: Problem): Uint8Array {
+  private usefulCodes({ length, end, code, start }: Problem): Int32Array {
     const { window, automaton } = this;
-    const isUseful = new Uint8Array(automaton.codeCount).fill(unseen);
+    const isUseful = zeros(automaton.codeCount).fill(unseen);
     const first: number[] = [];
     for (let at = 0; at < length; at++) {
       const opCode = code[at] as number;

@@ -32,8 +32,8 @@ export class Violations {
   private readonly spec: SequentialSpec;
   private readonly initial: Json | undefined;
   private readonly budget: Budget;
-  /** Anomalies with the index of the event at which each was detected. */
-  private readonly located: { readonly at: number; readonly anomaly: Anomaly }[] = [];
+  /** Anomalies with the index of the event at which each was detected. A single one needs no index. */
+  private readonly located: { readonly at: () => number; readonly anomaly: Anomaly }[] = [];
   private readonly unlocated: Anomaly[] = [];
 
   constructor(history: History, spec: SequentialSpec, initial: Json | undefined, budget: Budget) {
@@ -45,7 +45,7 @@ export class Violations {
 
   /** The anomalies, earliest first. */
   anomalies(): readonly Anomaly[] {
-    this.located.sort((a, b) => a.at - b.at);
+    this.located.sort((a, b) => a.at() - b.at());
     return [...this.located.map(({ anomaly }) => anomaly), ...this.unlocated];
   }
 
@@ -72,7 +72,8 @@ export class Violations {
         return unlocatedAnomaly(key, refuted, `; no explanation is available because ${error.message}`);
       }
     });
-    this.located.push({ at: window.end[farthest] as number, anomaly });
+    const end = window.end[farthest] as number;
+    this.located.push({ at: () => end, anomaly });
   }
 
   /** Adds a key that a special case refuted. */
@@ -83,8 +84,10 @@ export class Violations {
       const chosen = isInFull ? earliestRefutation(special, part, refutation, effort) : refutation;
       return this.decidedAnomaly(key, part, chosen, effort);
     });
+    let end: number | undefined;
+    const at = (): number => (end ??= eventsOfRows(this.history, refutation.rows).at(-1) ?? 0);
     if (this.located.length >= locatedMax) this.unlocated.push(anomaly);
-    else this.located.push({ at: eventsOfRows(this.history, refutation.rows).at(-1) ?? 0, anomaly });
+    else this.located.push({ at, anomaly });
   }
 
   /** Converts a special case's proof to an anomaly. */

@@ -108,10 +108,13 @@ export class Window {
   }
 }
 
+/** Scratch space for short problems, whose keys take longer to allocate than to sort. */
+const sharedKeys = new Float64Array(1_024);
+
 /** Positions of the completed operations, sorted by completion. O(n log n). */
 function byEnd({ length, end }: Problem): Int32Array {
   // Packs end and position into one number. This is exact below 2^53, far beyond any history that fits in memory.
-  const keys = new Float64Array(length);
+  const keys = length <= sharedKeys.length ? sharedKeys : new Float64Array(length);
   let count = 0;
   for (let at = 0; at < length; at++)
     if (end[at] !== never) keys[count++] = (end[at] as number) * length + at;
