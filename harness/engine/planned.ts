@@ -23,7 +23,7 @@ export function deadlineMsOf({ target, model, config, workload }: Plan): number 
 /** `clients` overrides how the target's clients behave. */
 export function runnerOf(
   { target, config, model, workload, profile }: Plan,
-  clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs'> = {},
+  clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead'> = {},
 ): Runner {
   const { state } = target;
   const options = { config, workload, model, profile, state, ...target.runnerOptions?.(config), ...clients };

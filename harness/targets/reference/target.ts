@@ -2,30 +2,23 @@
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { processProgram } from '../../build/processes.ts';
-import { clientProfileOf } from '../../client/profiles/index.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { StateSource } from '../../contract/state.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import { startCluster } from '../../runtime/process/processCluster.ts';
 import { nodeLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
-import { chosenBug, modelIn } from '../modelOptions.ts';
 import { linkedNetwork, linkOptions } from '../networks.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
 import { referenceProgram } from './program.ts';
+import { simulatedReference } from './simulated.ts';
 
 export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeModel> {
-  const model = modelIn(settings);
+  const simulated = simulatedReference(settings);
+  const { model } = simulated;
   return {
-    model,
-    baseModel: model,
-    settings,
+    ...simulated,
     network: linkedNetwork(settings),
-    access: { isHosted: true, peers: 'given' },
-    isSimulatable: true,
-    toleratesDuplicates: true,
     state: stateOf(model),
-    profile: (options) => clientProfileOf(model, options),
-    describe: (options) => ({ bug: chosenBug(model, options, settings.bug) }),
     async start(config, { folder, signal, capture }) {
       const cluster = await startCluster({
         nodes: rosterOf(model, config.options, config.nodes).all.length,

@@ -1,0 +1,219 @@
+/**
+ * The planner: turns a system under test and its settings into a validated plan. It is the only producer of a run's
+ * configuration, for every command and both runtimes. It does no I/O, so the playground runs it in a browser.
+ */
+import { assert } from '../base/assert.ts';
+import { createPrng, type Prng } from '../base/prng.ts';
+import type { RunConfig } from '../contract/config.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { RuntimeAbilities } from '../contract/injection.ts';
+import { rosterOf, type Roster } from '../contract/roster.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
+import type { ScheduleEntry } from '../contract/schedule.ts';
+import type { OptionValues, System } from '../contract/system.ts';
+import { describeTarget } from '../contract/target.ts';
+import { briefFaults, splitFaults } from '../faults/briefFaults.ts';
+import { losesPower } from '../faults/disk.ts';
+import { generateSchedule, withoutLeader, type ScheduleOptions } from '../faults/schedule.ts';
+import { isCoveredBy, messageFault } from '../faults/triggered.ts';
+import { networkNamed } from '../latency/networks.ts';
+import { runDefaults } from '../results/repro.ts';
+import { optionsForWorkload, sizedFor } from '../targets/modelOptions.ts';
+import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
+import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
+import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
+import type { readSchedule } from './scheduleFile.ts';
+import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
+import { implies } from '../verdict/levels.ts';
+import type { Guarantee } from '../contract/guarantee.ts';
+
+export interface Plan<Model extends System = System> extends RunPlan<Model> {
+  readonly target: SystemUnderTest<Model>;
+}
+
+/** The user's settings, and those that only Ordeal supplies. */
+export interface PlanSettings extends RunSettings {
+  /** The schedule of an earlier plan, which is used as it is. */
+  readonly entries?: readonly ScheduleEntry[];
+  /** Replaces the default faults. Those that do not apply to the target are left out. */
+  readonly mix?: FaultMix;
+  /** The random stream of the schedule. Default: one that is derived from the seed. */
+  readonly scheduleStream?: Prng;
+  readonly directed?: Directed;
+}
+
+interface SeededSettings extends PlanSettings {
+  readonly seed: number;
+  /** Opens the file that `schedule` names. */
+  readonly readSchedule?: typeof readSchedule;
+}
+
+/** A directed test, which injects its faults itself. */
+interface Directed {
+  readonly name: string;
+  readonly faults: readonly string[];
+  /** The level that it checks. If the claim includes that level, the whole claim is checked. */
+  readonly level?: Guarantee;
+}
+
+export interface FaultMix {
+  readonly faults: readonly string[];
+  /** Rewrites the generated schedule. */
+  tune?(entries: readonly ScheduleEntry[], options: ScheduleOptions): readonly ScheduleEntry[];
+}
+
+/** Throws UsageError. */
+export function planSeeded<Model extends System>(
+  target: SystemUnderTest<Model>,
+  settings: SeededSettings,
+  runtime: RuntimeAbilities,
+): Plan<Model> {
+  const { model } = target;
+  const {
+    set = [],
+    concurrency = runDefaults.concurrency,
+    rate = runDefaults.rate,
+    timeLimit: timeLimitSeconds = runDefaults.timeLimitSeconds,
+    faultInterval: faultIntervalSeconds = runDefaults.faultIntervalSeconds,
+    seed,
+  } = settings;
+
+  const workload = chooseWorkload(target, settings);
+  const unsized = optionsForWorkload(model, set, workload.name);
+  const nodes = clusterSize(target, settings.nodes, unsized);
+  const options = sizedFor(model, unsized, nodes);
+  const identity = target.describe(options, workload.name, nodes);
+  const profile = target.profile(options);
+  requireSupported(target, workload, options);
+  const level = settings.directed?.level;
+  const requested = settings.guarantee ?? level ?? target.defaultGuarantee?.(options, workload.name) ?? null;
+  if (requested === null) requireCheckable(target, workload, options);
+  const isClaimed = level !== undefined && model.claim(options).guarantees.some((one) => implies(one, level));
+  const guarantee = isClaimed ? (settings.guarantee ?? null) : requested;
+
+  const { faults, schedule } = planFaults(target, settings, runtime, {
+    ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
+    name: describeTarget({ model: model.name, ...identity }).name,
+    isLeaderKnown: profile.leader !== undefined || model.firstLeads === true,
+  });
+  const config: RunConfig = {
+    version: 1,
+    model: model.name,
+    workload: workload.name,
+    nodes,
+    concurrency: typeof concurrency === 'number' ? concurrency : Number.parseInt(concurrency, 10) * nodes,
+    rate: rate === 0 ? null : rate,
+    timeLimitSeconds,
+    faults,
+    faultIntervalSeconds,
+    ...(settings.tornWrites === true && { tornWrites: true }),
+    seed,
+    network: runtime.networkOf(target),
+    ...(settings.sandbox === true && { sandbox: true }),
+    ...(settings.latency !== undefined && { latency: networkNamed(settings.latency).name }),
+    options,
+    guarantee: guarantee === null ? null : guaranteeNamed<never>(guarantee),
+    bug: null,
+    ...identity,
+    schedule,
+    ...(settings.schedule !== undefined && { scheduleFile: settings.schedule }),
+    ...(settings.directed && { test: settings.directed.name }),
+  };
+  const claim = target.claimFor?.(options, workload.name);
+  return { target, model: claim ? { ...model, claim: () => claim } : model, workload, profile, config };
+}
+
+function clusterSize(target: SystemUnderTest, requested: number | undefined, options: OptionValues): number {
+  const required = target.requiredNodes?.(options);
+  if (required !== undefined && requested !== undefined && requested !== required)
+    throw new UsageError(
+      `with these options, ${target.model.name} needs a cluster size of ${required}, not ${requested}: omit --nodes`,
+    );
+  const nodes = requested ?? required ?? target.model.nodesDefault;
+  target.validateSize?.(nodes);
+  return nodes;
+}
+
+/** What has been decided by the time the faults are planned. */
+interface Decided extends Pick<
+  RunConfig,
+  'options' | 'nodes' | 'seed' | 'faultIntervalSeconds' | 'timeLimitSeconds'
+> {
+  /** How the user knows the target. */
+  readonly name: string;
+  readonly isLeaderKnown: boolean;
+}
+
+function planFaults(
+  target: SystemUnderTest,
+  settings: SeededSettings,
+  runtime: RuntimeAbilities,
+  { options, nodes, seed, faultIntervalSeconds, timeLimitSeconds, name, isLeaderKnown }: Decided,
+): Pick<RunConfig, 'faults' | 'schedule'> {
+  const { model } = target;
+  const roster = rosterOf(model, options, nodes);
+  const { all: members, fronts } = roster;
+  const adapted = (entries: readonly ScheduleEntry[]): readonly ScheduleEntry[] =>
+    target.adaptSchedule?.(entries, nodes) ?? entries;
+
+  const loaded = loadedSchedule(settings, roster, model);
+  const scripted = settings.directed ? [] : (settings.entries ?? (loaded && adapted(loaded)));
+  if (scripted !== undefined) {
+    const faults = settings.directed?.faults ?? [...new Set(scripted.map(({ fault }) => fault))];
+    requireInjectable(faults, target, runtime, name);
+    // One schedule may serve several reference models. Those with a fixed membership skip its changes.
+    if (!target.access.isHosted) requireMembership(faults, model, fronts.length > 0);
+    return { faults, schedule: scripted };
+  }
+
+  const applicable = applicableFaults(target, options, runtime);
+  const mix = settings.faults === undefined ? settings.mix : undefined;
+  const faults =
+    mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
+    chooseFaults(settings.faults, applicable, model);
+  requireInjectable(faults, target, runtime, name);
+  requireMembership(faults, model, fronts.length > 0);
+  const scheduleOptions: ScheduleOptions = {
+    ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
+    customFaults: model.customFaults,
+    damages: damagesOf(settings, runtime.tearsOnlyIfAsked?.(target) === true, faults),
+    duplicates: target.toleratesDuplicates === true,
+    exchangeMs: model.claim(options).converges?.intervalMs,
+  };
+  const stream = settings.scheduleStream ?? createPrng(seed).fork('schedule');
+  const timed = mix ? faults.filter((fault) => fault !== messageFault) : faults;
+  const { plain, aimed } = splitFaults(timed, model.declaredFaults);
+  const plainOptions = { ...scheduleOptions, faults: plain };
+  const generated = generateSchedule(stream, plainOptions);
+  const entries =
+    mix?.tune?.(generated, scheduleOptions).filter(({ fault }) => faults.includes(fault)) ?? generated;
+  const brief = briefFaults(stream.fork('brief'), plainOptions, {
+    roles: model.rolesAt === undefined ? [] : Object.keys(roster.roles),
+    declared: aimed,
+    firstId: Math.max(-1, ...entries.map(({ id }) => id)) + 1,
+  });
+  return { faults, schedule: adapted([...(isLeaderKnown ? entries : withoutLeader(entries)), ...brief]) };
+}
+
+/** Few programs claim to survive torn writes, so real ones get them only on request. Throws UsageError. */
+function damagesOf(
+  { tornWrites = false }: RunSettings,
+  onlyIfAsked: boolean,
+  faults: readonly string[],
+): ScheduleOptions['damages'] {
+  if (tornWrites && !losesPower(faults)) throw new UsageError('--torn-writes needs --faults disk');
+  if (tornWrites) return ['tear'];
+  return onlyIfAsked ? ['cut'] : undefined;
+}
+
+function loadedSchedule(
+  { schedule, faults, tornWrites = false, readSchedule }: SeededSettings,
+  { all, roles }: Roster,
+  { customFaults }: System,
+): readonly ScheduleEntry[] | undefined {
+  if (schedule === undefined) return undefined;
+  if (faults !== undefined) throw new UsageError('--faults and --schedule cannot be used together');
+  if (tornWrites) throw new UsageError('--torn-writes and --schedule cannot be used together');
+  assert(readSchedule !== undefined, 'a schedule file needs a reader');
+  return readSchedule(schedule, all, customFaults, roles);
+}
