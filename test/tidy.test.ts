@@ -226,6 +226,24 @@ const mayImport: Record<string, readonly string[]> = {
     'autocannon',
     'hdr-histogram-js',
   ],
+  'harness/playground': [
+    'nodes/',
+    ...modules(
+      'base',
+      'contract',
+      'text',
+      'specs',
+      'checkers',
+      'verdict',
+      'results',
+      'runtime/sim',
+      'engine',
+    ),
+    'harness/targets/modelOptions.ts',
+    'workloads/index.ts',
+    'reports/',
+    'preact',
+  ],
   'harness/cli': ['nodes/', 'harness/', 'workloads/', 'reports/', 'node:', 'commander'],
 };
 
@@ -265,7 +283,7 @@ function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly str
 
 /** The code that may use files, sockets, processes and clocks. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/trials)|store|bench|build|cli))\/|^harness\/(runtime\/platform|client\/timers|latency\/file|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/(?:trials|session))|store|bench|build|cli))\/|^harness\/(runtime\/platform|client\/timers|latency\/file|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {

@@ -78,7 +78,7 @@ export class ClientPool {
   private readonly observers: readonly string[];
   private readonly counts = { ok: 0, fail: 0, info: 0 };
   private readonly latencies = new LatencyWindow();
-  private readonly service: Service;
+  readonly service: Service;
   /** Keys touched by multi-key operations. */
   private readonly extraKeys = new Set<string>();
   private nodes: readonly NodeId[];
@@ -206,7 +206,7 @@ export class ClientPool {
     };
   }
 
-  private get workloadOptions(): WorkloadOptions {
+  get workloadOptions(): WorkloadOptions {
     const { config, sessions, converges } = this.options;
     const { nodes, concurrency, options } = config;
     const { nodes: members, service } = this;

@@ -1,5 +1,5 @@
 /** Combinators that control when other generators start and end. */
-import { withThread } from './context.ts';
+import { restrictTo, withThread, type ThreadSet } from './context.ts';
 import { mapRest, pending, type Generator, type Invocation } from './generator.ts';
 import { exhausted } from './leaves.ts';
 
@@ -49,6 +49,22 @@ export function mapOperations(change: (op: Invocation) => Invocation, generator:
     update(context, event) {
       const after = generator.update(context, event);
       return after === generator ? this : mapOperations(change, after);
+    },
+  };
+}
+
+/** Runs a generator on some of the threads, and shows it only their events. */
+export function onThreads(set: ThreadSet, generator: Generator): Generator {
+  return {
+    next(context) {
+      const own = restrictTo(context, set);
+      if (own.free.length === 0) return pending(this);
+      const step = mapRest(generator.next(own), (rest) => onThreads(set, rest));
+      return step.kind === 'op' ? { ...step, op: withThread(step.op, own) } : step;
+    },
+    update(context, event) {
+      if (event.process === 'nemesis' || !set.includes(context.threadOf(event.process))) return this;
+      return onThreads(set, generator.update(restrictTo(context, set), event));
     },
   };
 }

@@ -98,6 +98,10 @@ export class SimHost implements VirtualNode {
     return this.instance !== null;
   }
 
+  get isPaused(): boolean {
+    return this.backlog !== null;
+  }
+
   get incarnation(): number | undefined {
     return this.instance?.incarnation;
   }
@@ -121,6 +125,11 @@ export class SimHost implements VirtualNode {
     const held = this.heldSync;
     this.heldSync = null;
     for (const instance of held ?? []) this.endSync(instance);
+  }
+
+  /** When a timer fires; null if it is not set. */
+  dueUs(timer: string): number | null {
+    return this.instance?.timers.dueUs(timer) ?? null;
   }
 
   /** Fires a timer now, regardless of when it is due. */

@@ -12,6 +12,7 @@ import { type LinkRule, openLink } from '../../contract/runtime.ts';
 import { sampleUs as sampleTravelUs } from '../../latency/sample.ts';
 import { legsBetween } from '../../latency/networks.ts';
 import type { MessageGate } from '../messageGate.ts';
+import type { Flights } from './flights.ts';
 import { type Latency, sampleUs } from './latency.ts';
 import { kindOf } from './messageKinds.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -108,6 +109,8 @@ export class SimNetwork {
   cutCount = 0;
   readonly traps: Traps | undefined;
   trace: Trace | undefined;
+  /** If set, messages travel through it, so that each can be watched, held or dropped. */
+  flights: Flights | undefined;
   /** Called for each message that arrives. */
   onArrival: Deliver | undefined;
   onRule: ((from: NodeId, to: NodeId, rule: LinkRule) => void) | undefined;
@@ -195,7 +198,15 @@ export class SimNetwork {
   }
 
   private transmit(packet: Packet): void {
-    this.scheduler.at(this.arrivalUs(packet), this.arrive, packet);
+    if (this.flights === undefined) this.scheduler.at(this.arrivalUs(packet), this.arrive, packet);
+    else this.fly(this.flights, packet);
+  }
+
+  private fly(flights: Flights, packet: Packet): void {
+    const { from, to } = packet.link;
+    flights.depart({ from, to, content: packet.content }, this.arrivalUs(packet), (fate) =>
+      fate === 'arrived' ? this.arrive(packet) : this.stop(fate, packet),
+    );
   }
 
   /** The rule applies on arrival, so a partition also affects messages in flight. */

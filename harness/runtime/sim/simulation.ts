@@ -38,6 +38,8 @@ export interface SimulationSetup extends RunSetup {
   readonly bug: string | null;
   readonly flaw?: HostFlaw;
   readonly nodes: readonly NodeId[];
+  /** Receives each status of a node once it is durable. */
+  readonly onStatus?: ClusterObserver['released'] | undefined;
 }
 
 export interface Simulated {
@@ -70,17 +72,17 @@ export class StuckRun extends Error {
 }
 
 /** The caller runs it step by step, so that users' programs can settle their promises in between. */
-export class Simulation {
+export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   readonly scheduler = new Scheduler();
   readonly hash = new TraceHash();
   readonly probes = new Map<string, number>();
   steps = 0;
   failure: InternalFailure | null = null;
+  readonly cluster: Cluster;
   private readonly limitMs: number;
-  private readonly cluster: VirtualCluster;
   private readonly driver: SimDriver;
 
-  constructor(setup: RunSetup, createCluster: (simulation: Simulation) => VirtualCluster) {
+  constructor(setup: RunSetup, createCluster: (simulation: Simulation) => Cluster) {
     const { run, limitMs, trace, isUnmonitored } = setup;
     this.limitMs = limitMs;
     this.cluster = createCluster(this);
@@ -135,12 +137,17 @@ export class Simulation {
   }
 }
 
-/** Runs a reference model to the end. */
-export function simulate(setup: SimulationSetup): Simulated {
-  const simulation = new Simulation(
+/** A reference model before its first step. */
+export function startSimulation(setup: SimulationSetup): Simulation<SimCluster> {
+  return new Simulation(
     setup,
     (sim) => new SimCluster({ scheduler: sim.scheduler, flaw: null, ...setup }, new Monitor(setup, sim)),
   );
+}
+
+/** Runs a reference model to the end. */
+export function simulate(setup: SimulationSetup): Simulated {
+  const simulation = startSimulation(setup);
   while (!simulation.isOver) simulation.step();
   return simulation.result();
 }
@@ -150,11 +157,16 @@ class Monitor implements ClusterObserver {
   private watch: InvariantWatch | null;
   private readonly simulation: Simulation;
   private readonly trace: Trace | undefined;
+  private readonly onStatus: SimulationSetup['onStatus'];
 
-  constructor({ model, options, nodes, isUnmonitored, trace }: SimulationSetup, simulation: Simulation) {
+  constructor(
+    { model, options, nodes, isUnmonitored, trace, onStatus }: SimulationSetup,
+    simulation: Simulation,
+  ) {
     this.watch = isUnmonitored ? null : watchInvariants(model, rosterOf(model, options, nodes.length).fronts);
     this.simulation = simulation;
     this.trace = trace;
+    this.onStatus = onStatus;
   }
 
   stepping(node: NodeId, event: NodeEvent<Protocol>): void {
@@ -170,6 +182,7 @@ class Monitor implements ClusterObserver {
   released(node: NodeId, incarnation: number, status: unknown): void {
     if (this.simulation.failure !== null || this.watch === null) return;
     this.trace?.state(node, status);
+    this.onStatus?.(node, incarnation, status);
     const violation = this.watch(node, incarnation, status);
     if (violation !== null) this.simulation.fail(violation.name, node, violation.explanation);
   }

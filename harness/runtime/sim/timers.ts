@@ -41,6 +41,11 @@ export class SimTimers {
     return true;
   }
 
+  /** When the timer fires; null if it is not set. */
+  dueUs(name: string): number | null {
+    return this.timers.get(name)?.dueUs ?? null;
+  }
+
   /** Delays every active timer, so that time can pass without any of them firing. */
   postpone(byMs: number): void {
     for (const timer of this.timers.values()) if (timer.dueUs !== null) timer.dueUs += byMs * 1000;

@@ -8,6 +8,9 @@ import type { Invocation } from '../../../generator/generator.ts';
 import { exhausted } from '../../../generator/leaves.ts';
 import { recording, scripted, type ScriptedOperation } from '../../../generator/script.ts';
 import { quietNetwork } from '../../../runtime/sim/network.ts';
+import { sessionIn } from '../session/parse.ts';
+import type { TimedMove } from '../session/session.ts';
+import { planSession } from '../session/sessionPlan.ts';
 import { simProfiles } from './profiles.ts';
 import { planTrial, type Campaign, type TrialPlan } from './trialPlan.ts';
 
@@ -27,6 +30,8 @@ export interface Scenario {
   readonly hasFinalReads: boolean;
   /** If true, only faults lose, duplicate or reorder messages. */
   readonly hasQuietNetwork: boolean;
+  /** What a person did in the playground. They replace the schedule and the operations. */
+  readonly moves?: readonly TimedMove[];
 }
 
 /** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */
@@ -70,6 +75,8 @@ export function planScenario<Model extends System>(
   scenario: Scenario,
 ): TrialPlan<Model> {
   const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
+  const { target } = campaign;
+  if (scenario.moves !== undefined) return planSession(target, sessionIn(target.settings, scenario));
   // A directed test is its own script.
   if (campaign.test !== undefined) return planTrial(campaign, seed);
   const timeLimit = scenario.timeLimitMs / 1000;

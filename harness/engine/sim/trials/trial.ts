@@ -11,6 +11,7 @@ import type { RunTimings } from '../../../run/runnerOptions.ts';
 import { simulate, type RunSetup, type Simulated } from '../../../runtime/sim/simulation.ts';
 import type { Trace } from '../../../runtime/sim/trace.ts';
 import { checkPlanned, deadlineMsOf, runnerOf } from '../../planned.ts';
+import { replaySession } from '../session/sessionRun.ts';
 import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings } from '../../../faults/faultReports.ts';
 
@@ -59,7 +60,8 @@ export function runTrial(campaign: Campaign, seed: number): Trial {
 }
 
 export function simulatePlan(plan: SimPlan<NodeModel>, trace?: Trace): Simulated {
-  const { model, flaw, config } = plan;
+  const { model, flaw, config, session } = plan;
+  if (session !== undefined) return replaySession(session, trace);
   const { options, bug, nodes, latency } = config;
   // The simulator passes requests directly, whatever the transport.
   const clients = { profile: apiProfileOf(model, options), ...(latency === undefined && { timings }) };

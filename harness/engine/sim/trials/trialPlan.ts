@@ -12,6 +12,7 @@ import { quietPersonality, type Personality } from '../../../runtime/sim/persona
 import { optionName } from '../../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../plan.ts';
+import type { Session } from '../session/session.ts';
 import type { SimProfile } from './profiles.ts';
 import { faultyPhase } from '../../../faults/schedule.ts';
 import { isTrap } from '../../../faults/triggered.ts';
@@ -39,6 +40,8 @@ export interface SimPlan<Model extends System = System> extends Plan<Model> {
   /** The source of the latencies and timeouts. */
   readonly prng: Prng;
   readonly flaw?: HostFlaw;
+  /** Set if a person's moves drive the run, instead of the workload and the schedule. */
+  readonly session?: Session;
 }
 
 /** Everything that a seed determines. */

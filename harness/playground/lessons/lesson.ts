@@ -1,0 +1,26 @@
+/** A lesson is a session that a script plays, in steps that each have a text. It is shown twice: as it goes wrong, and fixed. */
+import type { Session, Setup } from '../../engine/sim/session/session.ts';
+
+export type Language = 'en' | 'es';
+
+/** Plain text, in which `backticks` mark code. */
+export type Text = Readonly<Record<Language, string>>;
+
+export interface Lesson {
+  /** As in the link `#lesson=stale-read`. */
+  readonly name: string;
+  readonly title: Text;
+  /** The question that it answers. */
+  readonly question: Text;
+  /** The change of setup that fixes it, and its name on a button: `reads=read-index`. */
+  readonly fix: { readonly label: Text };
+  readonly setup: Setup;
+}
+
+export interface RecordedLesson {
+  readonly session: Session;
+  /** Each text is shown while its step plays, and until the next one starts. The last step ends with the session. */
+  readonly steps: readonly { readonly text: Text; readonly endUs: number }[];
+  /** Shown after the last step. */
+  readonly conclusion: Text;
+}

@@ -1,0 +1,87 @@
+/** The verdict on a session so far, from the checks that every run gets. */
+import { anomaliesOf } from '../../reports/data/anomalies.ts';
+import { historyDataOf } from '../../reports/data/view.ts';
+import { explainFirst } from '../../reports/story/explanation.ts';
+import type { Sentences } from '../../reports/story/sentences.ts';
+import { observationsOf } from '../../reports/story/witness.ts';
+import { nodeBudget } from '../checkers/budget.ts';
+import type { Explanation } from '../contract/explanation.ts';
+import type { Results } from '../contract/results.ts';
+import type { Validity } from '../contract/verdict.ts';
+import { checkPlanned } from '../engine/planned.ts';
+import type { Session } from '../engine/sim/session/session.ts';
+import { replaySession, type SessionRun } from '../engine/sim/session/sessionRun.ts';
+import { withFailure } from '../results/internalFailure.ts';
+import { Trace } from '../runtime/sim/trace.ts';
+
+export interface LiveVerdict {
+  readonly valid: Validity;
+  /** The cluster was healed and the final reads were made. Until then, `valid: true` covers only the history so far. */
+  readonly isFinal: boolean;
+  readonly results: Results;
+}
+
+/** A fraction of a second. A check that needs more is unknown. */
+const searchNodesMax = 500_000;
+
+/** Checks again whenever an operation has ended, or the run has. */
+export class LiveCheck {
+  private readonly run: SessionRun;
+  private last: LiveVerdict | undefined;
+  private eventsSeen = 0;
+  private wasOver = false;
+
+  constructor(run: SessionRun) {
+    this.run = run;
+  }
+
+  get verdict(): LiveVerdict {
+    const { history, isOver } = this.run.simulation;
+    for (; this.eventsSeen < history.length; this.eventsSeen++)
+      if (history[this.eventsSeen]?.type !== 'invoke') this.last = undefined;
+    if (isOver !== this.wasOver) this.last = undefined;
+    this.wasOver = isOver;
+    return (this.last ??= this.check());
+  }
+
+  private check(): LiveVerdict {
+    const { plan, history, simulation } = this.run;
+    const { failure, isOver } = simulation;
+    const checked = checkPlanned(plan, history, {
+      budget: nodeBudget(searchNodesMax),
+      isBrief: true,
+      inCampaign: true,
+    });
+    const results = withFailure(checked, failure);
+    return { valid: results.valid, isFinal: isOver && failure === null, results };
+  }
+}
+
+export interface Violation {
+  /** The operations that prove it, by the index of their invocation. */
+  readonly offending: readonly number[];
+  /** The one whose result is wrong. */
+  readonly culprit: number | undefined;
+  explain(sentences: Sentences): Explanation | undefined;
+}
+
+/** Diagnoses a violation in the history as a report does. That takes the messages, so it runs the session again to record them. */
+export function violationOf(session: Session, results: Results): Violation {
+  const trace = new MessageTrace();
+  const { history } = replaySession(session, trace);
+  const run = { ...historyDataOf(history), results, trace: trace.recorded() };
+  const found = anomaliesOf(run);
+  const [first] = found;
+  const named = first ? observationsOf(first.diagnosis.witness).map(({ operation }) => operation) : [];
+  const proof = first?.minimal.length === 0 ? first.offending : (first?.minimal ?? []);
+  return {
+    offending: [...new Set([...named, ...proof].map(({ index }) => index))],
+    culprit: named[0]?.index,
+    explain: (sentences) => explainFirst(sentences, results, found, run),
+  };
+}
+
+/** States take most of a trace's time and memory, and explanations do not use them. */
+class MessageTrace extends Trace {
+  override state(): void {}
+}
