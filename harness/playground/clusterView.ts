@@ -1,15 +1,18 @@
 /** What there is to see of a cluster at one moment. */
 import {
-  displayOf,
   messageLookOf,
+  plainDisplay,
+  type Display,
+  type DisplayContext,
   type MessageLook,
   type NodeDisplay,
   type NodeLook,
 } from '../../nodes/kernel/display.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Link } from '../engine/sim/session/cuts.ts';
-import { electionTimer, type SessionRun } from '../engine/sim/session/sessionRun.ts';
+import type { SessionRun } from '../engine/sim/session/sessionRun.ts';
 import type { Flight } from '../runtime/sim/flights.ts';
+import type { SimHost } from '../runtime/sim/host.ts';
 
 export interface NodeView extends NodeLook {
   readonly id: NodeId;
@@ -35,53 +38,78 @@ export interface ClusterView {
   readonly messages: readonly MessageView[];
 }
 
+interface Followed {
+  readonly incarnation: number;
+  readonly display: NodeDisplay;
+  readonly status: unknown;
+  look?: NodeLook;
+}
+
 /** Follows every status of every node, because most models report only what has changed. */
 export class Displays {
   private readonly run: SessionRun;
-  private readonly byNode = new Map<NodeId, { incarnation: number; display: NodeDisplay; look?: NodeLook }>();
+  private readonly context: DisplayContext;
+  private readonly byNode = new Map<NodeId, Followed>();
   private readonly byFlight = new WeakMap<Flight, MessageLook>();
 
   constructor(run: SessionRun) {
+    const { options, bug } = run.plan.config;
     this.run = run;
+    this.context = { options, bug, nodes: run.roster.nodes };
   }
 
   update(node: NodeId, incarnation: number, status: unknown): void {
-    const { simulation, plan, roster } = this.run;
+    const { cluster } = this.run.simulation;
     const known = this.byNode.get(node);
     const display =
       known?.incarnation === incarnation
         ? known.display
-        : displayOf(simulation.cluster.host(node).model).node(plan.config.options, roster.nodes);
-    display.update(status);
-    this.byNode.set(node, { incarnation, display });
+        : this.displayOf(node).node(this.context, () => cluster.host(node).disk.recover());
+    display.update?.(status);
+    this.byNode.set(node, { incarnation, display, status });
   }
 
   ofNode(node: NodeId): NodeLook {
     const known = this.byNode.get(node);
-    return known === undefined ? { fields: {} } : (known.look ??= known.display.look());
+    return known === undefined ? { fields: {} } : (known.look ??= known.display.look(known.status));
   }
 
   ofMessage(flight: Flight): MessageLook {
-    const look = this.byFlight.get(flight) ?? messageLookOf(this.run.plan.model, flight.content);
+    const { from, to, content } = flight;
+    // Traffic to and from a proxy belongs to the proxy's protocol.
+    const owner = this.context.nodes.includes(from) ? to : from;
+    const look = this.byFlight.get(flight) ?? messageLookOf(this.displayOf(owner), content, this.context);
     this.byFlight.set(flight, look);
     return look;
   }
+
+  private displayOf(node: NodeId): Display {
+    return this.run.simulation.cluster.host(node).model.display ?? plainDisplay;
+  }
+}
+
+function patienceOf({ plan, nowUs }: SessionRun, host: SimHost): number | null {
+  const timer = host.model.display?.electionTimer;
+  const dueUs = timer === undefined ? null : host.dueUs(timer);
+  // Without failover the timer still runs, but starts no election.
+  const shortestMs = plan.model.failoverTimeoutMs?.(plan.config.options) ?? null;
+  if (dueUs === null || shortestMs === null) return null;
+  const longestUs = 2 * shortestMs * 1000;
+  return Math.min(1, Math.max(0, dueUs - nowUs) / longestUs);
 }
 
 export function clusterViewOf(run: SessionRun, displays: Displays): ClusterView {
-  const { simulation, flights, cuts, plan, nowUs } = run;
+  const { simulation, flights, cuts } = run;
   const { all, network } = simulation.cluster;
   const isCut = (from: NodeId, to: NodeId): boolean => network.ruleOf(from, to).mode !== 'pass';
-  const timeoutMaxUs = 2000 * (plan.model.failoverTimeoutMs?.(plan.config.options) ?? Infinity);
   return {
     nodes: all.map((host) => {
       const { id, isUp, isPaused, status, model } = host;
-      const dueUs = host.dueUs(electionTimer);
       return {
         id,
         condition: !isUp ? 'down' : isPaused ? 'paused' : 'up',
         isLeader: status !== null && model.leader(status)?.leader === id,
-        patience: dueUs === null ? null : Math.min(1, Math.max(0, dueUs - nowUs) / timeoutMaxUs),
+        patience: patienceOf(run, host),
         ...displays.ofNode(id),
       };
     }),

@@ -7,6 +7,7 @@ import type { OptionValues } from '../../harness/contract/system.ts';
 import { transportOption } from '../../harness/contract/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { CausalCore } from './core.ts';
+import { display } from './display.ts';
 import { routes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { CausalProtocol } from './messages.ts';
@@ -43,6 +44,7 @@ export const causal: NodeModel<CausalProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  display,
   routes,
   messageSchemas,
   claim,

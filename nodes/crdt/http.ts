@@ -60,7 +60,7 @@ const syncSchema: JsonSchema = {
 
 const counters = dataTypes.filter(({ family }) => family === 'counter');
 
-function syncRequest(given: Json): Request {
+export function syncRequest(given: Json): Request {
   const body = given as Readonly<Record<string, Json>>;
   const states = new Map<string, Entries>();
   for (const { name } of dataTypes) {

@@ -8,6 +8,7 @@ import { localRedundancy, type Redundancy } from '../../harness/contract/redunda
 import { transportOption } from '../../harness/contract/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { CrdtCore } from './core.ts';
+import { display } from './display.ts';
 import { onResponse, carried, routes, routesOf, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { CrdtProtocol } from './messages.ts';
@@ -66,6 +67,7 @@ export const crdt: NodeModel<CrdtProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  display,
   routes,
   messageSchemas,
   servedRoutes: (options) => routesOf(parseOptions(options).type),

@@ -56,7 +56,7 @@ function putRequest({ key, value, vector_clock: context }: Fields): Request {
   return isTooDeep(value) ? tooDeep : { type: 'put', key, value, context: context ?? null };
 }
 
-function syncRequest(body: Json): Request {
+export function syncRequest(body: Json): Request {
   const entries = Object.entries(body as unknown as Readonly<Record<string, WireEntry>>).map(
     ([key, { versions, ...single }]) => [key, (versions ?? [single]).map(fromWire)] as const,
   );

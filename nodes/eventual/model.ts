@@ -12,6 +12,7 @@ import type { OptionValues } from '../../harness/contract/system.ts';
 import { transportOption } from '../../harness/contract/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { EventualCore } from './core.ts';
+import { display } from './display.ts';
 import { onResponse, carried, routes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { EventualProtocol } from './messages.ts';
@@ -41,6 +42,7 @@ export const eventual: NodeModel<EventualProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  display,
   routes,
   messageSchemas,
   claim,

@@ -1,8 +1,12 @@
 /** How a model's nodes and messages look in the playground. */
 import type { NodeId } from '../../harness/base/ids.ts';
 import { fieldsOf } from '../../harness/base/json.ts';
-import type { Descriptions, OptionValues } from '../../harness/contract/system.ts';
+import type { OptionValues } from '../../harness/contract/system.ts';
 import type { RaftState } from '../../harness/contract/trace.ts';
+import type { WireRequest, WireResponse } from '../../harness/contract/wire.ts';
+import { clipped, valueText } from './notation.ts';
+import type { Protocol } from './protocol.ts';
+import { linesMax } from './shownKeys.ts';
 
 export interface NodeLook {
   /** Set for a replicated log. */
@@ -21,35 +25,58 @@ export interface MessageLook {
 }
 
 /** Follows one incarnation of a node. */
-export interface NodeDisplay {
+export interface NodeDisplay<Status = unknown> {
   /** Receives every released status, in order. O(change). */
-  update(status: unknown): void;
-  look(): NodeLook;
+  update?(status: Status): void;
+  look(latest: Status): NodeLook;
 }
 
-export interface Display {
-  node(options: OptionValues, nodes: readonly NodeId[]): NodeDisplay;
+export interface DisplayContext {
+  readonly options: OptionValues;
+  readonly bug: string | null;
+  /** Without proxies. */
+  readonly nodes: readonly NodeId[];
 }
 
-interface Displayed {
-  readonly describe?: Descriptions;
+/** A message without a look gets a plain one. */
+export interface Display<P extends Protocol = Protocol> {
+  /** The timer on which a node gives up on its leader. */
+  readonly electionTimer?: P['timer'];
+  /** `journal` copies the node's durable records, for what its status leaves out. They may be ahead of the status. */
+  node(context: DisplayContext, journal: () => readonly P['record'][]): NodeDisplay<P['status']>;
+  message?(message: P['message'], context: DisplayContext): MessageLook | undefined;
+  /** A message that this model sends as a request (`NodeModel.carried`), and the response to it. */
+  request?(request: WireRequest, context: DisplayContext): MessageLook | undefined;
+  response?(response: WireResponse): MessageLook | undefined;
 }
 
-export function displayOf({ describe }: Displayed): Display {
-  return {
-    node() {
-      let last: unknown;
-      return {
-        update: (status) => void (last = status),
-        look() {
-          const raft = describe?.raft?.(fieldsOf(JSON.parse(JSON.stringify(last))));
-          return { ...(raft && { raft }), fields: {} };
-        },
-      };
+const labelLengthMax = 40;
+
+export function call(topic: MessageLook['topic'], label: string): MessageLook {
+  return { label: clipped(label, labelLengthMax), topic, isReply: false };
+}
+
+export function reply(topic: MessageLook['topic'], label: string): MessageLook {
+  return { ...call(topic, label), isReply: true };
+}
+
+/** For a model without a display of its own: the first fields of the status. */
+export const plainDisplay: Display = {
+  node: () => ({
+    look(status) {
+      const first = Object.entries(fieldsOf(status)).slice(0, linesMax);
+      return { fields: Object.fromEntries(first.map(([name, value]) => [name, valueText(value)])) };
     },
-  };
-}
+  }),
+};
 
-export function messageLookOf({ describe }: Displayed, content: unknown): MessageLook {
-  return { label: describe?.message?.(fieldsOf(content)) ?? 'message', topic: 'control', isReply: false };
+/** `content` is a message, a carried request, its response, or null for a refused or broken connection. */
+export function messageLookOf(display: Display, content: unknown, context: DisplayContext): MessageLook {
+  if (content === null) return reply('control', '✗ connection');
+  const { type, method, path, status } = fieldsOf(content);
+  if (type === undefined && typeof method === 'string' && typeof path === 'string')
+    return display.request?.(content as WireRequest, context) ?? call('control', `${method} ${path}`);
+  if (type === undefined && typeof status === 'number')
+    return display.response?.(content as WireResponse) ?? reply('control', `HTTP ${status}`);
+  return display.message?.(content, context) ?? call('control', typeof type === 'string' ? type : 'message');
 }

@@ -5,6 +5,7 @@
 import type { NodeId } from '../../harness/base/ids.ts';
 import type { Prng } from '../../harness/base/prng.ts';
 import type { Front, OptionValues, System } from '../../harness/contract/system.ts';
+import type { Display } from './display.ts';
 import type { Protocol, ProtocolCore } from './protocol.ts';
 import type { Redundancy } from '../../harness/contract/redundancy.ts';
 import type { Json } from '../../harness/base/json.ts';
@@ -74,6 +75,8 @@ export interface Released<Status> {
 export interface NodeModel<P extends Protocol = Protocol> extends System {
   readonly front?: Front<NodeModel>;
   readonly invariants: readonly Invariant<P>[];
+  /** How it looks in the playground. Default: the fields of its status, and the types of its messages. */
+  readonly display?: Display<P>;
   readonly routes: readonly Route<P>[];
   servedRoutes?(options: OptionValues): readonly Route<P>[];
   /** Schemas of batched peer messages. Hosts reject anything else, so a core sees only well-formed messages. */

@@ -10,6 +10,7 @@ import { localReadsClaim, logModel, logConvergence } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { copiesOf } from './confirmations.ts';
 import { LeaderFollowerCore } from './core.ts';
+import { display } from './display.ts';
 import { routes, servedRoutes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { LeaderFollowerProtocol } from './messages.ts';
@@ -96,6 +97,7 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  display,
   routes,
   messageSchemas,
   servedRoutes: (options) => servedRoutes(parseOptions(options).machine),

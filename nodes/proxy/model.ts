@@ -4,6 +4,7 @@ import { transportOption } from '../../harness/contract/transport.ts';
 import { leaderInfoOf } from './responses.ts';
 import { bugSpecs } from './bugs.ts';
 import { ProxyCore } from './core.ts';
+import { display } from './display.ts';
 import { routes } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { ProxyProtocol } from './messages.ts';
@@ -20,6 +21,7 @@ export const proxy: NodeModel<ProxyProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  display,
   routes,
   messageSchemas: { 'pass-on': null, answered: null, 'who-leads': null, leads: null },
   claim: () => ({ guarantees: [], because: 'a proxy adds no guarantee to those of the nodes behind it' }),

@@ -7,6 +7,7 @@ import { anyOf, type Redundancy } from '../../harness/contract/redundancy.ts';
 import { transportOption } from '../../harness/contract/transport.ts';
 import { bugSpecs } from './bugs.ts';
 import { QuorumCore } from './core.ts';
+import { display } from './display.ts';
 import { routes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { QuorumProtocol } from './messages.ts';
@@ -106,6 +107,7 @@ export const quorum: NodeModel<QuorumProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  display,
   routes,
   messageSchemas,
   claim,

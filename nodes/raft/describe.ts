@@ -4,7 +4,7 @@ import type { Descriptions } from '../../harness/contract/system.ts';
 import type { RaftState } from '../../harness/contract/trace.ts';
 import type { LogJson } from '../log/log.ts';
 import { describeCommand, describeOperation } from '../machines/describe.ts';
-import type { Entry, Message, Status } from './messages.ts';
+import type { Entry, Message, Role, Status } from './messages.ts';
 
 /** `6/3 put x=1`: index 6, term 3. */
 export function describeEntry({ index, term, command }: Entry): string {
@@ -36,8 +36,7 @@ export const describe: Descriptions = {
   raft(given) {
     const { role, term, votedFor, log, commitIndex: commit } = given as unknown as StatusJson;
     if (log === undefined) return undefined;
-    // A pre-candidate has not started an election: it keeps its term and its vote.
-    return { role: role === 'pre-candidate' ? 'follower' : role, term, votedFor, commit, ...termsOf(log) };
+    return { role: paperRoleOf(role), term, votedFor, commit, ...termsOf(log) };
   },
 };
 
@@ -46,4 +45,9 @@ type StatusJson = Omit<Status, 'log'> & { readonly log?: LogJson<Entry> };
 
 function termsOf({ baseIndex, length, lastEntries }: LogJson<Entry>): Pick<RaftState, 'log' | 'logFrom'> {
   return { log: lastEntries.map(({ term }) => term), logFrom: baseIndex + length - lastEntries.length + 1 };
+}
+
+/** A pre-candidate has not started an election: it keeps its term and its vote. */
+export function paperRoleOf(role: Role): Exclude<Role, 'pre-candidate'> {
+  return role === 'pre-candidate' ? 'follower' : role;
 }

@@ -9,6 +9,7 @@ import { transportOption } from '../../harness/contract/transport.ts';
 import { logGuarantees, localReadsClaim, logModel, logConvergence } from '../log/model.ts';
 import { bugSpecs } from './bugs.ts';
 import { RaftCore } from './core.ts';
+import { display } from './display.ts';
 import { describe } from './describe.ts';
 import { membership, routes, servedRoutes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
@@ -93,6 +94,7 @@ export const raft: NodeModel<RaftProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  display,
   describe,
   routes,
   messageSchemas,

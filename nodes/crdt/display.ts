@@ -1,0 +1,78 @@
+/** How CRDTs look in the playground. It formats what a read returns, so a new data type needs nothing here. */
+import type { Json } from '../../harness/base/json.ts';
+import { call, reply, type Display, type DisplayContext } from '../kernel/display.ts';
+import { listText, valueText } from '../kernel/notation.ts';
+import { entriesText, keyFields } from '../kernel/shownKeys.ts';
+import { dataTypeNamed, type AnyType, type State } from './dataTypes.ts';
+import { syncRequest } from './http.ts';
+import { unnamed, type CrdtProtocol } from './messages.ts';
+import { parseOptions } from './options.ts';
+import type { Vector } from './vector.ts';
+
+interface View {
+  readonly value?: Json;
+  readonly values?: readonly Json[];
+  readonly components?: Vector;
+  readonly rights?: Vector;
+}
+
+function typeOf({ options }: DisplayContext): AnyType {
+  return dataTypeNamed(parseOptions(options).type);
+}
+
+/** Clients that use the course's routes reach the unnamed counter, whichever key they mean. */
+function nameOf(key: string): string {
+  return key === unnamed ? 'x' : key;
+}
+
+/** `2+0-1`, `{1,2}`, or a register's siblings as `1|2`. */
+function contentText({ family }: AnyType, { value, values, components }: View): string {
+  if (components !== undefined) return components.join('+').replaceAll('+-', '-');
+  return family === 'set'
+    ? listText(value as readonly Json[], '{}')
+    : (values ?? [value]).map(valueText).join('|');
+}
+
+function stateText(type: AnyType, state: State, size: number): string {
+  const view: View = type.view(state, size);
+  const content = contentText(type, view);
+  if (view.components !== undefined)
+    return `${valueText(view.value)} = ${content}${view.rights ? `\nrights [${view.rights.join()}]` : ''}`;
+  if ('by' in state) return `${content} v${state.counter}.${state.by + 1}`;
+  if (type.family === 'register' && 'dots' in state)
+    return state.dots
+      .map(([replica, counter, value]) => `${valueText(value)} n${replica + 1}:${counter}`)
+      .join('\n');
+  return content;
+}
+
+export const display: Display<CrdtProtocol> = {
+  node(context) {
+    const type = typeOf(context);
+    const states = new Map<string, State>();
+    return {
+      update({ changed }) {
+        for (const [key, state] of changed) states.set(nameOf(key), state);
+      },
+      look: () => ({ fields: keyFields(states, (state) => stateText(type, state, context.nodes.length)) }),
+    };
+  },
+  message(message, context) {
+    if (message.type === 'rights-wanted') return call('control', `rights? ${message.key} ${message.amount}`);
+    if (message.type !== 'rights') return undefined;
+    const { rights = [] }: View = typeOf(context).view(message.state, context.nodes.length);
+    return reply('data', `rights ${message.key} [${rights.join()}]`);
+  },
+  request({ body = {} }, context) {
+    const request = syncRequest(body);
+    if (request.type !== 'sync') return undefined;
+    const type = typeOf(context);
+    // Every sync of counters includes the unnamed one, even if it was never used.
+    const entries = (request.states[type.name] ?? [])
+      .filter(([, state]) => type.merge(type.bottom, state) !== type.bottom)
+      .map(([key, state]) => [nameOf(key), state] as const);
+    const text = entriesText(entries, (state) => contentText(type, type.view(state, context.nodes.length)));
+    return call(entries.length === 0 ? 'control' : 'data', `sync ${text}`);
+  },
+  response: ({ status }) => (status === 200 ? reply('control', 'ack') : undefined),
+};
