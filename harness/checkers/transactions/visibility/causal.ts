@@ -13,7 +13,10 @@ import type { Sources } from './sources.ts';
 const entriesMax = 32 * 1024 * 1024;
 const widthMin = 16;
 
-/** `sequence` lists every transaction after those that it sees. Returns false if the budget runs out. */
+/**
+ * `sequence` lists every transaction after those that it sees. Stops early at a contradiction, which decides the
+ * check. Returns false if the budget runs out.
+ */
 export function causalConflicts(
   footprints: Footprints,
   sessions: Sessions,
@@ -31,6 +34,7 @@ export function causalConflicts(
     for (let session = first; session < Math.min(count, first + width); session++) {
       if (!budget.spend(footprints.count)) return false;
       walk.compare(session, clocks, session - first, width);
+      if (conflicts.contradiction >= 0) return true;
     }
   }
   return true;
@@ -94,8 +98,9 @@ class SessionWalk {
             write < (firstWrite[writer + 1] as number);
             write++
           ) {
-            this.last[writeKey[write] as number] = writer + 1;
-            this.touched.push(writeKey[write] as number);
+            const key = writeKey[write] as number;
+            if (this.last[key] === 0) this.touched.push(key);
+            this.last[key] = writer + 1;
           }
         }
         if (seen > 0) this.read(txn, clocks, column, width);
