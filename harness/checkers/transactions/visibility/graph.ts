@@ -13,16 +13,16 @@ export class VisibilityGraph {
 
   /** Without sessions, a transaction sees only those that it read from. O(sources). */
   constructor(sources: Sources, sessions: Sessions | undefined) {
-    const from = new GrowableArray(Int32Array);
-    const to = new GrowableArray(Int32Array);
     this.count = sources.first.length - 1;
     this.sources = sources;
     this.sessions = sessions;
-    for (let txn = 0; txn < this.count; txn++)
-      for (const seen of this.seenBy(txn)) {
-        from.push(seen);
-        to.push(txn);
-      }
+    const capacity = sources.from.length + sources.first.length;
+    const from = new GrowableArray(Int32Array, capacity);
+    const to = new GrowableArray(Int32Array, capacity);
+    for (let txn = 0; txn < this.count; txn++) {
+      this.pushSeenBy(txn, from);
+      while (to.length < from.length) to.push(txn);
+    }
     this.from = from.filled();
     this.to = to.filled();
   }
@@ -33,10 +33,16 @@ export class VisibilityGraph {
   }
 
   seenBy(txn: number): readonly number[] {
+    const seen: number[] = [];
+    this.pushSeenBy(txn, seen);
+    return seen;
+  }
+
+  private pushSeenBy(txn: number, seen: { push(txn: number): unknown }): void {
     const { first, from } = this.sources;
-    const sources = from.subarray(first[txn], first[txn + 1]);
+    for (let at = first[txn] ?? 0; at < (first[txn + 1] ?? 0); at++) seen.push(from[at] ?? 0);
     const before = this.sessions?.before[txn] ?? noTransaction;
-    return before === noTransaction ? [...sources] : [...sources, before];
+    if (before !== noTransaction) seen.push(before);
   }
 
   /** The key through which `txn` directly read from `seen`, or undefined if there is none. */
