@@ -51,6 +51,8 @@ export class PlainSuccessors implements Successors {
   }
 
   isOffCycle(node: number): boolean {
+    // Only real-time edges lead from a transaction to an instant.
+    if (!this.isRealtime && node >= this.graph.nodes) return true;
     return this.inside !== undefined && this.inside[node] === noComponent;
   }
 
