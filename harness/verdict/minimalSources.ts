@@ -59,6 +59,13 @@ class JsonMap<V> {
   }
 }
 
+/** The writes to one key: `rows[i]` wrote `values[i]`. */
+interface KeyWrites {
+  readonly rows: number[];
+  readonly values: Json[];
+  traces?: KeyTraces;
+}
+
 /** The traces of one key. */
 interface KeyTraces {
   readonly numbers: JsonMap<number>;
@@ -72,7 +79,7 @@ interface KeyTraces {
  */
 class Index {
   private readonly history: History;
-  private readonly keys = new JsonMap<KeyTraces>();
+  private readonly keys = new JsonMap<KeyWrites>();
   private readonly observerIds: ReadonlySet<number>;
   /** Per trace, the rows that wrote it. */
   private readonly writers: number[][] = [];
@@ -84,7 +91,7 @@ class Index {
     this.history = history;
     this.observerIds = idsOf(history, observers);
     this.addTerms(history);
-    this.addTraces(history);
+    this.addWrites(history);
   }
 
   private addTerms({ operations, events }: History): void {
@@ -96,16 +103,32 @@ class Index {
     }
   }
 
-  private addTraces(history: History): void {
+  private addWrites(history: History): void {
     const { length, f } = history.operations;
     let row = 0;
     const add: OnTrace = (key, value) => {
-      const { numbers } = this.keys.get(key) ?? this.keys.set(key, { numbers: new JsonMap() });
+      const { rows, values } = this.keys.get(key) ?? this.keys.set(key, { rows: [], values: [] });
+      rows.push(row);
+      values.push(value);
+    };
+    for (; row < length; row++) if (!this.observerIds.has(f[row] ?? 0)) visitLeft(history, row, add);
+  }
+
+  /** Numbered on first use, because an anomaly in a long history involves few of its keys. */
+  private tracesOf(key: Json): KeyTraces | undefined {
+    const writes = this.keys.get(key);
+    return writes && (writes.traces ??= this.numbered(writes));
+  }
+
+  private numbered({ rows, values }: KeyWrites): KeyTraces {
+    const numbers = new JsonMap<number>();
+    rows.forEach((row, at) => {
+      const value = values[at] ?? null;
       const known = numbers.get(value);
       if (known === undefined) numbers.set(value, this.writers.push([row]) - 1);
       else this.writers[known]?.push(row);
-    };
-    for (; row < length; row++) if (!this.observerIds.has(f[row] ?? 0)) visitLeft(history, row, add);
+    });
+    return { numbers };
   }
 
   /**
@@ -134,7 +157,7 @@ class Index {
   /** The traces that the row wrote. */
   leftBy(row: number): readonly number[] {
     const left: number[] = [];
-    visitLeft(this.history, row, (key, value) => left.push(this.keys.get(key)?.numbers.get(value) ?? -1));
+    visitLeft(this.history, row, (key, value) => left.push(this.tracesOf(key)?.numbers.get(value) ?? -1));
     return left;
   }
 
@@ -147,7 +170,7 @@ class Index {
     if (known) return known;
     const seen: number[] = [];
     visitSeen(this.history, row, (key, value) => {
-      const traces = this.keys.get(key);
+      const traces = this.tracesOf(key);
       const own = traces?.numbers.get(value);
       if (own !== undefined) seen.push(own);
       else if (traces && typeof value === 'string')
