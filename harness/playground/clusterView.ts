@@ -53,9 +53,11 @@ export class Displays {
   private readonly byFlight = new WeakMap<Flight, MessageLook>();
 
   constructor(run: SessionRun) {
-    const { options, bug } = run.plan.config;
+    const { model, config } = run.plan;
+    // The planted bug may be a proxy's, which the model does not know.
+    const bug = model.bugs.find(({ name }) => name === config.bug)?.name ?? null;
     this.run = run;
-    this.context = { options, bug, nodes: run.roster.nodes };
+    this.context = { options: config.options, bug, nodes: run.roster.nodes };
   }
 
   update(node: NodeId, incarnation: number, status: unknown): void {

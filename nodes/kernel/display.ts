@@ -31,10 +31,10 @@ export interface NodeDisplay<Status = unknown> {
   look(latest: Status): NodeLook;
 }
 
+/** Describes the nodes that hold the data, never the proxies in front of them. */
 export interface DisplayContext {
   readonly options: OptionValues;
   readonly bug: string | null;
-  /** Without proxies. */
   readonly nodes: readonly NodeId[];
 }
 
