@@ -46,7 +46,7 @@ export function simCommand(): Command {
     .option('--profile <name>', `mix of faults: ${namesOf(simProfiles)} (default: each in turn)`)
     .option('--jobs <n>', 'worker processes (default: one per core)', wholeNumber(...simBounds.jobs))
     .addOption(shardOption('run only part i of n; combine the parts with merge'))
-    .option('--replay <folder>', 'repeat the run in this folder with the current code')
+    .option('--replay <path>', 'repeat a run folder or a scenario file with the current code')
     .optionsGroup('Workload:')
     .option('--workload <name>', "client workload (default: the model's)")
     .option('--test <name>', "run a directed test or sweep instead, or 'all' that apply")

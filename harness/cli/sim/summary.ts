@@ -2,7 +2,7 @@
 import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
-import type { ShrunkFailure, SimFailure, SimResult } from '../../engine/sim/result.ts';
+import type { PlaygroundReplay, ShrunkFailure, SimFailure, SimResult } from '../../engine/sim/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { spelled } from '../spelling.ts';
 import { explanationLines, marked } from '../summary.ts';
@@ -37,6 +37,7 @@ function withSpelling(result: SimResult): SimResult {
 
 /** The verdict, the first failures, then the totals. */
 export function campaignSummary(result: SimResult): string {
+  if (result.playground) return playgroundSummary(result, result.playground);
   const { seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, notInjected, caveats } =
     result;
   const details = [
@@ -65,6 +66,21 @@ export function campaignSummary(result: SimResult): string {
   const lines = [...details, `  ${counts.join(', ')}`, ...failures.flatMap(shrunkLines), `hash ${hash}`, ''];
   // Explanations quote the program, which may print terminal escapes.
   return `${headline(result)}\n${legible(lines.join('\n'))}`;
+}
+
+function playgroundSummary({ operations, hash }: SimResult, replay: PlaygroundReplay): string {
+  const { valid, reasons, diagnosis, warnings, moves, folder, repro } = replay;
+  const [first = '', ...explanation] = diagnosis ? diagnosisLines(diagnosis) : (reasons[0] ?? '').split('\n');
+  const verdict = valid === 'unknown' ? `verdict unknown: ${first}` : valid ? 'no violation found' : first;
+  const details = [
+    ...explanation,
+    ...warnings.map((warning) => `warning: ${warning}`),
+    `${plural(moves, 'move')} from the playground, ${plural(operations, 'operation')}`,
+    `report  ${runPaths(folder).report}`,
+    `replay  ${repro}`,
+  ];
+  const lines = [...details.map((line) => `  ${line}`), `hash ${hash}`, ''];
+  return `${marked(valid, legible(verdict))}\n${legible(lines.join('\n'))}`;
 }
 
 function shrunkLines({ seed, folder, shrunk, explanation }: SimFailure): readonly string[] {

@@ -1,5 +1,5 @@
 /** Stores a simulated run as an ordinary run folder, plus the scenario.json that `sim --replay` reads back. */
-import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { System } from '../../contract/system.ts';
 import { deadlineBudget } from '../../checkers/budget.ts';
@@ -13,9 +13,13 @@ import { planScenario, type Scenario } from './trials/scenario.ts';
 import type { Campaign } from './trials/trialPlan.ts';
 import { NodeOutput } from '../nodeOutput.ts';
 import { writeResults } from '../results.ts';
-import type { CampaignOptions } from './campaign.ts';
+import { selectsProgram, type CampaignOptions } from './campaign.ts';
 import type { RecordedRun } from './serve.ts';
 import { checkPlanned } from '../planned.ts';
+import { simulatedReference } from '../../targets/reference/simulated.ts';
+import { sessionIn } from './session/parse.ts';
+import { planSession } from './session/sessionPlan.ts';
+import { sessionConfig, sessionWarnings } from './session/storedSession.ts';
 
 export interface ScenarioFile {
   readonly version: 1;
@@ -44,8 +48,9 @@ export async function writeRunFolder(
   { out, spell = (command) => command }: Storage,
 ): Promise<string> {
   const { history, scenario, failure, warnings } = run;
-  const plan = planScenario(campaign, scenario);
-  const { config } = plan;
+  const planned = planScenario(campaign, scenario);
+  const config = planned.session ? sessionConfig(planned.config, history) : planned.config;
+  const plan = { ...planned, config };
   const folder = createRunFolder(config, { ...(out !== undefined && { out }), startedAt: new Date() });
   const { paths } = folder;
   folder.writeConfig(config);
@@ -63,26 +68,48 @@ export async function writeRunFolder(
     warnings: [...(run.trial.isAbandoned ? [run.trial.unknown ?? ''] : []), ...warnings],
     probes: run.trial.probes,
   });
+  const judged = withFailure(withInvariants(checked, run.trial.invariants), failure);
   const results = {
-    ...withFailure(withInvariants(checked, run.trial.invariants), failure),
+    ...judged,
+    ...(plan.session && { warnings: sessionWarnings(plan, judged, history) }),
     repro: spell(replayLine(paths.folder)),
   };
   await writeResults(plan, folder, { history, output: writeLogs(paths.nodes, run) }, results, run);
   return paths.folder;
 }
 
-/** Throws UsageError. */
-export function readScenario(folder: string): ScenarioFile {
-  const file = scenarioPath(folder);
+/** `path` is a run folder or a scenario file. Throws UsageError. */
+export function readScenario(path: string): ScenarioFile {
+  let file = path;
   let stored: unknown;
   try {
+    if (statSync(path).isDirectory()) file = scenarioPath(path);
     stored = JSON.parse(textOf(readFileSync(file)));
   } catch (error) {
-    throw new UsageError(`--replay needs a run folder that sim wrote: ${messageOf(error)}`);
+    if (error instanceof SyntaxError) throw new UsageError(`${file} is not JSON: ${error.message}`);
+    throw new UsageError(
+      `--replay needs a run folder that sim wrote, or a scenario file: ${messageOf(error)}`,
+    );
   }
   const problems = schemaProblems('scenario', stored);
   if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);
-  return stored as ScenarioFile;
+  try {
+    return withValidSession(stored as ScenarioFile);
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`${file} is malformed: ${error.message}`) : error;
+  }
+}
+
+/** People pass sessions around, so one keeps only the playground's options. Others could build a program or read a file. */
+function withValidSession(stored: ScenarioFile): ScenarioFile {
+  const { options, scenario } = stored;
+  if (scenario.moves === undefined) return stored;
+  if (selectsProgram(options))
+    throw new UsageError('only a reference model can replay the moves of a playground');
+  const session = sessionIn(options, scenario);
+  planSession(simulatedReference(session.setup), session);
+  const { seed: _, ...setup } = session.setup;
+  return { ...stored, options: { ...setup, timeLimit: Math.ceil(scenario.timeLimitMs / 1000) } };
 }
 
 function writeLines(file: string, values: readonly object[]): void {

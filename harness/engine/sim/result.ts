@@ -1,5 +1,6 @@
 /** The result of a campaign, and its verdict. */
 import type { Explanation } from '../../contract/explanation.ts';
+import type { Results } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { validityOf, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
@@ -29,6 +30,13 @@ export interface ShrunkFailure {
   readonly repro: string;
 }
 
+/** The replay of a scenario from the playground. It is stored whatever its verdict. */
+export interface PlaygroundReplay
+  extends Pick<Results, 'valid' | 'reasons' | 'warnings'>, Pick<ShrunkFailure, 'diagnosis' | 'repro'> {
+  readonly folder: string;
+  readonly moves: number;
+}
+
 /** The data that `mergeShards` needs from one part of a campaign. */
 export interface SimShard {
   /** 1-based. */
@@ -51,6 +59,7 @@ export interface SimResult extends Omit<Summary, 'failures'> {
   /** The command that reproduces the first seed without a verdict. */
   readonly unknownRepro?: string;
   readonly shard?: SimShard;
+  readonly playground?: PlaygroundReplay;
 }
 
 export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {

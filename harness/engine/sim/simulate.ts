@@ -11,7 +11,13 @@ import { explainStored } from '../explainStored.ts';
 import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simDefaults, type CampaignOptions } from './campaign.ts';
-import { simResultOf, type SeedRange, type SimFailure, type SimResult } from './result.ts';
+import {
+  simResultOf,
+  type SeedRange,
+  type ShrunkFailure,
+  type SimFailure,
+  type SimResult,
+} from './result.ts';
 import { seedsOfShard } from './shards.ts';
 import { readScenario, replayLine, writeRunFolder, type Storage } from './failureFolder.ts';
 import type { RecordedRun } from './serve.ts';
@@ -31,7 +37,7 @@ export interface SimOptions extends Partial<CampaignOptions> {
   readonly shrink?: boolean;
   /** The parent of that folder. */
   readonly out?: string;
-  /** Run the scenario of this run folder instead of seeds. */
+  /** Run the scenario of this run folder or file instead of seeds. */
   readonly replay?: string;
   /** Adapts a stored command to how the user started Ordeal. */
   readonly spell?: (command: string) => string;
@@ -77,7 +83,7 @@ const unshrinkable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']
 export async function simulate(options: SimOptions): Promise<SimResult> {
   validate(options);
   const { seeds = simDefaults.seeds, seed, shard, replay, signal } = options;
-  if (replay !== undefined) return replayFolder(replay, options);
+  if (replay !== undefined) return replayScenario(replay, options);
   if (shard !== undefined && (seed === undefined || shard.of > seeds))
     throw new UsageError(
       '--shard needs --seed (the same for all shards) and at least as many seeds as shards',
@@ -167,8 +173,8 @@ export async function storeFirstFinding(
 }
 
 /** Runs the current code, so a fixed program passes. A run that still fails is stored again, with its new logs. */
-function replayFolder(folder: string, options: SimOptions): Promise<SimResult> {
-  const { options: stored, scenario } = readScenario(folder);
+function replayScenario(path: string, options: SimOptions): Promise<SimResult> {
+  const { options: stored, scenario } = readScenario(path);
   const flags = { ...stored, ...(options.isolation && { isolation: options.isolation }) };
   return Workers.use(flags, options.signal, async (workers) => {
     const startedMs = performance.now();
@@ -176,11 +182,12 @@ function replayFolder(folder: string, options: SimOptions): Promise<SimResult> {
     const tally = new Tally();
     if (run !== undefined) tally.add(run.trial);
     const result = simResultOf(tally.summary(), perMinute(tally.seeds, startedMs), flags);
+    if (run?.scenario.moves !== undefined) return storeSession(result, run, workers, options);
     const [failure] = result.failures;
     if (run === undefined || failure === undefined) return result;
     return {
       ...result,
-      failures: [await storeFailure({ ...failure, repro: replayLine(folder) }, run, workers, options)],
+      failures: [await storeFailure({ ...failure, repro: replayLine(path) }, run, workers, options)],
     };
   });
 }
@@ -194,9 +201,7 @@ async function storeFailure(
   const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
   const { operations, explanation } = run.trial;
   const { nodes, schedule } = run.scenario;
-  const results = JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
-  const explained = run.failure === null ? explainStored(en, folder, run.history, results, run) : undefined;
-  const diagnosis = explained && { headline: explained.headline, what: explained.what, rows: explained.rows };
+  const diagnosis = diagnosisOf(run, folder, resultsIn(folder));
   return {
     ...failure,
     folder,
@@ -209,6 +214,36 @@ async function storeFailure(
       repro: replayLine(folder),
     },
   };
+}
+
+/** A session is one run, so the verdict is that of its folder. The evidence that a campaign needs does not apply. */
+async function storeSession(
+  { unknownRepro: _, ...result }: SimResult,
+  run: RecordedRun,
+  workers: Workers,
+  storage: Storage,
+): Promise<SimResult> {
+  const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
+  const results = resultsIn(folder);
+  const { valid, reasons, warnings, repro, gaps = [] } = results;
+  const diagnosis = valid === false ? diagnosisOf(run, folder, results) : undefined;
+  const moves = run.scenario.moves?.length ?? 0;
+  return {
+    ...result,
+    valid,
+    gaps,
+    failures: result.failures.map((failure) => ({ ...failure, repro, folder })),
+    playground: { valid, reasons, warnings, folder, moves, repro, ...(diagnosis && { diagnosis }) },
+  };
+}
+
+function resultsIn(folder: string): Results {
+  return JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
+}
+
+function diagnosisOf(run: RecordedRun, folder: string, results: Results): ShrunkFailure['diagnosis'] {
+  const explained = run.failure === null ? explainStored(en, folder, run.history, results, run) : undefined;
+  return explained && { headline: explained.headline, what: explained.what, rows: explained.rows };
 }
 
 export function perMinute(seeds: number, sinceMs: number): number {

@@ -74,9 +74,10 @@ export class SessionClients implements Generator {
   }
 
   /** What the request would be; null if it is not possible now. It has no thread while all of its node's are busy. */
-  invocationOf({ kind, node, key }: RequestMove): Invocation | null {
+  invocationOf({ kind, node, key: chosen }: RequestMove): Invocation | null {
     const { entrances } = this;
     const { service } = this.pool;
+    const key = this.requests.onlyKey?.(service) ?? chosen;
     const earlier = this.eventsByKey.get(key) ?? [];
     const request = this.requests[kind]?.({ key, fresh: this.written + 1, earlier, service });
     if (!request || !entrances.includes(node)) return null;

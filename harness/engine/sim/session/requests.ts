@@ -19,6 +19,8 @@ type Request = (situation: Situation) => Pick<Invocation, 'f' | 'value'> | null;
 
 interface Requests extends Partial<Record<RequestMove['kind'], Request>> {
   readonly name: string;
+  /** The workload's name for the only object of an API that has no keys. */
+  readonly onlyKey?: (service: Service) => string | null;
 }
 
 const read: Request = () => ({ f: 'read', value: null });
@@ -31,6 +33,7 @@ export const sessionWorkloads: readonly Requests[] = [
   { name: 'append', read, write: ({ fresh }) => ({ f: 'append', value: fresh }) },
   {
     name: 'counter',
+    onlyKey: (service) => (service.hasKeys('increment') ? null : 'counter'),
     read,
     write: () => ({ f: 'add', value: 1 }),
     remove: ({ service }) => (service.onlyGrows === true ? null : { f: 'add', value: -1 }),

@@ -66,6 +66,9 @@ export interface Session {
   readonly endUs: number;
 }
 
+/** The last event in the history of a session that has not finished. */
+export const unfinishedEvent = 'unfinished';
+
 /** These bound the time and memory that a session takes, whoever wrote it. */
 export const sessionLimits = { nodes: 7, moves: 2000, timeUs: 600e6, events: 1_000_000 } as const;
 

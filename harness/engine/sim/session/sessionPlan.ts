@@ -55,6 +55,7 @@ export function planSession<Model extends System>(
     throw new UsageError(`the playground does not have the option ${unavailable}`);
   const plan = planSeeded(target, { ...setup, rate: 0, timeLimit: endUs / 1e6, entries: [] }, simRuntime);
   const { model, config, workload } = plan;
+  for (const pair of setup.set) choose('option', model.options, optionName(pair));
   choose('playground workload', sessionWorkloads, workload.name);
   const { all, entrances } = rosterOf(model, config.options, config.nodes);
   const stranger = moves

@@ -20,7 +20,14 @@ import { runnerOf } from '../../planned.ts';
 import type { TrialPlan } from '../trials/trialPlan.ts';
 import { Cuts } from './cuts.ts';
 import { SessionDirector } from './director.ts';
-import { sessionLimits, type MessageMove, type Move, type NodeMove, type Session } from './session.ts';
+import {
+  sessionLimits,
+  unfinishedEvent,
+  type MessageMove,
+  type Move,
+  type NodeMove,
+  type Session,
+} from './session.ts';
 import { planSession } from './sessionPlan.ts';
 
 /** All nodes have started by then. An earlier kill would be undone by its node's first start. */
@@ -137,7 +144,7 @@ export class SessionRun {
     if (isOver && failure === null) return history;
     return [
       ...history,
-      { index: history.length, timeNs, process: 'nemesis', type: 'info', f: 'unfinished', value: null },
+      { index: history.length, timeNs, process: 'nemesis', type: 'info', f: unfinishedEvent, value: null },
     ];
   }
 

@@ -1,0 +1,33 @@
+/** How the run folder of a session differs from that of a seed. */
+import type { RunConfig } from '../../../contract/config.ts';
+import type { Op } from '../../../contract/event.ts';
+import type { Results } from '../../../contract/results.ts';
+import { faultWarnings } from '../../../faults/faultReports.ts';
+import { claimScopeWarnings } from '../../../results/claimScope.ts';
+import { injectedFaults } from '../../../results/evidence/faults.ts';
+import type { TrialPlan } from '../trials/trialPlan.ts';
+import { unfinishedEvent } from './session.ts';
+
+/** A move may have been ignored. If its fault were listed, `check` would miss it and withhold the pass. */
+export function sessionConfig(config: RunConfig, history: readonly Op[]): RunConfig {
+  return { ...config, faults: [...injectedFaults(history)] };
+}
+
+/** Leaves out the warnings about random runs: a person aims the faults, and only the load's clients move between nodes. */
+export function sessionWarnings(
+  { model, config, session }: TrialPlan,
+  { valid, warnings, faults, guarantee }: Results,
+  history: readonly Op[],
+): string[] {
+  const hasLoad = session?.moves.some(({ kind }) => kind === 'start-load');
+  const misleading = [
+    ...faultWarnings([], faults),
+    ...(hasLoad ? [] : claimScopeWarnings(model.claim(config.options), config.guarantee, guarantee)),
+  ];
+  const kept = warnings.filter((warning) => !misleading.includes(warning));
+  if (valid === false || history.at(-1)?.f !== unfinishedEvent) return kept;
+  return [
+    'the session was saved before its final reads, so divergence and lost writes may not show',
+    ...kept,
+  ];
+}

@@ -1,0 +1,35 @@
+/** Random sessions of every model. */
+import assert from 'node:assert/strict';
+import { models } from '../../../nodes/index.ts';
+import { assertRepeatable, randomSession } from './randomSession.ts';
+
+const seeds = [1, 2, 3, 4, 5, 6];
+
+describe('a random session', () => {
+  for (const model of models) {
+    it(`of ${model.name} never violates its claim, and is the same however it is played`, async () => {
+      const played = seeds.map((seed) => randomSession(model, seed));
+      for (const { verdict, setup } of played)
+        assert(verdict.valid !== false && verdict.isFinal, JSON.stringify([setup, verdict.results.reasons]));
+      assert(played.some(({ verdict }) => verdict.valid === true));
+      for (const playground of played.slice(0, 2)) await assertRepeatable(playground);
+    });
+  }
+
+  for (const [name, fixed, isInternal] of [
+    ['eventual', { guarantee: 'linearizable' }, false],
+    ['raft', { bug: 'vote-not-persisted', set: [] }, true],
+  ] as const) {
+    it(`that ends in ${isInternal ? 'a broken invariant' : 'a violation'} is the same however it is played`, async () => {
+      const model = models.find((one) => one.name === name);
+      assert(model);
+      const failed = seeds
+        .map((seed) => randomSession(model, seed, { nodes: 4, workload: 'register', ...fixed }))
+        .filter(
+          ({ verdict, run }) => verdict.valid === false && (run.simulation.failure !== null) === isInternal,
+        );
+      assert(failed.length > 0);
+      for (const playground of failed) await assertRepeatable(playground);
+    });
+  }
+});
