@@ -244,6 +244,7 @@ const mayImport: Record<string, readonly string[]> = {
     'reports/',
     'preact',
   ],
+  'harness/playground/page.ts': [...modules('build', 'playground'), 'reports/', 'node:fs'],
   'harness/cli': ['nodes/', 'harness/', 'workloads/', 'reports/', 'node:', 'commander'],
 };
 
@@ -283,7 +284,7 @@ function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly str
 
 /** The code that may use files, sockets, processes and clocks. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/(?:trials|session))|store|bench|build|cli))\/|^harness\/(runtime\/platform|client\/timers|latency\/file|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/(?:trials|session))|store|bench|playground\/browser|build|cli))\/|^harness\/(runtime\/platform|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {
@@ -353,7 +354,7 @@ describe('the tree is tidy', () => {
 
   it('every file is imported or is an entry point', () => {
     const entries =
-      /harness\/cli\/main\.ts|nodes\/host\/main\.ts|supervisor.*\.ts|worker.*\.ts|Main\.ts$|\.d\.ts$/;
+      /harness\/cli\/main\.ts|nodes\/host\/main\.ts|supervisor.*\.ts|worker.*\.ts|Main\.tsx?$|\.d\.ts$/;
     const lazily = (file: string): string[] =>
       [...textOf(file).matchAll(/\bimport\('([^']+)'\)/g)].map(([, path = '']) =>
         normalize(join(dirname(file), path)),

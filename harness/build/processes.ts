@@ -1,5 +1,5 @@
 /**
- * Locates the programs that commands spawn. The package ships them in the same folder as the compiled CLI; a checkout
+ * Locates the programs that commands spawn or embed. The package ships them in the same folder as the compiled CLI; a checkout
  * recompiles them when a source has changed.
  */
 import { existsSync } from 'node:fs';
@@ -17,6 +17,16 @@ export async function processProgram(name: 'node' | 'supervisor'): Promise<strin
     await bundleProcesses(folder, { entries: processEntries });
   };
   return prebuilt(file) ?? join(await cached({ what: ['processes'], folders: sourceFolders }, make), file);
+}
+
+/** The path of the script that a browser runs. */
+export async function playgroundScript(): Promise<string> {
+  const file = 'playground.js';
+  const make = async (folder: string): Promise<void> => {
+    const { bundlePlayground } = await import('./playgroundBundle.ts');
+    await bundlePlayground(folder);
+  };
+  return prebuilt(file) ?? join(await cached({ what: ['playground'], folders: sourceFolders }, make), file);
 }
 
 /**

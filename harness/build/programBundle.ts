@@ -7,6 +7,7 @@ import { copyFileSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { escapeNonAscii, settingsFor } from './compiled.js';
+import { bundlePlayground } from './playgroundBundle.ts';
 import { bundleProcesses, processEntries } from './processBundle.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
@@ -46,7 +47,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
     ].map((name) => `harness/${name}.ts`),
     entryNames: '[name]',
     // The package never compiles at run time.
-    external: ['esbuild', './processBundle.ts'],
+    external: ['esbuild', './processBundle.ts', './playgroundBundle.ts'],
     define: { 'import.meta.url': 'ownUrl' },
     banner: { js: "const ownUrl = require('node:url').pathToFileURL(__filename).href;" },
     plugins: [lazyPackagesPlugin],
@@ -56,7 +57,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
   escapeNonAscii(folder);
   const processes = await bundleProcesses(folder, { entries: processEntries });
   for (const file of assets) copyFileSync(join(root, file), join(folder, basename(file)));
-  return [commands.metafile, packages.metafile, processes];
+  return [commands.metafile, packages.metafile, processes, await bundlePlayground(folder)];
 }
 
 const lazyPackagesPlugin: Plugin = {

@@ -7,6 +7,7 @@ const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   jepsen: async () => (await import('./jepsen/jepsen.ts')).jepsenCommand(),
   init: async () => (await import('./init.ts')).initCommand(),
   sim: async () => (await import('./sim/sim.ts')).simCommand(),
+  playground: async () => (await import('./playground.ts')).playgroundCommand(),
   check: async () => (await import('./check/check.ts')).checkCommand(),
   runs: async () => (await import('./runs.ts')).runsCommand(),
   node: async () => (await import('./cluster/node.ts')).nodeCommand(),

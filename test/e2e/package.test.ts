@@ -115,6 +115,14 @@ describe('the installed package', () => {
     assert.equal((JSON.parse(ofSources) as { readonly hash: string }).hash, hash);
   });
 
+  it('writes the same playground as the sources', () => {
+    const { code, stderr } = ordeal('playground');
+    assert.equal(code, 0, stderr);
+    const ofSources = join(project, 'sources.html');
+    execFileSync(process.execPath, ['harness/cli/start.js', 'playground', '--out', ofSources]);
+    assert.ok(readFileSync(join(project, 'playground.html')).equals(readFileSync(ofSources)));
+  });
+
   it('compares configurations in virtual time', () => {
     const { code, stdout, stderr } = ordeal(
       'bench',
