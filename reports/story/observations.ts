@@ -38,11 +38,11 @@ export function missingFrom(lacking: Json, having: Json): readonly Json[] {
   return (having as readonly Json[]).filter((element) => !present.has(JSON.stringify(element)));
 }
 
-/** The partition that cut the node off from a majority for the whole duration of the operation. */
+/** The partition that cut the node off from a majority for the whole operation. Both end together if the history stops there. */
 export function isolationOf({ node, operation }: Observation, bands: readonly Band[]): Band | undefined {
   return bands.find(
     ({ cutOff, fromNs, toNs }) =>
-      node !== undefined && cutOff.includes(node) && fromNs < operation.startNs && toNs > operation.endNs,
+      node !== undefined && cutOff.includes(node) && fromNs < operation.startNs && toNs >= operation.endNs,
   );
 }
 
