@@ -2,6 +2,7 @@
 import type { Catalog } from './catalog.ts';
 import { filesEs } from './filesEs.ts';
 import { diagramsEs } from './diagramsEs.ts';
+import { invariantsEs } from './invariantsEs.ts';
 import { programsEs } from './programsEs.ts';
 
 /** Why a verdict is unknown. In results, the name of the checker precedes the reason. */
@@ -153,4 +154,11 @@ const grading: Catalog = [
   ],
 ];
 
-export const catalogEs: Catalog = [...verdicts, ...grading, ...programsEs, ...filesEs, ...diagramsEs];
+export const catalogEs: Catalog = [
+  ...verdicts,
+  ...grading,
+  ...programsEs,
+  ...filesEs,
+  ...diagramsEs,
+  ...invariantsEs,
+];

@@ -6,6 +6,11 @@ export type Language = 'en' | 'es';
 /** Plain text, in which `backticks` mark code. */
 export type Text = Readonly<Record<Language, string>>;
 
+export interface Fix {
+  readonly label: Text;
+  apply(setup: Setup): Setup;
+}
+
 export interface Lesson {
   /** As in the link `#lesson=stale-read`. */
   readonly name: string;
@@ -13,7 +18,7 @@ export interface Lesson {
   /** The question that it answers. */
   readonly question: Text;
   /** The change of setup that fixes it, and its name on a button: `reads=read-index`. */
-  readonly fix: { readonly label: Text };
+  readonly fix: Fix;
   readonly setup: Setup;
 }
 
