@@ -9,6 +9,7 @@ import { capitalised, count, listed, percent, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryView, ReportView } from '../data/view.ts';
 import { en } from '../story/en.ts';
+import { Advice } from './advice.tsx';
 import { Fact, type FactProps } from './fact.tsx';
 import { Challenge, trafficFacts } from './traffic.tsx';
 import { verdictWord, VerdictIcon, validityClass } from './validity.tsx';
@@ -83,19 +84,6 @@ export function runFacts(view: ReportView): FactProps[] {
     { name: 'faults', value: config.faults.length === 0 ? 'none' : config.faults.join(', ') },
     { name: 'seed', value: String(config.seed) },
   ];
-}
-
-function Advice({ explanation: { rows, definition } }: { readonly explanation: Explanation }): JSX.Element {
-  return (
-    <dl class="advice">
-      {[...rows, ...(definition ? [definition] : [])].map(({ label, text }) => (
-        <div key={label}>
-          <dt>{label}</dt>
-          <dd>{visible(text, 600)}</dd>
-        </div>
-      ))}
-    </dl>
-  );
 }
 
 /** The guarantees that were checked, plus the substitute checkers for guarantees that this workload cannot check. */

@@ -44,21 +44,33 @@ export function NodeStateView({
   );
 }
 
+export type RaftWords = Readonly<Record<NonNullable<RaftState['role']> | 'term' | 'votedFor', string>>;
+
+export const raftWords: RaftWords = {
+  leader: 'leader',
+  candidate: 'candidate',
+  follower: 'follower',
+  term: 'term',
+  votedFor: 'voted for',
+};
+
 /** The role, the term, the vote and the last entries of the log. */
 export function RaftView({
   raft,
   boxesMax,
+  words = raftWords,
 }: {
   readonly raft: RaftState;
   readonly boxesMax: number;
+  readonly words?: RaftWords;
 }): JSX.Element {
   const { role, term, votedFor = null, commit = 0, log = [], logFrom = 1 } = raft;
   const shown = log.slice(-boxesMax);
   const first = logFrom + log.length - shown.length;
   return (
     <div class="raft">
-      {role !== undefined && <b class={role}>{role}</b>}
-      {term !== undefined && `${role === undefined ? '' : ', '}term\u00a0${term}`}{' '}
+      {role !== undefined && <b class={role}>{words[role]}</b>}
+      {term !== undefined && `${role === undefined ? '' : ', '}${words.term}\u00a0${term}`}{' '}
       <span class={first > 1 ? 'log tail' : 'log'}>
         {first > 1 && `${first - 1} +`}
         {shown.map((entryTerm, at) => (
@@ -67,7 +79,7 @@ export function RaftView({
           </i>
         ))}
       </span>
-      {votedFor !== null && <div>voted for {truncated(String(votedFor), 30)}</div>}
+      {votedFor !== null && <div>{`${words.votedFor} ${truncated(String(votedFor), 30)}`}</div>}
     </div>
   );
 }

@@ -1,0 +1,175 @@
+/** The state of the page: a session, how it is being played, and what is selected. It knows nothing of the DOM. */
+import { nodeId, type NodeId } from '../../base/ids.ts';
+import { messageOf } from '../../contract/exit.ts';
+import type { Move, RequestMove, Session, Setup } from '../../engine/sim/session/session.ts';
+import { readyUs } from '../../engine/sim/session/sessionRun.ts';
+import { parseSession } from '../../engine/sim/session/parse.ts';
+import { recordLesson } from '../lessons/index.ts';
+import type { Language, Lesson, RecordedLesson } from '../lessons/lesson.ts';
+import { Playground } from '../playground.ts';
+import { defaultSetup } from '../setupChoices.ts';
+import { words, type Words } from './words.ts';
+
+/** Real seconds per virtual second. At the default, a message takes half a second. */
+export const slowdowns = [100, 50, 25, 10, 3, 1] as const;
+const slowdownDefault = 25;
+
+/** A lesson's longer steps are played faster, so that they take as long as this much virtual time would. */
+const stepMaxUs = 400_000;
+/** The final reads mostly wait. */
+const finishingSpeedUp = 8;
+/** A long rewind takes several frames, so that the page stays responsive. */
+const eventsPerFrame = 5000;
+const sliceUs = 20_000;
+
+export interface OpenLesson extends RecordedLesson {
+  readonly lesson: Lesson;
+  readonly isFixed: boolean;
+  /** One past the last step while the conclusion is shown. */
+  step: number;
+}
+
+export interface Notice {
+  readonly text: string;
+  /** A link or a command to copy. */
+  readonly copy?: string;
+}
+
+export class Player {
+  playground = new Playground({ setup: defaultSetup('raft') });
+  lesson: OpenLesson | null = null;
+  language: Language = 'en';
+  /** The person prefers reduced motion: nothing plays unasked, and nothing glides. */
+  isCalm = false;
+  isPlaying = false;
+  slowdown: number = slowdownDefault;
+  /** The time that a rewind has yet to reach. */
+  seekingUs: number | null = null;
+  node: NodeId = nodeId(1);
+  key: RequestMove['key'] = 'x';
+  message: number | null = null;
+  notice: Notice | null = null;
+  private readonly onChange: () => void;
+
+  constructor(onChange: () => void) {
+    this.onChange = onChange;
+  }
+
+  get words(): Words {
+    return words[this.language];
+  }
+
+  set(change: Partial<Player>): void {
+    Object.assign(this, change);
+    this.onChange();
+  }
+
+  /** Starts over. An invalid setup changes nothing, and is reported. */
+  configure(setup: Setup): void {
+    try {
+      this.load(parseSession({ setup, moves: [], endUs: 0 }));
+      this.set({ isPlaying: !this.isCalm });
+    } catch (error) {
+      this.set({ notice: { text: `${this.words.badSetup}: ${messageOf(error)}` } });
+    }
+  }
+
+  /** Shows the moment at which the session was shared. Throws UsageError. */
+  openSession(session: Session): void {
+    this.load(session);
+    this.seek(session.endUs);
+  }
+
+  openLesson(lesson: Lesson, isFixed: boolean): void {
+    const recorded = recordLesson(lesson, isFixed);
+    this.load(recorded.session);
+    this.lesson = { ...recorded, lesson, isFixed, step: 0 };
+    this.goToStep(0);
+  }
+
+  goToStep(step: number): void {
+    const { lesson, playground, isCalm } = this;
+    if (lesson === null) return;
+    lesson.step = step;
+    playground.seek(isCalm ? this.stopUs : (lesson.steps[step - 1]?.endUs ?? 0));
+    this.set({ isPlaying: playground.nowUs < this.stopUs, message: null, seekingUs: null });
+  }
+
+  /** A move of one's own leaves the lesson, whose texts would no longer be true. */
+  act(move: Move): void {
+    if (this.seekingUs !== null || !this.playground.act(move)) return;
+    this.set({ lesson: null, isPlaying: this.isPlaying || move.kind === 'finish' });
+  }
+
+  togglePlay(): void {
+    const { playground, lesson } = this;
+    if (this.isPlaying) return this.set({ isPlaying: false });
+    if (playground.hasEnded) this.seek(0);
+    else if (lesson !== null && playground.nowUs >= this.stopUs) this.followLesson(playground.nowUs + 1);
+    this.set({ isPlaying: true, message: null });
+  }
+
+  step(): void {
+    if (this.seekingUs !== null) return;
+    this.playground.step();
+    this.followLesson(this.playground.nowUs);
+    this.set({ isPlaying: false });
+  }
+
+  /** To just before the last move, or to the start. */
+  rewind(): void {
+    this.seek(this.playground.session.moves.at(-1)?.atUs ?? 0);
+  }
+
+  seek(timeUs: number): void {
+    this.seekingUs = Math.max(readyUs, timeUs);
+    if (this.seekingUs < this.playground.nowUs) this.playground.seek(0);
+    this.followLesson(timeUs);
+    this.catchUp(this.seekingUs);
+    this.set({ isPlaying: false, message: null });
+  }
+
+  /** Lets real time pass. */
+  tick(elapsedMs: number): void {
+    const { playground, stopUs } = this;
+    if (this.seekingUs !== null) return this.catchUp(this.seekingUs);
+    if (!this.isPlaying) return;
+    playground.play(Math.min(stopUs, playground.nowUs + (elapsedMs * 1000 * this.speedUp) / this.slowdown));
+    this.isPlaying = !playground.hasEnded && playground.nowUs < stopUs;
+  }
+
+  private get stopUs(): number {
+    const { lesson } = this;
+    return lesson === null ? Infinity : (lesson.steps[lesson.step] ?? lesson.session).endUs;
+  }
+
+  private get speedUp(): number {
+    const { lesson, playground } = this;
+    if (lesson === null) return playground.run.director.isFinishing ? finishingSpeedUp : 1;
+    return Math.max(1, (this.stopUs - (lesson.steps[lesson.step - 1]?.endUs ?? 0)) / stepMaxUs);
+  }
+
+  private catchUp(targetUs: number): void {
+    const { playground } = this;
+    const { scheduler } = playground.run.simulation;
+    const isThere = (): boolean => playground.nowUs >= targetUs || playground.run.isOver;
+    for (const limit = scheduler.count + eventsPerFrame; !isThere() && scheduler.count < limit;)
+      playground.seek(Math.min(targetUs, playground.nowUs + sliceUs));
+    if (isThere()) this.seekingUs = null;
+  }
+
+  private followLesson(timeUs: number): void {
+    if (this.lesson !== null)
+      this.lesson.step = this.lesson.steps.filter(({ endUs }) => endUs < timeUs).length;
+  }
+
+  private load(session: Session): void {
+    const playground = new Playground(session);
+    const [node = nodeId(1)] = playground.run.roster.entrances;
+    Object.assign(this, { playground, node, lesson: null, message: null, notice: null, seekingUs: null });
+  }
+}
+
+export interface PlayerProps {
+  readonly player: Player;
+}

@@ -1,0 +1,36 @@
+/** The playground's entry point in the browser. It asks for frames only while time is moving. */
+import { render } from 'preact';
+import { followAddress } from './address.ts';
+import { App } from './app.tsx';
+import { Player } from './player.ts';
+import { handleKey } from './shortcuts.ts';
+
+/** A slow frame or a hidden tab slows virtual time down, instead of making it jump. */
+const frameMaxMs = 50;
+
+const root = document.getElementById('playground') ?? document.body;
+const player = new Player(() => draw());
+let isFramePending = false;
+
+function draw(lastFrameMs?: number): void {
+  render(<App player={player} />, root);
+  if (isFramePending || !(player.isPlaying || player.seekingUs !== null)) return;
+  isFramePending = true;
+  requestAnimationFrame((nowMs) => {
+    isFramePending = false;
+    player.tick(Math.min(frameMaxMs, nowMs - (lastFrameMs ?? nowMs)));
+    draw(nowMs);
+  });
+}
+
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+player.isCalm = reducedMotion.matches;
+player.language = navigator.language.startsWith('es') ? 'es' : 'en';
+
+reducedMotion.addEventListener('change', ({ matches }) => player.set({ isCalm: matches }));
+addEventListener('keydown', (event) => handleKey(player, event));
+addEventListener('hashchange', () => void followAddress(player));
+addEventListener('error', ({ message }) =>
+  player.set({ isPlaying: false, seekingUs: null, notice: { text: `${player.words.failed}: ${message}` } }),
+);
+void followAddress(player);

@@ -1,0 +1,87 @@
+/** The title, the choice of lesson and language, sharing and saving, and the current notice. */
+import type { JSX } from 'preact';
+import { visible } from '../../../reports/data/text.ts';
+import { lessons } from '../lessons/index.ts';
+import type { Language } from '../lessons/lesson.ts';
+import { scenarioFileOf } from '../scenarioFile.ts';
+import { linkTo } from './address.ts';
+import { Button, Select } from './controls.tsx';
+import type { Player, PlayerProps } from './player.ts';
+
+const languageNames: Readonly<Record<Language, string>> = { en: 'English', es: 'Español' };
+
+export function TopBar({ player }: PlayerProps): JSX.Element {
+  const { words, language, lesson, notice } = player;
+  const titles = new Map(lessons.map(({ name, title }, at) => [name, `${at + 1}. ${title[language]}`]));
+  const open = (name: string): void => {
+    const chosen = lessons.find((one) => one.name === name);
+    if (chosen === undefined) player.set({ lesson: null });
+    else player.openLesson(chosen, false);
+  };
+  return (
+    <div class="top line">
+      <h1>Ordeal playground</h1>
+      <Select
+        label={words.lesson}
+        value={lesson?.lesson.name ?? ''}
+        values={['', ...titles.keys()]}
+        nameOf={(name) => titles.get(name) ?? (lesson ? words.leaveLesson : words.chooseLesson)}
+        onChange={open}
+      />
+      <span class="export line">
+        <Button onClick={() => void share(player)}>{words.share}</Button>
+        <Button onClick={() => save(player)}>{words.save}</Button>
+      </span>
+      <Select<Language>
+        class="language"
+        label={words.language}
+        value={language}
+        values={['en', 'es']}
+        nameOf={(one) => languageNames[one]}
+        onChange={(chosen) => player.set({ language: chosen })}
+      />
+      {notice && (
+        <p class="notice warning line" role="alert">
+          <span>{visible(notice.text, 400)}</span>
+          {notice.copy !== undefined && (
+            <>
+              <input
+                readOnly
+                aria-label={notice.text}
+                value={notice.copy}
+                onFocus={({ currentTarget }) => currentTarget.select()}
+              />
+              {isSecureContext && (
+                <Button onClick={() => copy(player, notice.copy ?? '')}>{words.copy}</Button>
+              )}
+            </>
+          )}
+          <Button onClick={() => player.set({ notice: null })}>{words.close}</Button>
+        </p>
+      )}
+    </div>
+  );
+}
+
+async function share(player: Player): Promise<void> {
+  player.set({ isPlaying: false });
+  const text = location.protocol === 'file:' ? player.words.sharedFile : player.words.shared;
+  player.set({ notice: { text, copy: await linkTo(player) } });
+}
+
+function save(player: Player): void {
+  const json = `${JSON.stringify(scenarioFileOf(player.playground), null, 2)}\n`;
+  const anchor = document.createElement('a');
+  anchor.href = `data:application/json,${encodeURIComponent(json)}`;
+  anchor.download = 'scenario.json';
+  anchor.click();
+  player.set({
+    isPlaying: false,
+    notice: { text: player.words.saved, copy: `npx ordeal sim --replay ${anchor.download}` },
+  });
+}
+
+function copy(player: Player, text: string): void {
+  const say = (outcome: string) => (): void => player.set({ notice: { text: outcome, copy: text } });
+  navigator.clipboard.writeText(text).then(say(player.words.copied), say(player.words.notCopied));
+}

@@ -1,0 +1,83 @@
+/** The live verdict. Only a finished run gets a tick: until then, a history without a violation has not earned a pass. */
+import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { capitalised } from '../../../reports/data/format.ts';
+import { visible } from '../../../reports/data/text.ts';
+import { Advice } from '../../../reports/panels/advice.tsx';
+import { validityClass, VerdictIcon } from '../../../reports/panels/validity.tsx';
+import { en } from '../../../reports/story/en.ts';
+import { languages } from '../../../reports/story/languages.ts';
+import type { Sentences } from '../../../reports/story/sentences.ts';
+import type { Explanation } from '../../contract/explanation.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
+import type { Violation } from '../verdict.ts';
+import { classes } from './controls.tsx';
+import type { Player, PlayerProps } from './player.ts';
+
+const judgedAtEnd: readonly Guarantee[] = ['convergence', 'no-lost-writes'];
+
+export function VerdictPanel({
+  player,
+  violation,
+}: PlayerProps & { readonly violation: Violation | undefined }): JSX.Element {
+  const { words, playground, lesson } = player;
+  const { valid, isFinal, results } = playground.verdict;
+  const { judged } = results.guarantee;
+  const claimed = results.guarantee.claimed.filter((level) => playground.run.plan.workload.checker(level));
+  const sentences = languages[player.language] ?? en;
+  const explanation = violation?.explain(sentences);
+  const { headline, what } = explanation ?? summaryOf(player, sentences);
+  const isDecided = isFinal || valid === false;
+  const notes = [
+    valid !== false && judged.length > 0 && `${words.checking}: ${judged.join(', ')}.`,
+    (judged.length === 0 || judged.some((level) => !claimed.includes(level))) &&
+      `${words.claims}: ${claimed.join(', ') || words.noClaim}.`,
+    !isDecided && lesson === null && judged.some((level) => judgedAtEnd.includes(level)) && words.needsFinish,
+    isDecided && lesson === null && words.tryAgain,
+  ];
+  const panel = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (isDecided && lesson === null) panel.current?.scrollIntoView({ block: 'nearest' });
+  }, [isDecided]);
+  return (
+    <header class={classes('verdict', isDecided && validityClass(valid))} ref={panel} aria-live="polite">
+      <div class="verdict-head">
+        {isDecided && <VerdictIcon valid={valid} size={28} />}
+        <h2>{capitalised(visible(headline, 200))}</h2>
+      </div>
+      {what !== '' && <p class="lead">{visible(what, 700)}</p>}
+      {explanation && <Advice explanation={explanation} />}
+      <p class="note">{notes.filter(Boolean).join(' ')}</p>
+      {playground.isFull && <p class="warning">{words.full}</p>}
+    </header>
+  );
+}
+
+/** For everything but a violation in the history. */
+function summaryOf(
+  { words, playground }: Player,
+  { headline, translate }: Sentences,
+): Pick<Explanation, 'headline' | 'what'> {
+  const { valid, isFinal, results } = playground.verdict;
+  const { internalFailure: failure, operations, reasons, guarantee, gaps = [] } = results;
+  if (failure !== undefined)
+    return {
+      headline:
+        failure.kind === 'crash' ? words.crashed(failure.node) : `${words.invariant}: ${failure.kind}`,
+      what: `${translate(failure.explanation)}.`,
+    };
+  const why = capitalised(translate(gaps[0]?.text ?? reasons[0] ?? ''));
+  if (valid === false) return { headline: headline.violated(), what: why };
+  if (isFinal) {
+    const { ok, fail, info } = operations;
+    return valid === true
+      ? { headline: headline.clean(ok + fail + info), what: '' }
+      : { headline: headline.unknown(), what: why };
+  }
+  if (playground.run.director.isFinishing) return { headline: words.finishing, what: '' };
+  if (operations.ok === 0) return { headline: words.nothingYet, what: '' };
+  // A first read that is still open is a gap, but no reason to doubt the rest.
+  const isOpen = (level: Guarantee): boolean =>
+    judgedAtEnd.includes(level) || (gaps.length === 0 && guarantee.undecided.includes(level));
+  return { headline: guarantee.judged.every(isOpen) ? words.undecided : words.soFar, what: '' };
+}

@@ -1,0 +1,199 @@
+/** The playground in Chromium. Most tests ask for reduced motion, so that time moves only when they click. */
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { deflateSync } from 'node:zlib';
+import type { Page } from 'playwright-core';
+import type { Op } from '../../../harness/contract/event.ts';
+import { operationRows } from '../../../harness/playground/browser/historyRows.ts';
+import { lessons } from '../../../harness/playground/lessons/index.ts';
+import { encodeSession } from '../../../harness/playground/link.ts';
+import { playgroundPage } from '../../../harness/playground/page.ts';
+import { defaultSetup } from '../../../harness/playground/setupChoices.ts';
+import { models } from '../../../nodes/index.ts';
+import { runCommand } from '../../command.ts';
+import { pageOpener } from '../../reports/chromium.ts';
+
+describe('the playground in a browser', function () {
+  this.timeout(180_000);
+  const openPage = pageOpener();
+  let html = '';
+  let folder = '';
+  let page: Page;
+  let consoleMessages: readonly string[] = [];
+  before(async () => {
+    html = await playgroundPage();
+    folder = mkdtempSync(join(tmpdir(), 'ordeal-playground-'));
+    ({ page } = await openPage(''));
+  });
+  afterEach(() => assert.deepEqual(consoleMessages, []));
+  after(() => rmSync(folder, { recursive: true, force: true }));
+
+  async function open(link = '', { width = 1400, isCalm = true } = {}) {
+    await page.emulateMedia({ reducedMotion: isCalm ? 'reduce' : 'no-preference' });
+    ({ consoleMessages } = await openPage(html, { link, width }));
+    await page.waitForSelector('#playground:not(:has(.seeking)) .cluster');
+  }
+
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const choose = (label: string, value: string) =>
+    page.getByLabel(label, { exact: true }).selectOption(value);
+  const textOf = (selector: string) => page.locator(selector).innerText();
+  const textsOf = (selector: string) => page.locator(selector).allTextContents();
+  const count = (selector: string) => page.locator(selector).count();
+  const overflow = () => page.evaluate<number>('document.documentElement.scrollWidth - innerWidth');
+
+  async function click(...names: string[]) {
+    for (const name of names) await button(name).click();
+  }
+
+  async function stepUntil(selector: string, expected: number, step = () => click('Step')) {
+    for (let steps = 0; (await count(selector)) !== expected; steps++) {
+      assert.ok(steps < 300, `never ${expected} of ${selector}`);
+      await step();
+    }
+  }
+
+  async function request(node: string, name: string) {
+    await click(node, name);
+    await stepUntil('.events .open', 0);
+  }
+
+  /** n3 misses a write, and is then read. */
+  async function readBehindPartition(reads: string) {
+    await open();
+    await choose('Nodes', '3');
+    await choose('reads', reads);
+    await stepUntil('.disc.leader', 1);
+    await click('n3', 'Isolate');
+    await request('n1', 'Write');
+    await request('n3', 'Read');
+  }
+
+  /** Saves the scenario, replays it on the command line, and compares its operations with those on the page. */
+  async function replaySaved() {
+    const out = mkdtempSync(join(folder, 'runs-'));
+    const [download] = await Promise.all([page.waitForEvent('download'), click('Save')]);
+    await download.saveAs(join(out, 'saved.json'));
+    const result = await runCommand(['sim', '--replay', join(out, 'saved.json'), '--out', out]);
+    const lines = readFileSync(join(out, 'latest', 'history.jsonl'), 'utf8')
+      .trim()
+      .split('\n');
+    const rows = operationRows(
+      lines.map((line) => JSON.parse(line) as Op),
+      undefined,
+    );
+    assert.ok(rows.length > 0 && rows.every(({ omitted }) => omitted === 0));
+    assert.deepEqual(
+      await textsOf('.events .bar > :is(time, b, span)'),
+      rows.flatMap(({ atUs, node, text }) => [(atUs / 1e6).toFixed(3), node, text]),
+    );
+    return result;
+  }
+
+  it('stops at a stale read that clicks produced, and saves a scenario with the same history', async () => {
+    await readBehindPartition('follower');
+    assert.equal(await textOf('.verdict.invalid h2'), 'Not linearizable: stale read on x');
+    assert.deepEqual(await textsOf('.events .offending > span'), ['x: write 1', 'x: read → null']);
+    assert.deepEqual(await textsOf('.events .culprit > b'), ['n3']);
+    assert.ok(await button('Step').isDisabled());
+    const { code, stdout } = await replaySaved();
+    assert.equal(code, 1);
+    assert.ok(stdout.replaceAll(/\s+/g, ' ').includes(await textOf('.verdict .lead')), stdout);
+  });
+
+  it('finds nothing in the same clicks with ReadIndex, and passes only after the final reads', async () => {
+    await readBehindPartition('read-index');
+    assert.equal(await textOf('.verdict h2'), 'No violation so far');
+    assert.equal(await count('.verdict .icon'), 0);
+    await click('Heal and finish');
+    await page.waitForSelector('.verdict.valid');
+    assert.equal((await replaySaved()).code, 0);
+  });
+
+  it('rewinds from a violation and continues differently', async () => {
+    await readBehindPartition('follower');
+    await click('Rewind');
+    await request('n1', 'Read');
+    assert.deepEqual(await textsOf('.events .bar > span'), ['x: write 1', 'x: read → 1']);
+    assert.equal(await textOf('.verdict h2'), 'No violation so far');
+  });
+
+  it('plays by itself, and its link shows the same moment', async () => {
+    await open('', { isCalm: false });
+    await choose('Speed', '3');
+    await click('Start load', 'n4', 'Kill');
+    await page.locator('.events .ok').nth(2).waitFor();
+    await click('n1', 'Share');
+    const link = new URL(await page.locator('.notice input').inputValue()).hash;
+    const moment = async () => [await textsOf('.outcome, .states, .transport time, .packet')];
+    const shared = await moment();
+    await open(link);
+    assert.deepEqual(await moment(), shared);
+  });
+
+  it('can be used by keyboard, down to a single message', async () => {
+    await open();
+    await choose('Model', 'causal');
+    const { keyboard } = page;
+    const step = () => keyboard.press('ArrowRight');
+    await button('More…').focus();
+    await keyboard.type('2w');
+    await stepUntil('.packet.data', 2, step);
+    await page.locator('.packet.data').first().press('Enter');
+    await keyboard.press('Enter');
+    assert.equal(await count('.packet.held'), 1);
+    await stepUntil('.states dt:text-is("x:")', 2, step);
+    assert.deepEqual(await textsOf('.states li:has(dt:text-is("x:")) button'), ['n2', 'n3']);
+    await keyboard.press('Tab');
+    await keyboard.press('Enter');
+    assert.equal(await count('.packet.held'), 0);
+    assert.deepEqual(await textsOf('.events .fault span'), [
+      'message n2 → n1 held',
+      'message n2 → n1 dropped',
+    ]);
+  });
+
+  for (const { name } of models)
+    it(`shows ${name} under load at 390 px, and computes what the command line does`, async () => {
+      const moves = [{ atUs: 500_000, kind: 'start-load' }] as const;
+      const setup = { ...defaultSetup(name), nodes: 7 };
+      await open(`#session=${await encodeSession({ setup, moves, endUs: 3e6 })}`, { width: 390 });
+      assert.equal(await count('.states li:has(dd)'), 7);
+      assert.equal(await overflow(), 0);
+      assert.notEqual((await replaySaved()).code, 1);
+    });
+
+  it('leads through every lesson and its fix with one button, in Spanish', async () => {
+    await open(`#lesson=${lessons[0]?.name}&lang=es`, { width: 390 });
+    const next = () => page.locator('.lesson .primary').click();
+    for (const { title } of lessons)
+      for (const verdict of ['invalid', 'valid']) {
+        assert.equal(await textOf('.lesson h2'), title.es);
+        await stepUntil('.lesson .line .note', 0, next);
+        assert.equal(await count(`.verdict.${verdict}`), 1, title.en);
+        assert.equal(await overflow(), 0, title.en);
+        await next();
+      }
+    assert.equal(await count('.setup'), 1);
+  });
+
+  it('says why a link is bad, and stays usable', async () => {
+    const linkOf = (setup: object) =>
+      `#session=${deflateSync(JSON.stringify({ version: 1, setup, moves: [], endUs: 0 })).toString('base64url')}`;
+    for (const [link, reason] of [
+      ['#session=abc', /damaged/],
+      ['#lesson=<img src=x>', /the lessons are/],
+      [linkOf({ ...defaultSetup('raft'), bug: '<img src=x>' }), /the bug must be a word/],
+      [linkOf({ ...defaultSetup('raft'), set: ['machine=sql'] }), /does not have the option machine/],
+      [linkOf({ padding: ' '.repeat(20e6) }), /unpacks to more than/],
+    ] as const) {
+      await open(link);
+      assert.match(await textOf('.notice'), reason);
+      assert.equal(await count('img'), 0);
+      await click('Kill');
+      assert.equal(await count('.disc.down'), 1);
+    }
+  });
+});
