@@ -107,12 +107,14 @@ export class Playground {
     this.play(Math.min(untilUs, this.nowUs + stepUs));
   }
 
-  /** Goes to a time without checking on the way. Moves at exactly that time are still to come. */
+  /** Goes to a time without checking on the way. Moves at exactly that time are still to come, unless the tape ends there. */
   seek(timeUs: number): void {
     const toUs = Math.min(sessionLimits.timeUs, Math.max(readyUs, Math.round(timeUs)));
     if (toUs < this.nowUs) this.take = this.newTake();
     const { take, run, moves } = this;
-    for (let move = moves[take.movesMade]; move && move.atUs < toUs; move = moves[++take.movesMade]) {
+    // A move that breaks an invariant at once ends the tape at its own time.
+    const lastUs = toUs === this.recordedUs ? toUs : toUs - 1;
+    for (let move = moves[take.movesMade]; move && move.atUs <= lastUs; move = moves[++take.movesMade]) {
       run.runUntil(move.atUs);
       if (run.isOver) break;
       run.make(move);

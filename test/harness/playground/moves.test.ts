@@ -142,6 +142,19 @@ describe('a move', () => {
     assert.deepEqual([valid, isFinal], [true, true]);
   });
 
+  it('that breaks an invariant at once is repeated too', async () => {
+    const playground = played({ model: 'crdt', bug: 'merge-adds' }, write, 5000);
+    const node = playground.run.simulation.failure?.node as NodeId;
+    playground.seek(playground.nowUs - 1);
+    playground.act({ kind: 'pause', node });
+    playground.act({ kind: 'resume', node });
+    assert.deepEqual(
+      [playground.verdict.valid, playground.session.moves.at(-1)?.atUs],
+      [false, playground.nowUs],
+    );
+    await assertRepeatable(playground);
+  });
+
   it('after a rewind replaces the moves that followed', () => {
     const playground = played(counter, 100, write, 2000);
     playground.seek(50_000);

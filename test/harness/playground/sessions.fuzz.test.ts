@@ -1,9 +1,24 @@
 /** Random sessions of every model. */
 import assert from 'node:assert/strict';
+import { sessionLimits } from '../../../harness/engine/sim/session/session.ts';
+import { Playground } from '../../../harness/playground/playground.ts';
 import { models } from '../../../nodes/index.ts';
 import { assertRepeatable, randomSession } from './randomSession.ts';
 
 const seeds = [1, 2, 3, 4, 5, 6];
+
+describe('a session that floods the network', () => {
+  it('ends at the limit on events', () => {
+    const playground = new Playground({
+      setup: { model: 'raft', nodes: 7, set: ['heartbeatMs=1'], seed: 1 },
+    });
+    playground.seek(sessionLimits.timeUs);
+    assert.deepEqual(
+      [playground.run.simulation.scheduler.count, playground.isFull],
+      [sessionLimits.events, true],
+    );
+  });
+});
 
 describe('a random session', () => {
   for (const model of models) {
