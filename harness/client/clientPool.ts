@@ -123,6 +123,11 @@ export class ClientPool {
     return this.counts.ok;
   }
 
+  /** False after `resumeUnrecorded`. */
+  get isRecorded(): boolean {
+    return this.record === this.options.record;
+  }
+
   /** Invokes every operation that is due. Returns when to call again, or `done` if the generator is exhausted. */
   dispatch(nowNs: number): { readonly untilNs: number | null } | 'done' {
     for (;;) {
@@ -316,7 +321,7 @@ export class ClientPool {
             node,
             endsSession: mustEndSession || result.endsSession === true,
           };
-    const isRecorded = this.record === this.options.record;
+    const { isRecorded } = this;
     const completion = isRecorded && amend ? amend(dispatch.op, actual, nowNs) : actual;
     const { type } = completion;
     if (isRecorded) {

@@ -12,7 +12,6 @@ import type { NodeId } from '../base/ids.ts';
 import type { Link } from '../engine/sim/session/cuts.ts';
 import type { SessionRun } from '../engine/sim/session/sessionRun.ts';
 import type { Flight } from '../runtime/sim/flights.ts';
-import type { SimHost } from '../runtime/sim/host.ts';
 
 export interface NodeView extends NodeLook {
   readonly id: NodeId;
@@ -61,6 +60,8 @@ export class Displays {
   }
 
   update(node: NodeId, incarnation: number, status: unknown): void {
+    // Writes that the history does not list would make converged nodes look different.
+    if (this.run.director.isPastHistory) return;
     const { cluster } = this.run.simulation;
     const known = this.byNode.get(node);
     const display =
@@ -90,11 +91,9 @@ export class Displays {
   }
 }
 
-function patienceOf({ plan, nowUs }: SessionRun, host: SimHost): number | null {
-  const timer = host.model.display?.electionTimer;
-  const dueUs = timer === undefined ? null : host.dueUs(timer);
-  // Without failover the timer still runs, but starts no election.
-  const shortestMs = plan.model.failoverTimeoutMs?.(plan.config.options) ?? null;
+function patienceOf(run: SessionRun, node: NodeId): number | null {
+  const { nowUs, failoverTimeoutMs: shortestMs } = run;
+  const dueUs = run.electionDueUs(node);
   if (dueUs === null || shortestMs === null) return null;
   const longestUs = 2 * shortestMs * 1000;
   return Math.min(1, Math.max(0, dueUs - nowUs) / longestUs);
@@ -111,12 +110,12 @@ export function clusterViewOf(run: SessionRun, displays: Displays): ClusterView 
         id,
         condition: !isUp ? 'down' : isPaused ? 'paused' : 'up',
         isLeader: status !== null && model.leader(status)?.leader === id,
-        patience: patienceOf(run, host),
+        patience: patienceOf(run, id),
         ...displays.ofNode(id),
       };
     }),
     links: cuts.links.map((ends) => ({ ends, isCut: isCut(...ends) })),
-    messages: flights.all.map((flight) => {
+    messages: (run.director.isPastHistory ? [] : flights.all).map((flight) => {
       const { id, from, to, content, heldSinceUs } = flight;
       const progress = flights.progressOf(flight);
       return {

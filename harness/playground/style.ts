@@ -26,9 +26,10 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .seeking{position:fixed;z-index:3;top:40%;left:50%;translate:-50%;padding:1rem;background:var(--panel);border:1px solid var(--muted);border-radius:10px}
 
 .setup,.lesson{grid-area:setup}
-.setup .line{align-items:end;column-gap:.6rem}
+.setup .line{align-items:end;column-gap:.5rem}
+.setup .line button{margin-left:auto;padding:0 .4rem}
 .setup label{display:grid;font-size:.82rem;color:var(--muted);min-width:0}
-.setup select{max-width:10rem}
+.setup select{max-width:9.2rem}
 .setup .note{margin:.35rem 0 0}
 .setup .more{display:grid;grid-template-columns:repeat(auto-fill,minmax(15rem,1fr));gap:.6rem 1.2rem;margin-top:.6rem;padding-top:.6rem;border-top:1px solid var(--line)}
 .more .note{font-size:.8rem;margin:0}
@@ -37,10 +38,10 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .lesson .note{margin:.1rem 0}
 .narration{font-size:1.1rem;min-height:4.2em;margin:.25rem 0 0}
 .lesson code{font-size:.9em;padding:0 .2em;background:var(--ground);border-radius:4px}
-.lesson button code{background:none}
 
 .cluster{grid-area:cluster;display:grid;gap:.4rem 1rem;grid-template:"ring states" 1fr "legend legend" auto "actions actions" auto/minmax(0,1fr) minmax(0,1fr)}
 .ring{grid-area:ring;position:relative;min-height:18rem}
+.ring.flat+.states{align-self:center;min-height:12rem}
 .ring>svg{position:absolute;inset:0;width:100%;height:100%;font-size:15px;user-select:none;overflow:visible}
 .ring text{fill:var(--ink);text-anchor:middle;dominant-baseline:central}
 .link,.disc,.packet{cursor:pointer}
@@ -129,6 +130,7 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 footer{padding:0 1rem 1rem}
 @media (max-width:1000px){
 main{grid-template:"top" "setup" "verdict" "cluster" "history" "transport"/minmax(0,1fr);align-content:start}
+main.in-lesson{grid-template-areas:"top" "setup" "cluster" "verdict" "history" "transport"}
 .outcome{display:contents}.verdict{grid-area:verdict}.history{grid-area:history;min-height:0}.events{flex:none;max-height:18rem}}
 @media (min-width:1001px) and (max-width:1200px){main{grid-template-columns:minmax(0,1fr) 20rem}.events li{grid-template-columns:3rem 1.4rem minmax(0,1fr) 3rem}}
 @media (max-width:640px){
@@ -136,10 +138,10 @@ main{padding:.4rem;gap:.4rem}section,header.verdict,.transport{padding:.5rem .6r
 button,select{min-height:2.3rem}
 .top h1{font-size:1.05rem}.top>select{order:1;flex:1 1 30%;min-width:0}.top .export{order:1}.top .language{order:0;flex:none}.top h1{flex:1 0 60%}.notice{order:2}
 .setup .line{display:grid;grid-template-columns:repeat(3,minmax(0,1fr))}.setup .line select{width:100%}
-.lesson h2{flex:1 0 100%}.narration{font-size:1rem;min-height:7em}
+.lesson h2{flex:1 0 68%}.lesson button{flex:1 1 25%;padding:0 .2rem;white-space:nowrap}.lesson h2:has(+button){flex-basis:100%}.states .raft+.fields{flex-basis:4rem}.narration{font-size:1rem;min-height:7em}
 .cluster{grid-template:"ring" "actions" "states" "legend"/minmax(0,1fr)}
 .in-lesson .cluster{grid-template-areas:"ring" "states" "legend" "actions"}
-.ring{min-height:0;aspect-ratio:44/37}.states{grid-auto-rows:auto}.states li{min-height:3rem}
+.ring{min-height:0;aspect-ratio:44/37}.ring.flat{aspect-ratio:44/14}.ring.flat+.states{min-height:0}.states{grid-auto-rows:auto}.states li{min-height:3rem}
 .actions b{min-width:0}.states .fields{font-size:1rem}.setup select{padding:0;font-size:.85rem}
 .events li{grid-template-columns:3.2rem 1.4rem minmax(0,1fr) 4.5rem}
 .transport button{padding:0 .45rem;flex:1 1 auto}.transport .primary{min-width:0}.transport input{flex-basis:60%}.keys{display:none}}

@@ -20,9 +20,9 @@ function typeOf({ options }: DisplayContext): AnyType {
   return dataTypeNamed(parseOptions(options).type);
 }
 
-/** Clients that use the course's routes reach the unnamed counter, whichever key they mean. */
+/** The unnamed counter is called what histories call it. */
 function nameOf(key: string): string {
-  return key === unnamed ? 'x' : key;
+  return key === unnamed ? 'counter' : key;
 }
 
 /** `2+0-1`, `{1,2}`, or a register's siblings as `1|2`. */

@@ -221,7 +221,7 @@ function eventSteps(
 ): readonly Step[] {
   const others = nemesisEventsOf(history)
     .filter(({ timeNs }) => timeNs >= startNs && timeNs <= endNs)
-    .filter(({ f }) => !/^(start-|stop-|heal$|node-(exited|stopped|released)$)/.test(f))
+    .filter(({ f }) => !/^(start-|stop-|heal$|unfinished$|node-(exited|stopped|released)$)/.test(f))
     .slice(-eventsMax)
     .map(({ timeNs, f, value }): Step => {
       const { entry: _entry, ...fields } = fieldsOf(value);

@@ -13,7 +13,7 @@ import {
 import type { MessageView } from '../clusterView.ts';
 import { Button, SteadySelect } from './controls.tsx';
 import type { Player, PlayerProps } from './player.ts';
-import { hasElections, type ClusterProps } from './ring.tsx';
+import type { ClusterProps } from './ring.tsx';
 import type { Words } from './words.ts';
 
 export function Actions({ player, view }: ClusterProps): JSX.Element {
@@ -47,12 +47,14 @@ function NodeActions({ player, view }: ClusterProps): JSX.Element {
   const { words, playground, node, key } = player;
   const own = view.nodes.find(({ id }) => id === node);
   const links = view.links.filter(({ ends }) => ends.includes(node));
+  const { clients } = playground.run.director;
+  const hasKeys = requestKinds.some((kind) => clients.invocationOf({ kind, node, key })?.key === key);
   const isIsolated = links.length > 0 && links.every(({ isCut }) => isCut);
   return (
     <div class="line">
       <b>{words.nodeNamed(node)}</b>
       {requestKinds.map((kind) => request(player, { kind, node, key }))}
-      {playground.run.roster.entrances.includes(node) && (
+      {hasKeys && (
         <SteadySelect
           label={words.key}
           value={key}
@@ -62,7 +64,7 @@ function NodeActions({ player, view }: ClusterProps): JSX.Element {
       )}
       {named(player, { kind: own?.condition === 'down' ? 'restart' : 'kill', node })}
       {named(player, { kind: own?.condition === 'paused' ? 'resume' : 'pause', node })}
-      {hasElections(playground) && named(player, { kind: 'time-out', node })}
+      {playground.run.failoverTimeoutMs !== null && named(player, { kind: 'time-out', node })}
       {button(
         player,
         playground.linksAround(isIsolated ? 'heal' : 'cut', [node]),

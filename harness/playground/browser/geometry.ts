@@ -6,6 +6,8 @@ export interface Point {
 
 export const width = 440;
 export const height = 370;
+/** Enough for one or two nodes. */
+export const rowHeight = 140;
 export const nodeRadius = 31;
 
 /** Leaves room for a request above or below each node. */

@@ -21,7 +21,7 @@ export function LessonPanel({ player, open }: PlayerProps & { readonly open: Ope
           {words.previous}
         </Button>
         <Button isPrimary onClick={go}>
-          {withCode(label)}
+          {label}
         </Button>
       </div>
       <p class="note">
@@ -38,11 +38,11 @@ function onward(
   player: Player,
   { lesson, steps, step, isFixed }: OpenLesson,
 ): { readonly label: string; readonly go: () => void } {
-  const { words, language } = player;
+  const { words } = player;
   if (step < steps.length) return { label: words.next, go: () => player.goToStep(step + 1) };
   if (!isFixed)
     return {
-      label: `${words.fixIt} ${lesson.fix.label[language]}`,
+      label: words.fixIt,
       go: () => player.openLesson(lesson, true),
     };
   const next = lessons[lessons.indexOf(lesson) + 1];

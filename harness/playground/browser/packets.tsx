@@ -4,7 +4,7 @@ import { truncated } from '../../../reports/data/text.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { MessageView } from '../clusterView.ts';
 import { classes } from './controls.tsx';
-import { keptInside, onTheWay, translation, type Point } from './geometry.ts';
+import { keptInside, nodeRadius, onTheWay, translation, type Point } from './geometry.ts';
 import type { PlayerProps } from './player.ts';
 
 export const shapes: Readonly<Record<MessageView['topic'], string>> = {
@@ -16,16 +16,17 @@ export const shapes: Readonly<Record<MessageView['topic'], string>> = {
 /** More cannot be told apart. The oldest are drawn, which include those that are held. */
 const drawnMax = 150;
 const captionsMax = 3;
-const caption = { lengthMax: 32, charWidth: 7, height: 17 };
+const caption = { lengthMax: 32, charWidth: 7, height: 20 };
 
 type Placed = MessageView & ReturnType<typeof onTheWay>;
 
 interface PacketsProps extends PlayerProps {
   readonly messages: readonly MessageView[];
+  readonly nodes: readonly Point[];
   readonly place: (node: NodeId) => Point;
 }
 
-export function Packets({ player, messages, place }: PacketsProps): JSX.Element {
+export function Packets({ player, messages, nodes, place }: PacketsProps): JSX.Element {
   const placed = messages.slice(0, drawnMax).map((message): Placed => {
     // With reduced motion, a message rests at one of four spots until it arrives.
     const progress = player.isCalm && player.isPlaying ? 0.2 * (1 + (message.id % 4)) : message.progress;
@@ -36,36 +37,34 @@ export function Packets({ player, messages, place }: PacketsProps): JSX.Element 
       {placed.map((message) => (
         <Packet key={message.id} player={player} message={message} />
       ))}
-      {captioned(placed).map(({ id, label, x, y }) => {
-        const text = truncated(label, caption.lengthMax);
-        return (
-          <text
-            key={id}
-            class="caption"
-            aria-hidden="true"
-            transform={translation({
-              x: keptInside(x, text.length * caption.charWidth),
-              y: y + (y > 60 ? -20 : 20),
-            })}
-          >
-            {text}
-          </text>
-        );
-      })}
+      {captionsOf(placed, nodes).map((one) => (
+        <text key={one.text} class="caption" aria-hidden="true" transform={translation(one)}>
+          {one.text}
+        </text>
+      ))}
     </g>
   );
 }
 
-/** A few messages with different labels, whose captions do not overlap. Routine traffic gets none. */
-function captioned(messages: readonly Placed[]): readonly Placed[] {
-  const chosen: Placed[] = [];
-  for (const message of messages.filter(({ topic, isCut }) => topic !== 'control' && !isCut))
-    if (
-      chosen.every(
-        ({ label, y }) => label !== message.label && Math.abs(y - message.y) > 3.5 * caption.height,
-      )
-    )
-      chosen.push(message);
+interface Caption extends Point {
+  readonly text: string;
+}
+
+/** Labels a few different messages, where that covers no node and no other label. Routine traffic gets none. */
+function captionsOf(messages: readonly Placed[], nodes: readonly Point[]): readonly Caption[] {
+  const chosen: Caption[] = [];
+  for (const message of messages.filter(({ topic, isCut }) => topic !== 'control' && !isCut)) {
+    const text = truncated(message.label, caption.lengthMax);
+    const extent = text.length * caption.charWidth;
+    const x = keptInside(message.x, extent);
+    const isFree = (y: number): boolean =>
+      chosen.every((other) => other.text !== text && Math.abs(other.y - y) > caption.height) &&
+      nodes.every(
+        (node) => Math.abs(node.x - x) > extent / 2 + nodeRadius || Math.abs(node.y - y) > nodeRadius,
+      );
+    const y = [message.y + caption.height, message.y - caption.height].find(isFree);
+    if (y !== undefined) chosen.push({ text, x, y });
+  }
   return chosen.slice(0, captionsMax);
 }
 

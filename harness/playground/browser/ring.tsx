@@ -3,9 +3,17 @@ import type { JSX } from 'preact';
 import { truncated } from '../../../reports/data/text.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { ClusterView, NodeView } from '../clusterView.ts';
-import type { Playground } from '../playground.ts';
 import { classes } from './controls.tsx';
-import { height, keptInside, nodeRadius, placeOf, translation, width, type Point } from './geometry.ts';
+import {
+  height,
+  keptInside,
+  nodeRadius,
+  placeOf,
+  rowHeight,
+  translation,
+  width,
+  type Point,
+} from './geometry.ts';
 import type { OperationRow } from './historyRows.ts';
 import { Packets, shapes } from './packets.tsx';
 import type { PlayerProps } from './player.ts';
@@ -29,10 +37,11 @@ export function Ring({
       nodes.length,
     );
   const recent = operations.filter(({ endUs }) => endUs + lingerUs > player.playground.nowUs);
+  const extent = nodes.length > 2 ? height : rowHeight;
   const shown = [...recent, ...operations.filter(({ isCulprit }) => isCulprit)];
   return (
-    <div class="ring">
-      <svg viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`}>
+    <div class={classes('ring', extent === rowHeight && 'flat')}>
+      <svg viewBox={`${-width / 2} ${-extent / 2} ${width} ${extent}`}>
         {links.map(({ ends: [one, other], isCut }) => (
           <Wire
             key={one + other}
@@ -48,7 +57,7 @@ export function Ring({
           const operation = shown.findLast(({ node }) => node === id);
           return operation && <Request key={id} operation={operation} at={place(id)} />;
         })}
-        <Packets player={player} messages={messages} place={place} />
+        <Packets player={player} messages={messages} nodes={nodes.map(({ id }) => place(id))} place={place} />
       </svg>
     </div>
   );
@@ -130,14 +139,11 @@ function Request({ operation, at }: { readonly operation: OperationRow; readonly
   );
 }
 
-export function hasElections({ run: { plan } }: Playground): boolean {
-  return typeof plan.model.failoverTimeoutMs?.(plan.config.options) === 'number';
-}
-
 export function Legend({ player: { words, playground }, view }: ClusterProps): JSX.Element {
   const { legend } = words;
   const { model, options } = playground.run.plan.config;
   const notation = new Map(Object.entries(words.notations)).get(String(options['type'] ?? model));
+  const hasElections = playground.run.failoverTimeoutMs !== null;
   const hasLog = view.nodes.some(({ raft }) => raft !== undefined);
   const entry = (name: string, kind: string, mark: JSX.Element): JSX.Element => (
     <span class={kind}>
@@ -150,11 +156,10 @@ export function Legend({ player: { words, playground }, view }: ClusterProps): J
   return (
     <p class="legend line note">
       {entry(legend.data, 'data', <path class="shape" d={shapes.data} />)}
-      {hasElections(playground) &&
-        entry(legend.election, 'election', <path class="shape" d={shapes.election} />)}
+      {hasElections && entry(legend.election, 'election', <path class="shape" d={shapes.election} />)}
       {entry(legend.control, 'control', <path class="shape" d={shapes.control} />)}
       {entry(legend.reply, 'control reply', <path class="shape" d={shapes.control} />)}
-      {hasElections(playground) && entry(legend.timer, '', <path class="patience" d="M0-8A8 8 0 1 1-8 0" />)}
+      {hasElections && entry(legend.timer, '', <path class="patience" d="M0-8A8 8 0 1 1-8 0" />)}
       {notation !== undefined && <span>{notation}</span>}
       {hasLog && (
         <>

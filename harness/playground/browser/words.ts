@@ -43,8 +43,8 @@ const en = {
   previous: 'Previous',
   next: 'Next',
   nextLesson: 'Next lesson',
-  fixIt: 'Fix it:',
-  withFix: 'With the fix:',
+  fixIt: 'Apply the fix',
+  withFix: 'Fixed:',
   stepOf: (step: number, steps: number): string => `Step ${step} of ${steps}`,
 
   cluster: 'Cluster',
@@ -189,8 +189,8 @@ const es: Words = {
   previous: 'Anterior',
   next: 'Siguiente',
   nextLesson: 'Siguiente lección',
-  fixIt: 'Corregir:',
-  withFix: 'Con la corrección:',
+  fixIt: 'Corregir',
+  withFix: 'Corregido:',
   stepOf: (step, steps) => `Paso ${step} de ${steps}`,
 
   cluster: 'Clúster',

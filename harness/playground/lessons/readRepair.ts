@@ -37,20 +37,21 @@ export const readRepair: ScriptedLesson = {
 
     if (isFixed)
       stage.say(
-        'A client reads at n2, which hears from n1 first. This time n2 stores the newer value before it returns 2. Two replicas now have it.',
-        'Un cliente lee en n2, al que n1 responde primero. Esta vez, n2 guarda el valor nuevo antes de devolver 2. Ya lo tienen dos réplicas.',
+        'A client reads at n1. Its quorum is n1 and n2, which disagree. This time n1 copies the newer value to n2 before it returns 2.',
+        'Un cliente lee en n1. Su quórum lo forman n1 y n2, que discrepan. Esta vez, n1 copia el valor nuevo a n2 antes de devolver 2.',
       );
     else
       stage.say(
-        'A client reads at n2, which hears from n1 first. n2 returns the newer value, 2, but keeps 1 in its own copy.',
-        'Un cliente lee en n2, al que n1 responde primero. n2 devuelve el valor nuevo, 2, pero conserva el 1 en su propia copia.',
+        'A client reads at n1. Its quorum is n1 and n2, which disagree. n1 returns the newer value, 2, and n2 still has 1.',
+        'Un cliente lee en n1. Su quórum lo forman n1 y n2, que discrepan. n1 devuelve el valor nuevo, 2, y n2 sigue teniendo 1.',
       );
-    stage.read(n2, 2);
+    stage.read(n1, 2);
+    stage.shows(n2, isFixed ? '2 v2' : '1 v1');
 
     if (isFixed)
       stage.say(
-        'Afterwards, a client reads at n3. Its quorum is n2 and n3, so it gets 2 as well, although the write is still pending.',
-        'Después, un cliente lee en n3. Su quórum lo forman n2 y n3, así que también obtiene 2, aunque la escritura sigue pendiente.',
+        'Afterwards, a client reads at n3. Its quorum is n2 and n3, so it gets 2 as well.',
+        'Después, un cliente lee en n3. Su quórum lo forman n2 y n3, así que también obtiene 2.',
       );
     else
       stage.say(
@@ -58,7 +59,7 @@ export const readRepair: ScriptedLesson = {
         'Después, un cliente lee en n3. Su quórum lo forman n2 y n3, y ambos tienen 1. Los clientes han visto a x retroceder de 2 a 1.',
       );
     stage.read(n3, isFixed ? 2 : 1);
-    stage.expect('the write is pending', acknowledgement() === undefined);
+    stage.expect('only a repair completes the write', (acknowledgement() !== undefined) === isFixed);
     if (isFixed) stage.finish();
     else stage.violate('linearizable');
   },

@@ -26,7 +26,6 @@ const syncMs = 2;
 export class Stage {
   private readonly playground: Playground;
   private readonly said: { readonly text: Text; readonly startUs: number }[] = [];
-  private holds: readonly Route[] = [];
 
   constructor(setup: Setup) {
     this.playground = new Playground({ setup });
@@ -56,8 +55,6 @@ export class Stage {
     while (!isTrue()) {
       this.expect(what, playground.nowUs < deadlineUs && !playground.hasEnded);
       playground.play(playground.nowUs + tickUs);
-      for (const { id, progress, isHeld } of this.holds.flatMap((route) => this.messages(...route)))
-        if (progress >= 0.5 && !isHeld) this.act({ kind: 'hold', message: id });
     }
   }
 
@@ -78,14 +75,15 @@ export class Stage {
     this.act(this.playground.linksAround('heal'));
   }
 
-  /** From now on, such messages stop halfway, where no node covers them. Waits for the first. */
+  /** Stops the next such message halfway, where no node covers it. */
   hold(...route: Route): void {
-    this.holds = [...this.holds, route];
-    this.until(`${route.join(' ')} is held`, () => this.messages(...route).some(({ isHeld }) => isHeld));
+    const halfway = (): readonly MessageView[] =>
+      this.messages(...route).filter(({ progress }) => progress >= 0.5);
+    this.until(`${route.join(' ')} is sent`, () => halfway().length > 0);
+    for (const { id } of halfway()) this.act({ kind: 'hold', message: id });
   }
 
   release(): void {
-    this.holds = [];
     for (const { id, isHeld } of this.playground.view.messages)
       if (isHeld) this.act({ kind: 'release', message: id });
   }

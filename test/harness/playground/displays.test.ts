@@ -52,10 +52,15 @@ function numbersIn(text: string): number[] {
   return (text.match(/-?\d+/g) ?? []).map(Number).sort((a, b) => a - b);
 }
 
+/** What the history calls x. */
+function keyOf({ run }: Playground): string {
+  return run.history.find(({ key }) => key === 'x' || key === 'counter')?.key ?? 'x';
+}
+
 /** Returns what each node shows of x. */
 function assertAgreesWithReads(playground: Playground): string[] {
   return nodes.map((node) => {
-    const shown = viewOf(playground, node).fields['x'] ?? '';
+    const shown = viewOf(playground, node).fields[keyOf(playground)] ?? '';
     assert(playground.act({ kind: 'read', node, key: 'x' }));
     wait(playground, 100);
     const read = playground.run.history.findLast(({ f }) => f === 'read');
@@ -164,7 +169,7 @@ describe("the playground's displays", () => {
         isolate(playground, n3);
         for (const node of [n1, n1, n3]) write(playground, node);
         heal(playground);
-        assert.deepEqual(viewOf(playground, n2).fields, { x: expected });
+        assert.deepEqual(viewOf(playground, n2).fields, { [keyOf(playground)]: expected });
       });
   });
 

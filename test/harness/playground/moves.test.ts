@@ -96,6 +96,35 @@ describe('a move', () => {
     assert.deepEqual(leaders({ kind: 'time-out', node: n2 }), [false, true]);
   });
 
+  it('starts a failover early, if the model has one', () => {
+    const timeOut: Move = { kind: 'time-out', node: n2 };
+    const messages = (...script: Script) =>
+      played(
+        { model: 'leader-follower', nodes: 3, set: ['failover=highest-log'] },
+        100,
+        ...script,
+        2,
+      ).view.messages.filter(({ from, topic }) => from === n2 && topic === 'election').length;
+    assert.deepEqual([messages(), messages(timeOut)], [0, 2]);
+    assert(!played({ model: 'leader-follower' }, 100).allows(timeOut));
+  });
+
+  it('leaves the nodes showing what the final reads returned', () => {
+    const { view, verdict } = played(
+      { model: 'crdt' },
+      { kind: 'pause', node: n2 },
+      write,
+      50,
+      finish,
+      100_000,
+    );
+    assert(verdict.isFinal);
+    assert.deepEqual(
+      view.nodes.map(({ fields }) => fields['counter']),
+      ['1 = 1+0', '1 = 1+0'],
+    );
+  });
+
   it('drops, holds and releases a message', () => {
     const elects = (...kinds: readonly ('drop' | 'hold' | 'release')[]): boolean =>
       played(

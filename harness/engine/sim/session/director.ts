@@ -22,6 +22,11 @@ export class SessionDirector implements Director {
     this.clients = new SessionClients(run.clients, workload, run.entrances);
   }
 
+  /** The final reads are over, and the run is testing with writes outside the history whether the cluster has recovered. */
+  get isPastHistory(): boolean {
+    return !this.run.clients.isRecorded;
+  }
+
   /** Makes these the only active entries of a fault. New ones start first, so that a link which stays cut never opens. */
   setFault(fault: string, entries: readonly JsonObject[]): void {
     const { faults } = this.run;

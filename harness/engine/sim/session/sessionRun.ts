@@ -33,9 +33,7 @@ import { planSession } from './sessionPlan.ts';
 /** All nodes have started by then. An earlier kill would be undone by its node's first start. */
 export const readyUs = 3000;
 
-export const electionTimer = 'election';
-
-/** One attempt per request. It outlasts an election, and a quorum coordinator's own timeout. */
+/** A request outlasts an election, and a quorum coordinator's own timeout. */
 const timings = { attemptTimeoutMs: 1000, operationTimeoutMs: 1000 };
 
 export class SessionRun {
@@ -90,6 +88,18 @@ export class SessionRun {
 
   get isOver(): boolean {
     return this.simulation.isOver || this.isAtLimit;
+  }
+
+  /** The shortest election timeout; null if leaders are never replaced. */
+  get failoverTimeoutMs(): number | null {
+    return this.plan.model.failoverTimeoutMs?.(this.plan.config.options) ?? null;
+  }
+
+  /** When the node will start an election, unless it hears from a leader; null if it will not. */
+  electionDueUs(node: NodeId): number | null {
+    const host = this.simulation.cluster.host(node);
+    const timer = host.model.display?.electionTimer;
+    return timer === undefined || this.failoverTimeoutMs === null ? null : host.dueUs(timer);
   }
 
   /** Handles all events up to and including this time, unless the run ends earlier. */
@@ -163,15 +173,14 @@ export class SessionRun {
       case 'time-out':
         // Leases assume that no timer fires early.
         return (
-          !host.isPaused &&
-          host.dueUs(electionTimer) !== null &&
-          this.plan.config.options['reads'] !== 'lease'
+          !host.isPaused && this.electionDueUs(node) !== null && this.plan.config.options['reads'] !== 'lease'
         );
     }
   }
 
   private changeNode({ kind, node }: NodeMove): void {
-    if (kind === 'time-out') return this.simulation.cluster.host(node).fire(electionTimer);
+    const host = this.simulation.cluster.host(node);
+    if (kind === 'time-out') return host.fire(host.model.display?.electionTimer ?? '');
     const { killed, paused, director } = this;
     killed.delete(node);
     paused.delete(node);
