@@ -7,7 +7,7 @@ import { dataTypeNamed, type AnyType, type State } from './dataTypes.ts';
 import { syncRequest } from './http.ts';
 import { unnamed, type CrdtProtocol } from './messages.ts';
 import { parseOptions } from './options.ts';
-import type { Vector } from './vector.ts';
+import { padded, type Vector } from './vector.ts';
 
 interface View {
   readonly value?: Json;
@@ -25,17 +25,21 @@ function nameOf(key: string): string {
   return key === unnamed ? 'counter' : key;
 }
 
-/** `2+0-1`, `{1,2}`, or a register's siblings as `1|2`. */
-function contentText({ family }: AnyType, { value, values, components }: View): string {
+/** `2+0+1`, `P[2,0]-N[0,1]`, `{1,2}`, or a register's siblings as `1|2`. */
+function contentText(type: AnyType, state: State, size: number): string {
+  // In what a read returns, a node's increments and decrements cancel out.
+  if (type.name === 'pn-counter' && 'decrements' in state)
+    return `P[${padded(state.values, size).join()}]-N[${padded(state.decrements, size).join()}]`;
+  const { value, values, components }: View = type.view(state, size);
   if (components !== undefined) return components.join('+').replaceAll('+-', '-');
-  return family === 'set'
+  return type.family === 'set'
     ? listText(value as readonly Json[], '{}')
     : (values ?? [value]).map(valueText).join('|');
 }
 
 function stateText(type: AnyType, state: State, size: number): string {
   const view: View = type.view(state, size);
-  const content = contentText(type, view);
+  const content = contentText(type, state, size);
   if (view.components !== undefined)
     return `${valueText(view.value)} = ${content}${view.rights ? `\nrights [${view.rights.join()}]` : ''}`;
   if ('by' in state) return `${content} v${state.counter}.${state.by + 1}`;
@@ -71,7 +75,7 @@ export const display: Display<CrdtProtocol> = {
     const entries = (request.states[type.name] ?? [])
       .filter(([, state]) => type.merge(type.bottom, state) !== type.bottom)
       .map(([key, state]) => [nameOf(key), state] as const);
-    const text = entriesText(entries, (state) => contentText(type, type.view(state, context.nodes.length)));
+    const text = entriesText(entries, (state) => contentText(type, state, context.nodes.length));
     return call(entries.length === 0 ? 'control' : 'data', `sync ${text}`);
   },
   response: ({ status }) => (status === 200 ? reply('control', 'ack') : undefined),

@@ -1,4 +1,4 @@
-/** How quorum replication looks in the playground: each node's own copy of a key, and the hints that it keeps. */
+/** How quorum replication looks in the playground: each node's own copy of a key, and whom it keeps hints for. */
 import { call, reply, type Display } from '../kernel/display.ts';
 import { valueText } from '../kernel/notation.ts';
 import { entriesText, keyFields } from '../kernel/shownKeys.ts';
@@ -45,7 +45,7 @@ export const display: Display<QuorumProtocol> = {
         const records = journal();
         const owed = nodes.filter((node) => hinted.get(node)?.size !== 0);
         const named = owed.length > 2 ? `${owed[0]},…` : owed.join();
-        const rest = hints === 0 ? {} : { hints: `${hints} → ${named}` };
+        const rest = hints === 0 ? {} : { hints: `→ ${named}` };
         return { fields: keyFields(stored, (timestamp, key) => storedText(records, key, timestamp), rest) };
       },
     };

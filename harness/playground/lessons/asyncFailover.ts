@@ -16,7 +16,7 @@ export const asyncFailover: ScriptedLesson = {
     model: 'leader-follower',
     nodes: 3,
     set: ['ack=none', 'failover=highest-log', 'heartbeatTimeout=150'],
-    guarantee: 'linearizable',
+    guarantee: 'no-lost-writes',
     seed: 7,
   },
   fix: withOption('ack=majority'),
@@ -65,12 +65,19 @@ export const asyncFailover: ScriptedLesson = {
       );
     else
       stage.say(
-        'A read at n2 returns 1. The acknowledged write `x = 2` is lost.',
-        'Una lectura en n2 devuelve 1. La escritura confirmada `x = 2` se ha perdido.',
+        'A read at n2 returns 1, although `x = 2` was acknowledged.',
+        'Una lectura en n2 devuelve 1, aunque `x = 2` se había confirmado.',
       );
     stage.read(n2, 1);
-    if (isFixed) stage.finish();
-    else stage.violate('linearizable');
+    if (isFixed) return stage.finish();
+
+    stage.say(
+      'The network heals, and n1 restarts and adopts the log of n2. The final reads return 1: the acknowledged write `x = 2` is lost.',
+      'La red se recupera, y n1 se reinicia y adopta el log de n2. Las lecturas finales devuelven 1: la escritura confirmada `x = 2` se ha perdido.',
+    );
+    stage.runToEnd();
+    stage.violate('no-lost-writes');
+    for (const node of [n1, n2, n3]) stage.shows(node, '1');
   },
   conclusions: {
     broken: {

@@ -107,13 +107,13 @@ export const figure8: ScriptedLesson = {
 
     if (isFixed)
       stage.say(
-        'n1 crashes, the network heals, and n5 returns to seek votes. Its log ends in term 2, while those of n2 and n3 end in term 3. They refuse, so n5 cannot win.',
-        'n1 se cae, la red se recupera y n5 vuelve a pedir votos. Su log acaba en el término 2, y los de n2 y n3, en el 3. Ambos lo rechazan, así que n5 no puede ganar.',
+        'n1 crashes, the network heals, and n5 restarts and seeks votes. Its log ends in term 2, while those of n2 and n3 end in term 3. They refuse, so n5 cannot win.',
+        'n1 se cae, la red se recupera y n5 se reinicia y pide votos. Su log acaba en el término 2, y los de n2 y n3, en el 3. Ambos lo rechazan, así que n5 no puede ganar.',
       );
     else
       stage.say(
-        'n1 crashes, the network heals, and n5 returns. Its log ends in term 2, later than any other, so it wins term 4. The new leader lacks the committed `x = 2`, and would overwrite it.',
-        'n1 se cae, la red se recupera y vuelve n5. Su log acaba en el término 2, posterior al de los demás, así que gana el término 4. El nuevo líder no tiene la entrada confirmada `x = 2` y la sobrescribiría.',
+        'n1 crashes, the network heals, and n5 restarts. Its log ends in term 2, later than any other, so it wins term 4. The new leader lacks the committed `x = 2`, and would overwrite it.',
+        'n1 se cae, la red se recupera y n5 se reinicia. Su log acaba en el término 2, posterior al de los demás, así que gana el término 4. El nuevo líder no tiene la entrada confirmada `x = 2` y la sobrescribiría.',
       );
     stage.make('kill', n1);
     stage.heal();

@@ -21,7 +21,7 @@ export const gCounter: ScriptedLesson = {
   script(stage, isFixed) {
     stage.say(
       'A G-counter has one component per node, and a read adds them up. The link fails, and n1 counts two increments in its own component: `2+0`.',
-      'Un G-counter tiene una componente por nodo, y al leerlo se suman. El enlace se corta y n1 anota dos incrementos en la suya: `2+0`.',
+      'Un G-counter tiene un componente por nodo, y al leerlo se suman. El enlace se corta y n1 anota dos incrementos en el suyo: `2+0`.',
     );
     stage.cut([n1], [n2]);
     stage.write(n1, 1);
@@ -46,8 +46,8 @@ export const gCounter: ScriptedLesson = {
 
     if (!isFixed) {
       stage.say(
-        'n2 sends `2+1` back. n1 merges by adding, so it counts its own increments again and gets `4+1`. That makes 5, from only three increments.',
-        'n2 envía `2+1` de vuelta. n1 fusiona sumando, así que cuenta otra vez sus propios incrementos y obtiene `4+1`. El total es 5, cuando solo hubo tres incrementos.',
+        'n2 sends `2+1` back. n1 merges by adding, so it counts its own increments again and gets `4+1` (`{"values":[4,1]}` in the verdict). That makes 5, from only three increments.',
+        'n2 envía `2+1` de vuelta. n1 fusiona sumando, así que cuenta otra vez sus propios incrementos y obtiene `4+1` (`{"values":[4,1]}` en el veredicto). El total es 5, cuando solo hubo tres incrementos.',
       );
       return stage.violate('merges-invent-nothing');
     }

@@ -15,7 +15,7 @@ export const readRepair: ScriptedLesson = {
   setup: {
     model: 'quorum',
     nodes: 3,
-    set: ['r=2', 'w=2', 'readRepair=off'],
+    set: ['r=2', 'w=2', 'readRepair=off', 'handoff=off'],
     guarantee: 'linearizable',
     seed: 1,
   },

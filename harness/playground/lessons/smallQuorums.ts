@@ -9,7 +9,13 @@ export const smallQuorums: ScriptedLesson = {
     en: 'What do smaller quorums gain, and what do they risk?',
     es: '¿Qué se gana y qué se arriesga con quórums más pequeños?',
   },
-  setup: { model: 'quorum', nodes: 3, set: ['r=1', 'w=2', 'readRepair=off'], guarantee: 'regular', seed: 1 },
+  setup: {
+    model: 'quorum',
+    nodes: 3,
+    set: ['r=1', 'w=2', 'readRepair=off', 'handoff=off'],
+    guarantee: 'regular',
+    seed: 1,
+  },
   fix: withOption('r=2'),
   script(stage, isFixed) {
     stage.say(

@@ -147,14 +147,19 @@ export class Stage {
     });
   }
 
+  /** Ends the faults and makes the final reads, which some checkers need. */
+  runToEnd(): void {
+    this.act({ kind: 'finish' });
+    this.playground.play(sessionLimits.timeUs);
+  }
+
   /** The last step of every fixed lesson. */
   finish(): void {
     this.say(
       'Ordeal ends any remaining faults, makes its final requests and checks the whole history. It finds no violation.',
       'Ordeal retira los fallos que queden, hace las últimas solicitudes y comprueba todo el historial. No encuentra ninguna violación.',
     );
-    this.act({ kind: 'finish' });
-    this.playground.seek(sessionLimits.timeUs);
+    this.runToEnd();
     const { valid, isFinal, results } = this.playground.verdict;
     this.expect(`the run passes (${results.reasons.join('; ')})`, valid === true && isFinal);
   }

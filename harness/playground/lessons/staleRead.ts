@@ -21,11 +21,14 @@ export const staleRead: ScriptedLesson = {
   fix: withOption('reads=read-index'),
   script(stage, isFixed) {
     stage.say(
-      'n1 is elected leader. A client writes `x = 1`, and n1 replicates it.',
-      'n1 es elegido líder. Un cliente escribe `x = 1` y n1 lo replica.',
+      'n1 is elected and, like every new leader, adds an empty entry to its log. A client writes `x = 1`, and n1 replicates it.',
+      'n1 es elegido y, como todo nuevo líder, añade una entrada vacía a su log. Un cliente escribe `x = 1` y n1 lo replica.',
     );
     stage.elect(n1, 1);
     stage.write(n1, 1);
+    // Followers apply a write only when the next heartbeat tells them that it is committed.
+    stage.until('all commit x = 1', () => [n2, n3].every((node) => stage.raft(node).commit === 2));
+    for (const node of [n2, n3]) stage.shows(node, '1');
 
     stage.say(
       'A partition cuts n1 off. The others miss its heartbeats and elect n2 for term 2. n1 hears nothing of this, and still believes that it leads.',
@@ -41,6 +44,8 @@ export const staleRead: ScriptedLesson = {
       'Un cliente escribe `x = 2` en n2. Como n2 y n3 son mayoría, la escritura se confirma.',
     );
     stage.write(n2, 2);
+    stage.until('n3 commits x = 2', () => stage.raft(n3).commit === 4);
+    stage.shows(n3, '2');
 
     if (!isFixed) {
       stage.say(

@@ -38,7 +38,7 @@ export const vectorClocks: ScriptedLesson = {
 
     stage.say(
       "n2 accepts `x = 3`, with the clock `[1,1]`. Each of the two clocks is ahead in one entry. Neither writer saw the other's value: the writes are concurrent.",
-      'n2 acepta `x = 3`, con el reloj `[1,1]`. Cada reloj supera al otro en una componente. Ningún cliente vio el valor del otro: las escrituras son concurrentes.',
+      'n2 acepta `x = 3`, con el reloj `[1,1]`. Cada reloj supera al otro en un componente. Ningún cliente vio el valor del otro: las escrituras son concurrentes.',
     );
     stage.write(n2, 3);
     stage.read(n2, 3);
@@ -46,8 +46,8 @@ export const vectorClocks: ScriptedLesson = {
 
     if (!isFixed) {
       stage.say(
-        'The link heals, and the replicas sync. n2 takes the value 2, but leaves its own clock on it. It has lost the 3, although no later write replaced it.',
-        'El enlace se recupera y las réplicas se sincronizan. n2 adopta el valor 2, pero le deja su propio reloj. Ha perdido el 3 sin que lo haya sustituido una escritura posterior.',
+        'The link heals, and the replicas sync. n2 takes the value 2, but leaves its own clock on it: `[1,1]`, or `{1:1,2:1}` in the verdict. It has lost the 3, although no later write replaced it.',
+        'El enlace se recupera y las réplicas se sincronizan. n2 adopta el valor 2, pero le deja su propio reloj: `[1,1]`, o `{1:1,2:1}` en el veredicto. Ha perdido el 3 sin que lo haya sustituido una escritura posterior.',
       );
       stage.heal();
       return stage.violate('nothing-forgotten');

@@ -1,37 +1,15 @@
 /** What the playground shows of nodes and messages, compared with what clients get. */
 import assert from 'node:assert/strict';
-import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
-import { fieldsOf } from '../../../harness/base/json.ts';
-import type { Setup } from '../../../harness/engine/sim/session/session.ts';
+import type { NodeId } from '../../../harness/base/ids.ts';
 import type { NodeView } from '../../../harness/playground/clusterView.ts';
-import { Playground } from '../../../harness/playground/playground.ts';
-import { models } from '../../../nodes/index.ts';
+import type { Playground } from '../../../harness/playground/playground.ts';
 import { messageLookOf, plainDisplay } from '../../../nodes/kernel/display.ts';
 import { valueText } from '../../../nodes/kernel/notation.ts';
 import { keyFields } from '../../../nodes/kernel/shownKeys.ts';
-
-const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
-const nodes = [n1, n2, n3];
-const context = { options: {}, bug: null, nodes };
-
-/** `words` are the model, the workload and the options. */
-function start(words: string, more: Partial<Setup> = {}): Playground {
-  const [model = '', workload = 'register', ...set] = words.split(' ');
-  const playground = new Playground({ setup: { model, workload, set, nodes: 3, seed: 1, ...more } });
-  wait(playground, 1000);
-  return playground;
-}
-
-function wait(playground: Playground, ms: number): void {
-  playground.seek(playground.nowUs + ms * 1000);
-}
+import { context, leadersOf, localReads, n1, n2, n3, nodes, start, wait } from './displayedCluster.ts';
 
 function viewOf(playground: Playground, node: NodeId): NodeView {
   return playground.view.nodes.find(({ id }) => id === node) ?? assert.fail(`no ${node}`);
-}
-
-function leadersOf(playground: Playground): NodeId[] {
-  return playground.view.nodes.filter(({ isLeader }) => isLeader).map(({ id }) => id);
 }
 
 function write(playground: Playground, node: NodeId): void {
@@ -75,55 +53,6 @@ function assertAgreesWithReads(playground: Playground): string[] {
     return shown;
   });
 }
-
-/** Looks more often than a message takes to travel. */
-function underFaults(playground: Playground, look: () => void): void {
-  const watch = (): void => {
-    for (let frame = 0; frame < 100; frame++) {
-      wait(playground, 15);
-      look();
-    }
-  };
-  playground.act({ kind: 'start-load' });
-  watch();
-  for (const [fault, repair] of [
-    ['kill', 'restart'],
-    ['pause', 'resume'],
-  ] as const) {
-    const [node = n1] = leadersOf(playground);
-    for (const move of [
-      playground.linksAround('cut', [node]),
-      playground.linksAround('heal'),
-      { kind: fault, node },
-      { kind: repair, node },
-    ]) {
-      playground.act(move);
-      watch();
-    }
-  }
-}
-
-/** Each node serves reads from its own state. */
-const localReads = [
-  'raft register reads=follower',
-  'raft counter reads=follower snapshotEntries=2',
-  'raft append reads=follower snapshotEntries=2',
-  'leader-follower register reads=any',
-  'leader-follower counter reads=any failover=highest-log snapshotEntries=2',
-  'quorum register r=1 w=1',
-  'quorum register r=1 w=1 timestamps=wall',
-  'eventual register',
-  'eventual register resolve=siblings sync=digest',
-  'causal register',
-  'causal register keptWrites=2',
-  'crdt counter type=g-counter',
-  'crdt counter type=pn-counter sync=delta',
-  'crdt counter type=bounded-counter',
-  'crdt set type=g-set',
-  'crdt set type=or-set',
-  'crdt register type=lww-register',
-  'crdt register type=mv-register',
-];
 
 describe("the playground's displays", () => {
   describe('show what a read returns, through a partition and restarts', () => {
@@ -173,11 +102,20 @@ describe("the playground's displays", () => {
       });
   });
 
+  it("show a PN-counter's increments and decrements, even if they cancel out", () => {
+    const playground = start('crdt counter type=pn-counter');
+    assert(playground.act({ kind: 'remove', node: n1, key: 'x' }));
+    wait(playground, 150);
+    assert.deepEqual(viewOf(playground, n1).fields, { counter: '-1 = P[0,0,0]-N[1,0,0]' });
+    write(playground, n1);
+    assert.deepEqual(viewOf(playground, n1).fields, { counter: '0 = P[1,0,0]-N[1,0,0]' });
+  });
+
   it('show a hint until it is delivered', () => {
     const playground = start('quorum register handoff=on');
     isolate(playground, n3);
     write(playground, n1);
-    assert.deepEqual(viewOf(playground, n1).fields, { x: '1 v1.1', hints: '1 → n3' });
+    assert.deepEqual(viewOf(playground, n1).fields, { x: '1 v1.1', hints: '→ n3' });
     heal(playground);
     assert.deepEqual(viewOf(playground, n1).fields, { x: '1 v1.1' });
   });
@@ -232,52 +170,6 @@ describe("the playground's displays", () => {
       playground.view.nodes.map(({ patience }) => patience),
       [null, null, null],
     );
-  });
-
-  describe('label every message under load and faults', () => {
-    for (const words of [
-      ...localReads,
-      'raft register proxy=on',
-      'raft inventory proxy=on proxyReads=quorum',
-      'leader-follower set proxy=on failover=highest-log',
-      'quorum register n=2 r=1 w=2 sloppy=on',
-      'quorum register handoff=off',
-      'crdt inventory',
-    ])
-      it(words, () => {
-        const playground = start(words);
-        const topics = new Set<string>();
-        underFaults(playground, () => {
-          for (const { label, topic, content, isReply } of playground.view.messages) {
-            topics.add(topic);
-            assert.match(label, /^.{1,40}$/);
-            assert.doesNotMatch(label, /undefined|NaN|\[object/);
-            if (content === null || typeof fieldsOf(content)['status'] === 'number') assert(isReply, label);
-            if (content !== null) assert.notEqual(label, messageLookOf(plainDisplay, content, context).label);
-          }
-        });
-        assert(playground.nowUs > 14e6, 'the run ended early');
-        assert(topics.has('data') && topics.has('control'));
-        assert.equal(topics.has('election'), /raft|failover/.test(words));
-      });
-  });
-
-  describe('survive every planted bug', () => {
-    for (const model of models)
-      it(model.name, () => {
-        const ofProxy = (model.front?.model.bugs ?? []).map((bug) => ({ ...bug, options: { proxy: 'on' } }));
-        for (const { name, options = {}, nodes: size = 3 } of [...model.bugs, ...ofProxy]) {
-          if ('machine' in options) continue;
-          const set = Object.entries(options).map((option) => option.join('='));
-          const workload = /type=\w+-(\w+)/.exec(set.join())?.[1] ?? model.workloads[0];
-          const playground = start(`${model.name} ${workload}`, { bug: name, set, nodes: size });
-          underFaults(playground, () => {
-            for (const { fields } of playground.view.nodes)
-              assert.doesNotMatch(JSON.stringify(fields), /undefined|NaN|\[object/, name);
-          });
-          assert.doesNotMatch(JSON.stringify(playground.run.simulation.failure), /TypeError/, name);
-        }
-      });
   });
 
   it('put x and y first, then as many of the two newest keys as fit', () => {

@@ -42,8 +42,7 @@ const expectations: Readonly<Record<string, Expected>> = {
   },
   'g-counter': { reason: /^merges-invent-nothing: n1 has .*\[4,1\].* only .*\[2,1\]/, fix: ['merge-adds'] },
   'async-failover': {
-    reason: /^linearizable: read of x at n2 .* returned 1, but write 2 on x at n1/,
-    cause: /acknowledges a write before enough followers/,
+    reason: /^no-lost-writes: .*read of x at n2 .* returned 1, but write 2 on x at n1/,
     fix: ['ack=none', 'ack=majority'],
   },
 };
@@ -57,6 +56,10 @@ function played({ session, steps }: RecordedLesson): Playground {
   }
   assert.equal(playground.nowUs, session.endUs);
   return playground;
+}
+
+function brokenLesson(name: string): RecordedLesson {
+  return recordLesson(lessons.find((lesson) => lesson.name === name) ?? assert.fail(name), false);
 }
 
 function settingsOf({ set, bug, ...others }: Setup): readonly string[] {
@@ -76,6 +79,25 @@ describe('the lessons', () => {
       lessons.map(({ name }) => name),
       Object.keys(expectations),
     );
+  });
+
+  it("quote the verdict's notation where it differs from the picture's", () => {
+    for (const lesson of ['vector-clocks', 'g-counter'].map(brokenLesson)) {
+      const quoted = lesson.steps.at(-1)?.text.en.match(/`(\{.*?)`/)?.[1] ?? assert.fail('no quotation');
+      assert.ok(played(lesson).verdict.results.reasons[0]?.includes(quoted), quoted);
+    }
+  });
+
+  it('call the write that a failover drops lost, and find its cause if checked for linearizability', () => {
+    const { session } = brokenLesson('async-failover');
+    const explained = (setup: Setup) => {
+      const playground = new Playground({ ...session, setup });
+      playground.play(session.endUs);
+      return violationOf(playground.session, playground.verdict.results).explain(en);
+    };
+    assert.match(explained(session.setup)?.headline ?? '', /lost write on x/);
+    const cause = explained({ ...session.setup, guarantee: 'linearizable' })?.rows[0];
+    assert.match(cause?.text ?? '', /acknowledges a write before enough followers/);
   });
 
   it('cannot state an outcome that does not occur', () => {
