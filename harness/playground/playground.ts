@@ -85,10 +85,16 @@ export class Playground {
   /** Makes a move now, and forgets what was rewound. Returns false if the move is not allowed. */
   act(move: Move): boolean {
     if (!this.allows(move)) return false;
-    this.moves = [...this.session.moves, { atUs: this.nowUs, ...move }];
-    this.recordedUs = this.nowUs;
+    this.forgetFuture();
+    this.moves = [...this.moves, { atUs: this.nowUs, ...move }];
     this.play(this.nowUs + settleUs);
     return true;
+  }
+
+  /** Ends the tape here. */
+  forgetFuture(): void {
+    this.moves = this.session.moves;
+    this.recordedUs = this.nowUs;
   }
 
   /** Advances to a time, but not past the first violation. */

@@ -3,7 +3,7 @@ import { style } from '../../reports/page/style.ts';
 import { nodeStateStyle } from '../../reports/state/nodeState.tsx';
 
 export const playgroundStyle: string = `${style}${nodeStateStyle}
-html{font-size:clamp(15px,min(1.18vw,2.1vh),32px);scroll-padding:1rem 0 7rem}
+html{font-size:clamp(13px,min(1.18vw,2.1vh),32px);scroll-padding:1rem 0 7rem}
 body{font-size:1rem;line-height:1.4}
 main{display:grid;gap:.6rem;max-width:none;padding:.6rem;grid-template:"top top" auto "setup verdict" auto "cluster verdict" minmax(min-content,1fr) "transport transport" auto/minmax(0,1fr) 26rem;min-height:100vh}
 section,header.verdict{margin:0;padding:.6rem .9rem;border-radius:10px}
@@ -34,7 +34,8 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .setup .more{display:grid;grid-template-columns:repeat(auto-fill,minmax(15rem,1fr));gap:.6rem 1.2rem;margin-top:.6rem;padding-top:.6rem;border-top:1px solid var(--line)}
 .more .note{font-size:.8rem;margin:0}
 .lesson{border-left:6px solid var(--link)}
-.lesson h2{margin-right:auto}
+.lesson h2{flex:1 1 0}
+.lesson .primary{min-width:8rem}
 .lesson .note{margin:.1rem 0}
 .narration{font-size:1.1rem;min-height:4.2em;margin:.25rem 0 0}
 .lesson code{font-size:.9em;padding:0 .2em;background:var(--ground);border-radius:4px}
@@ -50,6 +51,8 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .link.cut .wire{stroke:var(--bad);stroke-dasharray:3 7}
 .link .cross{stroke:var(--bad);stroke-width:3}
 .reach{fill:transparent;stroke:transparent;stroke-width:16}
+.packet .reach{stroke-width:32;stroke-linecap:round}
+.in-lesson .link{pointer-events:none}
 .disc .face{fill:var(--panel);stroke:var(--muted);stroke-width:2.5}
 .disc .name{font-size:22px;font-weight:700}
 .disc .role{font-size:11.5px;font-weight:600}
@@ -84,7 +87,8 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .states li.blamed{outline:2px solid var(--bad);border-radius:6px}
 .states button{flex:none;font-weight:700}
 .states .down>button{text-decoration:line-through;color:var(--bad);border-style:dashed}
-.states .down>:not(button){opacity:.55}
+.states .down>:not(button){filter:grayscale(1);font-style:italic}
+.states .down .raft b{text-decoration:line-through}
 .states .raft{flex:1;font-size:.92rem;display:flex;flex-wrap:wrap;align-items:baseline;white-space:pre;min-width:0}
 .states .raft>div{color:var(--muted);font-size:.8rem}
 .states .log{order:1;flex:1 0 100%;min-height:1.4rem}
@@ -98,6 +102,8 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .states.dense .raft+.fields:has(div:nth-child(4)){font-size:.8rem}
 .actions{grid-area:actions;display:grid;gap:.35rem;padding-top:.5rem;border-top:1px solid var(--line)}
 .actions b{min-width:4.7rem}
+.actions>.line>button:not(.primary){min-width:4.9rem;padding-inline:.45rem}
+.hint{flex:1 1 0;min-width:0;white-space:nowrap;overflow:hidden;text-overflow:ellipsis;font-weight:650;font-size:.9rem}
 .actions .links button{padding:.1rem .4rem}
 .actions .links [aria-pressed=true]{color:var(--bad);border-color:var(--bad);box-shadow:none;text-decoration:line-through}
 .actions code{font-size:.8rem;overflow-wrap:anywhere}
@@ -127,22 +133,25 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .transport .primary{min-width:6rem}
 .transport input{flex:1 1 8rem;accent-color:var(--link)}
 .transport time{min-width:4.5rem;text-align:right;font-variant-numeric:tabular-nums}
+.transport .to-verdict{display:none;flex:none;align-items:center;border:0;padding:0}
+.to-verdict svg{width:1.8rem;height:1.8rem;margin:0}
 footer{padding:0 1rem 1rem}
 @media (max-width:1000px){
+html{font-size:15px}.transport .to-verdict{display:flex}
 main{grid-template:"top" "setup" "verdict" "cluster" "history" "transport"/minmax(0,1fr);align-content:start}
 main.in-lesson{grid-template-areas:"top" "setup" "cluster" "verdict" "history" "transport"}
 .outcome{display:contents}.verdict{grid-area:verdict}.history{grid-area:history;min-height:0}.events{flex:none;max-height:18rem}}
-@media (min-width:1001px) and (max-width:1200px){main{grid-template-columns:minmax(0,1fr) 20rem}.events li{grid-template-columns:3rem 1.4rem minmax(0,1fr) 3rem}}
+@media (min-width:1001px) and (max-width:1200px){main{grid-template-columns:minmax(0,1fr) 21rem}.events li{grid-template-columns:3rem 1.4rem minmax(0,1fr) 3rem}}
 @media (max-width:640px){
 main{padding:.4rem;gap:.4rem}section,header.verdict,.transport{padding:.5rem .6rem}
 button,select{min-height:2.3rem}
 .top h1{font-size:1.05rem}.top>select{order:1;flex:1 1 30%;min-width:0}.top .export{order:1}.top .language{order:0;flex:none}.top h1{flex:1 0 60%}.notice{order:2}
 .setup .line{display:grid;grid-template-columns:repeat(3,minmax(0,1fr))}.setup .line select{width:100%}
-.lesson h2{flex:1 0 68%}.lesson button{flex:1 1 25%;padding:0 .2rem;white-space:nowrap}.lesson h2:has(+button){flex-basis:100%}.states .raft+.fields{flex-basis:4rem}.narration{font-size:1rem;min-height:7em}
+.lesson h2{flex:1 0 68%}.lesson .line button{min-width:max-content;flex:1 1 25%;padding:0 .2rem;white-space:nowrap}.lesson h2:has(+button){flex-basis:100%}.states .raft+.fields{flex-basis:4rem}.narration{font-size:1rem;min-height:7em}
 .cluster{grid-template:"ring" "actions" "states" "legend"/minmax(0,1fr)}
 .in-lesson .cluster{grid-template-areas:"ring" "states" "legend" "actions"}
-.ring{min-height:0;aspect-ratio:44/37}.ring.flat{aspect-ratio:44/14}.ring.flat+.states{min-height:0}.states{grid-auto-rows:auto}.states li{min-height:3rem}
-.actions b{min-width:0}.states .fields{font-size:1rem}.setup select{padding:0;font-size:.85rem}
+.ring{min-height:0;aspect-ratio:44/37;max-height:36vh;width:100%}.setup>.note:not(.planted){display:none}.ring.flat{aspect-ratio:44/14}.ring.flat+.states{min-height:0}.states{grid-auto-rows:auto}.states li{min-height:3rem}
+.actions b{min-width:0}.hint{flex-basis:100%;min-height:1.4em}.states .fields{font-size:1rem}.setup select{padding:0;font-size:.85rem}
 .events li{grid-template-columns:3.2rem 1.4rem minmax(0,1fr) 4.5rem}
-.transport button{padding:0 .45rem;flex:1 1 auto}.transport .primary{min-width:0}.transport input{flex-basis:60%}.keys{display:none}}
+.transport button{padding:0 .2rem;font-size:.85rem;flex:1 1 auto}.transport .primary{min-width:0}.transport input{flex-basis:60%}.keys{display:none}}
 `;

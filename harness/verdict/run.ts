@@ -10,7 +10,7 @@ import { unknownVerdict, type Verdict } from '../contract/verdict.ts';
 export type RunChecker = (checker: Checker, budget: Budget) => Verdict;
 
 /** The levels that depend on session order. */
-const sessionLevels: ReadonlySet<string> = new Set<Guarantee>([
+export const sessionLevels: ReadonlySet<string> = new Set<Guarantee>([
   'strong-session-serializable',
   'strong-session-snapshot-isolation',
   'transactional-causal',

@@ -10,7 +10,7 @@ import {
   type Move,
   type RequestMove,
 } from '../../engine/sim/session/session.ts';
-import type { MessageView } from '../clusterView.ts';
+import type { ClusterView, MessageView } from '../clusterView.ts';
 import { Button, SteadySelect } from './controls.tsx';
 import type { Player, PlayerProps } from './player.ts';
 import type { ClusterProps } from './ring.tsx';
@@ -20,13 +20,15 @@ export function Actions({ player, view }: ClusterProps): JSX.Element {
   const { words, playground } = player;
   const message = view.messages.find(({ id }) => id === player.message);
   const panel = useRef<HTMLDivElement>(null);
-  // The keyboard's focus follows a selected message to its buttons, and stays in this panel afterwards.
+  // The keyboard's focus follows a selected message to its buttons.
   useLayoutEffect(() => {
-    if (message !== undefined) panel.current?.querySelector('button')?.focus({ preventScroll: true });
-    else if (player.message !== null) panel.current?.focus({ preventScroll: true });
+    if (message === undefined) return;
+    if (document.activeElement?.matches('.packet:focus-visible'))
+      panel.current?.querySelector('button')?.focus();
+    else panel.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }, [message?.id]);
   return (
-    <div class="actions" ref={panel} tabIndex={-1}>
+    <div class="actions" ref={panel}>
       {message ? (
         <MessageActions player={player} message={message} />
       ) : (
@@ -38,6 +40,7 @@ export function Actions({ player, view }: ClusterProps): JSX.Element {
         {button(player, playground.linksAround('heal'), words.healAll)}
         {named(player, { kind: 'finish' })}
         <Button onClick={() => player.configure(playground.setup)}>{words.startOver}</Button>
+        <span class="hint attention">{hintOf(player, view)}</span>
       </div>
     </div>
   );
@@ -108,13 +111,30 @@ function MessageActions({ player, message }: PlayerProps & { readonly message: M
   );
 }
 
-/** A request is named after the operation that it makes in this workload. */
+/** What a write and a removal are called in each workload. */
+const requestNames: Readonly<Record<string, Partial<Record<RequestMove['kind'], keyof Words['requests']>>>> =
+  {
+    register: { write: 'write' },
+    append: { write: 'append' },
+    counter: { write: 'add', remove: 'subtract' },
+    set: { write: 'add', remove: 'remove' },
+    inventory: { write: 'restock', remove: 'sell' },
+  };
+
 function request(player: Player, move: RequestMove): JSX.Element | null {
-  const invocation = player.playground.run.director.clients.invocationOf(move);
-  if (invocation === null) return null;
-  const isDecrement = invocation.f === 'add' && move.kind === 'remove';
-  const name = isDecrement ? 'subtract' : (invocation.f as keyof Words['requests']);
-  return button(player, move, player.words.requests[name]);
+  const name =
+    move.kind === 'read' ? 'read' : requestNames[player.playground.run.plan.workload.name]?.[move.kind];
+  return name === undefined ? null : button(player, move, player.words.requests[name]);
+}
+
+/** Why requests at the selected node fail or are not possible, if that is not plain to see. */
+function hintOf({ words: { hints }, playground, node, key }: Player, { nodes }: ClusterView): string {
+  const { roster, director, failoverTimeoutMs } = playground.run;
+  if (playground.hasEnded || director.isFinishing) return '';
+  if (!roster.entrances.includes(node)) return hints.useProxy;
+  const read = director.clients.invocationOf({ kind: 'read', node, key });
+  if (read !== null && read.thread === undefined) return hints.busy;
+  return failoverTimeoutMs !== null && !nodes.some(({ isLeader }) => isLeader) ? hints.noLeader : '';
 }
 
 function named(player: Player, move: Exclude<Move, RequestMove | LinkMove>): JSX.Element {

@@ -3,7 +3,6 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { violationOf } from '../verdict.ts';
 import { Actions } from './actions.tsx';
-import { showLessonInAddress } from './address.ts';
 import { HistoryPanel } from './historyPanel.tsx';
 import { operationRows } from './historyRows.ts';
 import { LessonPanel } from './lessonPanel.tsx';
@@ -16,14 +15,13 @@ import { Transport } from './transport.tsx';
 import { VerdictPanel } from './verdictPanel.tsx';
 
 export function App({ player }: PlayerProps): JSX.Element {
-  const { words, seekingUs, playground, lesson, language } = player;
+  const { words, seekingUs, playground, language } = player;
   // Preact skips an element that it has already rendered, so the page stands still during a long rewind.
   const panels = useRef<JSX.Element | null>(null);
   if (seekingUs === null || panels.current === null) panels.current = <Panels player={player} />;
   useLayoutEffect(() => {
     document.documentElement.lang = language;
-    showLessonInAddress(player);
-  }, [lesson, language]);
+  }, [language]);
   return (
     <>
       {panels.current}
@@ -52,7 +50,7 @@ function Panels({ player }: PlayerProps): JSX.Element {
     () => (
       <div class="outcome">
         <VerdictPanel player={player} violation={violation} />
-        <HistoryPanel player={player} operations={operations} />
+        <HistoryPanel player={player} operations={operations} violation={violation} />
       </div>
     ),
     [words, lesson, verdict, operations, session.moves.length, isFull],
@@ -61,7 +59,7 @@ function Panels({ player }: PlayerProps): JSX.Element {
     <main class={lesson ? 'in-lesson' : undefined}>
       {top}
       {lesson ? <LessonPanel player={player} open={lesson} /> : setup}
-      <section class="cluster" aria-label={words.cluster}>
+      <section class="cluster" aria-label={words.cluster} tabIndex={-1}>
         <Ring player={player} view={view} operations={operations} />
         <States player={player} view={view} />
         <Legend player={player} view={view} />

@@ -2,6 +2,8 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { visible } from '../../../reports/data/text.ts';
+import { en } from '../../../reports/story/en.ts';
+import type { Violation } from '../verdict.ts';
 import { classes } from './controls.tsx';
 import { moveRows, type MoveRow, type OperationRow } from './historyRows.ts';
 import type { PlayerProps } from './player.ts';
@@ -10,7 +12,11 @@ import type { Words } from './words.ts';
 export function HistoryPanel({
   player,
   operations,
-}: PlayerProps & { readonly operations: readonly OperationRow[] }): JSX.Element {
+  violation,
+}: PlayerProps & {
+  readonly operations: readonly OperationRow[];
+  readonly violation: Violation | undefined;
+}): JSX.Element {
   const { words, playground } = player;
   const rows: readonly (OperationRow | MoveRow)[] = [...moveRows(playground, words), ...operations].sort(
     (a, b) => a.atUs - b.atUs,
@@ -21,6 +27,8 @@ export function HistoryPanel({
     .sort((a, b) => a - b);
   const percentOf = (timeUs: number): number =>
     timeUs === Infinity ? 100 : (100 * times.indexOf(timeUs)) / Math.max(6, times.length);
+  // Some explanations name operations by these numbers.
+  const hasNumbers = /\b(process|ops?) \d/.test(violation?.explain(en)?.what ?? '');
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
     const { current } = list;
@@ -37,7 +45,13 @@ export function HistoryPanel({
       <ol class="events" ref={list} tabIndex={0} aria-label={words.history}>
         {rows.map((row) =>
           'index' in row ? (
-            <OperationItem key={row.index} row={row} words={words} percentOf={percentOf} />
+            <OperationItem
+              key={row.index}
+              row={row}
+              words={words}
+              percentOf={percentOf}
+              hasNumbers={hasNumbers}
+            />
           ) : (
             <li key={`${row.atUs} ${row.text}`} class="fault">
               <time>{seconds(row.atUs)}</time>
@@ -53,10 +67,11 @@ export function HistoryPanel({
 interface ItemProps {
   readonly row: OperationRow;
   readonly words: Words;
+  readonly hasNumbers: boolean;
   readonly percentOf: (timeUs: number) => number;
 }
 
-function OperationItem({ row, words, percentOf }: ItemProps): JSX.Element {
+function OperationItem({ row, words, percentOf, hasNumbers }: ItemProps): JSX.Element {
   const { atUs, endUs, node, process, text, outcome, error = '', isOffending, isCulprit, omitted } = row;
   // An operation with an unknown outcome may take effect at any later time.
   const [from, to] = [percentOf(atUs), percentOf(outcome === 'info' ? Infinity : endUs)];
@@ -77,6 +92,7 @@ function OperationItem({ row, words, percentOf }: ItemProps): JSX.Element {
         <svg aria-hidden="true">
           <rect class="bar-body" x={`${from}%`} width={`${to - from}%`} height="100%" rx="2" />
         </svg>
+        {hasNumbers && isOffending && <small>{`process ${process}, op ${row.index}`}</small>}
         {(outcome === 'fail' || outcome === 'info') && (
           <small>{`${words.outcomes[outcome]}: ${visible(error, 80)}`}</small>
         )}

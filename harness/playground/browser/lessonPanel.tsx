@@ -13,7 +13,7 @@ export function LessonPanel({ player, open }: PlayerProps & { readonly open: Ope
       <div class="line">
         <h2>{lesson.title[language]}</h2>
         {step < steps.length && <span class="note">{words.stepOf(step + 1, steps.length)}</span>}
-        <Button onClick={() => player.set({ lesson: null, isPlaying: false })}>{words.takeOver}</Button>
+        <Button onClick={() => player.takeOver()}>{words.takeOver}</Button>
         <Button
           isEnabled={step > 0 || isFixed}
           onClick={() => (step > 0 ? player.goToStep(step - 1) : player.openLesson(lesson, false))}

@@ -15,6 +15,8 @@ export const shapes: Readonly<Record<MessageView['topic'], string>> = {
 
 /** More cannot be told apart. The oldest are drawn, which include those that are held. */
 const drawnMax = 150;
+/** A click on a moving message lands behind it, and must not cut the link instead. */
+const wakeLength = 70;
 const captionsMax = 3;
 const caption = { lengthMax: 32, charWidth: 7, height: 20 };
 
@@ -70,6 +72,8 @@ function captionsOf(messages: readonly Placed[], nodes: readonly Point[]): reado
 
 function Packet({ player, message }: PlayerProps & { readonly message: Placed }): JSX.Element {
   const { id, from, to, label, topic, isReply, isHeld, isCut, angle } = message;
+  const heading = `rotate(${angle.toFixed(0)})`;
+  const hasWake = !isHeld && (player.isPlaying || player.message === id);
   const select = (event: Event): void => {
     event.preventDefault();
     player.set({ message: id, isPlaying: false });
@@ -86,13 +90,13 @@ function Packet({ player, message }: PlayerProps & { readonly message: Placed })
       onKeyDown={(event) => ['Enter', ' '].includes(event.key) && select(event)}
     >
       <title>{`${from} → ${to}: ${label}`}</title>
-      <circle class="reach" r="7" />
+      <path class="reach" d={`M${hasWake ? -wakeLength : 0} 0H1`} transform={heading} />
       {player.message === id && <circle class="halo" r="18" />}
       <path class="shape" d={shapes[topic]} />
       {isHeld ? (
         <path class="clamp" d="M-14-9V9M14-9V9" />
       ) : (
-        <path class="heading" d="M11-4L15 0 11 4" transform={`rotate(${angle.toFixed(0)})`} />
+        <path class="heading" d="M11-4L15 0 11 4" transform={heading} />
       )}
     </g>
   );

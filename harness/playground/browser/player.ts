@@ -21,6 +21,9 @@ const finishingSpeedUp = 8;
 /** A long rewind takes several frames, so that the page stays responsive. */
 const eventsPerFrame = 5000;
 const sliceUs = 20_000;
+/** What is shown of the wait for the first election, unless a longer timeout was chosen on purpose. */
+const leadInUs = 15_000;
+const leadInMaxUs = 1e6;
 
 export interface OpenLesson extends RecordedLesson {
   readonly lesson: Lesson;
@@ -68,6 +71,7 @@ export class Player {
   configure(setup: Setup): void {
     try {
       this.load(parseSession({ setup, moves: [], endUs: 0 }));
+      this.skipToFirstElection();
       this.set({ isPlaying: !this.isCalm });
     } catch (error) {
       this.set({ notice: { text: `${this.words.badSetup}: ${messageOf(error)}` } });
@@ -93,6 +97,12 @@ export class Player {
     lesson.step = step;
     playground.seek(isCalm ? this.stopUs : (lesson.steps[step - 1]?.endUs ?? 0));
     this.set({ isPlaying: playground.nowUs < this.stopUs, message: null, seekingUs: null });
+  }
+
+  /** Leaves the lesson, without the rest of its script. */
+  takeOver(): void {
+    this.playground.forgetFuture();
+    this.set({ lesson: null, isPlaying: false, seekingUs: null });
   }
 
   /** A move of one's own leaves the lesson, whose texts would no longer be true. */
@@ -147,6 +157,14 @@ export class Player {
     const { lesson, playground } = this;
     if (lesson === null) return playground.run.director.isFinishing ? finishingSpeedUp : 1;
     return Math.max(1, (this.stopUs - (lesson.steps[lesson.step - 1]?.endUs ?? 0)) / stepMaxUs);
+  }
+
+  /** Until then, a cluster without a leader does nothing for several seconds of real time. */
+  private skipToFirstElection(): void {
+    const { run, view } = this.playground;
+    const dueUs = Math.min(...run.roster.nodes.map((node) => run.electionDueUs(node) ?? Infinity));
+    if (dueUs < leadInMaxUs && view.messages.length === 0 && !view.nodes.some(({ isLeader }) => isLeader))
+      this.playground.seek(dueUs - leadInUs);
   }
 
   private catchUp(targetUs: number): void {

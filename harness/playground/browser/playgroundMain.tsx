@@ -1,7 +1,8 @@
 /** The playground's entry point in the browser. It asks for frames only while time is moving. */
 import { render } from 'preact';
-import { followAddress } from './address.ts';
+import { Address } from './address.ts';
 import { App } from './app.tsx';
+import { keepingFocus, releaseFocusAfterPointer } from './focus.ts';
 import { Player } from './player.ts';
 import { handleKey } from './shortcuts.ts';
 
@@ -10,10 +11,12 @@ const frameMaxMs = 50;
 
 const root = document.getElementById('playground') ?? document.body;
 const player = new Player(() => draw());
+const address = new Address(player);
 let isFramePending = false;
 
 function draw(lastFrameMs?: number): void {
-  render(<App player={player} />, root);
+  keepingFocus(() => render(<App player={player} />, root));
+  address.update();
   if (isFramePending || !(player.isPlaying || player.seekingUs !== null)) return;
   isFramePending = true;
   requestAnimationFrame((nowMs) => {
@@ -29,8 +32,9 @@ player.language = navigator.language.startsWith('es') ? 'es' : 'en';
 
 reducedMotion.addEventListener('change', ({ matches }) => player.set({ isCalm: matches }));
 addEventListener('keydown', (event) => handleKey(player, event));
-addEventListener('hashchange', () => void followAddress(player));
+addEventListener('hashchange', () => void address.follow());
 addEventListener('error', ({ message }) =>
   player.set({ isPlaying: false, seekingUs: null, notice: { text: `${player.words.failed}: ${message}` } }),
 );
-void followAddress(player);
+releaseFocusAfterPointer();
+void address.follow();

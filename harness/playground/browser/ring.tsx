@@ -50,6 +50,7 @@ export function Ring({
             onClick={() => player.act({ kind: isCut ? 'heal' : 'cut', between: [[one], [other]] })}
           />
         ))}
+        <Packets player={player} messages={messages} nodes={nodes.map(({ id }) => place(id))} place={place} />
         {nodes.map((node) => (
           <Disc key={node.id} player={player} node={node} at={place(node.id)} />
         ))}
@@ -57,7 +58,6 @@ export function Ring({
           const operation = shown.findLast(({ node }) => node === id);
           return operation && <Request key={id} operation={operation} at={place(id)} />;
         })}
-        <Packets player={player} messages={messages} nodes={nodes.map(({ id }) => place(id))} place={place} />
       </svg>
     </div>
   );

@@ -60,7 +60,7 @@ export function SetupPanel({ player }: PlayerProps): JSX.Element {
           {words.more}
         </button>
       </div>
-      <p class="note" lang="en">
+      <p class={bug ? 'note planted' : 'note'} lang="en">
         {capitalised(bug ? `${bug.mistake}; ${bug.revealedBy}` : run.plan.model.summary)}.
       </p>
       {isExpanded && <FurtherOptions player={player} />}

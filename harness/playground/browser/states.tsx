@@ -19,7 +19,7 @@ export function States({ player, view: { nodes } }: ClusterProps): JSX.Element {
             {id}
           </button>
           {raft && (
-            <RaftView raft={raft} boxesMax={8} words={{ ...words, term: words[termName ?? 'term'] }} />
+            <RaftView raft={raft} boxesMax={7} words={{ ...words, term: words[termName ?? 'term'] }} />
           )}
           <dl class="fields">
             {Object.entries(fields).map(([name, text]) => (

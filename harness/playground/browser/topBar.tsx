@@ -15,7 +15,7 @@ export function TopBar({ player }: PlayerProps): JSX.Element {
   const titles = new Map(lessons.map(({ name, title }, at) => [name, `${at + 1}. ${title[language]}`]));
   const open = (name: string): void => {
     const chosen = lessons.find((one) => one.name === name);
-    if (chosen === undefined) player.set({ lesson: null });
+    if (chosen === undefined) player.takeOver();
     else player.openLesson(chosen, false);
   };
   return (

@@ -1,5 +1,6 @@
 /** The controls of time. */
 import type { JSX } from 'preact';
+import { VerdictIcon } from '../../../reports/panels/validity.tsx';
 import { readyUs } from '../../engine/sim/session/sessionRun.ts';
 import { Button, SteadySelect } from './controls.tsx';
 import { seconds } from './historyPanel.tsx';
@@ -18,7 +19,7 @@ const notchUs = 5000;
 
 export function Transport({ player }: PlayerProps): JSX.Element {
   const { words, playground, isPlaying } = player;
-  const { nowUs, hasEnded, tape } = playground;
+  const { nowUs, hasEnded, tape, verdict } = playground;
   const labelled = (name: keyof typeof icons): JSX.Element => (
     <>
       <svg viewBox="0 0 10 10" aria-hidden="true">
@@ -55,6 +56,15 @@ export function Transport({ player }: PlayerProps): JSX.Element {
           player.seek(Math.min(tape.endUs, currentTarget.valueAsNumber * notchUs))
         }
       />
+      {(verdict.isFinal || verdict.valid === false) && (
+        <button
+          class="to-verdict"
+          aria-label={words.seeVerdict}
+          onClick={() => document.querySelector('.verdict')?.scrollIntoView()}
+        >
+          <VerdictIcon valid={verdict.valid} size={24} />
+        </button>
+      )}
       <time>{seconds(nowUs)} s</time>
     </section>
   );

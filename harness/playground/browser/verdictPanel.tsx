@@ -10,6 +10,8 @@ import { languages } from '../../../reports/story/languages.ts';
 import type { Sentences } from '../../../reports/story/sentences.ts';
 import type { Explanation } from '../../contract/explanation.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
+import { implies } from '../../verdict/levels.ts';
+import { sessionLevels } from '../../verdict/run.ts';
 import type { Violation } from '../verdict.ts';
 import { classes } from './controls.tsx';
 import type { Player, PlayerProps } from './player.ts';
@@ -22,16 +24,19 @@ export function VerdictPanel({
 }: PlayerProps & { readonly violation: Violation | undefined }): JSX.Element {
   const { words, playground, lesson } = player;
   const { valid, isFinal, results } = playground.verdict;
-  const { judged } = results.guarantee;
-  const claimed = results.guarantee.claimed.filter((level) => playground.run.plan.workload.checker(level));
+  const { judged, claimed } = results.guarantee;
+  const { plan, director } = playground.run;
+  const relevant = claimed.filter((level) => plan.workload.checker(level));
+  const isClaimed = judged.length > 0 && judged.every((level) => claimed.some((one) => implies(one, level)));
   const sentences = languages[player.language] ?? en;
   const explanation = violation?.explain(sentences);
   const { headline, what } = explanation ?? summaryOf(player, sentences);
   const isDecided = isFinal || valid === false;
   const notes = [
     valid !== false && judged.length > 0 && `${words.checking}: ${judged.join(', ')}.`,
-    (judged.length === 0 || judged.some((level) => !claimed.includes(level))) &&
-      `${words.claims}: ${claimed.join(', ') || words.noClaim}.`,
+    judged.some((level) => sessionLevels.has(level)) &&
+      (director.clients.isRoaming ? words.oneClient : words.clientPerNode),
+    !isClaimed && `${words.claims}: ${relevant.join(', ') || claimed.join(', ') || words.noClaim}.`,
     !isDecided && lesson === null && judged.some((level) => judgedAtEnd.includes(level)) && words.needsFinish,
     isDecided && lesson === null && words.tryAgain,
   ];

@@ -55,6 +55,11 @@ const en = {
   rejoin: 'Rejoin',
   healAll: 'Heal all links',
   startOver: 'Start over',
+  hints: {
+    noLeader: 'No leader yet.',
+    busy: 'Too many open requests.',
+    useProxy: 'Send requests to a proxy.',
+  },
   requests: {
     read: 'Read',
     write: 'Write',
@@ -92,6 +97,8 @@ const en = {
     quorum: '5 v2.1: the value 5 in version 2, from n1',
     eventual: '5 [2,0,1]: a value and its vector clock; (5) lost a conflict',
     causal: 'VC: writes applied from each node; buffer: writes that wait',
+    'lww-register': '5 v2.1: the value 5 in version 2, from n1',
+    'mv-register': '5 n1:2: the value 5, from the second write at n1',
     'g-counter': '3 = 2+0+1: the total, and each node’s component',
   },
 
@@ -111,6 +118,9 @@ const en = {
   checking: 'Checking',
   claims: 'With these options, the model claims',
   noClaim: 'nothing',
+  oneClient: 'Your requests come from one client that moves between the nodes.',
+  clientPerNode: 'Your requests at each node come from a different client.',
+  seeVerdict: 'Show the verdict',
   needsFinish: 'Convergence and lost writes are judged after “Heal and finish”.',
   invariant: 'Invariant violated',
   crashed: (node: string): string => `${node} crashed`,
@@ -200,7 +210,12 @@ const es: Words = {
   isolate: 'Aislar',
   rejoin: 'Reconectar',
   healAll: 'Reparar enlaces',
-  startOver: 'Empezar de nuevo',
+  startOver: 'Volver a empezar',
+  hints: {
+    noLeader: 'Aún no hay líder.',
+    busy: 'Demasiadas solicitudes abiertas.',
+    useProxy: 'Usa un proxy.',
+  },
   requests: {
     read: 'Leer',
     write: 'Escribir',
@@ -237,15 +252,17 @@ const es: Words = {
     quorum: '5 v2.1: el valor 5 en la versión 2, de n1',
     eventual: '5 [2,0,1]: un valor y su reloj vectorial; (5) perdió un conflicto',
     causal: 'VC: escrituras aplicadas de cada nodo; buffer: las que esperan',
+    'lww-register': '5 v2.1: el valor 5 en la versión 2, de n1',
+    'mv-register': '5 n1:2: el valor 5, de la segunda escritura en n1',
     'g-counter': '3 = 2+0+1: el total y el componente de cada nodo',
   },
 
   time: 'Tiempo',
-  play: 'Seguir',
+  play: 'Animar',
   pause: 'Pausa',
   replay: 'Repetir',
   step: 'Paso',
-  rewind: 'Atrás',
+  rewind: 'Rebobinar',
   rewindHint: 'Volver a justo antes de la última acción',
   speed: 'Velocidad',
 
@@ -256,11 +273,14 @@ const es: Words = {
   checking: 'Se comprueba',
   claims: 'Con estas opciones, el modelo promete',
   noClaim: 'nada',
+  oneClient: 'Tus solicitudes vienen de un solo cliente que se mueve entre los nodos.',
+  clientPerNode: 'Tus solicitudes en cada nodo vienen de un cliente distinto.',
+  seeVerdict: 'Ver el veredicto',
   needsFinish: 'La convergencia y las escrituras perdidas se juzgan tras «Reparar y terminar».',
   invariant: 'Invariante violado',
   crashed: (node) => `${node} falló`,
-  tryAgain: 'Vuelve atrás para continuar de otra forma.',
-  full: 'La sesión llegó a su tamaño máximo. Vuelve atrás o empieza de nuevo.',
+  tryAgain: 'Rebobina para continuar de otra forma.',
+  full: 'La sesión llegó a su tamaño máximo. Rebobina o empieza de nuevo.',
 
   history: 'Historial',
   emptyHistory:
@@ -283,7 +303,7 @@ const es: Words = {
     finish: 'todo reparado; lecturas finales',
   },
   all: 'todos',
-  keys: 'Teclas: Espacio sigue o pausa, → avanza un paso, ← vuelve atrás, 1–9 eligen un nodo, R lee, W escribe. En pausa, Tab llega a cada mensaje.',
+  keys: 'Teclas: Espacio anima o pausa, → avanza un paso, ← rebobina, 1–9 eligen un nodo, R lee, W escribe. En pausa, Tab llega a cada mensaje.',
 };
 
 export const words: Readonly<Record<Language, Words>> = { en, es };

@@ -179,6 +179,36 @@ describe('the playground in a browser', function () {
     assert.equal(await count('.setup'), 1);
   });
 
+  it('does not go on with a lesson that was taken over', async () => {
+    await open('#lesson=stale-read');
+    await click('Take over');
+    await choose('Speed', '1');
+    await click('Play');
+    await page.locator('.transport time', { hasText: /^[1-9]/ }).waitFor();
+    assert.equal(await count('.link.cut'), 0);
+    assert.deepEqual(await textsOf('.events .bar > span'), ['x: write 1']);
+  });
+
+  it('keeps a session through a reload, and returns to it with Back', async () => {
+    await open();
+    await click('Kill');
+    await page.waitForURL(/#session=/);
+    await page.reload();
+    await page.waitForSelector('.disc.down');
+    await choose('Lesson', 'election');
+    await page.waitForURL(/#lesson=election/);
+    assert.equal(await count('.disc.down'), 0);
+    await page.goBack();
+    await page.waitForSelector('.disc.down');
+  });
+
+  it('plays on Space, instead of repeating the last click', async () => {
+    await open();
+    await click('Write');
+    await page.keyboard.press('Space');
+    assert.deepEqual([await button('Pause').count(), await count('.events .bar')], [1, 1]);
+  });
+
   it('says why a link is bad, and stays usable', async () => {
     const linkOf = (setup: object) =>
       `#session=${deflateSync(JSON.stringify({ version: 1, setup, moves: [], endUs: 0 })).toString('base64url')}`;

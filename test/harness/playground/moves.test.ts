@@ -125,6 +125,27 @@ describe('a move', () => {
     );
   });
 
+  it('comes from one moving client if a session guarantee is checked and the claim allows that', () => {
+    const outcome = (setup: Partial<Setup>) => {
+      const playground = played(
+        { guarantee: 'read-your-writes', ...setup },
+        { kind: 'cut', between: [[n1], [n2]] },
+        write,
+        50,
+        read,
+        500,
+      );
+      return [resultOf(playground), playground.verdict.valid === false];
+    };
+    assert.deepEqual(outcome({ model: 'eventual' }), [null, true]);
+    assert.deepEqual(outcome({ model: 'causal' }), [null, false]);
+    assert.deepEqual(outcome({ model: 'causal', set: ['sessions=roaming'] }), ['fail', false]);
+    assert.deepEqual(outcome({ model: 'causal', set: ['sessions=roaming'], bug: 'context-ignored' }), [
+      null,
+      true,
+    ]);
+  });
+
   it('drops, holds and releases a message', () => {
     const elects = (...kinds: readonly ('drop' | 'hold' | 'release')[]): boolean =>
       played(

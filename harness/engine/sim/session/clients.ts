@@ -1,6 +1,6 @@
 /**
- * The clients of a session. Each node has a few threads for a person's requests. These never go to another node, so they meet
- * any claim's session requirements. The remaining threads run the workload's own generator, as background load.
+ * The clients of a session. Each node has a few threads for a person's requests, which follow no redirect. The remaining threads
+ * run the workload's own generator, as background load.
  */
 import type { NodeId } from '../../../base/ids.ts';
 import { appendTo } from '../../../checkers/graph/groups.ts';
@@ -16,7 +16,9 @@ import {
 } from '../../../generator/generator.ts';
 import { stagger } from '../../../generator/pace.ts';
 import type { Workload, WorkloadOptions } from '../../../generator/workload.ts';
+import type { RunPlan } from '../../../targets/systemUnderTest.ts';
 import { choose } from '../../../text/choice.ts';
+import { sessionLevels } from '../../../verdict/run.ts';
 import { sessionWorkloads } from './requests.ts';
 import { sessionLimits, type RequestMove } from './session.ts';
 
@@ -46,6 +48,11 @@ export function inBackground(workload: Workload, entrances: number): Workload {
 
 /** Unlike other generators it is mutable, because moves reach it from outside the run. */
 export class SessionClients implements Generator {
+  /**
+   * The person is one client that moves between the nodes, so that session guarantees can be broken by hand. Otherwise each
+   * node has its own clients: the claim may require that, and writes are concurrent only if they share no context.
+   */
+  readonly isRoaming: boolean;
   private readonly pool: ClientPool;
   private readonly entrances: readonly NodeId[];
   private readonly requests: (typeof sessionWorkloads)[number];
@@ -56,7 +63,10 @@ export class SessionClients implements Generator {
   private isLoadOn = false;
   private written = 0;
 
-  constructor(pool: ClientPool, workload: Workload, entrances: readonly NodeId[]) {
+  constructor(pool: ClientPool, { workload, model, config }: RunPlan, entrances: readonly NodeId[]) {
+    const levels = config.guarantee === null ? model.claim(config.options).guarantees : [config.guarantee];
+    this.isRoaming =
+      pool.workloadOptions.sessions === 'roaming' && levels.some((level) => sessionLevels.has(level));
     this.pool = pool;
     this.entrances = entrances;
     this.requests = choose('playground workload', sessionWorkloads, workload.name);
@@ -83,7 +93,7 @@ export class SessionClients implements Generator {
     if (!request || !entrances.includes(node)) return null;
     const threads = Array.from(
       { length: threadsPerNode },
-      (_, at) => at * entrances.length + entrances.indexOf(node),
+      (_, at) => at * entrances.length + (this.isRoaming ? 0 : entrances.indexOf(node)),
     );
     const thread = threads.find((one) => !this.busy.has(one));
     return { ...request, key, node, ...(thread !== undefined && { thread }) };

@@ -3,8 +3,8 @@ import type { NodeId } from '../../../base/ids.ts';
 import type { JsonObject } from '../../../base/json.ts';
 import type { NemesisEvent, Op } from '../../../contract/event.ts';
 import type { Completion } from '../../../generator/interpreter.ts';
-import type { Workload } from '../../../generator/workload.ts';
 import type { DirectedRun, Director, Next } from '../../../run/director.ts';
+import type { RunPlan } from '../../../targets/systemUnderTest.ts';
 import { SessionClients } from './clients.ts';
 
 export class SessionDirector implements Director {
@@ -17,9 +17,9 @@ export class SessionDirector implements Director {
   /** The parameters of each fault's active entries, as JSON. They also serve as the entries' names. */
   private readonly active = new Map<string, readonly string[]>();
 
-  constructor(run: DirectedRun, workload: Workload) {
+  constructor(run: DirectedRun, plan: RunPlan) {
     this.run = run;
-    this.clients = new SessionClients(run.clients, workload, run.entrances);
+    this.clients = new SessionClients(run.clients, plan, run.entrances);
   }
 
   /** The final reads are over, and the run is testing with writes outside the history whether the cluster has recovered. */

@@ -49,14 +49,14 @@ export class SessionRun {
   /** Makes none of the session's moves. Throws UsageError. */
   constructor(session: Session, observers: Pick<SimulationSetup, 'trace' | 'onStatus'> = {}) {
     const plan = planSession(simulatedReference(session.setup), session);
-    const { model, config, workload, personality, prng } = plan;
+    const { model, config, personality, prng } = plan;
     const { options, bug } = config;
     // The run's own time limit must never come: only a move ends the main phase.
     const limitMs = (2 * sessionLimits.timeUs) / 1000;
     let director: SessionDirector | undefined;
     const run = runnerOf(
       { ...plan, config: { ...config, timeLimitSeconds: limitMs / 1000 } },
-      { timings, lead: (directed) => (director = new SessionDirector(directed, workload)) },
+      { timings, lead: (directed) => (director = new SessionDirector(directed, plan)) },
     );
     assert(director !== undefined, 'a runner creates its director at once');
     this.plan = plan;

@@ -5,6 +5,7 @@ import type { Results } from '../../../contract/results.ts';
 import { faultWarnings } from '../../../faults/faultReports.ts';
 import { claimScopeWarnings } from '../../../results/claimScope.ts';
 import { injectedFaults } from '../../../results/evidence/faults.ts';
+import { sessionLevels } from '../../../verdict/run.ts';
 import type { TrialPlan } from '../trials/trialPlan.ts';
 import { unfinishedEvent } from './session.ts';
 
@@ -13,16 +14,17 @@ export function sessionConfig(config: RunConfig, history: readonly Op[]): RunCon
   return { ...config, faults: [...injectedFaults(history)] };
 }
 
-/** Leaves out the warnings about random runs: a person aims the faults, and only the load's clients move between nodes. */
+/** Leaves out the warnings about random runs: a person aims the faults, and clients need not move between nodes. */
 export function sessionWarnings(
   { model, config, session }: TrialPlan,
   { valid, warnings, faults, guarantee }: Results,
   history: readonly Op[],
 ): string[] {
-  const hasLoad = session?.moves.some(({ kind }) => kind === 'start-load');
+  const mayMove =
+    sessionLevels.has(config.guarantee ?? '') || session?.moves.some(({ kind }) => kind === 'start-load');
   const misleading = [
     ...faultWarnings([], faults),
-    ...(hasLoad ? [] : claimScopeWarnings(model.claim(config.options), config.guarantee, guarantee)),
+    ...(mayMove ? [] : claimScopeWarnings(model.claim(config.options), config.guarantee, guarantee)),
   ];
   const kept = warnings.filter((warning) => !misleading.includes(warning));
   if (valid === false || history.at(-1)?.f !== unfinishedEvent) return kept;
