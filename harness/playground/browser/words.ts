@@ -100,6 +100,7 @@ const en = {
     'lww-register': '5 v2.1: the value 5 in version 2, from n1',
     'mv-register': '5 n1:2: the value 5, from the second write at n1',
     'g-counter': '3 = 2+0+1: the total, and each node’s component',
+    'pn-counter': 'P: each node’s increments; N: its decrements',
   },
 
   time: 'Time',
@@ -255,6 +256,7 @@ const es: Words = {
     'lww-register': '5 v2.1: el valor 5 en la versión 2, de n1',
     'mv-register': '5 n1:2: el valor 5, de la segunda escritura en n1',
     'g-counter': '3 = 2+0+1: el total y el componente de cada nodo',
+    'pn-counter': 'P: los incrementos de cada nodo; N: sus decrementos',
   },
 
   time: 'Tiempo',
