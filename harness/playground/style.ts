@@ -136,6 +136,7 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .transport .to-verdict{display:none;flex:none;align-items:center;border:0;padding:0}
 .to-verdict svg{width:1.8rem;height:1.8rem;margin:0}
 footer{padding:0 1rem 1rem}
+@media (min-width:1001px){.setup .line{flex-wrap:nowrap}.setup .line label{grid-template-columns:minmax(0,1fr);white-space:nowrap}.setup .line select{width:100%}}
 @media (max-width:1000px){
 html{font-size:15px}.transport .to-verdict{display:flex}
 main{grid-template:"top" "setup" "verdict" "cluster" "history" "transport"/minmax(0,1fr);align-content:start}
@@ -146,7 +147,7 @@ main.in-lesson{grid-template-areas:"top" "setup" "cluster" "verdict" "history" "
 main{padding:.4rem;gap:.4rem}section,header.verdict,.transport{padding:.5rem .6rem}
 button,select{min-height:2.3rem}
 .top h1{font-size:1.05rem}.top>select{order:1;flex:1 1 30%;min-width:0}.top .export{order:1}.top .language{order:0;flex:none}.top h1{flex:1 0 60%}.notice{order:2}
-.setup .line{display:grid;grid-template-columns:repeat(3,minmax(0,1fr))}.setup .line select{width:100%}
+.setup .line{display:grid;grid-template-columns:repeat(3,minmax(0,1fr))}.setup .line select,.setup .line button{width:100%}
 .lesson h2{flex:1 0 68%}.lesson .line button{min-width:max-content;flex:1 1 25%;padding:0 .2rem;white-space:nowrap}.lesson h2:has(+button){flex-basis:100%}.states .raft+.fields{flex-basis:4rem}.narration{font-size:1rem;min-height:7em}
 .cluster{grid-template:"ring" "actions" "states" "legend"/minmax(0,1fr)}
 .in-lesson .cluster{grid-template-areas:"ring" "states" "legend" "actions"}

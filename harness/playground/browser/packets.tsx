@@ -62,7 +62,9 @@ function captionsOf(messages: readonly Placed[], nodes: readonly Point[]): reado
     const isFree = (y: number): boolean =>
       chosen.every((other) => other.text !== text && Math.abs(other.y - y) > caption.height) &&
       nodes.every(
-        (node) => Math.abs(node.x - x) > extent / 2 + nodeRadius || Math.abs(node.y - y) > nodeRadius,
+        (node) =>
+          Math.abs(node.x - x) > extent / 2 + nodeRadius ||
+          Math.abs(node.y - y) > nodeRadius + caption.height / 2,
       );
     const y = [message.y + caption.height, message.y - caption.height].find(isFree);
     if (y !== undefined) chosen.push({ text, x, y });
