@@ -10,7 +10,7 @@ import type { Results } from '../contract/results.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { checkPlanned } from '../engine/planned.ts';
 import type { Session } from '../engine/sim/session/session.ts';
-import { replaySession, type SessionRun } from '../engine/sim/session/sessionRun.ts';
+import { replaySession, SessionRun } from '../engine/sim/session/sessionRun.ts';
 import { withFailure } from '../results/internalFailure.ts';
 import { Trace } from '../runtime/sim/trace.ts';
 
@@ -69,7 +69,8 @@ export interface Violation {
 export function violationOf(session: Session, results: Results): Violation {
   const trace = new MessageTrace();
   const { history } = replaySession(session, trace);
-  const run = { ...historyDataOf(history), results, trace: trace.recorded() };
+  const { config } = new SessionRun(session).plan;
+  const run = { ...historyDataOf(history), results, config, trace: trace.recorded() };
   const found = anomaliesOf(run);
   const [first] = found;
   const named = first ? observationsOf(first.diagnosis.witness).map(({ operation }) => operation) : [];

@@ -1,4 +1,5 @@
 /** Collects the violations that determine a run's verdict, each with its diagnosis, most informative first. */
+import type { RunConfig } from '../../harness/contract/config.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { SimTrace } from '../../harness/contract/trace.ts';
@@ -29,6 +30,7 @@ export interface FoundAnomaly {
 
 export interface CheckedHistory extends Pick<HistoryData, 'operations' | 'bands'> {
   readonly results: Checked & Pick<HistoryResults, 'isRecorded'>;
+  readonly config?: RunConfig | undefined;
   readonly messages?: FindMessages | undefined;
   readonly trace?: Pick<SimTrace, 'messages'> | undefined;
 }
@@ -87,7 +89,7 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
 }
 
 function contextFor(proofs: readonly Parameters<typeof diagnose>[0][], view: CheckedHistory): RunContext {
-  const context = contextOf(view, view.results);
+  const context = contextOf(view, view.results, view.config);
   const losesWithoutFault = proofs.some((proof) => isLostWithoutFault(diagnose(proof, context), view.bands));
   return { ...context, losesWithoutFault };
 }

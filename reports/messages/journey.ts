@@ -7,6 +7,7 @@ import type { TimedOperation } from '../data/view.ts';
 import { isRead, observationOf } from '../story/observations.ts';
 import { hits, isCrash } from '../story/relevantFault.ts';
 import type { Observation } from '../story/witness.ts';
+import { isPausedBy, receiptsIn } from './receipt.ts';
 import { carrying, writtenBy, type LostValue, type Sources } from './trace.ts';
 import {
   hasAny,
@@ -42,6 +43,8 @@ export interface Journey {
   readonly crashed: readonly Crash[];
   /** The nodes that it was sent to in vain. Undefined if the log cannot show that a node never received it. */
   readonly missed: readonly string[] | undefined;
+  /** Those of the missed nodes that were paused when it arrived, and so did not handle it. */
+  readonly paused: readonly string[];
   /** Whether no fault can have kept a node from connecting to the reader, an attempt that the log would not show. */
   readonly wasReachable: boolean;
   /** The latest time at which it was, or may have been, sent to the reader. */
@@ -70,10 +73,15 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
   const sent = carrying(subject, sources.find, writer.startNs, reader.endNs);
   const crashes = sources.bands.filter((band) => isCrash(band) && band.fromNs < reader.endNs);
   const arrivals = new Map([[write.node, [writer.startNs]]]);
+  const receiptNs = receiptsIn(sources.bands, sources.find);
+  const paused = new Set<string>();
   for (const { to, arrivalsNs } of sent)
-    for (const atNs of arrivalsNs)
-      if (!crashes.some((band) => hits(band, to) && band.fromNs <= atNs && atNs < band.toNs))
-        arrivals.set(to, [...(arrivals.get(to) ?? []), atNs]);
+    for (const arrivedNs of arrivalsNs) {
+      const isPaused = sources.bands.some((band) => isPausedBy(band, to, arrivedNs));
+      const atNs = receiptNs(to, arrivedNs);
+      if (atNs < reader.endNs) arrivals.set(to, [...(arrivals.get(to) ?? []), atNs]);
+      else if (isPaused) paused.add(to);
+    }
   const before = (node: string): readonly number[] =>
     (arrivals.get(node) ?? []).filter((atNs) => atNs < reader.startNs);
   const holders = [...arrivals.keys()].filter((node) => before(node).length > 0).sort();
@@ -97,6 +105,7 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
     isLate: isComplete && arrivals.has(read.node) && !holders.includes(read.node),
     crashed: holders.flatMap((node) => crashesOf(node, before(node), earlier, crashes, sources.find)),
     missed: isComplete ? [...new Set(missed)].sort() : undefined,
+    paused: isComplete ? [...paused].filter((node) => !arrivals.has(node)).sort() : [],
     wasReachable: !activeIn(sources.bands, writer.startNs, reader.endNs).some(
       (band) => band.fault !== 'clock' && [read.node, ...holders].some((node) => hits(band, node)),
     ),

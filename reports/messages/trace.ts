@@ -11,6 +11,7 @@ import { hits, isCrash } from '../story/relevantFault.ts';
 import { observationsOf, type Observation, type Witness } from '../story/witness.ts';
 import { keyTransitsOf, exchangesDuring, messageChainBefore } from './exchanges.ts';
 import { findLostUpdate, lostUpdateMessages, type LostUpdate } from './lostUpdate.ts';
+import { receiptsIn } from './receipt.ts';
 import {
   isClient,
   mayCarry,
@@ -214,6 +215,7 @@ function spreadOf(
     possessions.push({ node, fromNs, toNs: end?.fromNs ?? Infinity });
   };
   recordArrival(observationOf(writer).node ?? '', writer.startNs);
+  const receiptNs = receiptsIn(bands, find);
   const endOf = ({ arrivalsNs: [atNs], stoppedNs, sentNs }: Transit): number => atNs ?? stoppedNs ?? sentNs;
   const firstDeliveries = carrying(subject, find, writer.startNs, toNs)
     .toSorted((a, b) => endOf(a) - endOf(b))
@@ -222,13 +224,15 @@ function spreadOf(
       const isFirstDelivery = !possessions.some(
         ({ node, toNs: untilNs }) => node === transit.to && atNs < untilNs,
       );
-      if (isFirstDelivery && transit.arrivalsNs.length > 0) recordArrival(transit.to, atNs);
+      const fromNs =
+        isFirstDelivery && transit.arrivalsNs.length > 0 ? receiptNs(transit.to, atNs) : Infinity;
+      if (fromNs < Infinity) recordArrival(transit.to, fromNs);
       return isFirstDelivery;
     });
   const reader = blamed === undefined || blamed === writer ? undefined : observationOf(blamed).node;
   return {
     transits: firstDeliveries.length <= deliveriesMax ? firstDeliveries : leadingTo(reader, firstDeliveries),
-    possessions,
+    possessions: possessions.filter(({ fromNs }) => fromNs < toNs),
     lost: firstDeliveries.filter(({ arrivalsNs }) => arrivalsNs.length === 0),
   };
 }

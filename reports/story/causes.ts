@@ -11,17 +11,9 @@ import type { Proof } from './findWitness.ts';
 import { isBefore, isolationOf, isRead, observationOf, readNames } from './observations.ts';
 import { writesOf } from './registers.ts';
 import { crashesBetween, faultNearWrite, hits, skewDuring } from './relevantFault.ts';
+import { isExplainedBySilence } from './silence.ts';
 import { suspectsOf } from './suspects.ts';
-import {
-  observationsOf,
-  type Divergence,
-  type Loss,
-  type Observation,
-  type StaleRead,
-  type Witness,
-  type WrongOutcome,
-  type WrongSum,
-} from './witness.ts';
+import type { Divergence, Loss, Observation, StaleRead, Witness, WrongOutcome, WrongSum } from './witness.ts';
 
 /** Ordered by how directly each cause points to the bug. A run's violations are ranked in this order. */
 export const causes = [
@@ -30,6 +22,7 @@ export const causes = [
   'reads-find-nothing',
   'no-messages',
   'no-replication',
+  'small-quorums',
   'minority-write',
   'failed-write-applied',
   'waits-for-all',
@@ -58,8 +51,7 @@ export interface Evidence extends Proof, Finding {
 }
 
 export function causeOf(witness: Witness, proof: Evidence, context: RunContext): Cause | undefined {
-  const isSilent = (context.isSilent || proof.isSilent === true) && !context.mayBypassLinks;
-  if (isSilent && !context.empty.isAll && isBetweenNodes(witness)) return 'no-messages';
+  if (isExplainedBySilence(witness, proof, context)) return 'no-messages';
   switch (witness.kind) {
     case 'stale':
       return proof.loss && staleReadCause(witness, { ...proof, loss: proof.loss }, context);
@@ -79,13 +71,6 @@ export function causeOf(witness: Witness, proof: Evidence, context: RunContext):
     case 'other':
       return otherCause(witness.observations, proof, context);
   }
-}
-
-/** Whether a node lacks what another node has. */
-function isBetweenNodes(witness: Witness): boolean {
-  if (witness.kind === 'sum') return witness.side === 'less' && !witness.isLocal;
-  const [one, other] = observationsOf(witness);
-  return (witness.kind === 'stale' || witness.kind === 'diverged') && one?.node !== other?.node;
 }
 
 type LossEvidence = Evidence & { readonly loss: Loss };
@@ -194,7 +179,8 @@ function forgettingCause(read: Observation, evidence: LossEvidence, context: Run
   if (loss.isReadLater) return undefined;
   // If every operation involves a majority, or the value existed nowhere else, a node must have forgotten it.
   const isQuorumBound = context.architecture === 'quorum' && context.needsMajority;
-  const isOnlyCopy = !context.isSingleCopy && !hasLeader(context) && isEach(crashed);
+  // Before the final reads, the only copy may be safe at a node that has not passed it on yet.
+  const isOnlyCopy = loss.isGone && !context.isSingleCopy && !hasLeader(context) && isEach(crashed);
   // If the reader never had the value, a new leader may have overwritten it.
   const isEverywhere =
     (!hasLeader(context) || holders.includes(read.node ?? '')) &&

@@ -7,7 +7,7 @@ import type { Observation } from './witness.ts';
 
 export type Clause = { readonly nodes: readonly string[] } & (
   | { readonly code: 'reached'; readonly write: Observation }
-  | { readonly code: 'missed' | 'unsent' | 'late' | 'lagging-service' }
+  | { readonly code: 'missed' | 'paused' | 'unsent' | 'late' | 'lagging-service' }
   | { readonly code: 'repeated'; readonly count: number }
   /** `unsynced` is what the nodes are known to have lost. */
   | { readonly code: 'crashed'; readonly unsynced: 'this-write' | 'writes' | 'none' }
@@ -18,9 +18,10 @@ export type Clause = { readonly nodes: readonly string[] } & (
 export function clausesOf(diagnosis: Diagnosis): readonly Clause[] {
   const journey = diagnosis.finding?.journey;
   if (journey === undefined || (journey.reached.length === 0 && journey.missed === undefined)) return [];
-  const { write, reached, missed = [], asked, answered, laggingService } = journey;
+  const { write, reached, missed = [], paused, asked, answered, laggingService } = journey;
   const facts: readonly Clause[] = [
-    { code: 'missed', nodes: missed },
+    { code: 'missed', nodes: missed.filter((node) => !paused.includes(node)) },
+    { code: 'paused', nodes: paused },
     ...aboutCrashes(journey, diagnosis),
     ...aboutReader(journey),
     laggingService === undefined

@@ -1,4 +1,5 @@
 /** Properties of the system under test, inferred from the whole run and used to diagnose each of its violations. */
+import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { Band } from '../data/bands.ts';
@@ -26,6 +27,7 @@ export interface Checked
 
 export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
   readonly architecture: Architecture;
+  readonly config?: RunConfig | undefined;
   /** Whether the nodes must behave like a single copy of the data, rather than like replicas that converge later. */
   readonly isSingleCopy: boolean;
   /** Whether the nodes run different servers, such as an application and its database. */
@@ -38,6 +40,8 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
   readonly isUnreplicated: boolean;
   /** Whether the run counted the messages on its links, and there were none. */
   readonly isSilent: boolean;
+  /** Whether the nodes claim to replicate at once, or the run was long enough for a periodic exchange. */
+  readonly wasSyncDue: boolean;
   /** Whether the run counted what faults did to the messages and connections between nodes, and they did nothing. */
   readonly isNetworkUnaffected: boolean;
   /** Whether data may travel outside the links: the nodes of a database connect directly, and programs may share files. */
@@ -54,9 +58,13 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
 /** With fewer writes outside faults, it may be chance that no other node returned any of them. */
 const undisturbedWritesMin = 10;
 
+/** Longer than the usual intervals between periodic exchanges of state. */
+const syncDueNs = 5e9;
+
 export function contextOf(
   { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
   results: Checked,
+  config?: RunConfig,
 ): RunContext {
   const { model, system, guarantee, probes = {} } = results;
   const architecture = system ? 'database' : (models.find((name) => name === model) ?? 'unknown');
@@ -76,8 +84,11 @@ export function contextOf(
     undisturbedWrites(operations, bands).length >= undisturbedWritesMin;
   const isReplicated = wasReplicated(operations);
   const traffic = Object.entries(probes).filter(([name]) => /^(messages-|connections-reset)/.test(name));
+  const lengthNs = (operations.at(-1)?.startNs ?? 0) - (operations[0]?.startNs ?? 0);
   return {
     architecture,
+    config,
+    wasSyncDue: guarantee.claimed.some(isSingleCopy) || lengthNs >= syncDueNs,
     // Applications treat a database as a single copy, regardless of its documented guarantees.
     isSingleCopy:
       architecture === 'database' || [...guarantee.judged, ...guarantee.claimed].some(isSingleCopy),
@@ -98,6 +109,10 @@ export function contextOf(
       return resent.get(fault);
     },
   };
+}
+
+export function isReference(config: RunConfig | undefined): boolean {
+  return config !== undefined && (config.submission ?? config.system ?? config.maelstrom) === undefined;
 }
 
 function isSingleCopy(level: Guarantee): boolean {

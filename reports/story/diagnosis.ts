@@ -8,6 +8,7 @@ import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
 import { lossOf } from './loss.ts';
 import { isCrash, relevantFaultOf, type RelevantFault } from './relevantFault.ts';
+import { causeUnderSettings } from './settings.ts';
 import { suspectsOf } from './suspects.ts';
 import { observationsOf, type Loss, type Witness } from './witness.ts';
 
@@ -40,7 +41,8 @@ export function diagnose(
         : relevantFaultOf(witness, suspects, loss);
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
-    const found = causeOf(witness, { ...proof, ...finding, loss }, context);
+    const evidence = { ...proof, ...finding, loss };
+    const found = causeUnderSettings(causeOf(witness, evidence, context), witness, evidence, context);
     const cause = found && isSupported(found, loss, context) ? found : undefined;
     // Nodes that never exchange a message diverge whatever the faults, and a test of repair only looks through its last ones.
     const isIncidental =

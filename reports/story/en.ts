@@ -97,6 +97,8 @@ function clause(fact: Clause): string {
       return `${requestOf(fact.write)} at ${nodeOf(fact.write)} reached ${fact.nodes.length === 0 ? 'no other node' : nodes}`;
     case 'missed':
       return `it was sent to ${nodes}, but did not arrive before the read`;
+    case 'paused':
+      return `${nodes} ${fact.nodes.length > 1 ? 'were' : 'was'} paused, and did not handle it before the read`;
     case 'unsent':
       return `no node sent it to ${nodes} before the read`;
     case 'late':
@@ -217,6 +219,10 @@ export const en: Sentences = {
         'leader-follower': 'have the leader send every write to all followers, and check that they apply it',
         crdt: 'send the state to every peer periodically, and merge the state received',
       },
+    },
+    'small-quorums': {
+      cause: 'r + w ≤ n, so a read can miss every replica that stored the write',
+      fix: 'choose r and w with r + w > n, and do not use the level ONE, which sets both to 1',
     },
     'minority-write': {
       cause: {

@@ -136,6 +136,8 @@ function clause(fact: Clause): string {
       return `${requestOf(fact.write)} en ${nodeOf(fact.write)} ${fact.nodes.length === 0 ? 'no llegó a ningún otro nodo' : `llegó a ${nodes}`}`;
     case 'missed':
       return `se envió a ${nodes}, pero no llegó antes de la lectura`;
+    case 'paused':
+      return `${nodes} ${fact.nodes.length > 1 ? 'estaban en pausa y no procesaron' : 'estaba en pausa y no procesó'} el mensaje antes de la lectura`;
     case 'unsent':
       return `ningún nodo la envió a ${nodes} antes de la lectura`;
     case 'late':
@@ -259,6 +261,11 @@ export const es: Sentences = {
           'haz que el líder envíe cada escritura a todos los seguidores y comprueba que la aplican',
         crdt: 'envía el estado a cada nodo periódicamente y fusiona el estado recibido',
       },
+    },
+    'small-quorums': {
+      cause:
+        'r + w ≤ n, así que una lectura puede no consultar ninguna de las réplicas que guardaron la escritura',
+      fix: 'elige r y w de modo que r + w > n, y no uses el nivel ONE, que fija ambos en 1',
     },
     'minority-write': {
       cause: {

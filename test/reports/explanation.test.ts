@@ -68,7 +68,11 @@ function explain(drawing: string, scenario: Scenario = {}): Explained {
     checkers: { [level]: { valid: false, anomalies: [anomaly], stats: {} } },
     guarantee: { claimed: [level], judged: [level] },
   };
-  const [found] = anomaliesOf({ ...view, results });
+  const [found] = anomaliesOf({
+    ...view,
+    results,
+    config: scenario.config && { ...run.config, ...scenario.config },
+  });
   assert.ok(found);
   const explanation = explainFirst(scenario.language ?? en, results, [found], {
     ...view,
@@ -401,6 +405,26 @@ describe('an explanation', () => {
         probes: { 'messages-passed': passed, 'messages-held': 0 },
       }).cause;
     assert.deepEqual([causeWith(0), causeWith(1)], ['no-messages', 'local-read']);
+  });
+
+  it('blames silence only once a periodic exchange was due', () => {
+    const causeIn = (drawing: string): string | undefined =>
+      explain(drawing, { model: 'eventual', level: 'convergence', probes: { 'messages-passed': 0 } }).cause;
+    const later = missedWrite.replace('p1@n3', `p1@n3${' '.repeat(40)}`);
+    assert.deepEqual([causeIn(missedWrite), causeIn(later)], ['lagging-read', 'no-messages']);
+  });
+
+  it('says that a program skips its read quorum only if that needs a majority', () => {
+    const submission = { folder: '.', manifest: { name: 'a', model: 'quorum', run: ['./node'] } };
+    const causeWith = (r: number, w: number): string | undefined =>
+      explain(missedWrite, {
+        bands: [band('partition', 'n3', 0, 9)],
+        config: { model: 'quorum', submission, options: { n: 5, r, w } },
+      }).cause;
+    assert.deepEqual(
+      [causeWith(3, 3), causeWith(1, 5), causeWith(1, 4)],
+      ['local-read', undefined, 'small-quorums'],
+    );
   });
 
   it("adds the nodes' roles, or the ids that their programs were given", () => {

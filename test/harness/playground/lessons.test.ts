@@ -30,7 +30,11 @@ const expectations: Readonly<Record<string, Expected>> = {
     reason: /^leader-completeness: n5 is the leader in term 4 but lacks entry 2 \(from term 1\)/,
     fix: ['old-term-committed-by-count'],
   },
-  'small-quorums': { reason: /^regular: read of x at n3 .* returned 1, but write 2/, fix: ['r=1', 'r=2'] },
+  'small-quorums': {
+    reason: /^regular: read of x at n3 .* returned 1, but write 2/,
+    cause: /^r \+ w ≤ n/,
+    fix: ['r=1', 'r=2'],
+  },
   'read-repair': {
     reason: /^linearizable: .*new–old inversion/,
     cause: /only a minority has stored/,
