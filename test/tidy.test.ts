@@ -125,6 +125,13 @@ const mayImport: Record<string, readonly string[]> = {
     'esbuild',
     'protobufjs',
   ],
+  'harness/runtime/wire': [
+    'nodes/host/',
+    ...modules('base', 'contract', 'text'),
+    'node:',
+    '@grpc/proto-loader',
+    'protobufjs',
+  ],
   'harness/targets': [
     'nodes/',
     ...modules(
@@ -169,8 +176,14 @@ const mayImport: Record<string, readonly string[]> = {
     'workloads/',
     'reports/',
     'node:',
+  ],
+  'harness/init': [
+    'nodes/index.ts',
+    ...modules('base', 'contract', 'text', 'client', 'run', 'store', 'runtime', 'targets', 'engine'),
+    'node:',
     'yaml',
   ],
+  'harness/workerMain.ts': modules('contract', 'runtime', 'targets', 'engine', 'init'),
   reports: [
     ...modules('base', 'contract', 'text', 'specs', 'faults', 'checkers', 'verdict'),
     'node:crypto',
@@ -221,6 +234,7 @@ const mayImport: Record<string, readonly string[]> = {
       'targets',
       'engine',
     ),
+    'reports/bench/',
     'reports/data/format.ts',
     'node:',
     'autocannon',
@@ -284,7 +298,7 @@ function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly str
 
 /** The code that may use files, sockets, processes and clocks. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/(?:trials|session))|store|bench|playground\/browser|build|cli))\/|^harness\/(runtime\/platform|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/(?:trials|session))|init|store|bench|playground\/browser|build|cli))\/|^harness\/(workerMain|runtime\/platform|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {

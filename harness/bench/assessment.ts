@@ -1,6 +1,6 @@
 /** Whether a benchmark passes: claimed guarantees, thresholds and the baseline, reduced to one exit code. */
 import type { BenchResults } from '../contract/bench.ts';
-import { isBroken } from '../verdict/benchFindings.ts';
+import { isBroken } from '../../reports/bench/findings.ts';
 import { exitCodes } from '../contract/exit.ts';
 import { newSince, regressionsSince, type Regression } from './plan/baseline.ts';
 import { checkThresholds, type Threshold, type ThresholdResults } from './plan/threshold.ts';

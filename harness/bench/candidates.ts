@@ -1,9 +1,9 @@
 /** Ranks subjects for the recommendations: by their weaknesses first, then by cost, which is mean latency. */
 import type { LoadResults, Measured, Staleness, SubjectResults, Times } from '../contract/bench.ts';
-import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../verdict/benchFindings.ts';
+import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../../reports/bench/findings.ts';
 import { milliseconds } from '../../reports/data/format.ts';
-import { profileOf, readPercentOf } from '../verdict/decision/profile.ts';
-import { priced, type PricedProfile } from '../verdict/decision/ranking.ts';
+import { profileOf, readPercentOf } from '../../reports/bench/decision/profile.ts';
+import { priced, type PricedProfile } from '../../reports/bench/decision/ranking.ts';
 
 export interface Candidate extends PricedProfile {
   readonly load: LoadResults;

@@ -10,13 +10,17 @@
  * it also claims to be. A share of fresh reads needs its confidence interval, a prediction or a guarantee to support it.
  */
 import type { Recommendation, Comparison, Staleness, SubjectResults } from '../contract/bench.ts';
-import { primaryMode, isBroken, wasLinearizable, measurementsOf } from '../verdict/benchFindings.ts';
+import { primaryMode, isBroken, wasLinearizable, measurementsOf } from '../../reports/bench/findings.ts';
 import type { Validity } from '../contract/verdict.ts';
-import { isFresh, isLinearizable, recommendedFreshAfterMs as freshAfterMs } from '../verdict/benchChoice.ts';
+import {
+  isFresh,
+  isLinearizable,
+  recommendedFreshAfterMs as freshAfterMs,
+} from '../../reports/bench/choice.ts';
 import { percent, share } from '../../reports/data/format.ts';
 import { candidateOf, describeCost, weaknessRank, namesOf, type Candidate } from './candidates.ts';
-import { cheapestOf, isAboutAsCheap } from '../verdict/decision/cost.ts';
-import { displayNames } from '../verdict/benchNames.ts';
+import { cheapestOf, isAboutAsCheap } from '../../reports/bench/decision/cost.ts';
+import { displayNames } from '../../reports/bench/names.ts';
 
 interface Requirement {
   readonly name: Recommendation['question'];

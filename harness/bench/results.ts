@@ -6,7 +6,7 @@ import type { BenchResults, Measured, SubjectResults } from '../contract/bench.t
 import { ProgramError } from '../contract/exit.ts';
 import { environment } from '../engine/environment.ts';
 import { spellFor } from '../engine/spelling.ts';
-import { defaultFailureProbability } from '../verdict/benchAvailability.ts';
+import { defaultFailureProbability } from '../../reports/bench/availability.ts';
 import { reproCommand } from './config.ts';
 import { benchCsv } from './csv.ts';
 import type { BenchFolder } from './folder.ts';

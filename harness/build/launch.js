@@ -8,7 +8,7 @@ import { delayOptimising, runProgram } from './program.js';
 const programs = {
   main: 'harness/cli/main.ts',
   checkMain: 'harness/cli/checkMain.ts',
-  workerMain: 'harness/engine/workerMain.ts',
+  workerMain: 'harness/workerMain.ts',
 };
 
 export async function launch() {

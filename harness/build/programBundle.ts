@@ -37,7 +37,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
     entryPoints: [
       'cli/main',
       'cli/checkMain',
-      'engine/workerMain',
+      'workerMain',
       'engine/sim/simMain',
       'engine/sim/programMain',
       'runtime/guest/isolated/hostMain',

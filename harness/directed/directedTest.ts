@@ -9,7 +9,7 @@ import type { Guarantee } from '../contract/guarantee.ts';
 import type { OptionValues } from '../contract/system.ts';
 import type { Json } from '../base/json.ts';
 import type { Boundary } from '../contract/breakpoint.ts';
-import type { InvariantName } from '../run/state/finding.ts';
+import type { InvariantName } from '../checkers/raft/finding.ts';
 
 export interface DirectedTest {
   readonly name: string;

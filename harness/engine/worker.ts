@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { HarnessError, HookOverdue, Interrupted } from '../contract/exit.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
-import type { Findings, TrialRequest } from './init/findings.ts';
+import type { Findings, TrialRequest } from '../contract/initTrial.ts';
 import { deserializeError, overdueDescriptor, type FromWorker, type ToWorker } from './workerProtocol.ts';
 
 export interface WorkerOptions {

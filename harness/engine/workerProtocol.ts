@@ -2,7 +2,7 @@
 import { HarnessError, HookOverdue, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
-import type { Findings, TrialRequest } from './init/findings.ts';
+import type { Findings, TrialRequest } from '../contract/initTrial.ts';
 
 /** The worker's file descriptor for reporting a hook that blocks it, which IPC could not deliver. */
 export const overdueDescriptor = 4;

@@ -18,7 +18,7 @@ import type { Workload } from '../generator/workload.ts';
 import type { RunPaths } from '../store/runFolder.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import type { Isolation, VirtualProgram } from '../runtime/guest/transport.ts';
-import type { Protocol } from '../runtime/guest/sockets/decoding.ts';
+import type { Protocol } from '../runtime/wire/decoding.ts';
 import type { CaptureFile } from '../runtime/process/capture/captureFile.ts';
 import type { RunJob } from '../runtime/process/job.ts';
 import type { NodeClient } from '../runtime/process/nodeClient.ts';

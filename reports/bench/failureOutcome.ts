@@ -1,6 +1,6 @@
 /** What a measured failure did, in a few words. The terminal and the report use the same ones. */
 import type { FailureResults } from '../../harness/contract/bench.ts';
-import { interruptionMs, stoppedBy } from '../../harness/verdict/benchFindings.ts';
+import { interruptionMs, stoppedBy } from './findings.ts';
 
 /** Shorter interruptions are the requests that were under way when the node failed. */
 export const interruptionMinMs = 50;

@@ -1,8 +1,8 @@
 /** Availability and durability: what follows from each protocol, and what was measured during each kind of failure. */
 import { Fragment, type JSX } from 'preact';
 import type { FailureResults } from '../../harness/contract/bench.ts';
-import { defaultFailureProbability } from '../../harness/verdict/benchAvailability.ts';
-import { stoppedBy } from '../../harness/verdict/benchFindings.ts';
+import { defaultFailureProbability } from './availability.ts';
+import { stoppedBy } from './findings.ts';
 import { share } from '../data/format.ts';
 import { describeOutcome } from './failureOutcome.ts';
 import { SubjectName } from './subjectName.tsx';

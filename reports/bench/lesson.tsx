@@ -1,6 +1,6 @@
 /** Explains each of the two default quorum grids, with the measurements that show its trade-off. */
 import type { JSX } from 'preact';
-import { stoppedBy, worstNodeDown } from '../../harness/verdict/benchFindings.ts';
+import { stoppedBy, worstNodeDown } from './findings.ts';
 import { milliseconds } from '../data/format.ts';
 import { subjectAt, type Plane } from './planes.ts';
 import type { SubjectView } from './view.ts';

@@ -1,7 +1,7 @@
 /** The summary metrics of a subject: how each is computed and formatted, and which direction is better. */
 import type { Times } from '../../harness/contract/bench.ts';
-import { toleratedFailures } from '../../harness/verdict/benchAvailability.ts';
-import { stoppedBy, wasLinearizable, worstNodeDown } from '../../harness/verdict/benchFindings.ts';
+import { toleratedFailures } from './availability.ts';
+import { stoppedBy, wasLinearizable, worstNodeDown } from './findings.ts';
 import { availabilityText } from '../data/availability.ts';
 import { count, share, milliseconds } from '../data/format.ts';
 import type { SubjectView } from './view.ts';

@@ -2,7 +2,7 @@
  * Groups subjects into r × w planes if r and w were swept: one plane per model and per setting of the other swept
  * options.
  */
-import { protocolOf } from '../../harness/verdict/benchFindings.ts';
+import { protocolOf } from './findings.ts';
 import { visible } from '../data/text.ts';
 import type { SubjectView } from './view.ts';
 

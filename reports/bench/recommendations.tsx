@@ -1,7 +1,7 @@
 /** The top of the page: what was compared, and the two recommendations. */
 import type { JSX } from 'preact';
 import type { Recommendation, SubjectResults } from '../../harness/contract/bench.ts';
-import { oneRoundOptions } from '../../harness/verdict/benchFindings.ts';
+import { oneRoundOptions } from './findings.ts';
 import { listed, percent, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { tradeOffsOf } from './decision/data.ts';

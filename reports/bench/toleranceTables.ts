@@ -1,6 +1,6 @@
 /** The computed availability and durability of the configurations, as tables of text for the terminal and the report. */
 import type { Survival, Tolerance } from '../../harness/contract/bench.ts';
-import { unavailability } from '../../harness/verdict/benchAvailability.ts';
+import { unavailability } from './availability.ts';
 import { availabilityText, downtimeText, percentageOf } from '../data/availability.ts';
 import { visible } from '../data/text.ts';
 import type { SubjectView } from './view.ts';

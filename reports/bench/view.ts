@@ -9,17 +9,11 @@ import type {
   Measured,
   SubjectResults,
 } from '../../harness/contract/bench.ts';
-import {
-  failedShare,
-  failedShareMax,
-  primaryMode,
-  isBroken,
-  protocolOf,
-} from '../../harness/verdict/benchFindings.ts';
+import { failedShare, failedShareMax, primaryMode, isBroken, protocolOf } from './findings.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
-import { defaultFailureProbability, worstUnavailability } from '../../harness/verdict/benchAvailability.ts';
-import { displayNames, hasBothGrids } from '../../harness/verdict/benchNames.ts';
+import { defaultFailureProbability, worstUnavailability } from './availability.ts';
+import { displayNames, hasBothGrids } from './names.ts';
 
 export interface SubjectView {
   readonly results: SubjectResults;

@@ -1,7 +1,7 @@
 /** Entry point of the benchmark report's script, which renders the choice again whenever a control changes. */
 import { h, render } from 'preact';
 import { Choice, type DecisionData } from '../bench/decision/choice.tsx';
-import type { Requirements } from '../../harness/verdict/decision/requirements.ts';
+import type { Requirements } from '../bench/decision/requirements.ts';
 
 function readData(): DecisionData {
   const binary = atob(document.querySelector('#packed')?.textContent ?? '');

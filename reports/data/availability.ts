@@ -1,5 +1,5 @@
 /** Availability for people: as a percentage, and as downtime. Both take the share of the time that a system is down. */
-import { yearSeconds } from '../../harness/verdict/benchAvailability.ts';
+import { yearSeconds } from '../bench/availability.ts';
 
 const ninesMax = 12;
 

@@ -7,7 +7,7 @@ import type {
   Percentiles,
   SubjectResults,
 } from '../../contract/bench.ts';
-import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../../verdict/benchFindings.ts';
+import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../../../reports/bench/findings.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { duration } from '../../../reports/data/format.ts';

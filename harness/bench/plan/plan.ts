@@ -1,7 +1,7 @@
 /** Turns the configuration of a benchmark into its subjects and loads. Throws UsageError. */
 import { models } from '../../../nodes/index.ts';
 import type { BenchResults, LoadResults, Mode, BenchSubject } from '../../contract/bench.ts';
-import { oneRoundOptions } from '../../verdict/benchFindings.ts';
+import { oneRoundOptions } from '../../../reports/bench/findings.ts';
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { planRun } from '../../engine/plan.ts';

@@ -15,7 +15,7 @@ import {
 } from '../../bench/runBench.ts';
 import { namesOf } from '../../text/choice.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';
-import { defaultFailureProbability } from '../../verdict/benchAvailability.ts';
+import { defaultFailureProbability } from '../../../reports/bench/availability.ts';
 import { probability, wholeNumber, repeated } from '../flagValues.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';

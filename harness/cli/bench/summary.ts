@@ -14,8 +14,8 @@ import {
 import { listed, share, aligned } from '../../../reports/data/format.ts';
 import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
-import { defaultFailureProbability } from '../../verdict/benchAvailability.ts';
-import { worstNodeDown } from '../../verdict/benchFindings.ts';
+import { defaultFailureProbability } from '../../../reports/bench/availability.ts';
+import { worstNodeDown } from '../../../reports/bench/findings.ts';
 import { regionLines } from './regions.ts';
 
 /** Several lines, without a trailing newline. */

@@ -1,7 +1,7 @@
 /** Which items a program's sampled state can cost: by breaking an invariant, or by being absent where the rubric requires it. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem, Text } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
-import type { InvariantName } from '../../run/state/finding.ts';
+import type { InvariantName } from '../../checkers/raft/finding.ts';
 import { rulesFor } from '../trials/plan.ts';
 
 /** Each field of a Raft's state, with an invariant that is checked whenever the field is usable. */

@@ -12,7 +12,7 @@ import {
   type StateSource,
 } from '../../contract/state.ts';
 import type { RaftState } from '../../contract/trace.ts';
-import { RaftCheck } from './raftCheck.ts';
+import { RaftCheck } from '../../checkers/raft/raftCheck.ts';
 import { StateLog } from './stateLog.ts';
 
 export interface StateWatchOptions {

@@ -8,8 +8,8 @@ import { toWire } from '../../client/profile.ts';
 import type { Action, ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import type { Manifest } from '../../contract/submission.ts';
-import { ProtoError, readProto, type ProtoMethods } from '../../runtime/process/protoFile.ts';
-import { encodeMessage, fieldNamed, EncodingError } from '../../runtime/process/protoMessages.ts';
+import { ProtoError, readProto, type ProtoMethods } from '../../runtime/wire/protoFile.ts';
+import { encodeMessage, fieldNamed, EncodingError } from '../../runtime/wire/protoMessages.ts';
 import { effectiveProfile } from './api.ts';
 
 /** Sample values for the fields of actions. */

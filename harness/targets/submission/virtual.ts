@@ -1,6 +1,6 @@
 /** A submission in virtual time. */
 import type { Submission } from '../../contract/submission.ts';
-import { grpcProtocol } from '../../runtime/guest/grpc/decoding.ts';
+import { grpcProtocol } from '../../runtime/wire/grpcDecoding.ts';
 import { grpcDialect } from '../../runtime/guest/grpc/dialect.ts';
 import type { Dialect } from '../../runtime/guest/sockets/socketTransport.ts';
 import type { Isolation, VirtualProgram } from '../../runtime/guest/transport.ts';

@@ -10,8 +10,8 @@ import type { LibraryGuest } from '../../runtime/guest/javascript/libraryGuest.t
 import type { Machine } from '../../runtime/guest/machine.ts';
 import { mountOf } from '../../runtime/guest/nodeFolders.ts';
 import type { ClientGuest, VirtualProgram } from '../../runtime/guest/transport.ts';
-import type { GrpcMethods } from '../../runtime/process/grpcCall.ts';
-import { protoMethods } from '../../runtime/process/grpcMethods.ts';
+import type { GrpcMethods } from '../../runtime/wire/grpcCall.ts';
+import { protoMethods } from '../../runtime/wire/grpcMethods.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
 import { placesOf } from '../deployment/virtual.ts';

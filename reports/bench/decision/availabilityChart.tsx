@@ -5,9 +5,9 @@ import { listed, milliseconds } from '../../data/format.ts';
 import { round } from '../../plots/frame.tsx';
 import { Chart, latencyTicks, plotHeight, plotWidth } from '../chart.tsx';
 import { paretoFront, placeLabels, sameMean, type Position } from '../pareto.ts';
-import type { Profile } from '../../../harness/verdict/decision/profile.ts';
-import { priced } from '../../../harness/verdict/decision/ranking.ts';
-import { downOf, unmetNeeds, type Requirements } from '../../../harness/verdict/decision/requirements.ts';
+import type { Profile } from './profile.ts';
+import { priced } from './ranking.ts';
+import { downOf, unmetNeeds, type Requirements } from './requirements.ts';
 
 /** Higher availabilities are drawn at this one. */
 const ninesMax = 12;

@@ -3,9 +3,9 @@ import type { JSX } from 'preact';
 import { availabilityText, downtimeText } from '../../data/availability.ts';
 import { milliseconds } from '../../data/format.ts';
 import { AvailabilityChart } from './availabilityChart.tsx';
-import type { Profile } from '../../../harness/verdict/decision/profile.ts';
-import { ranked, type PricedProfile } from '../../../harness/verdict/decision/ranking.ts';
-import { downOf, type Requirements } from '../../../harness/verdict/decision/requirements.ts';
+import type { Profile } from './profile.ts';
+import { ranked, type PricedProfile } from './ranking.ts';
+import { downOf, type Requirements } from './requirements.ts';
 import { describeRelaxations } from './relaxations.ts';
 import { describeStaleness, describeTradeOffs } from './tradeOffs.ts';
 

@@ -7,8 +7,8 @@ import type { Tolerance } from '../../../harness/contract/bench.ts';
 import { availabilityText, percentageOf } from '../../data/availability.ts';
 import type { BenchView } from '../view.ts';
 import { Choice, type DecisionData } from './choice.tsx';
-import type { Requirements } from '../../../harness/verdict/decision/requirements.ts';
-import { stalenesses } from '../../../harness/verdict/decision/staleness.ts';
+import type { Requirements } from './requirements.ts';
+import { stalenesses } from './staleness.ts';
 
 const readPercents = [5, 25, 50, 75, 95, 99];
 const nines = [0, 2, 3, 4, 5, 6];

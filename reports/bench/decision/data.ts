@@ -1,10 +1,10 @@
 /** The input of a decision, from the page's view. The page carries it for its script. */
 import type { Recommendation } from '../../../harness/contract/bench.ts';
-import { defaultFailureProbability } from '../../../harness/verdict/benchAvailability.ts';
-import { isFresh, isLinearizable, recommendedFreshAfterMs } from '../../../harness/verdict/benchChoice.ts';
-import { profileOf, readPercentOf, type Profile } from '../../../harness/verdict/decision/profile.ts';
-import { ranked } from '../../../harness/verdict/decision/ranking.ts';
-import { downOf, type Requirements } from '../../../harness/verdict/decision/requirements.ts';
+import { defaultFailureProbability } from '../availability.ts';
+import { isFresh, isLinearizable, recommendedFreshAfterMs } from '../choice.ts';
+import { profileOf, readPercentOf, type Profile } from './profile.ts';
+import { ranked } from './ranking.ts';
+import { downOf, type Requirements } from './requirements.ts';
 import { availabilityText } from '../../data/availability.ts';
 import { listed, milliseconds } from '../../data/format.ts';
 import { visible } from '../../data/text.ts';

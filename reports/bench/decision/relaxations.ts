@@ -1,7 +1,7 @@
 /** Says which requirements to relax if no configuration meets them all. */
-import type { Profile } from '../../../harness/verdict/decision/profile.ts';
-import { relaxations } from '../../../harness/verdict/decision/ranking.ts';
-import { downOf, type Need, type Requirements } from '../../../harness/verdict/decision/requirements.ts';
+import type { Profile } from './profile.ts';
+import { relaxations } from './ranking.ts';
+import { downOf, type Need, type Requirements } from './requirements.ts';
 import { availabilityText } from '../../data/availability.ts';
 import { listed, plural } from '../../data/format.ts';
 import { describeDurability } from './tradeOffs.ts';

@@ -1,15 +1,11 @@
 /** The sentences that go with a recommendation: what it survives, and what it gives up against the runner-up. */
 import type { Tolerance } from '../../../harness/contract/bench.ts';
-import { isAboutAsCheap } from '../../../harness/verdict/decision/cost.ts';
+import { isAboutAsCheap } from './cost.ts';
 import { availabilityText, downtimeText, percentageOf } from '../../data/availability.ts';
 import { listed, milliseconds, plural } from '../../data/format.ts';
-import type { Profile } from '../../../harness/verdict/decision/profile.ts';
-import {
-  downOf,
-  survivesAnyRegion,
-  type Requirements,
-} from '../../../harness/verdict/decision/requirements.ts';
-import { strictnessOf, type Staleness } from '../../../harness/verdict/decision/staleness.ts';
+import type { Profile } from './profile.ts';
+import { downOf, survivesAnyRegion, type Requirements } from './requirements.ts';
+import { strictnessOf, type Staleness } from './staleness.ts';
 import { interruptionMinMs } from '../failureOutcome.ts';
 
 export function describeTradeOffs(

@@ -5,14 +5,14 @@ import { recommend } from '../../../harness/bench/recommendations.ts';
 import { dotsOf, unbeaten, type Dot } from '../../../reports/bench/decision/availabilityChart.tsx';
 import { decisionOf, tradeOffsOf } from '../../../reports/bench/decision/data.ts';
 import { describeRelaxations } from '../../../reports/bench/decision/relaxations.ts';
-import { profileOf, type Profile } from '../../../harness/verdict/decision/profile.ts';
-import { ranked, relaxations } from '../../../harness/verdict/decision/ranking.ts';
+import { profileOf, type Profile } from '../../../reports/bench/decision/profile.ts';
+import { ranked, relaxations } from '../../../reports/bench/decision/ranking.ts';
 import {
   needs,
   unmetNeeds,
   type Need,
   type Requirements,
-} from '../../../harness/verdict/decision/requirements.ts';
+} from '../../../reports/bench/decision/requirements.ts';
 import { describeTradeOffs } from '../../../reports/bench/decision/tradeOffs.ts';
 import { viewOf } from '../../../reports/bench/view.ts';
 import { bothGrids } from './bothGrids.ts';

@@ -1,7 +1,7 @@
 /** How the simulator speaks to a program that serves gRPC. */
-import { kvMethods, protoMethods } from '../../process/grpcMethods.ts';
+import { kvMethods, protoMethods } from '../../wire/grpcMethods.ts';
 import type { Dialect } from '../sockets/socketTransport.ts';
-import { grpcProtocol } from './decoding.ts';
+import { grpcProtocol } from '../../wire/grpcDecoding.ts';
 import { VirtualGrpcClient } from './grpcClient.ts';
 
 /** Without a .proto file, the service is that of kv.proto. Throws ProtoError. */

@@ -14,8 +14,8 @@ import {
   type GrpcMethod,
   type GrpcMethods,
   type Headers,
-} from '../../process/grpcCall.ts';
-import { responseBytesMax } from '../../process/responseParser.ts';
+} from '../../wire/grpcCall.ts';
+import { responseBytesMax } from '../../wire/responseParser.ts';
 import type { Scheduler } from '../../sim/scheduler.ts';
 import type { NodeAddress } from '../sockets/addresses.ts';
 import { VirtualHttpClient, type VirtualClient } from '../sockets/httpClient.ts';
@@ -29,8 +29,8 @@ import {
   settingIds,
   windowMax,
   type Frame,
-} from './frames.ts';
-import type { Header } from './hpack.ts';
+} from '../../wire/http2Frames.ts';
+import type { Header } from '../../wire/hpack.ts';
 
 type Done = (outcome: WireOutcome) => void;
 

@@ -2,7 +2,7 @@
 import type { WireOutcome } from '../../../contract/runtime.ts';
 import type { WireRequest } from '../../../contract/wire.ts';
 import { encodeRequest, idleMsMax, outcomeOf } from '../../process/httpClient.ts';
-import { ResponseParser, type Parsed } from '../../process/responseParser.ts';
+import { ResponseParser, type Parsed } from '../../wire/responseParser.ts';
 import type { Scheduler } from '../../sim/scheduler.ts';
 import type { NodeAddress } from './addresses.ts';
 import type { Sockets, Stream, StreamError, StreamEvents } from './sockets.ts';

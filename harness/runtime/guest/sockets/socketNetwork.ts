@@ -10,7 +10,7 @@ import { sampleUs } from '../../sim/latency.ts';
 import { Opaque, SimNetwork } from '../../sim/network.ts';
 import type { TransportParts } from '../transport.ts';
 import { isLoopback, loopback, type Addresses, type Transport } from './addresses.ts';
-import { decoderOf, lineOf, nameOf, undecoded, type Decoder, type Protocol } from './decoding.ts';
+import { decoderOf, lineOf, nameOf, undecoded, type Decoder, type Protocol } from '../../wire/decoding.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
 import { StreamEnd, type Segment } from './streamEnd.ts';
 

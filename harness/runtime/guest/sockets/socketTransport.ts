@@ -4,7 +4,7 @@ import type { SimNetwork } from '../../sim/network.ts';
 import type { Scheduler } from '../../sim/scheduler.ts';
 import type { GuestProcess, GuestTransport, TransportParts } from '../transport.ts';
 import { Addresses, type NodeAddress } from './addresses.ts';
-import { http, type Protocol } from './decoding.ts';
+import { http, type Protocol } from '../../wire/decoding.ts';
 import { VirtualHttpClient, type VirtualClient } from './httpClient.ts';
 import { observer, SocketNetwork, type OwnedSockets } from './socketNetwork.ts';
 import type { Sockets } from './sockets.ts';

@@ -8,8 +8,8 @@ import {
   undecoded,
   type Decoder,
   type Protocol,
-} from '../../guest/sockets/decoding.ts';
-import { headEnd } from '../links/httpHead.ts';
+} from '../../wire/decoding.ts';
+import { headEnd } from '../../wire/httpHead.ts';
 import { contentAt, entriesOf, type CaptureFile, type Entry, type Extent, type Fate } from './captureFile.ts';
 
 export interface CapturedMessage {

@@ -15,8 +15,8 @@ import { SimNetwork, type OnFault } from '../../sim/network.ts';
 import { quietPersonality } from '../../sim/personality.ts';
 import type { CaptureWriter } from '../capture/captureFile.ts';
 import { PeerSender, messagesIn } from './peerSender.ts';
-import type { Frame } from './frameParser.ts';
-import { headEnd } from './httpHead.ts';
+import type { Frame } from '../../wire/frameParser.ts';
+import { headEnd } from '../../wire/httpHead.ts';
 import type { RealTime } from './realTime.ts';
 
 /** Whether a message makes its receiver store data (nodes/kernel/model.ts). */

@@ -7,7 +7,7 @@ import { closesConnections, type DirectedLink, type RuleWatcher } from './link.t
 import type { MessageLabel } from '../../../contract/breakpoint.ts';
 import type { Leg } from '../../../contract/latency.ts';
 import type { MessageGate } from '../../messageGate.ts';
-import type { Frame } from './frameParser.ts';
+import type { Frame } from '../../wire/frameParser.ts';
 
 /** Messages, followed by an orderly end or a broken connection. */
 export type Item = FrameItem | { readonly kind: 'end' | 'break' };

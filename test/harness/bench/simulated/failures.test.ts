@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { shortEffort } from '../../../../harness/bench/plan/effort.ts';
 import { failureOf } from '../../../../harness/bench/simulated/failures.ts';
 import type { FailureResults } from '../../../../harness/contract/bench.ts';
-import { interruptionMs, stoppedBy, worstNodeDown } from '../../../../harness/verdict/benchFindings.ts';
+import { interruptionMs, stoppedBy, worstNodeDown } from '../../../../reports/bench/findings.ts';
 import { systemNamed } from './systems.ts';
 
 /** `system` is `model latency nodes option=value…`. */

@@ -10,7 +10,7 @@ import {
 } from 'node:http2';
 import { createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
 import { GrpcClient } from '../../../../harness/runtime/process/grpcClient.ts';
-import { kvMethods } from '../../../../harness/runtime/process/grpcMethods.ts';
+import { kvMethods } from '../../../../harness/runtime/wire/grpcMethods.ts';
 import { attemptOutcome } from '../../../../harness/client/outcome.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
 import { overGrpc } from '../../../../harness/client/profiles/grpc.ts';

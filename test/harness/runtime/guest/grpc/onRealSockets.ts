@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { connect, type Socket } from 'node:net';
 import { VirtualGrpcClient } from '../../../../../harness/runtime/guest/grpc/grpcClient.ts';
 import type { Sockets } from '../../../../../harness/runtime/guest/sockets/sockets.ts';
-import type { GrpcMethods } from '../../../../../harness/runtime/process/grpcCall.ts';
+import type { GrpcMethods } from '../../../../../harness/runtime/wire/grpcCall.ts';
 import type { NodeClient } from '../../../../../harness/runtime/process/nodeClient.ts';
 
 export function onRealSockets(methods: GrpcMethods): NodeClient {

@@ -4,7 +4,7 @@ import { nodeId } from '../../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../../harness/base/prng.ts';
 import { openLink, type LinkRule } from '../../../../../harness/contract/runtime.ts';
 import { Addresses } from '../../../../../harness/runtime/guest/sockets/addresses.ts';
-import { http } from '../../../../../harness/runtime/guest/sockets/decoding.ts';
+import { http } from '../../../../../harness/runtime/wire/decoding.ts';
 import { SocketNetwork } from '../../../../../harness/runtime/guest/sockets/socketNetwork.ts';
 import type { Stream, StreamEvents } from '../../../../../harness/runtime/guest/sockets/sockets.ts';
 import type { TransportParts } from '../../../../../harness/runtime/guest/transport.ts';

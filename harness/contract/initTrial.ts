@@ -1,0 +1,50 @@
+/** What `init` asks of a trial in a worker process, and what it learns. */
+import type { ApiOperation } from './apiProfile.ts';
+import type { ApiOverrides } from './submission.ts';
+
+export type Request = Pick<ApiOperation, 'method' | 'path' | 'body'>;
+
+export interface Candidates {
+  readonly writes: readonly Request[];
+  readonly reads: readonly Request[];
+}
+
+export interface TrialRequest {
+  /** For the nodes' copies and logs. */
+  readonly folder: string;
+  readonly candidates: Candidates;
+  /** The build may use the machine's network. */
+  readonly mayDownload: boolean;
+  /** Kill all nodes at the end, to see whether they keep their data. */
+  readonly kills: boolean;
+}
+
+export type Findings = Unmapped | Mapped;
+
+export interface Unmapped {
+  readonly kind: 'unmapped';
+  readonly speaksGrpc: boolean;
+  /** The most telling requests, each with its response. */
+  readonly exchanges: readonly string[];
+}
+
+/** Written values were read back. */
+export interface Mapped {
+  readonly kind: 'mapped';
+  /** Empty if the program has the API that the manifest describes. */
+  readonly api: ApiOverrides;
+  readonly slowestMs: number;
+  /** The numbers of the processes that accepted a write, among those that clients talk to. */
+  readonly writers: readonly number[];
+  /** The others all responded that the write had no effect. */
+  readonly refusesClearly: boolean;
+  /** The numbers of those that returned a value written once, and of those that kept returning something else. */
+  readonly readers: readonly number[];
+  readonly behind: readonly number[];
+  /** Those among the readers that returned it only after the write had been repeated. */
+  readonly missed?: readonly number[];
+  /** Some process sent something to another. */
+  readonly hasTraffic: boolean;
+  /** The value was gone after all nodes had been killed. */
+  readonly losesData: boolean;
+}

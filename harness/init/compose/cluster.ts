@@ -1,0 +1,305 @@
+/** Decides which services of a compose file are the nodes, and describes them as the fields of a manifest. */
+import { join, posix } from 'node:path';
+import { orElse } from '../../base/orElse.ts';
+import { UsageError } from '../../contract/exit.ts';
+import type { Manifest, StartGroup } from '../../contract/submission.ts';
+import { sourcesIn } from '../../targets/submission/sources.ts';
+import { locate, type Image } from './dockerfile.ts';
+import { pathVariables } from './fixedPaths.ts';
+import { launchOf, type Launch } from './launch.ts';
+import type { Project } from './project.ts';
+import type { Service } from './services.ts';
+
+export interface Cluster {
+  readonly fields: Omit<Manifest, 'name' | 'model'>;
+  /** Shell commands for `build`. */
+  readonly compile: readonly string[];
+  readonly arrange: readonly string[];
+  /** Those of the proxies first. */
+  readonly sources: readonly string[];
+  /** The first node is declared to be the leader. */
+  readonly hasLeader: boolean;
+  /** The `RUN` steps, none of which is executed. */
+  readonly steps: readonly string[];
+  readonly notes: readonly string[];
+}
+
+type Built = Service & { readonly image: Image };
+type Server = Built & {
+  readonly port: number;
+  readonly sources: readonly string[];
+  readonly configs: readonly string[];
+};
+
+const named = (words: string): RegExp => new RegExp(`(^|[^a-z])(${words})s?([^a-z]|$)`, 'i');
+const bystander = named(
+  'client|cli|test|tester|testing|bench|benchmark|loadtest|locust|demo|frontend|ui|dashboard|monitor|visualizer|docs|analysis|analyzer',
+);
+const front = named(
+  'gateway|proxy|coordinator|router|balancer|loadbalancer|lb|controller|manager|registry|discovery|api',
+);
+const leading = named('leader|primary|master|l[ií]der');
+
+/** Throws UsageError if the services cannot run without Docker. */
+export function clusterOf(project: Project, services: readonly Service[]): Cluster {
+  const { servers, notes } = serversAmong(project, services);
+  const stem = ({ name }: Service): string => name.replace(/[-_]?(\d+|\b[a-z])$|_[a-z]$/, '');
+  const isFront = (server: Server): boolean =>
+    front.test(server.name) &&
+    servers.filter((other) => stem(other) === stem(server)).length * 2 <= servers.length;
+  const proxies = servers.some((server) => !isFront(server)) ? servers.filter(isFront) : [];
+  const unordered = servers.filter((server) => !proxies.includes(server));
+  const leaders = unordered.filter(isLeader);
+  const first =
+    leaders.length === 1
+      ? leaders[0]
+      : unordered.find(({ name }) =>
+          unordered.every((other) => other.name === name || other.dependsOn.includes(name)),
+        );
+  const nodes = [
+    ...unordered.filter((node) => node === first),
+    ...unordered.filter((node) => node !== first),
+  ];
+  const all = [...nodes, ...proxies];
+  const hosts = all.map((server) => hostOf(server, all));
+  const launches = all.map((server) => {
+    const env = {
+      ...server.image.env,
+      ...pathVariables(server.name, server.image, [...server.sources, ...server.configs]),
+    };
+    return readdressed(launchOf(project, server.name, { ...server.image, env }), all, hosts);
+  });
+  const startOrder = startOrderOf(nodes, proxies);
+  const list = (some: readonly Server[]): string =>
+    some.map(({ name, port }) => `${name}:${port}`).join(', ');
+  return {
+    fields: {
+      nodes: nodes.length,
+      ...commandsOf(launches, nodes.length),
+      hosts,
+      ports: all.map(({ port }) => port),
+      ...(startOrder !== undefined && { startOrder }),
+    },
+    compile: [...new Set(launches.flatMap(({ compile }) => compile))],
+    arrange: [...new Set(launches.flatMap(({ arrange }) => arrange))],
+    sources: [...new Set([...proxies, ...nodes].flatMap(({ sources }) => sources))],
+    hasLeader: leaders.length === 1 && nodes.length > 1,
+    steps: [...new Set(all.flatMap(({ image }) => image.steps.map(({ text }) => text)))],
+    notes: [`nodes: ${list(nodes)}`, ...(proxies.length > 0 ? [`proxies: ${list(proxies)}`] : []), ...notes],
+  };
+}
+
+function serversAmong(
+  project: Project,
+  services: readonly Service[],
+): { readonly servers: readonly Server[]; readonly notes: readonly string[] } {
+  const read = new Map<string, readonly string[]>();
+  const sourcesOf = (context: string): readonly string[] =>
+    read.get(context) ?? read.set(context, sourcesIn(join(project.folder, context))).get(context) ?? [];
+  const built = services.filter(
+    (service): service is Built => service.image !== undefined && service.replicas !== 0,
+  );
+  const isUsed = (service: Service): boolean =>
+    built.some((other) => !bystander.test(other.name) && needs(other, service));
+  const servers = built
+    .filter((service) => !bystander.test(service.name) || isUsed(service))
+    .map((service): Server => {
+      const sources = service.contexts.flatMap(sourcesOf);
+      const configs = configsOf(project, service, sources);
+      return { ...service, sources, configs, port: portOf(service, sources) };
+    });
+  const others = services.filter(({ name }) => !servers.some((server) => server.name === name));
+  const describe = ({ name, image, imageName }: Service): string =>
+    image === undefined ? `${name} is only an image (${imageName})` : `${name} does not seem to be a node`;
+  if (servers.length === 0)
+    throw new UsageError(
+      ['no service is a node that is built from this folder', ...others.map(describe)].join('; '),
+    );
+  for (const server of servers) {
+    const needed = others.find((other) => other.image === undefined && needs(server, other));
+    if (needed !== undefined)
+      throw new UsageError(
+        `${describe(needed)}, and ${server.name} needs it. To test a program together with a database, use defineTest (harness/docs/own-tests.md)`,
+      );
+    if (server.replicas !== 1) throw new UsageError(`${server.name} has replicas, which share one host name`);
+    if (server.port === 0)
+      throw new UsageError(`the port of ${server.name} is unknown. Add "expose" to the service`);
+  }
+  const stores = servers.flatMap((server) => server.stores);
+  const shared = stores.find((store, at) => stores.indexOf(store) !== at);
+  return {
+    servers,
+    notes: [
+      ...others.map((other) => `left out: ${describe(other)}`),
+      ...(shared === undefined
+        ? []
+        : [`the nodes do not share the volume ${shared}: each has its own folder`]),
+    ],
+  };
+}
+
+function settingsOf({ image: { env, entrypoint, command } }: Built): string {
+  return [...entrypoint, ...command, ...Object.entries(env).map(([name, value]) => `${name}=${value}`)].join(
+    '\n',
+  );
+}
+
+const configsMax = 10;
+
+/** The configuration files that its settings or sources name, with their absolute paths quoted as in a source. */
+function configsOf(project: Project, service: Built, sources: readonly string[]): readonly string[] {
+  const { image } = service;
+  const words = [settingsOf(service), ...sources].flatMap((text) => text.match(/[\w./-]+/g) ?? []);
+  const files = words
+    .filter((word) => /\.(ya?ml|json|toml|ini|conf)$/.test(word) && !/compose|package/.test(word))
+    .flatMap((name) => locate(project, image, posix.resolve(image.workdir, name)) ?? []);
+  return [...new Set(files)]
+    .slice(0, configsMax)
+    .flatMap((file) => orElse(() => [project.read(file).replaceAll(/(?<=[:=] ?)\/(?!\/)/g, '"/')], []));
+}
+
+function escaped(name: string): string {
+  return name.replaceAll(/[^\w]/g, '\\$&');
+}
+
+/** Matches the name where it stands for a host: in a URL, or before a port. */
+function asAddress(name: string): RegExp {
+  return new RegExp(`(?<=//)${escaped(name)}(?![\\w.-])|(?<![\\w.-])${escaped(name)}(?=:\\d)`, 'g');
+}
+
+/** Services that only observe the nodes. */
+const observer = /prometheus|grafana|jaeger|zipkin|otel|opentelemetry|loki|tempo/;
+
+function needs(server: Built, { name, names, imageName }: Service): boolean {
+  if (observer.test(imageName)) return false;
+  const settings = settingsOf(server);
+  const isDialled = (each: string): boolean =>
+    asAddress(each).test(settings) || new RegExp(`(HOST|ADDR)\\w*=${escaped(each)}$`, 'im').test(settings);
+  return server.dependsOn.includes(name) || names.some(isDialled);
+}
+
+function isLeader(server: Server): boolean {
+  const role =
+    /^(\w*(ROLE|TYPE|MODE)=(leader|primary|master)|(\w*IS_)?(LEADER|PRIMARY|MASTER)=(true|yes)|\w*IS_(LEADER|PRIMARY|MASTER)=1|--?role[=\n](leader|primary|master))$/im;
+  return leading.test(server.name) || role.test(settingsOf(server));
+}
+
+/** The port for clients; 0 if nothing names one. */
+function portOf(service: Built, sources: readonly string[]): number {
+  const settings = [
+    ...settingsOf(service).matchAll(
+      /^-*([\w-]*(?:port|addr|listen|bind|http)[\w-]*)[=\s](?:[\w.]*:)?(\d{2,5})$|(--port)[= ](\d{2,5})\b/gim,
+    ),
+  ].map(([, name, port, flag = '', given]) => ({ name: name ?? flag, port: Number(port ?? given) }));
+  const portsNamed = (pattern: RegExp): readonly number[] =>
+    settings.filter(({ name }) => pattern.test(name)).map(({ port }) => port);
+  const forPeers = portsNamed(/raft|rpc|gossip|peer|metric|internal|cluster|repl|udp|tcp/i);
+  const published = service.published.map(({ port }) => port);
+  const preferred = portsNamed(/http|api|client|rest|web/i);
+  const own = portsNamed(
+    /^-*((node|server|app|service|listen|flask_run)[-_])?(port|addr|address|listen|bind)$/i,
+  );
+  const declared = [
+    ...preferred.filter((port) => published.includes(port)),
+    ...own.filter((port) => published.includes(port)),
+    ...published,
+    ...preferred,
+    ...own,
+    ...service.image.exposed,
+  ];
+  const inSources = new Set(
+    sources.flatMap((source) =>
+      [
+        ...source.matchAll(
+          /(?:\bport ?= ?|\.listen\(|ListenAndServe\("[\d.]*:|Server\(\(['"][\d.]*['"], ?)(\d{2,5})\b/gi,
+        ),
+      ].map(([, port]) => Number(port)),
+    ),
+  );
+  return (
+    declared.find((port) => !forPeers.includes(port)) ??
+    declared[0] ??
+    (inSources.size === 1 ? [...inSources][0] : 0) ??
+    0
+  );
+}
+
+/** A process has one host name. Settings can be changed to use it, but sources cannot, so those decide. */
+function hostOf(server: Server, all: readonly Server[]): string {
+  if (server.usesHostNetwork) return 'localhost';
+  const settings = all.map(settingsOf).join('\n');
+  const uses = (name: string): number => settings.match(asAddress(name))?.length ?? 0;
+  const isListed = (name: string): boolean =>
+    all.some(
+      (other) =>
+        other !== server && new RegExp(`(?<![\\w.-])${escaped(name)}(?![\\w.-])`).test(settingsOf(other)),
+    );
+  const isInSources = (name: string): boolean =>
+    all.some(({ sources, configs }) =>
+      [...sources, ...configs].some((source) => asAddress(name).test(source)),
+    );
+  const mostUsed = server.names.toSorted((one, other) => uses(other) - uses(one))[0] ?? server.name;
+  return uses(mostUsed) > 0
+    ? mostUsed
+    : (server.names.find(isInSources) ?? server.names.find(isListed) ?? server.name);
+}
+
+/** Replaces the other addresses of each service, including its published ports, by the one that it has in a run. */
+function readdressed(launch: Launch, all: readonly Server[], hosts: readonly string[]): Launch {
+  const rewrite = (text: string): string =>
+    all.reduce((changed, { names, published }, at) => {
+      const host = hosts[at] ?? '';
+      const direct = published.reduce(
+        (sofar, { outer, port }) =>
+          sofar.replaceAll(new RegExp(`host\\.docker\\.internal:${outer}\\b`, 'g'), `${host}:${port}`),
+        changed,
+      );
+      return names.reduce((sofar, name) => sofar.replace(asAddress(name), () => host), direct);
+    }, text);
+  const env = Object.fromEntries(Object.entries(launch.env).map(([name, value]) => [name, rewrite(value)]));
+  return { ...launch, run: launch.run.map(rewrite), env };
+}
+
+/** What all processes have in common goes into `run` and `env`, and the rest into `processes`. */
+function commandsOf(
+  launches: readonly Launch[],
+  nodes: number,
+): Pick<Manifest, 'run' | 'proxy' | 'env' | 'processes'> {
+  const [run = [], proxyRun] = [launches[0]?.run, launches[nodes]?.run];
+  const isCommon = ([name, value]: [string, string]): boolean =>
+    launches.every(({ env }) => env[name] === value);
+  const common = Object.entries(launches[0]?.env ?? {}).filter(isCommon);
+  const haveOwnRun = launches.some(
+    (launch, at) => JSON.stringify(launch.run) !== JSON.stringify(at < nodes ? run : proxyRun),
+  );
+  const processes = launches.map((launch) => {
+    const own = Object.entries(launch.env).filter((entry) => !isCommon(entry));
+    return {
+      ...(haveOwnRun && { run: launch.run }),
+      ...(own.length > 0 && { env: Object.fromEntries(own) }),
+    };
+  });
+  return {
+    run,
+    ...(proxyRun !== undefined && { proxy: { count: launches.length - nodes, run: proxyRun } }),
+    ...(common.length > 0 && { env: Object.fromEntries(common) }),
+    ...(processes.some((own) => Object.keys(own).length > 0) && { processes }),
+  };
+}
+
+/** Undefined if `depends_on` agrees with the default: all nodes at once, then the proxies. */
+function startOrderOf(
+  [first, ...rest]: readonly Server[],
+  proxies: readonly Server[],
+): readonly StartGroup[] | undefined {
+  const head = first === undefined ? [] : [first];
+  const waits = (some: readonly Server[], others: readonly Server[]): boolean =>
+    some.some(({ dependsOn }) => others.some(({ name }) => dependsOn.includes(name)));
+  const nodes: readonly StartGroup[] = waits(rest, head)
+    ? ['leader', 'nodes']
+    : waits(head, rest)
+      ? ['nodes', 'leader']
+      : [];
+  const order: readonly StartGroup[] = waits([...head, ...rest], proxies) ? ['proxy', ...nodes] : nodes;
+  return order.length === 0 ? undefined : order;
+}

@@ -1,0 +1,52 @@
+/** The files of the project. Paths are relative to its folder, and nothing outside the folder is read. */
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { join, relative, resolve, sep } from 'node:path';
+import { orElse } from '../../base/orElse.ts';
+import { UsageError } from '../../contract/exit.ts';
+
+const fileBytesMax = 256 * 1024;
+
+export class Project {
+  readonly folder: string;
+
+  constructor(folder: string) {
+    this.folder = realpathSync(folder);
+  }
+
+  /** Undefined if the path leads out of the project. It need not exist. */
+  inside(base: string, path: string): string | undefined {
+    const given = resolve(this.folder, base, path);
+    const found = relative(
+      this.folder,
+      orElse(() => realpathSync(given), given),
+    );
+    return found.split(sep, 1)[0] === '..' || path.startsWith('~') ? undefined : found || '.';
+  }
+
+  /** Throws UsageError if the path leads out of the project. */
+  pathOf(base: string, path: string): string {
+    const found = this.inside(base, path);
+    if (found === undefined)
+      throw new UsageError(`${path} is outside ${this.folder}; run init on a folder that contains it`);
+    return found;
+  }
+
+  kindOf(path: string): 'file' | 'folder' | undefined {
+    const found = orElse(() => statSync(join(this.folder, path)), undefined);
+    return found?.isFile() === true ? 'file' : found?.isDirectory() === true ? 'folder' : undefined;
+  }
+
+  namesIn(path: string): readonly string[] {
+    return orElse(() => readdirSync(join(this.folder, path)).sort(), []);
+  }
+
+  /** Throws UsageError. */
+  read(path: string): string {
+    const file = join(this.folder, this.pathOf('.', path));
+    if (this.kindOf(path) !== 'file') throw new UsageError(`${path} does not exist`);
+    if (statSync(file).size > fileBytesMax) throw new UsageError(`${path} is larger than 256 KiB`);
+    return readFileSync(file, 'utf8')
+      .replace(/^\uFEFF/, '')
+      .replaceAll('\r\n', '\n');
+  }
+}

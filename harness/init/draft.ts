@@ -1,0 +1,146 @@
+/** The manifest before any trial: from the user's command, or from a compose file. */
+import { basename, resolve } from 'node:path';
+import { models } from '../../nodes/index.ts';
+import type { JsonObject } from '../base/json.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { Manifest } from '../contract/submission.ts';
+import { parseCommand } from '../targets/submission/commandText.ts';
+import { manifestProblems, manifestSchemaProblems } from '../targets/submission/manifest.ts';
+import { sourcesIn } from '../targets/submission/sources.ts';
+import { clusterOf } from './compose/cluster.ts';
+import { Project } from './compose/project.ts';
+import { findComposeFile, readServices } from './compose/services.ts';
+
+export interface InitSettings extends Partial<Pick<Manifest, 'model' | 'nodes' | 'ports' | 'hosts'>> {
+  /** Command lines, as typed in a shell. */
+  readonly run?: string;
+  readonly build?: string;
+  /** Used if there is no `run`. Relative to the program's folder. */
+  readonly compose?: string;
+  /** If undefined, the trial finds out. */
+  readonly inMemory?: boolean;
+}
+
+export interface Draft {
+  readonly manifest: Manifest;
+  readonly settings: InitSettings;
+  /** Where to look for routes. */
+  readonly sources: readonly string[];
+  /** The `RUN` steps of its Dockerfiles. */
+  readonly steps: readonly string[];
+  readonly notes: readonly string[];
+}
+
+export function composeFileIn(folder: string): string | undefined {
+  return findComposeFile(new Project(folder));
+}
+
+/** Throws UsageError. */
+export function draftOf(folder: string, settings: InitSettings): Draft {
+  const { run, compose = '' } = settings;
+  if (run !== undefined) {
+    const sources = sourcesIn(folder);
+    const { model = likelyModel(sourcesFor(folder, parseCommand(run).command, sources), false) } = settings;
+    return {
+      manifest: draftManifest(folder, { ...settings, model, run }),
+      settings,
+      sources,
+      steps: [],
+      notes: [],
+    };
+  }
+  if ((settings.nodes ?? settings.ports ?? settings.hosts) !== undefined)
+    throw new UsageError(
+      `--nodes, --ports and --hosts need --run; without it, ${compose} describes the nodes`,
+    );
+  try {
+    return composeDraft(folder, compose, settings);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new UsageError(
+      `${compose}: ${error.message}\nNothing was written. To start the nodes with a command of your own, pass --run`,
+    );
+  }
+}
+
+function composeDraft(folder: string, file: string, settings: InitSettings): Draft {
+  const project = new Project(folder);
+  const fromShell = new Set<string>();
+  const shell = (name: string): string | undefined => {
+    if (name === 'PWD') return '.';
+    if (!Object.hasOwn(process.env, name)) return undefined;
+    fromShell.add(name);
+    return process.env[name];
+  };
+  const { fields, compile, arrange, sources, hasLeader, steps, notes } = clusterOf(
+    project,
+    readServices(project, project.pathOf('.', file), shell),
+  );
+  const {
+    model = likelyModel(sourcesFor(folder, fields.run, sources), hasLeader),
+    build,
+    inMemory,
+  } = settings;
+  const script = [...(build === undefined ? compile : [`(${build})`]), ...arrange].join(' && ');
+  const manifest = checked({
+    ...{ name: basename(resolve(folder)), model },
+    ...(inMemory === true && { durable: false }),
+    ...(script !== '' && { build: buildCommand(arrange.length === 0 ? (build ?? script) : script) }),
+    ...fields,
+  });
+  const shellNotes =
+    fromShell.size === 0 ? [] : [`taken from your environment: ${[...fromShell].join(', ')}`];
+  return { manifest, settings, sources, steps, notes: [...notes, ...shellNotes] };
+}
+
+/** A folder may hold several versions of a program. Raft in the others says nothing about a script that never names it. */
+function sourcesFor(folder: string, command: readonly string[], all: readonly string[]): readonly string[] {
+  const scripts = command
+    .join(' ')
+    .split(' ')
+    .filter((word) => /^[\w-]+\.\w+$/.test(word));
+  const named = scripts.flatMap((script) => sourcesIn(resolve(folder, script)));
+  return named.length === 0 || named.some((source) => /raft|vote|syncobj/i.test(source)) ? all : named;
+}
+
+/** A program that imports one of these has no elections in its own sources. */
+const raftLibrary =
+  /hashicorp\/raft"|etcd[\w./-]*\/raft(\/v\d)?"|lni\/dragonboat|^(from|import) (pysyncobj|raftos)\b|^import (org\.apache\.ratis|com\.alipay\.sofa\.jraft)\.|^use (openraft|async_raft)::/m;
+
+function likelyModel(sources: readonly string[], hasLeader: boolean): string {
+  const mentions = (pattern: RegExp): boolean => sources.some((source) => pattern.test(source));
+  if (mentions(raftLibrary)) return 'raft';
+  if (mentions(/request.?vote|voted.?for/i) && mentions(/append.?entr|commit.?index/i)) return 'raft';
+  return hasLeader ? 'leader-follower' : 'eventual';
+}
+
+/** Throws UsageError. */
+export function draftManifest(
+  folder: string,
+  settings: InitSettings & { readonly model: string; readonly run: string },
+): Manifest {
+  const { model, ports, hosts, nodes = ports?.length, build, inMemory } = settings;
+  const { command, env } = parseCommand(settings.run);
+  return checked({
+    ...{ name: basename(resolve(folder)), model, ...(nodes !== undefined && { nodes }) },
+    ...(inMemory === true && { durable: false }),
+    ...(build !== undefined && { build: buildCommand(build) }),
+    run: command,
+    ...(Object.keys(env).length > 0 && { env }),
+    ...(hosts && { hosts }),
+    ...(ports && { ports }),
+  });
+}
+
+function checked(manifest: Manifest): Manifest {
+  const malformed = manifestSchemaProblems(manifest as unknown as JsonObject);
+  const problems = malformed.length > 0 ? malformed : manifestProblems(manifest, models);
+  if (problems.length > 0) throw new UsageError(problems.join('\n  '));
+  return manifest;
+}
+
+/** `env` in submission.json applies only to the nodes. */
+function buildCommand(text: string): readonly string[] {
+  const { command, env } = parseCommand(text);
+  return Object.keys(env).length === 0 ? command : ['sh', '-c', text];
+}

@@ -1,0 +1,177 @@
+/** `ordeal init`: tries a draft of submission.json, and writes what the trial confirmed. */
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { JsonObject } from '../base/json.ts';
+import { orElse } from '../base/orElse.ts';
+import { Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
+import type { Manifest } from '../contract/submission.ts';
+import { formatJson } from '../run/preflight/problem.ts';
+import { whyNoNamespaces } from '../runtime/netns/machine.ts';
+import { manifestName } from '../targets/submission/manifestFile.ts';
+import { adapterTemplate } from './adapterTemplate.ts';
+import { candidatesIn } from './candidates.ts';
+import { conclude, type Conclusion } from './conclusion.ts';
+import type { Draft } from './draft.ts';
+import type { Findings } from '../contract/initTrial.ts';
+import { askWorker, runInWorker } from '../engine/worker.ts';
+
+export interface InitResult extends Conclusion {
+  /** The name of the adapter to fill in. */
+  readonly adapter?: string;
+}
+
+/** Each run reveals the first mistake of each operation: its route, then its body or its result. */
+const runsMax = 6;
+const stepsShownMax = 8;
+
+/** The path of the file to write. Throws UsageError. */
+export function manifestToCreate(folder: string, isForced: boolean): string {
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new UsageError(`${resolve(folder)} is not a folder`);
+  const file = resolve(folder, manifestName);
+  if (lstatSync(file, { throwIfNoEntry: false }) !== undefined && !isForced)
+    throw new UsageError(`${file} exists already. Use --force to replace it`);
+  return file;
+}
+
+/** Writes the manifest whatever the trial shows, but without any field that it did not confirm. Throws Interrupted. */
+export async function tryAndWrite(folder: string, draft: Draft, signal: AbortSignal): Promise<InitResult> {
+  const conclusion = await tryDraft(folder, draft, signal);
+  if (signal.aborted) throw new Interrupted('interrupted; nothing was written');
+  const { manifest, gap } = conclusion;
+  const adapter = gap && writeAdapter(folder, adapterTemplate(gap, manifest.model === 'crdt'));
+  const file = join(folder, manifestName);
+  // It may be a link to another of the user's files.
+  rmSync(file, { force: true });
+  writeManifest(file, { ...manifest, ...(adapter && { client: adapter }) });
+  return { ...conclusion, ...(adapter && { adapter }) };
+}
+
+function writeManifest(file: string, manifest: Manifest): void {
+  writeFileSync(file, `${formatJson(manifest as unknown as JsonObject)}\n`);
+}
+
+/** Takes the first name that is free, or that has this text already. */
+function writeAdapter(folder: string, text: string): string {
+  for (let number = 1; ; number++) {
+    const name = number === 1 ? 'adapter.mjs' : `adapter-${number}.mjs`;
+    const file = join(folder, name);
+    if (lstatSync(file, { throwIfNoEntry: false }) === undefined) writeFileSync(file, text, { flag: 'wx' });
+    if (
+      orElse(
+        () => statSync(file).size === Buffer.byteLength(text) && readFileSync(file, 'utf8') === text,
+        false,
+      )
+    )
+      return name;
+  }
+}
+
+/** The settings of a trial. Its manifest is a file of its own. */
+type TrialSettings = RunSettings & { readonly manifest: string; readonly out: string };
+
+async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
+  const { manifest } = draft;
+  const why = whyNoNamespaces();
+  if (why !== null && manifest.hosts !== undefined)
+    return {
+      manifest,
+      notes: [],
+      failure: `the program was not tried, because only namespaces keep it from other hosts, and ${why}`,
+    };
+  const runs = resolve(folder, 'runs');
+  const hadRuns = existsSync(runs);
+  mkdirSync(runs, { recursive: true });
+  const out = mkdtempSync(join(runs, 'init-'));
+  const settings = {
+    submission: folder,
+    manifest: join(out, manifestName),
+    out,
+    ...(why === null && { network: 'netns' }),
+  };
+  let keepsLogs = false;
+  try {
+    const { notes, ...conclusion } = await tryIn(settings, draft, signal);
+    keepsLogs = conclusion.failure !== undefined;
+    const unconfined = why === null ? [] : [`the trial could reach other hosts, because ${why}`];
+    return {
+      ...conclusion,
+      notes: [...notes, ...unconfined, ...(keepsLogs ? [`the logs of the trial are in ${out}`] : [])],
+    };
+  } finally {
+    if (!keepsLogs) rmSync(out, { recursive: true, force: true });
+    if (!hadRuns) orElse(() => rmdirSync(runs), undefined);
+  }
+}
+
+async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
+  const { manifest, sources, steps } = draft;
+  if (manifest.model === 'crdt') return followSuggestions(settings, manifest, signal);
+  writeManifest(settings.manifest, manifest);
+  const { build, inMemory } = draft.settings;
+  const trial = {
+    folder: settings.out,
+    candidates: candidatesIn(sources),
+    mayDownload: build !== undefined,
+    kills: inMemory === undefined,
+  };
+  try {
+    const findings = (await askWorker({ ...settings, faults: 'none' }, { signal }, trial)) as Findings;
+    const isGrpc = findings.kind === 'unmapped' && findings.speaksGrpc;
+    if (isGrpc) return await followSuggestions(settings, manifest, signal);
+    const conclusion = conclude(draft, findings);
+    if (findings.kind === 'mapped' || manifest.proxy === undefined || manifest.clients !== undefined)
+      return conclusion;
+    // The proxy may be a controller that clients do not talk to.
+    const out = join(settings.out, 'direct');
+    const direct = await tryIn(
+      { ...settings, out },
+      { ...draft, manifest: { ...manifest, clients: 'nodes' } },
+      signal,
+    );
+    return direct.failure === undefined ? direct : conclusion;
+  } catch (error) {
+    if (!(error instanceof ProgramError)) throw error;
+    const skipped = [
+      'init does not execute the RUN steps of a Dockerfile. Install what the program needs, or pass --build:',
+      ...steps.slice(0, stepsShownMax).map((step) => step.replaceAll(/\s+/g, ' ').slice(0, 150)),
+    ];
+    return {
+      manifest,
+      notes: [],
+      failure: [error.message, ...(steps.length > 0 ? [skipped.join('\n  ')] : [])].join('\n'),
+    };
+  }
+}
+
+/** Counters and gRPC services have no routes for keys. They get the changes that make a directed test pass. */
+async function followSuggestions(
+  settings: TrialSettings,
+  draft: Manifest,
+  signal: AbortSignal,
+): Promise<Conclusion> {
+  const test = draft.model === 'crdt' ? 'count-and-read' : 'write-and-read';
+  const tried = new Set<string>();
+  for (let manifest = draft; ;) {
+    tried.add(JSON.stringify(manifest));
+    writeManifest(settings.manifest, manifest);
+    const { problem, valid, reasons, warnings } = await runInWorker({ ...settings, test }, { signal });
+    if (problem === undefined && valid === true) return { manifest, notes: warnings };
+    manifest = { ...manifest, ...problem?.suggestion };
+    if (!tried.has(JSON.stringify(manifest)) && tried.size < runsMax) continue;
+    const failure = problem?.explanation ?? [...reasons, ...warnings].join('\n  ');
+    const hasStarted = problem?.kind !== 'build' && problem?.kind !== 'start';
+    return { manifest: draft, notes: [], failure, ...(hasStarted && { gap: 'operations' }) };
+  }
+}

@@ -1,0 +1,255 @@
+/**
+ * Searches for a program's write and read. A guess costs nothing, since a pair is kept only if the clients of a run
+ * would read back what they wrote with it.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { NodeId } from '../base/ids.ts';
+import { fieldsOf, isObject, type Json } from '../base/json.ts';
+import { withNumbers } from '../client/foreignResponses.ts';
+import type { ApiOperation, ApiProfile } from '../contract/apiProfile.ts';
+import type { ApiOverrides } from '../contract/submission.ts';
+import { classify, type Rejection } from '../run/preflight/classify.ts';
+import { leavesOf } from '../run/preflight/guesses.ts';
+import type { Candidates, Request } from '../contract/initTrial.ts';
+import type { Unmapped } from '../contract/initTrial.ts';
+import type { Probe, Prober } from './prober.ts';
+
+export interface Mapping {
+  readonly api: ApiOverrides;
+  readonly profile: ApiProfile;
+  /** A node that accepts writes. */
+  readonly node: NodeId;
+  readonly slowestMs: number;
+}
+
+interface Pair {
+  readonly write: ApiOperation;
+  readonly read: ApiOperation;
+  readonly hasStringValues: boolean;
+}
+
+/** How long an acknowledged write may take to show. */
+const showMs = 3000;
+/** Nodes may be electing a leader while they respond as if they understood nothing. */
+const patienceMinMs = 4000;
+const exchangesMax = 6;
+const notYet = /leader|l[ií]der|primary|qu[oó]rum|majorit|elect|ready|unavailable/i;
+
+export class MappingSearch {
+  private readonly prober: Prober;
+  private readonly base: ApiProfile;
+  private readonly writes: readonly Request[];
+  private readonly reads: readonly Request[];
+  /** The first write to each route with each status. */
+  private readonly seen = new Map<string, Probe>();
+  private mayBeStarting = false;
+
+  /** `base` is the API that the manifest describes, which is tried first. */
+  constructor(prober: Prober, base: ApiProfile, { writes, reads }: Candidates) {
+    this.prober = prober;
+    this.base = base;
+    const { write, read } = base.operations;
+    this.writes = [...(write ? [write] : []), ...writes];
+    this.reads = [...(read ? [read] : []), ...reads];
+  }
+
+  async find(readyMs: number): Promise<Mapping | Unmapped> {
+    const startMs = performance.now();
+    const elapsedMs = (): number => performance.now() - startMs;
+    for (let round = 0; round < 2 || elapsedMs() < (this.mayBeStarting ? readyMs : patienceMinMs); round++) {
+      this.mayBeStarting = false;
+      const found = await this.round(round === 0 ? 100 : 500, () => elapsedMs() > 3 * readyMs);
+      if (found !== undefined) return found;
+      if (this.speaksGrpc()) break;
+      await sleep(300);
+    }
+    const routed = [...this.seen.values()].filter((probe) => !lacksRoute(probe));
+    const telling = routed.length > 0 ? routed : [...this.seen.values()];
+    return {
+      kind: 'unmapped',
+      speaksGrpc: this.speaksGrpc(),
+      exchanges: telling.slice(0, exchangesMax).map(describe),
+    };
+  }
+
+  private speaksGrpc(): boolean {
+    return [...this.seen.values()].some((probe) => adviceOn(probe, this.base).transport === 'grpc');
+  }
+
+  private async round(waitMs: number, isOver: () => boolean): Promise<Mapping | undefined> {
+    // Routes that need no further request in this round, by node.
+    const closed = new Set<string>();
+    for (const write of this.writes)
+      for (const hasStringValues of this.valueTypesFor(write))
+        for (const node of this.prober.entrances) {
+          const route = `${write.method} ${write.path.split('?', 1)[0]}`;
+          if (isOver()) return undefined;
+          if (closed.has(`${node} ${route}`)) continue;
+          const [key, value] = [this.prober.newKey(), this.prober.newValue()];
+          const profile = this.profileOf({ write, read: write, hasStringValues });
+          const probe = await this.prober.write(profile, node, key, value);
+          if (!this.seen.has(`${route} ${statusOf(probe)}`))
+            this.seen.set(`${route} ${statusOf(probe)}`, probe);
+          const isEarly = !lacksRoute(probe) && (statusOf(probe) === 503 || notYet.test(textOf(probe)));
+          this.mayBeStarting ||=
+            isEarly || probe.response.kind === 'timeout' || probe.response.kind === 'refused';
+          if (lacksRoute(probe) || (isEarly && probe.outcome.kind !== 'ok')) closed.add(`${node} ${route}`);
+          const accepted = accepting(write, probe, profile);
+          if (accepted === undefined) continue;
+          const found = await this.complete({ write: accepted, hasStringValues }, node, [key, value], waitMs);
+          if (found !== undefined) return found;
+          break;
+        }
+    return undefined;
+  }
+
+  /** A program that takes any type may still pass it on as a string. A bare body would keep a string's quotes. */
+  private valueTypesFor(write: Request): readonly boolean[] {
+    if (write.body === undefined) return [false];
+    return write === this.base.operations.write || typeof write.body === 'string'
+      ? [false, true]
+      : [true, false];
+  }
+
+  /** Looks for a read that returns the value of an accepted write. */
+  private async complete(
+    half: Omit<Pair, 'read'>,
+    node: NodeId,
+    [key, value]: readonly [string, number],
+    waitMs: number,
+  ): Promise<Mapping | undefined> {
+    for (const pauseMs of [0, waitMs]) {
+      await sleep(pauseMs);
+      for (const request of this.reads) {
+        const probe = await this.prober.read(this.profileOf({ ...half, read: request }), node, key);
+        const result = pathOf(value, probe);
+        if (result === undefined) continue;
+        const isSame = (request as ApiOperation).result === result;
+        const read = isSame ? request : { ...request, result };
+        const pair = await this.withMissingKeys({ ...half, read }, node, key);
+        const slowestMs = pair && (await this.readsBack(this.profileOf(pair), node));
+        if (pair !== undefined && slowestMs !== undefined)
+          return { api: this.overridesFor(pair), profile: this.profileOf(pair), node, slowestMs };
+      }
+    }
+    return undefined;
+  }
+
+  /** Adds what tells a value from a missing key. Undefined if a key that was never written seems to have a value. */
+  private async withMissingKeys(pair: Pair, node: NodeId, written: string): Promise<Pair | undefined> {
+    const profile = this.profileOf(pair);
+    const read = accepting(pair.read, await this.prober.read(profile, node, written), profile);
+    if (read === undefined) return undefined;
+    const missing = await this.prober.read(this.profileOf({ ...pair, read }), node, this.prober.newKey());
+    const body = fieldsOf(
+      missing.response.kind === 'answer' && statusOf(missing) === 200 ? missing.response.body : null,
+    );
+    if (missing.outcome.kind === 'ok') return missing.outcome.result === null ? { ...pair, read } : undefined;
+    const { status } = body;
+    const saysMissing =
+      typeof status === 'string' && /^(key.?)?(not.?found|miss(ing)?|absent)$/i.test(status);
+    return {
+      ...pair,
+      read: saysMissing ? { ...read, answers: { ...read.answers, nothing: { status } } } : read,
+    };
+  }
+
+  /**
+   * Two keys and an overwrite, so that neither an echo, a constant nor a single register passes. Returns the time of the
+   * slowest request, or undefined.
+   */
+  private async readsBack(profile: ApiProfile, node: NodeId): Promise<number | undefined> {
+    const [first, second] = [this.prober.newKey(), this.prober.newKey()];
+    const expected = new Map<string, number>();
+    let slowestMs = 0;
+    const succeeds = async (probing: Promise<Probe>, result: Json): Promise<boolean> => {
+      const { outcome, tookMs } = await probing;
+      slowestMs = Math.max(slowestMs, tookMs);
+      return outcome.kind === 'ok' && outcome.result === result;
+    };
+    for (const key of [first, second, first]) {
+      const value = this.prober.newValue();
+      expected.set(key, value);
+      if (!(await succeeds(this.prober.write(profile, node, key, value), null))) return undefined;
+      for (const [each, latest] of expected)
+        if (
+          !(await this.prober.eventually(showMs, () =>
+            succeeds(this.prober.read(profile, node, each), latest),
+          ))
+        )
+          return undefined;
+    }
+    return slowestMs;
+  }
+
+  private profileOf({ write, read, hasStringValues }: Pair): ApiProfile {
+    return { ...this.base, hasStringValues, operations: { write, read } };
+  }
+
+  private overridesFor(pair: Pair): ApiOverrides {
+    const { operations } = this.base;
+    const changed = (['read', 'write'] as const).filter((kind) => pair[kind] !== operations[kind]);
+    const isOwnApi = changed.some((kind) => pair[kind].path !== operations[kind]?.path);
+    // Nothing shows that a program with other routes has these.
+    const untried = isOwnApi ? (['cas', 'delete', 'txn'] as const).filter((kind) => kind in operations) : [];
+    const overrides = changed.map((kind) => {
+      const { siblings: _siblings, ...operation } = pair[kind];
+      return [
+        kind,
+        { ...operation, ...(operations[kind]?.body !== undefined && { body: operation.body ?? null }) },
+      ] as const;
+    });
+    return {
+      ...(pair.hasStringValues && { values: 'string' }),
+      ...(changed.length > 0 && {
+        operations: Object.fromEntries([...overrides, ...untried.map((kind) => [kind, null] as const)]),
+      }),
+    };
+  }
+}
+
+function adviceOn(probe: Probe, profile: ApiProfile): Pick<Rejection, 'fix' | 'transport'> {
+  const found = classify({ ...probe, written: [] }, profile, probe.response, () => '');
+  return 'why' in found ? found : {};
+}
+
+/** The operation, with any rule that this response needs to count as a success. Undefined if it is not one. */
+function accepting(operation: ApiOperation, probe: Probe, profile: ApiProfile): ApiOperation | undefined {
+  if (probe.outcome.kind === 'ok') return operation;
+  const { statuses, answers } = adviceOn(probe, profile).fix ?? {};
+  return statuses ? { ...operation, statuses } : answers ? { ...operation, answers } : undefined;
+}
+
+/** Where the response has the value. A program may also list what each replica returned, further down. */
+function pathOf(value: number, { response }: Probe): string | undefined {
+  if (response.kind !== 'answer' || response.status >= 300) return undefined;
+  const { body } = response;
+  if (!isObject(body)) return withNumbers('read', body ?? null) === value ? '' : undefined;
+  const paths = leavesOf(body).flatMap((leaf) =>
+    withNumbers('read', leaf.value) === value ? [leaf.path] : [],
+  );
+  return paths.toSorted((one, other) => one.split('.').length - other.split('.').length)[0];
+}
+
+function statusOf({ response }: Probe): number | string {
+  return response.kind === 'answer' ? response.status : response.kind;
+}
+
+function lacksRoute(probe: Probe): boolean {
+  return [404, 405, 501].includes(Number(statusOf(probe)));
+}
+
+function textOf({ response }: Probe): string {
+  if (response.kind !== 'answer') return response.kind === 'broken' ? response.why : '';
+  return response.raw?.text ?? JSON.stringify(response.body);
+}
+
+function describe(probe: Probe): string {
+  const { method, path, body } = probe.request;
+  const text = textOf(probe)
+    .replaceAll(/<[^<>]*>/g, ' ')
+    .replaceAll(/\s+/g, ' ')
+    .trim()
+    .slice(0, 100);
+  return `${method} ${path}${body === undefined ? '' : ` ${JSON.stringify(body)}`} → ${statusOf(probe)} ${text}`.trim();
+}

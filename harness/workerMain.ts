@@ -1,0 +1,77 @@
+/** The worker process: executes the one run that it is sent, reports back, and exits. See engine/worker.ts. */
+import { HookOverdue, UsageError } from './contract/exit.ts';
+import type { RunProgress, RunResult } from './contract/runOptions.ts';
+import { runOnHost, serveHostJobs } from './runtime/netns/hostJobs.ts';
+import { isolatedCommand } from './runtime/netns/isolation.ts';
+import { whyNoNamespaces, whyNoSandbox } from './runtime/netns/machine.ts';
+import { systemPath } from './runtime/netns/systemPath.ts';
+import { noteUncaught } from './runtime/userCode.ts';
+import { dieWithParent, exitWithGroup, reportToParent } from './runtime/watch/processWatch.ts';
+import { needsHostNetwork, networkFor } from './targets/index.ts';
+import type { Findings } from './contract/initTrial.ts';
+import { askWorker } from './engine/worker.ts';
+import {
+  overdueDescriptor,
+  serializeError,
+  type FromWorker,
+  type RunRequest,
+  type ToWorker,
+} from './engine/workerProtocol.ts';
+
+const stop = new AbortController();
+
+/** A run in namespaces needs a second worker. This one stays on the host's network to run builds for it. */
+async function serve({
+  settings: given,
+  launcher,
+  isIsolated,
+  trial,
+}: RunRequest): Promise<RunResult | Findings> {
+  const settings = { ...given, network: networkFor(given) };
+  const context = { signal: stop.signal, onProgress, launcher };
+  if (isIsolated || settings.network !== 'netns') {
+    const inside = { ...context, ...(isIsolated && { runOnHost }) };
+    if (trial !== undefined) return (await import('./init/trial.ts')).tryProgram(settings, trial, inside);
+    return (await import('./engine/run.ts')).run(settings, inside);
+  }
+  const why = settings.sandbox === true ? whyNoSandbox() : whyNoNamespaces();
+  if (why !== null)
+    throw new UsageError(
+      `--network netns${settings.sandbox === true ? ' --sandbox' : ''} is unavailable: ${why}`,
+    );
+  const isolation = { wrap: isolatedCommand, serve: serveHostJobs };
+  try {
+    return await askWorker(settings, { ...context, isolation, env: { PATH: systemPath() } }, trial);
+  } catch (error) {
+    // Loading the file again would only miss the deadline again.
+    if (error instanceof HookOverdue) throw error;
+    if (!(error instanceof UsageError && (await needsHostNetwork(given)))) throw error;
+    return (await import('./engine/run.ts')).run({ ...given, network: 'loopback' }, context);
+  }
+}
+
+function onProgress(progress: RunProgress): void {
+  process.send?.({ kind: 'progress', progress } satisfies FromWorker, () => undefined);
+}
+
+/** Exits explicitly, because a user's system definition may have left connections open. */
+function finish(message: FromWorker): void {
+  process.send?.(message, () => process.exit(0));
+}
+
+function fail(error: unknown): void {
+  finish({ kind: 'error', error: serializeError(error) });
+}
+
+reportToParent(overdueDescriptor);
+dieWithParent(process.ppid);
+process.on('message', (message: ToWorker) => {
+  if (message.kind === 'abort') stop.abort();
+  if (message.kind === 'run') serve(message).then((result) => finish({ kind: 'result', result }), fail);
+});
+process.on('uncaughtException', (error) => noteUncaught(error) || fail(error));
+// A batch scheduler or service manager signals every process, not only our parent.
+for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => stop.abort());
+// The supervisor then kills the nodes. The parent may have died while this program was loading.
+process.on('disconnect', exitWithGroup);
+if (!process.connected) exitWithGroup();

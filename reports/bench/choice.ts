@@ -1,0 +1,42 @@
+/** Determines what a benchmarked subject guarantees. Shared by the recommendations and the report's controls. */
+import type { Guarantee } from '../../harness/contract/guarantee.ts';
+import type { SubjectResults } from '../../harness/contract/bench.ts';
+import { isBroken, measurementsOf, wasLinearizable } from './findings.ts';
+import type { Validity } from '../../harness/contract/verdict.ts';
+import { implies } from '../../harness/verdict/levels.ts';
+
+const freshShare = 0.999;
+
+/** The second recommendation requires fresh reads this long after a write. */
+export const recommendedFreshAfterMs = 10;
+
+export function claims({ claim }: SubjectResults, level: Guarantee): boolean {
+  return claim.guarantees.some((claimed) => implies(claimed, level));
+}
+
+/** Runs without a violation prove nothing, so the subject must also claim linearizability. */
+export function isLinearizable(results: SubjectResults): Validity {
+  return !isBroken(results) && claims(results, 'linearizable') && wasLinearizable(results);
+}
+
+/**
+ * Whether 99.9% of reads are fresh `afterMs` after a write. A thousand fresh reads are too few to show that, so they
+ * count only if the prediction agrees or the subject claims to be regular (a regular register returns the last
+ * acknowledged write or a later one). Likewise, a slightly lower share counts against it only if the prediction is
+ * lower too.
+ */
+export function isFresh(results: SubjectResults, afterMs: number): Validity {
+  if (isBroken(results)) return false;
+  const isRegular =
+    claims(results, 'regular') && measurementsOf(results).some(({ verdict }) => verdict.valid === true);
+  const verdicts = measurementsOf(results).flatMap(({ staleness }): Validity[] => {
+    const point = staleness?.fresh.find((one) => one.afterMs === afterMs);
+    if (!point || point.reads === 0) return [];
+    const isPredictedStale = point.fresh < freshShare && (point.predicted ?? 1) < freshShare;
+    if (point.high < freshShare || isPredictedStale) return [false];
+    const isExpected = isRegular || (point.predicted ?? 0) >= freshShare;
+    return [point.low >= freshShare || (point.fresh >= freshShare && isExpected) || 'unknown'];
+  });
+  if (verdicts.includes(false)) return false;
+  return verdicts.includes(true) || (verdicts.length === 0 && isRegular) || 'unknown';
+}

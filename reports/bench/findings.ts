@@ -1,0 +1,99 @@
+/**
+ * Conclusions from a subject's benchmark results, shared by the recommendations, HTML report, terminal output and
+ * exit code.
+ */
+import type {
+  FailureResults,
+  Measured,
+  BenchSubject,
+  SubjectResults,
+  Times,
+} from '../../harness/contract/bench.ts';
+import type { Validity } from '../../harness/contract/verdict.ts';
+
+/** The primary mode for comparisons: virtual time, unless more subjects were measured on real processes. */
+export function primaryMode(subjects: readonly SubjectResults[]): 'sim' | 'real' {
+  const measured = (mode: 'sim' | 'real'): number => subjects.filter((subject) => subject[mode]).length;
+  return measured('real') > measured('sim') ? 'real' : 'sim';
+}
+
+export function measurementsOf({ sim, real }: SubjectResults): readonly Measured[] {
+  return [sim, real].filter((measured) => measured !== undefined);
+}
+
+/** Whether the subject violated its claim in either mode, which makes its other metrics meaningless. */
+export function isBroken(results: SubjectResults): boolean {
+  return measurementsOf(results).some(({ verdict }) => verdict.valid === false);
+}
+
+/** False if either mode found a violation, otherwise true if either mode reached a verdict. */
+export function wasLinearizable(results: SubjectResults): Validity {
+  const verdicts = measurementsOf(results).map(({ verdict }) => verdict.linearizable);
+  return !verdicts.includes(false) && (verdicts.includes(true) || 'unknown');
+}
+
+/**
+ * The share of offered operations that did not succeed, which latencies do not reflect. Null if none were offered.
+ */
+export function failedShare({ count, errors, dropped }: Times): number | null {
+  const all = count + errors + dropped;
+  return all === 0 ? null : (errors + dropped) / all;
+}
+
+/** At or above this share of failures, latencies must be shown together with the share. */
+export const failedShareMax = 0.01;
+
+/**
+ * The single-node failure that stops the most, or else interrupts the longest. `node-down` spares the leader, so
+ * `leader-killed` is considered too. Undefined if neither was measured.
+ */
+export function worstNodeDown({ failures }: Pick<Measured, 'failures'>): FailureResults | undefined {
+  return failures
+    .filter(({ failure }) => failure !== 'minority-cut')
+    .sort(
+      (a, b) =>
+        stoppedBy(b).length - stoppedBy(a).length ||
+        interruptionMs(b) - interruptionMs(a) ||
+        a.available.all - b.available.all,
+    )[0];
+}
+
+/** How many nodes were down or cut off at once while both reads and writes continued. 0 if that was not measured. */
+export function failuresSurvived(measured: Pick<Measured, 'failures'>, nodes: number): number {
+  const down = worstNodeDown(measured);
+  if (down === undefined || stoppedBy(down).length > 0) return 0;
+  const cut = measured.failures.find(({ failure }) => failure === 'minority-cut');
+  return cut && stoppedBy(cut).length === 0 ? Math.floor((nodes - 1) / 2) : 1;
+}
+
+/** The options that make the quorum model read and write in one round trip, as Dynamo and Cassandra do. */
+export const oneRoundOptions = { readRepair: 'off', timestamps: 'wall' } as const;
+
+/** Null for other models, and for quorums that mix the two protocols. */
+export function protocolOf({ model, options }: BenchSubject): 'one-round' | 'ABD' | null {
+  const { timestamps = 'logical', readRepair = 'sync' } = options;
+  if (model !== 'quorum') return null;
+  if (timestamps === 'logical') return readRepair === 'sync' ? 'ABD' : null;
+  return readRepair === 'sync' ? null : 'one-round';
+}
+
+/** The operations that went on failing while the failure lasted. An interruption that ends, such as an election, is not a stop. */
+export function stoppedBy({
+  steady,
+  available,
+  recoveredMs,
+}: FailureResults): readonly ('reads' | 'writes')[] {
+  if (steady) return steady.stopped;
+  // Earlier files have only totals, which include the interruption. Their recovery time overlooks a rare kind of
+  // operation that never succeeded.
+  const shareMin = recoveredMs === null ? 0.5 : 0.05;
+  return [
+    ...(available.read < shareMin ? (['reads'] as const) : []),
+    ...(available.write < shareMin ? (['writes'] as const) : []),
+  ];
+}
+
+/** How long the operations that survive a failure were interrupted. 0 if an earlier file does not say. */
+export function interruptionMs({ steady, recoveredMs }: FailureResults): number {
+  return steady?.afterMs ?? recoveredMs ?? 0;
+}

@@ -1,0 +1,119 @@
+import assert from 'node:assert/strict';
+import { nodeId } from '../../../harness/base/ids.ts';
+import { fieldsOf } from '../../../harness/base/json.ts';
+import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
+import type { WireRequest } from '../../../harness/contract/wire.ts';
+import { candidatesIn } from '../../../harness/init/candidates.ts';
+import { MappingSearch } from '../../../harness/init/mapping.ts';
+import { Prober } from '../../../harness/init/prober.ts';
+import { outcomeOf } from '../../../harness/runtime/process/httpClient.ts';
+import type { RunningCluster } from '../../../harness/targets/systemUnderTest.ts';
+
+describe('the requests that init tries', () => {
+  const cases: Readonly<Record<string, readonly [source: string, write: string, read: string]>> = {
+    Flask: [
+      "@app.route('/kv/<k>', methods=['GET', 'PUT'])\ndef kv(k):\n  store[k] = request.json['val']",
+      'PUT /kv/{key} {"val":"{value}"}',
+      'GET /kv/{key}',
+    ],
+    FastAPI: [
+      `class Item(BaseModel):\n  name: str\n  content: str\nr = APIRouter(prefix="/items")\n@r.post("")\n@r.get(\n  "/{name}")`,
+      'POST /items {"name":"{key}","content":"{value}"}',
+      'GET /items/{key}',
+    ],
+    'http.server': [
+      "def do_GET(self):\n  if parts[0] == 'kv':\ndef do_PUT(self):\n  if self.path.startswith('/kv/'):",
+      'PUT /kv/{key} "{value}"',
+      'GET /kv/{key}',
+    ],
+    Express: [
+      "app.use('/api', router);\nrouter.post('/put', (req) => {\nconst { k, v } = req.body;\nrouter.get('/get', (req) => req.query.k",
+      'POST /api/put {"k":"{key}","v":"{value}"}',
+      'GET /api/get?k={key}',
+    ],
+    Go: [
+      'http.HandleFunc("/set", func(w http.ResponseWriter, r *http.Request) {\nmux.HandleFunc("GET /v1/{id}", get)\nr.URL.Query().Get("key")\nr.FormValue("value")',
+      'POST /set?key={key}&value={value}',
+      'GET /v1/{key}',
+    ],
+  };
+  const linesOf = (source: string, kind: 'writes' | 'reads'): readonly string[] =>
+    candidatesIn([source])[kind].map(({ method, path, body }) =>
+      `${method} ${path} ${JSON.stringify(body) ?? ''}`.trim(),
+    );
+
+  for (const [name, [source, write, read]] of Object.entries(cases))
+    it(`include the routes of ${name}`, () => {
+      assert(linesOf(source, 'writes').includes(write), linesOf(source, 'writes').join('\n'));
+      assert(linesOf(source, 'reads').includes(read), linesOf(source, 'reads').join('\n'));
+    });
+
+  it('exclude routes for peers and operators', () => {
+    const source = ['/replicate', '/internal/put', '/delete/:key', '/shutdown'].map(
+      (path) => `app.all('${path}')`,
+    );
+    assert.deepEqual(candidatesIn(source), { writes: [], reads: [] });
+  });
+});
+
+describe('the mapping that init keeps', () => {
+  interface Store {
+    set(key: string, value: unknown): unknown;
+    get(key: string): unknown;
+  }
+
+  /** The `api` found for a program that serves `PUT` and `GET /kv/KEY` from this store. */
+  async function apiOf(store: Store, reply = (data: unknown): unknown => ({ data })): Promise<unknown> {
+    const respond = ({ method, path, body }: WireRequest): readonly [number, string] => {
+      const key = /^\/kv\/(\w+)$/.exec(path)?.[1];
+      const value = fieldsOf(body)['value'];
+      if (key === undefined || (method === 'PUT' && value === undefined)) return [404, 'no route'];
+      if (method === 'PUT') store.set(key, value);
+      return [200, method === 'PUT' ? 'stored' : JSON.stringify(reply(store.get(key) ?? null))];
+    };
+    const send = (_: unknown, request: WireRequest): Promise<ReturnType<typeof outcomeOf>> => {
+      const [status, body] = respond(request);
+      return Promise.resolve(outcomeOf({ status, body }, ''));
+    };
+    const cluster = { isDown: () => false, endpoint: () => ({}) } as unknown as RunningCluster;
+    const prober = new Prober(
+      cluster,
+      { send, close: () => undefined },
+      [nodeId(1)],
+      new AbortController().signal,
+    );
+    const { writes, reads } = candidatesIn(["app.put('/kv/:key')\napp.get('/kv/:key')"]);
+    const search = new MappingSearch(
+      prober,
+      { ...keyValueProfile, isForeign: true },
+      { writes: writes.slice(0, 1), reads },
+    );
+    const found = await search.find(1000);
+    return 'api' in found ? found.api.operations?.['read'] : null;
+  }
+
+  it('says where the value is', async () => {
+    const read = { method: 'GET', path: '/kv/{key}' };
+    assert.deepEqual(await apiOf(new Map()), { ...read, result: 'data' });
+    assert.deepEqual(await apiOf(new Map(), (value) => value), { ...read, result: '' });
+    assert.deepEqual(
+      await apiOf(new Map(), (v) => (v === null ? { status: 'missing' } : { status: 'found', v })),
+      {
+        ...{ ...read, result: 'v' },
+        answers: { ok: { status: 'found' }, nothing: { status: 'missing' } },
+      },
+    );
+  });
+
+  it('is none for a constant, a single register, a store that ignores overwrites, or one that invents values', async () => {
+    let last: unknown;
+    const once = new Map<string, unknown>();
+    const found = await Promise.all([
+      apiOf({ set: () => undefined, get: () => 1 }),
+      apiOf({ set: (_, value) => (last = value), get: () => last }),
+      apiOf({ set: (key, value) => once.has(key) || once.set(key, value), get: (key) => once.get(key) }),
+      apiOf(new Map(), (value) => ({ data: value ?? 'default' })),
+    ]);
+    assert.deepEqual(found, [null, null, null, null]);
+  });
+});
