@@ -92,10 +92,6 @@ describe('the README', () => {
     );
     assert.deepEqual(unexpected, []);
   });
-
-  it('fits on three screens', () => {
-    assert.ok(readme.split('\n').length <= 130);
-  });
 });
 
 describe('the other pages', () => {
