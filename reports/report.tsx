@@ -12,7 +12,7 @@ import { isShortRun, statesOf, viewOf, type HistoryView, type ReportInput } from
 import { pack } from './explorer/pack.ts';
 import { Explorer } from './explorer/panel.tsx';
 import { explorerStyle } from './explorer/style.ts';
-import bundle from './page/bundle.json' with { type: 'json' };
+import { runScript } from '../harness/build/reportScripts.ts';
 import { documentOf } from './page/document.ts';
 import { Navigation } from './page/navigation.tsx';
 import { style } from './page/style.ts';
@@ -123,7 +123,7 @@ export function renderPage(
     title: visible(`${headline({ view, explanation })} · ${title}`),
     body,
     style: style + explorerStyle + nodeStateStyle + nodesStyle + (story || slowest ? storyStyle : ''),
-    ownScript: bundle.script,
+    ownScript: runScript(),
     ...(isChecked && { packed: pack({ view, anomalies, faults }) }),
   });
 }

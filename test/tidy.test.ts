@@ -186,6 +186,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/workerMain.ts': modules('contract', 'runtime', 'targets', 'engine', 'init'),
   reports: [
     ...modules('base', 'contract', 'text', 'specs', 'faults', 'checkers', 'verdict'),
+    'harness/build/reportScripts.ts',
     'node:crypto',
     'node:zlib',
     'preact',

@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { embedReportScripts } from './browserBundle.js';
 import { cached, projectRoot } from './cache.js';
 
 /** The identifiers that replace `import.meta.url` and `import.meta.dirname`. */
@@ -45,7 +46,7 @@ export function compiled({ entries, folders, format = 'esm', root = projectRoot 
       sourcemap: true,
       sourcesContent: false,
       define: { 'import.meta.url': metaIdentifiers.url, 'import.meta.dirname': metaIdentifiers.folder },
-      plugins: [{ name: 'own-place', setup: preserveImportMeta }],
+      plugins: [embedReportScripts, { name: 'own-place', setup: preserveImportMeta }],
     });
     if (format === 'cjs') escapeNonAscii(outdir);
   });

@@ -5,21 +5,25 @@
  */
 import { build, type Metafile } from 'esbuild';
 import { cd, fs } from 'zx';
+import { embedReportScripts } from './browserBundle.js';
 import { settingsFor } from './compiled.js';
 import { projectRoot } from './cache.js';
+import { sourceHash, sourceHashFile } from './identity.ts';
 import { licenseNotices } from './licenses.ts';
 import { bundlePrograms } from './programBundle.ts';
 import { $ } from './shell.ts';
 
 cd(projectRoot);
 await fs.emptyDir('dist');
+const isFullPackage = process.argv.includes('programs');
 const [library, programs] = await Promise.all([
   bundleLibrary(),
-  process.argv.includes('programs') ? bundlePrograms(`${projectRoot}dist/programs`) : [],
+  isFullPackage ? bundlePrograms(`${projectRoot}dist/programs`) : [],
   emitTypes(),
   writeLibraryMetadata(),
 ]);
 await fs.writeFile('dist/LICENSES.txt', licenseNotices(projectRoot, [...library, ...programs]));
+if (isFullPackage) await fs.writeFile(sourceHashFile, sourceHash(projectRoot));
 
 /** One file of plain JavaScript for each module format. */
 async function bundleLibrary(): Promise<Metafile[]> {
@@ -38,6 +42,7 @@ async function bundleLibrary(): Promise<Metafile[]> {
         js: `'use strict'; const ownPlace = { get url() { return new URL('programs/', ${url}); } };`,
       },
       metafile: true,
+      plugins: [embedReportScripts],
     }),
   );
   return (await Promise.all(builds)).map(({ metafile }) => metafile);

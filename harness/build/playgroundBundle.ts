@@ -1,4 +1,4 @@
-/** Bundles the playground for the browser. It contains every model and checker, so it changes too often to be committed. */
+/** Bundles the playground for the browser. It contains every model and checker. */
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';

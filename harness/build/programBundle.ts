@@ -6,6 +6,7 @@ import { build, type Metafile, type Plugin } from 'esbuild';
 import { copyFileSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { embedReportScripts } from './browserBundle.js';
 import { escapeNonAscii, settingsFor } from './compiled.js';
 import { bundlePlayground } from './playgroundBundle.ts';
 import { bundleProcesses, processEntries } from './processBundle.ts';
@@ -50,7 +51,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
     external: ['esbuild', './processBundle.ts', './playgroundBundle.ts'],
     define: { 'import.meta.url': 'ownUrl' },
     banner: { js: "const ownUrl = require('node:url').pathToFileURL(__filename).href;" },
-    plugins: [lazyPackagesPlugin],
+    plugins: [embedReportScripts, lazyPackagesPlugin],
   });
   const byName = Object.entries(lazyPackages).map(([name, file]) => ({ in: name, out: file }));
   const packages = await build({ ...common, entryPoints: byName });

@@ -7,7 +7,7 @@ import { renderToString } from 'preact-render-to-string';
 import type { BenchResults } from '../../harness/contract/bench.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
-import bundle from '../page/bundle.json' with { type: 'json' };
+import { benchScript } from '../../harness/build/reportScripts.ts';
 import { documentOf } from '../page/document.ts';
 import { Recommendations, headline } from './recommendations.tsx';
 import { Capacity } from './capacity.tsx';
@@ -79,7 +79,7 @@ export function renderBench(
     title,
     body: renderToString(<SectionLinks main={main} />) + main,
     style: style + regionsStyle,
-    ...(decision && { packed: Buffer.from(JSON.stringify(decision)), ownScript: bundle.benchScript }),
+    ...(decision && { packed: Buffer.from(JSON.stringify(decision)), ownScript: benchScript() }),
   });
 }
 

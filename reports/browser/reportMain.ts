@@ -1,5 +1,5 @@
 /**
- * Entry point of a report's script. `npm run bundle` compiles it into page/bundle.json, which the renderer inlines.
+ * Entry point of a report's script. harness/build/browserBundle.js compiles it, and the renderer inlines it.
  */
 import { unpack } from '../explorer/model.ts';
 import type { PackedHistory } from '../explorer/packed.ts';

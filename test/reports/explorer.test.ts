@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { inflateSync } from 'node:zlib';
 import fc from 'fast-check';
-import { browserScripts } from '../../harness/build/browserBundle.ts';
 import { operationsOf } from '../../harness/contract/event.ts';
 import { check, CheckError, defineSpec, renderReport, type OperationInput } from '../../harness/index.ts';
 import { createPrng } from '../../harness/base/prng.ts';
@@ -11,7 +10,6 @@ import { linkTo, noFilter, parseLink } from '../../reports/explorer/filter.ts';
 import { lanesOf, pointsOf, spacedEvents } from '../../reports/explorer/layout.ts';
 import { unpack, type Model } from '../../reports/explorer/model.ts';
 import type { PackedHistory } from '../../reports/explorer/packed.ts';
-import bundle from '../../reports/page/bundle.json' with { type: 'json' };
 import { renderReport as renderRun } from '../../reports/report.tsx';
 import { behaviours, correctHistory, drawFrom } from '../harness/checkers/randomHistory.ts';
 import { hostileRun } from './hostileRun.ts';
@@ -79,11 +77,6 @@ describe('the history in a page', () => {
     const html = renderReport(check(operations, { spec: 'register' }));
     assert.ok(Buffer.byteLength(html) <= 3_000_000, `${Buffer.byteLength(html)} bytes`);
     assert.equal(modelIn(html).rows.filter(({ step }) => step !== undefined).length, 100_000);
-  });
-
-  it('comes with the current script; if not, run `npm run bundle`', () => {
-    const { script, benchScript } = browserScripts();
-    assert.ok(bundle.script === script && bundle.benchScript === benchScript);
   });
 });
 

@@ -4,7 +4,7 @@ import type { BenchResults, SubjectResults } from '../../../harness/contract/ben
 import { networkNamed } from '../../../harness/latency/networks.ts';
 import { renderBench } from '../../../reports/bench/report.tsx';
 import { alsoFresh, repeatedRecommendation } from '../../../reports/bench/view.ts';
-import bundle from '../../../reports/page/bundle.json' with { type: 'json' };
+import { benchScript } from '../../../harness/build/reportScripts.ts';
 import { attacks } from '../hostileRun.ts';
 import { decoded } from '../outline.ts';
 import { bothGrids } from './bothGrids.ts';
@@ -282,7 +282,7 @@ describe('a benchmark page with hostile text', () => {
   const outside = html
     .replace(/<style>[^]*?<\/style>/, '')
     .replace(/<script type="application\/octet-stream" id="packed">[\w+/=]*<\/script>/, '')
-    .replace(`<script>${bundle.benchScript}</script>`, '');
+    .replace(`<script>${benchScript()}</script>`, '');
 
   it('has only its own script, and no injected elements or attributes', () => {
     assert.match(html, /script-src 'sha256-[\w+/=]+';/);

@@ -1,0 +1,62 @@
+/** Bundles the reports' browser scripts. Plain JavaScript, because compiled.js uses it. */
+import { projectRoot } from './cache.js';
+
+/** @typedef {Pick<typeof import('esbuild'), 'buildSync'>} Compiler */
+
+/** Minifying would remove the notice that Preact's licence requires. */
+const preactNotice = '/*! Includes Preact: MIT licence, copyright (c) 2015-present Jason Miller */';
+
+/**
+ * Members of the script's own objects, which are shortened to keep every page small. None may also be a property of
+ * the DOM, of a built-in object or of the embedded data, or be looked up by a string.
+ */
+const ownMembers = `
+  arrange axis blamed box centreOn clipped draw drawPanes drawToolbar elements extent faultNames fromNs hasKeys
+  isDrawn isTimed isToScale isolated labelOf lane laneHeight laneLabel laneOf lanesInView lengthOf measure
+  merged minimap model order overview ownLanes panTo pointOf points pointsOf positionOf positions proves
+  revealProof rowAt rowLabels rowsBetween scene selected selection spanNs stage stateTop steps tagOf timesNs
+  tops unit visible xOf zoom`;
+
+/** @param {Compiler} compiler */
+export function bundleRunScript(compiler) {
+  const mangleProps = new RegExp(`^(?:${ownMembers.trim().split(/\s+/).join('|')})$`);
+  return bundled(compiler, 'reportMain.ts', { mangleProps, charset: 'utf8' });
+}
+
+/** @param {Compiler} compiler */
+export function bundleBenchScript(compiler) {
+  return preactNotice + bundled(compiler, 'benchMain.ts');
+}
+
+/**
+ * Replaces reportScripts.ts with a module that returns the finished scripts.
+ * @type {import('esbuild').Plugin}
+ */
+export const embedReportScripts = {
+  name: 'embed-report-scripts',
+  setup(setup) {
+    setup.onLoad({ filter: /harness.build.reportScripts\.ts$/ }, () => ({
+      contents: `
+        export function runScript() { return ${JSON.stringify(bundleRunScript(setup.esbuild))}; }
+        export function benchScript() { return ${JSON.stringify(bundleBenchScript(setup.esbuild))}; }`,
+    }));
+  },
+};
+
+/**
+ * @param {Compiler} compiler
+ * @param {string} entry a file in reports/browser
+ * @param {import('esbuild').BuildOptions} options
+ */
+function bundled(compiler, entry, options = {}) {
+  const { outputFiles } = compiler.buildSync({
+    ...options,
+    absWorkingDir: projectRoot,
+    entryPoints: [`reports/browser/${entry}`],
+    bundle: true,
+    minify: true,
+    target: 'es2022',
+    write: false,
+  });
+  return outputFiles[0]?.text.trim() ?? '';
+}
