@@ -194,7 +194,7 @@ export interface RubricName {
 /** gradebook.json */
 export interface Gradebook {
   readonly version: 1;
-  /** The release of Ordeal whose checkers decided. */
+  /** The version of Ordeal whose checkers decided, then `+` and a hash of its code. Earlier gradebooks have no hash. */
   readonly release: string;
   /** How the programs were isolated, or `none`. */
   readonly sandbox: string;

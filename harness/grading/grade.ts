@@ -1,6 +1,6 @@
 /** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
 import { dirname, join } from 'node:path';
-import { release } from '../build/release.ts';
+import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
@@ -116,7 +116,7 @@ async function gradeInto(
   const graded = sortedByName([...retained, ...grades]);
   const book: Gradebook = {
     version: 1,
-    release: release(),
+    release: codeIdentity(),
     sandbox: sandbox.name,
     submissions: graded,
     ...reconcile({ found, selected, graded, stored, shard, keepsOthers: only !== undefined }),

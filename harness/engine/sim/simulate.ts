@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { en } from '../../../reports/story/en.ts';
-import { release } from '../../build/release.ts';
+import { codeIdentity } from '../../build/identity.ts';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import type { Results } from '../../contract/results.ts';
 import { runPaths } from '../../store/runFolder.ts';
@@ -125,7 +125,7 @@ async function runCampaign(workers: Workers, options: SimOptions): Promise<SimRe
   const stopped = `stopped after ${enoughFailures} failures; --seeds ${seeds} runs every seed`;
   const caveats = enough.signal.aborted ? [...summary.caveats, stopped] : summary.caveats;
   const result = simResultOf({ ...summary, caveats }, perMinute(tally.seeds, startedMs), flags);
-  if (shard) return { ...result, shard: { ...shard, release: release(), flags, seeds: all, trials } };
+  if (shard) return { ...result, shard: { ...shard, release: codeIdentity(), flags, seeds: all, trials } };
   return storeFirstFinding(result, workers, options);
 }
 

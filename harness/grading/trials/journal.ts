@@ -13,13 +13,10 @@ interface Entry {
   readonly trial: GradedTrial;
 }
 
-/** Increment this when claims or checks change within a release, so that stored trials are rerun. */
-const revision = 3;
-
-/** Hashes everything that determines an outcome: the release of the checkers, the program and the flags. */
-export function trialKey(release: string, words: readonly string[]): string {
+/** Hashes everything that determines an outcome: the identity of Ordeal's code, the program and the flags. */
+export function trialKey(code: string, words: readonly string[]): string {
   return createHash('sha256')
-    .update(JSON.stringify([release, revision, words]))
+    .update(JSON.stringify([code, words]))
     .digest('hex');
 }
 

@@ -1,5 +1,5 @@
 /** Runs one planned trial in the runtime that suits it, unless its result is in the journal. */
-import { release } from '../../build/release.ts';
+import { codeIdentity } from '../../build/identity.ts';
 import type { GradedTrial, Runtime, Text, TrialOutcome } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { machineComplaintIn } from '../machineFailure.ts';
@@ -148,7 +148,7 @@ function keyOf(
   const steps = JSON.stringify(directedTestNamed(options.test ?? '') ?? null);
   const flags =
     runtime === 'sim' ? ['sim', JSON.stringify(seeds ?? null), ...flagsOf(simulated)] : flagsOf(options);
-  return trialKey(release(), [...identity, ...flags, steps]);
+  return trialKey(codeIdentity(), [...identity, ...flags, steps]);
 }
 
 async function simulate(
