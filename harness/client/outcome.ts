@@ -13,6 +13,7 @@
  * - Any other outcome is indeterminate if the request may have been sent.
  */
 import { errorKinds, isDefinite } from '../contract/errors.ts';
+import { encodeError } from '../contract/operationError.ts';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
 import { lookupKinds, meaningOf } from './responses.ts';
@@ -48,13 +49,13 @@ export function attemptOutcome(
 ): AttemptOutcome {
   switch (outcome.kind) {
     case 'refused':
-      return noEffect(outcome.why === undefined ? 'connection refused' : `cannot connect: ${outcome.why}`);
+      return noEffect(encodeError({ code: 'refused', why: outcome.why }));
     case 'broken':
       return indeterminate(
-        `${profile.name === 'operations' ? 'client error' : 'connection broken'}: ${outcome.why}`,
+        encodeError({ code: profile.name === 'operations' ? 'thrown' : 'broken', why: outcome.why }),
       );
     case 'timeout':
-      return indeterminate('timeout');
+      return indeterminate(encodeError({ code: 'timeout' }));
     case 'answer':
       return responseOutcome(profile, action, outcome, hasRoute);
   }

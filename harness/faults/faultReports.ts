@@ -4,10 +4,11 @@
  * active or was blocked throughout. Lost memory stays lost, so after a crash any later invocation counts too.
  */
 import type { RunConfig } from '../contract/config.ts';
-import { replicasEvent, type Op } from '../contract/event.ts';
+import { decodeFaultEvent, faultEventsIn, type FaultEvent } from '../contract/faultEvent.ts';
+import type { Op } from '../contract/event.ts';
 import type { FaultReport } from '../contract/results.ts';
 import { faultNamed } from './index.ts';
-import { fieldsOf, type Json } from '../base/json.ts';
+import type { Json } from '../base/json.ts';
 
 interface Tally {
   injected: number;
@@ -20,7 +21,7 @@ interface Tally {
   /** Total time with at least one active entry, excluding the current period. */
   activeNs: number;
   /** The active entries, and whether they changed the cluster. */
-  readonly open: Map<number, boolean>;
+  readonly open: Map<number | undefined, boolean>;
   /** The start of the current active period. */
   sinceNs: number;
 }
@@ -35,7 +36,7 @@ export function faultReports(
   let inFlight = 0;
   for (const op of history) {
     lastNs = op.timeNs;
-    if (op.process === 'nemesis') onNemesis(tallies, op, inFlight > 0);
+    if (op.process === 'nemesis') onNemesis(tallies, decodeFaultEvent(op), inFlight > 0);
     else if (op.type !== 'invoke') inFlight--;
     else {
       inFlight++;
@@ -58,33 +59,30 @@ export function faultWarnings(
   reports: Readonly<Record<string, FaultReport>>,
   isLeaderless = false,
 ): string[] {
+  const events = faultEventsIn(history);
   const warnings = Object.entries(reports)
     .filter(([, { effective }]) => !effective)
     .map(([fault, { injected, unavailable }]) =>
       injected > 0
         ? `the fault ${fault} had no effect, although it was injected ${times(injected)}`
-        : `the fault ${fault} was never injected${unavailable > 0 ? `: ${whyUnavailable(history, fault)}` : ''}`,
+        : `the fault ${fault} was never injected${unavailable > 0 ? `: ${whyUnavailable(events, fault)}` : ''}`,
     );
   const injected = Object.values(reports).some((report) => report.injected > 0);
   if (injected && !isLeaderless && Object.values(reports).every(({ leaderHit }) => leaderHit === 0))
     warnings.push('no fault ever hit the leader');
-  for (const op of history) {
-    if (op.process !== 'nemesis') continue;
-    const { node, nodes, why, problems } = fieldsOf(op.value);
-    if (op.f === 'members-given-up') warnings.push('the original membership could not be restored');
-    if (op.f === replicasEvent) warnings.push(...hiddenReplicaWarnings(op));
-    if (op.f === 'node-exited') warnings.push(exitWarning(textOf(node), textOf(why)));
-    if (op.f === 'no-answer' && Array.isArray(nodes))
-      warnings.push(`no response after the faults were healed: ${nodes.join(', ')}`);
-    if (Array.isArray(problems))
-      warnings.push(...(problems as readonly Json[]).map((problem) => problemWarning(textOf(problem))));
+  for (const event of events) {
+    if (event.kind === 'members-given-up') warnings.push('the original membership could not be restored');
+    if (event.kind === 'node-exited') warnings.push(exitWarning(event.node, event.why));
+    if (event.kind === 'no-answer')
+      warnings.push(`no response after the faults were healed: ${event.nodes.join(', ')}`);
+    warnings.push(...hiddenReplicaWarnings(event), ...event.problems.map(problemWarning));
   }
   return warnings;
 }
 
-export function hiddenReplicaWarnings({ value }: Op): readonly string[] {
-  const { compared, hidden } = fieldsOf(value);
-  if (!Array.isArray(compared) || !Array.isArray(hidden) || hidden.length === 0) return [];
+export function hiddenReplicaWarnings(event: FaultEvent): readonly string[] {
+  if (event.kind !== 'replicas' || event.hidden.length === 0) return [];
+  const { compared, hidden } = event;
   return [
     compared.length === 0
       ? 'the replicas were not compared, because they could not be read directly. Convergence was checked only through the proxy'
@@ -93,25 +91,21 @@ export function hiddenReplicaWarnings({ value }: Op): readonly string[] {
 }
 
 /** Why the first entry of a fault was not injected. */
-function whyUnavailable(history: readonly Op[], fault: string): string {
-  const first = history.find((op) => attemptOf(op)?.fault === fault);
-  return (first && attemptOf(first)?.failure) ?? noTargets;
+function whyUnavailable(events: readonly FaultEvent[], fault: string): string {
+  return events.map(attemptOf).find((attempt) => attempt?.fault === fault)?.failure ?? noTargets;
 }
 
 const noTargets = 'its targets did not exist';
 
 /** The fault injection attempt that an event records. It failed if it had no target or all its actions failed. */
-export function attemptOf({
-  process,
-  f,
-  value,
-}: Op): { readonly fault: string; readonly failure?: string } | undefined {
-  const [, verb, fault] = (process === 'nemesis' && /^(start|unavailable)-(.+)$/.exec(f)) || [];
-  if (fault === undefined) return undefined;
-  const { why = noTargets, changed, problems } = fieldsOf(value);
-  if (verb === 'unavailable') return { fault, failure: textOf(why) };
-  if (changed !== false || !Array.isArray(problems)) return { fault };
-  return { fault, failure: textOf((problems as readonly Json[])[0]).replace(`${fault}: `, '') };
+export function attemptOf(
+  event: FaultEvent,
+): { readonly fault: string; readonly failure?: string } | undefined {
+  if (event.kind === 'unavailable') return { fault: event.fault, failure: event.why ?? noTargets };
+  if (event.kind !== 'start') return undefined;
+  const { fault, changed, problems } = event;
+  if (changed || problems.length === 0) return { fault };
+  return { fault, failure: problems[0]!.replace(`${fault}: `, '') };
 }
 
 /** The warning for a node that exited without being killed. */
@@ -123,10 +117,6 @@ export function exitWarning(node: string, why: string): string {
 export function problemWarning(problem: string): string {
   if (problem.startsWith('start: ')) return `a restart failed: ${problem.slice('start: '.length)}`;
   return `a fault could not be injected: ${problem}`;
-}
-
-function textOf(value: Json | undefined): string {
-  return typeof value === 'string' ? value : JSON.stringify(value ?? null);
 }
 
 function times(count: number): string {
@@ -146,41 +136,35 @@ function emptyTally(): Tally {
   };
 }
 
-function onNemesis(tallies: ReadonlyMap<string, Tally>, op: Op, hasPending: boolean): void {
-  if (op.f === 'members-changed' || op.f === 'disk-damaged' || op.f === 'disk-intact')
-    return onChangeReported(tallies, op);
-  const [, verb, fault] = /^(start|stop|unavailable)-(.+)$/.exec(op.f) ?? [];
-  const tally = fault === undefined ? undefined : tallies.get(fault);
+function onNemesis(tallies: ReadonlyMap<string, Tally>, event: FaultEvent, hasPending: boolean): void {
+  if (!('fault' in event)) return;
+  const { fault, entry, timeNs } = event;
+  const tally = tallies.get(fault);
   if (tally === undefined) return;
-  const fields = fieldsOf(op.value);
-  const entry = Number(fields['entry']);
-  if (attemptOf(op)?.failure !== undefined) {
+  if (event.kind === 'power-lost' && event.bytes !== undefined)
+    tally.undoneBytes = (tally.undoneBytes ?? 0) + event.bytes;
+  if (event.kind === 'power-lost' || event.kind === 'members-changed') {
+    // The actions of these faults do not show by themselves that they changed the cluster.
+    if (tally.open.has(entry)) tally.open.set(entry, true);
+  } else if (attemptOf(event)?.failure !== undefined) {
     tally.unavailable++;
-  } else if (verb === 'start') {
+  } else if (event.kind === 'start') {
     tally.injected++;
-    if (fields['leaderHit'] === true) tally.leaderHit++;
-    if (tally.open.size === 0) tally.sinceNs = op.timeNs;
-    tally.open.set(entry, fields['changed'] === true);
+    if (event.leaderHit) tally.leaderHit++;
+    if (tally.open.size === 0) tally.sinceNs = timeNs;
+    tally.open.set(entry, event.changed);
   } else {
     // A fault that blocks all clients sees no invocations while active, so a pending operation counts too.
     if (tally.open.get(entry) === true) {
       if (hasPending) tally.effective = true;
       if (losesMemory(fault)) tally.hasLasted = true;
     }
-    if (tally.open.delete(entry) && tally.open.size === 0) tally.activeNs += op.timeNs - tally.sinceNs;
+    if (tally.open.delete(entry) && tally.open.size === 0) tally.activeNs += timeNs - tally.sinceNs;
   }
 }
 
-/** Marks an entry as having changed the cluster, for faults whose actions alone do not show that. */
-function onChangeReported(tallies: ReadonlyMap<string, Tally>, op: Op): void {
-  const { fault, entry, bytes = op.f === 'disk-intact' ? 0 : null } = fieldsOf(op.value);
-  const tally = tallies.get(textOf(fault));
-  if (tally !== undefined && typeof bytes === 'number') tally.undoneBytes = (tally.undoneBytes ?? 0) + bytes;
-  if (tally?.open.has(Number(entry)) === true) tally.open.set(Number(entry), true);
-}
-
-function losesMemory(fault: string | undefined): boolean {
-  const kind = faultNamed(fault ?? '')?.kind;
+function losesMemory(fault: string): boolean {
+  const kind = faultNamed(fault)?.kind;
   return kind === 'crashes' || kind === 'disks';
 }
 

@@ -4,6 +4,7 @@
  */
 import { toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
+import { isCrashSymptom } from '../contract/operationError.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
 
@@ -57,7 +58,7 @@ export function failureWarnings(
     const describe = (error: string): string =>
       truncate(isTranslated ? error.replace(/^\d{3} /, '') : describeError(error));
     for (const [error, [{ node = '', timeNs } = invocation]] of groups) {
-      const why = crashSymptom.test(error) ? errorIn(printedBy(node, timeNs)) : undefined;
+      const why = isCrashSymptom(error) ? errorIn(printedBy(node, timeNs)) : undefined;
       if (why !== undefined) printed.add(`${node} printed: ${truncate(why)}`);
     }
     const [first] = groups;
@@ -105,8 +106,6 @@ function withMostCommonError(failed: readonly Op[]): readonly Op[] {
   return [...byError.values()].reduce((most, group) => (group.length > most.length ? group : most), []);
 }
 
-/** Client-side symptoms of an uncaught error in the program. */
-const crashSymptom = /^(?:connection broken|client error|500)\b/;
 const errorLine = /^\s*(?:[\w.$]*(?:Error|Exception)\b|Exception in thread |panic: |thread '.*' panicked)/;
 /** Connection errors, which faults are expected to cause. */
 const connectionError = /connect|pipe|socket|reset|refused|timed? ?out|urlopen/i;

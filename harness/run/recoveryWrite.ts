@@ -12,6 +12,8 @@
 import type { NodeId } from '../base/ids.ts';
 import type { JsonObject } from '../base/json.ts';
 import { operationsOf, recoveryWriteEvent, type NemesisEvent, type Op } from '../contract/event.ts';
+import { faultEventsIn } from '../contract/faultEvent.ts';
+import { decodeError, hasStatus } from '../contract/operationError.ts';
 import { exitWarning } from '../faults/faultReports.ts';
 import { hasWritten, writesIn, type IsWrite } from '../generator/writes.ts';
 import type { FinishedRun, Step } from './followUp.ts';
@@ -21,12 +23,18 @@ import { recoveryWriteMs } from './runnerOptions.ts';
 const readsWithoutWriteMax = 200;
 
 /** Errors that say only that the request went to the wrong node or expected the wrong value. */
-const incidentalError = /^(403|404|409|421)\b|^connection refused|precondition/;
+function isIncidental(error: string): boolean {
+  return (
+    hasStatus(error, 403, 404, 409, 421) ||
+    decodeError(error).code === 'refused' ||
+    error.includes('precondition')
+  );
+}
 
 /** Does nothing if the history already tells: there was no fault, a write succeeded after the last one, or none ever did. */
 export function* recoveryWrite(run: FinishedRun): Iterable<Step> {
   const { history, workload, clients, port, timings, isAllDown } = run;
-  const lastFault = history.findLast(({ process, f }) => process === 'nemesis' && /^(start|stop)-/.test(f));
+  const lastFault = faultEventsIn(history).findLast(({ kind }) => kind === 'start' || kind === 'stop');
   if (lastFault === undefined) return;
   const isWrite = writesIn(history, workload);
   const lastWrite = operationsOf(history).findLast(
@@ -97,8 +105,8 @@ class Attempts {
     this.outcomes.set(invocation, op);
     if (hasWritten(op)) this.writer ??= node;
     if (error === undefined) return;
-    const hasBetterError = this.failure !== undefined && !incidentalError.test(this.failure.error);
-    if (!(hasBetterError && incidentalError.test(error))) this.failure = { node, error };
+    const hasBetterError = this.failure !== undefined && !isIncidental(this.failure.error);
+    if (!(hasBetterError && isIncidental(error))) this.failure = { node, error };
   }
 
   onExited(node: NodeId, why: string): void {

@@ -10,7 +10,6 @@ import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { History } from '../history/columns/history.ts';
 import { shareOf } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
-import { budgetUsedUp } from '../checkers/conclude.ts';
 import { implies, levelsByCost, strongest } from './levels.ts';
 import { runOnce } from './run.ts';
 import type { Verdict } from '../contract/verdict.ts';
@@ -60,9 +59,10 @@ export function findStrongest({ history, checkerOf, budget, known }: LevelsAsked
     while (open.length > 0 && budget.spend(0)) {
       const [first] = open;
       if (first === undefined) break;
-      const verdict = run(first.checker, shareOf(budget, 1 / open.length));
+      const share = shareOf(budget, 1 / open.length);
+      const verdict = run(first.checker, share);
       // A retry that is cut short must not hide what stopped the earlier attempt, such as the memory limit.
-      const isCutShort = verdict.valid === 'unknown' && verdict.reason?.includes(budgetUsedUp) === true;
+      const isCutShort = verdict.valid === 'unknown' && !share.spend(0);
       if (!isCutShort || !verdicts.has(first.level)) verdicts.set(first.level, verdict);
       open = open.slice(1).filter(({ level }) => !settles(first.level, verdict, level));
     }

@@ -3,6 +3,7 @@
  * history or the messages contradicts it, because a wrong hint costs the reader more time than no hint.
  */
 import type { Json } from '../../harness/base/json.ts';
+import { isCrashSymptom } from '../../harness/contract/operationError.ts';
 import type { Band } from '../data/bands.ts';
 import type { Finding } from '../messages/finding.ts';
 import type { Journey } from '../messages/journey.ts';
@@ -330,16 +331,13 @@ function wrongSumCause(sum: WrongSum, { ofKey }: Proof, { bands }: RunContext): 
   return isFaultFree && (sum.isLocal || sum.isFinal) ? 'lost-update' : undefined;
 }
 
-/** Errors that a client sees when a request handler throws. */
-const handlerFailure = /^(?:connection broken|client error|500)\b/;
-
 function wrongOutcomeCause({ expected, request }: WrongOutcome, context: RunContext): Cause | undefined {
   const { bands } = context;
   const { operation, startNs, endNs } = request.operation;
   if (expected === 'repair') return 'no-retransmission';
   if (expected === 'rejection')
     return readNames.includes(operation.invocation.f) ? 'local-read' : 'minority-write';
-  if (handlerFailure.test(operation.completion?.error ?? '')) return 'uncaught-error';
+  if (isCrashSymptom(operation.completion?.error)) return 'uncaught-error';
   // After a fault at the leader, the nodes may instead have failed to agree on a new one.
   if (hasLeader(context) && bands.some((band) => band.leader === undefined || hits(band, band.leader)))
     return undefined;

@@ -11,7 +11,8 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type JsonObject } from '../../base/json.ts';
-import { replicasEvent, type NemesisEvent, type Op } from '../../contract/event.ts';
+import { replicasEvent, type NemesisEvent } from '../../contract/event.ts';
+import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { nemesisProcess } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { ResponseNames } from './responseNames.ts';
@@ -46,15 +47,11 @@ export function replicasEventOf(compared: readonly NodeId[], hidden: readonly No
 export function comparedReplicas(history: History): ReadonlySet<number> {
   const { process: codes, nodeNames } = history.events;
   for (let index = history.length - 1; index > history.lastNemesisEvent; index--) {
-    const op = codes[index] === nemesisProcess ? history.op(index) : undefined;
-    if (op?.f === replicasEvent) return new Set(comparedIn(op).map((node) => nodeNames.find(node)));
+    if (codes[index] !== nemesisProcess) continue;
+    const event = decodeFaultEvent(history.op(index));
+    if (event.kind === 'replicas') return new Set(event.compared.map((node) => nodeNames.find(node)));
   }
   return new Set();
-}
-
-function comparedIn({ value }: Op): readonly string[] {
-  const nodes = fieldsOf(value)['compared'];
-  return Array.isArray(nodes) ? nodes.filter((node) => typeof node === 'string') : [];
 }
 
 export function hasSingleProxy(history: History): boolean {

@@ -6,7 +6,7 @@ import type { History } from '../../history/columns/history.ts';
 import { nemesisProcess, okType } from '../../history/columns/events.ts';
 import { noName } from '../../history/columns/interner.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { fieldsOf, type Json } from '../../base/json.ts';
+import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { listed } from '../describe.ts';
 import { quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
@@ -49,16 +49,15 @@ export function silentNodes(history: History, rows: Int32Array, spec: Sequential
 /** The nodes that, according to nemesis events, exited or never responded after the last heal. */
 export function downNodes(history: History): readonly string[] {
   const { process } = history.events;
-  const down: (Json | undefined)[] = [];
+  const down: string[] = [];
   for (let index = history.lastNemesisEvent; index >= 0; index--) {
     if (process[index] !== nemesisProcess) continue;
-    const { f, value } = history.op(index);
-    if (f === 'heal') break;
-    const { node, nodes } = fieldsOf(value);
-    if (f === 'node-exited') down.push(node);
-    if (f === 'no-answer' && Array.isArray(nodes)) down.push(...(nodes as readonly Json[]));
+    const event = decodeFaultEvent(history.op(index));
+    if (event.kind === 'heal') break;
+    if (event.kind === 'node-exited') down.push(event.node);
+    if (event.kind === 'no-answer') down.push(...event.nodes);
   }
-  const names = [...new Set(down)].filter((node) => typeof node === 'string').sort();
+  const names = [...new Set(down)].sort();
   return names.length === 0
     ? []
     : names.filter((node) => !respondsAfter(history, history.lastNemesisEvent, node));

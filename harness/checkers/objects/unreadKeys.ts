@@ -5,6 +5,7 @@
  * serve reads.
  */
 import type { History } from '../../history/columns/history.ts';
+import { hasStatus } from '../../contract/operationError.ts';
 import { falseId } from '../../history/columns/interner.ts';
 import { failOutcome, noEvent, okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../base/json.ts';
@@ -112,7 +113,7 @@ function isMissingEverywhere(
     reads.length === Math.max(1, events.nodeNames.size) &&
     downNodes(history).length === 0 &&
     reads.every((row) => readers.has(nodeOf(history, row))) &&
-    reads.every((row) => /^404\b/.test(events.errors.of(operations.completion[row] ?? noEvent) ?? ''))
+    reads.every((row) => hasStatus(events.errors.of(operations.completion[row] ?? noEvent), 404))
   );
 }
 

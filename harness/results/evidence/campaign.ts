@@ -3,6 +3,7 @@
  * successful write. What a pass requires is therefore required of all seeds together.
  */
 import type { RunConfig } from '../../contract/config.ts';
+import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Gap } from '../../contract/results.ts';
 import { rosterOf } from '../../contract/roster.ts';
@@ -43,7 +44,7 @@ export function seedFaults({ model, config, profileFaults }: SeedPlan, history: 
     planned,
     // Nodes need not exchange messages: a Maelstrom program may use only the services.
     due: planned.filter((fault) => fault !== messageFault && isDue(fault)),
-    injected: [...injectedFaults(history)],
+    injected: [...injectedFaults(faultEventsIn(history))],
   };
 }
 

@@ -1,5 +1,6 @@
 /** Picks the error that best explains why some operations failed, so that a gap can quote it. */
 import type { Gap } from '../../contract/results.ts';
+import { decodeError, hasStatus } from '../../contract/operationError.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { noEvent } from '../../history/columns/operations.ts';
@@ -9,7 +10,7 @@ export type Cause = Pick<Gap, 'nodes' | 'error'>;
 
 const lengthMax = 200;
 /** Followers outnumber their leader, so their redirects would hide its error. */
-const redirect = /^(?:421|403)\b/;
+const redirects = [421, 403];
 
 /** The most common error of these operations, and the nodes that gave it. Empty if none was recorded. O(rows). */
 export function causeOf(history: History, rows: readonly number[]): Cause {
@@ -22,7 +23,7 @@ export function causeOf(history: History, rows: readonly number[]): Cause {
     else group.push(row);
   }
   const ranked = [...byError].sort(([, a], [, b]) => b.length - a.length);
-  const [error, failed = []] = ranked.find(([text]) => !redirect.test(text)) ?? ranked[0] ?? [];
+  const [error, failed = []] = ranked.find(([text]) => !hasStatus(text, ...redirects)) ?? ranked[0] ?? [];
   if (error === undefined) return {};
   const ids = [...new Set(failed.map((row) => nodeOf(history, row)))].filter((id) => id !== noName);
   const nodes = ids.map((id) => history.events.nodeNames.get(id)).sort();
@@ -41,9 +42,7 @@ export function quoted({ nodes, error }: Cause): string {
 
 /** Fits a program's message into a headline. */
 export function oneLine(message: string): string {
-  const line = message
-    .replace(/^client error: /, '')
-    .trim()
-    .replaceAll(/\s+/g, ' ');
+  const error = decodeError(message);
+  const line = (error.code === 'thrown' ? error.why : message).trim().replaceAll(/\s+/g, ' ');
   return line.length > lengthMax ? `${line.slice(0, lengthMax)}…` : line;
 }

@@ -1,5 +1,5 @@
 /** The evidence that a run's faults were injected. */
-import type { Op } from '../../contract/event.ts';
+import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Gap } from '../../contract/results.ts';
 import { listed } from '../../checkers/describe.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
@@ -9,10 +9,10 @@ import { oneLine } from './errors.ts';
  * The faults that were applied to the cluster at least once. A fault need not have done harm: a power loss with nothing
  * unsynced counts, and so does a cut link without traffic. O(events).
  */
-export function injectedFaults(history: readonly Op[]): ReadonlySet<string> {
+export function injectedFaults(events: readonly FaultEvent[]): ReadonlySet<string> {
   const injected = new Set<string>();
-  for (const op of history) {
-    const attempt = attemptOf(op);
+  for (const event of events) {
+    const attempt = attemptOf(event);
     if (attempt !== undefined && attempt.failure === undefined) injected.add(attempt.fault);
   }
   return injected;
@@ -21,8 +21,8 @@ export function injectedFaults(history: readonly Op[]): ReadonlySet<string> {
 const reasonsMax = 3;
 
 /** The gap of a run that was asked for faults and injected none. */
-export function faultGap(events: readonly Op[], requested: readonly string[]): Gap | undefined {
-  const attempts = events.flatMap((op) => attemptOf(op) ?? []);
+export function faultGap(events: readonly FaultEvent[], requested: readonly string[]): Gap | undefined {
+  const attempts = events.flatMap((event) => attemptOf(event) ?? []);
   const faults = [...new Set([...requested, ...attempts.map(({ fault }) => fault)])];
   if (faults.length === 0 || injectedFaults(events).size > 0) return undefined;
   if (attempts.length === 0) {

@@ -5,7 +5,8 @@
 import { listed } from '../../checkers/describe.ts';
 import { idsOf, nodeOf } from '../../checkers/objects/rows.ts';
 import { survivingWrite } from '../../checkers/objects/unreadKeys.ts';
-import type { Op } from '../../contract/event.ts';
+import type { FaultEvent } from '../../contract/faultEvent.ts';
+import { decodeError } from '../../contract/operationError.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
@@ -22,7 +23,7 @@ const attemptsMin = 3;
 /** O(operations). */
 export function finalGap(
   history: History,
-  events: readonly Op[],
+  events: readonly FaultEvent[],
   spec: SequentialSpec | undefined,
 ): Gap | undefined {
   const { f, outcome, key, completion } = history.operations;
@@ -65,7 +66,11 @@ export function finalGap(
 }
 
 /** The first operation after healing, or else the first read after the last update. Past the end if there is none. */
-function firstFinalRow(history: History, heal: Op | undefined, spec: SequentialSpec | undefined): number {
+function firstFinalRow(
+  history: History,
+  heal: FaultEvent | undefined,
+  spec: SequentialSpec | undefined,
+): number {
   const { f, start } = history.operations;
   if (heal !== undefined) return start.findLastIndex((index) => index < heal.index) + 1;
   const observers = idsOf(history, spec?.observers ?? []);
@@ -118,7 +123,7 @@ function respondingFrom(history: History, first: number): ReadonlySet<number> {
   const { outcome, length } = history.operations;
   const nodes = new Set<number>();
   for (let row = first; row < length; row++)
-    if (outcome[row] === okOutcome || /^\d{3}\b/.test(errorOf(history, row) ?? ''))
+    if (outcome[row] === okOutcome || decodeError(errorOf(history, row)).code === 'status')
       nodes.add(nodeOf(history, row));
   return nodes;
 }

@@ -15,7 +15,7 @@ import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { implies } from '../../verdict/levels.ts';
 import { faultGap, injectedFaults } from './faults.ts';
 import { finalGap } from './finals.ts';
-import { nemesisEventsOf } from './nemesisEvents.ts';
+import { faultEventsOf } from './nemesisEvents.ts';
 import { restartGap } from './restarts.ts';
 import { silenceGap } from './silentNodes.ts';
 import { kindGap, roleGap, stats } from './successes.ts';
@@ -57,7 +57,7 @@ function gapsOf(
   // A workload needs every operation that it generates. Another tool's history may have incidental ones.
   const unsuccessful = plan.always.includes(stats) ? kindGap(history) : roleGap(history, plan);
   if (run === undefined) return [unsuccessful];
-  const events = nemesisEventsOf(history);
+  const events = faultEventsOf(history);
   const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));
   const gaps = [
     silenceGap(history, events),

@@ -1,8 +1,8 @@
 /** Finds the nodes that are down at the end of a run because they could not restart. */
-import { fieldsOf, type Json } from '../../base/json.ts';
 import { listed } from '../../checkers/describe.ts';
 import { downNodes } from '../../checkers/objects/silence.ts';
-import { nsPerMs, type Op } from '../../contract/event.ts';
+import { nsPerMs } from '../../contract/event.ts';
+import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Gap } from '../../contract/results.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -13,7 +13,7 @@ import { oneLine } from './errors.ts';
 const startupMs = 5000;
 
 /** Healing retries a failed start, so a node that came back at last leaves no gap. */
-export function restartGap(history: History, events: readonly Op[]): Gap | undefined {
+export function restartGap(history: History, events: readonly FaultEvent[]): Gap | undefined {
   const failures = downNodes(history).flatMap((node) => {
     const error = restartError(events, node);
     return error === undefined ? [] : [{ node, error: oneLine(error) }];
@@ -26,31 +26,32 @@ export function restartGap(history: History, events: readonly Op[]): Gap | undef
 }
 
 /** Why the last restart of a node failed, if it did. */
-function restartError(events: readonly Op[], node: string): string | undefined {
+function restartError(events: readonly FaultEvent[], node: string): string | undefined {
   let restartedNs = -Infinity;
   let error: string | undefined;
   for (const event of events) {
-    const fields = fieldsOf(event.value);
-    if (restarts(event, node)) [restartedNs, error] = [event.timeNs, undefined];
-    if (event.f === 'node-exited' && fields['node'] === node)
-      error =
-        event.timeNs - restartedNs < startupMs * nsPerMs ? stringsIn([fields['why'] ?? null])[0] : undefined;
-    const problem = stringsIn(fields['problems']).findLast((one) => isFailedStart(one, event, node));
+    if (restarts(event, node)) {
+      restartedNs = event.timeNs;
+      error = undefined;
+    }
+    if (event.kind === 'node-exited' && event.node === node)
+      error = event.timeNs - restartedNs < startupMs * nsPerMs ? event.why : undefined;
+    const problem = event.problems.findLast((one) => isFailedStart(one, event, node));
     if (problem !== undefined) error = ownError(problem);
   }
   return error;
 }
 
-function restarts({ f, value }: Op, node: string): boolean {
-  const { node: released, nodes, started } = fieldsOf(value);
-  if (f === 'node-released') return released === node;
-  if (f === 'heal') return stringsIn(started).includes(node);
-  const kind = f.startsWith('stop-') ? faultNamed(f.slice('stop-'.length))?.kind : undefined;
-  return (kind === 'crashes' || kind === 'disks') && (nodes === undefined || stringsIn(nodes).includes(node));
+function restarts(event: FaultEvent, node: string): boolean {
+  if (event.kind === 'node-released') return event.node === node;
+  if (event.kind === 'heal') return event.started.includes(node);
+  if (event.kind !== 'stop') return false;
+  const kind = faultNamed(event.fault)?.kind;
+  return (kind === 'crashes' || kind === 'disks') && (event.nodes?.includes(node) ?? true);
 }
 
 /** Real processes prefix a problem with its action. The simulator does not, but only its starts can fail. */
-function isFailedStart(problem: string, event: Op, node: string): boolean {
+function isFailedStart(problem: string, event: FaultEvent, node: string): boolean {
   const [headline = ''] = problem.split('\n', 1);
   const isStart = headline.startsWith('start: ') || restarts(event, node);
   return isStart && headline.split(/\W+/).includes(node);
@@ -63,8 +64,4 @@ function ownError(problem: string): string {
   const [headline = '', ...details] = beforeHint.split('\n');
   const printed = details.filter((line) => line.startsWith('    ') && line !== '    (nothing)');
   return errorLineIn(printed.map((line) => line.slice(4)).join('\n')) || headline.replace(/^start: /, '');
-}
-
-function stringsIn(value: Json | undefined): readonly string[] {
-  return Array.isArray(value) ? (value as readonly Json[]).filter((item) => typeof item === 'string') : [];
 }

@@ -2,24 +2,22 @@
  * Finds the nodes that never responded to a client. The run then tested a smaller cluster than it claims to: two
  * unconnected counters pass if only one of them answers.
  */
-import { fieldsOf, type Json } from '../../base/json.ts';
 import { listed } from '../../checkers/describe.ts';
-import { nsPerMs, type Op } from '../../contract/event.ts';
+import { nsPerMs } from '../../contract/event.ts';
+import { isUnanswered } from '../../contract/operationError.ts';
+import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Gap } from '../../contract/results.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { noEvent, okOutcome } from '../../history/columns/operations.ts';
 import { causeOf, errorOf, oneLine } from './errors.ts';
-import { nemesisEventsOf } from './nemesisEvents.ts';
+import { faultEventsOf } from './nemesisEvents.ts';
 
 /** A correct node may miss a request or two even without faults. */
 const attemptsMin = 3;
 /** An operation that ends at another node sooner than any timeout was redirected, which is a response. */
 const redirectMaxMs = 400;
-/** Errors that come from the client, not from the node. A user's client words them as its library does. */
-const noResponse =
-  /^(?:timeout$|connection refused|cannot connect|connection broken|client error: .*(?:ECONN|EHOSTUNREACH|ETIMEDOUT|EPIPE|fetch failed|socket hang up|other side closed|timed? ?out))/is;
 
 interface SilentNode {
   readonly node: string;
@@ -30,23 +28,22 @@ interface SilentNode {
 }
 
 /** O(operations). */
-export function silenceGap(history: History, events: readonly Op[]): Gap | undefined {
+export function silenceGap(history: History, events: readonly FaultEvent[]): Gap | undefined {
   const silent = silentNodes(history, events).filter(({ isCertain }) => isCertain);
   if (silent.length === 0) return undefined;
   const nodes = silent.map(({ node }) => node);
-  const exit = events.find(
-    ({ f, value }) => f === 'node-exited' && nodes.some((node) => node === fieldsOf(value)['node']),
-  );
-  const { why } = fieldsOf(exit?.value ?? null);
+  const exit = events
+    .filter((event) => event.kind === 'node-exited')
+    .find(({ node }) => nodes.includes(node));
   const missed = silent.flatMap((one) => one.missed);
-  const error = typeof why === 'string' ? oneLine(why) : causeOf(history, missed).error;
+  const error = exit === undefined ? causeOf(history, missed).error : oneLine(exit.why);
   const text = `${listed(nodes, 'and')} never responded${error === undefined ? '' : `: ${error}`}`;
   return { code: 'no-response', text, nodes, ...(error !== undefined && { error }) };
 }
 
 /** Names the nodes that never responded but were asked too rarely to withhold the pass, and those that fell silent. */
 export function silenceWarnings(history: History): readonly string[] {
-  const events = nemesisEventsOf(history);
+  const events = faultEventsOf(history);
   return [
     ...silentNodes(history, events)
       .filter(({ isCertain, missed }) => !isCertain && missed.length > 0)
@@ -56,7 +53,7 @@ export function silenceWarnings(history: History): readonly string[] {
 }
 
 /** The nodes that responded once, and then missed several requests while no fault was active. Exits have their own warning. */
-function fallenSilent(history: History, events: readonly Op[]): readonly string[] {
+function fallenSilent(history: History, events: readonly FaultEvent[]): readonly string[] {
   const { start, completion, outcome, length } = history.operations;
   const { node, nodeNames } = history.events;
   const faulty = faultyPeriods(events);
@@ -67,26 +64,23 @@ function fallenSilent(history: History, events: readonly Op[]): readonly string[
     const id = node[to] ?? noName;
     if (to === noEvent || id === noName) continue;
     const count = missed.get(id);
-    if (outcome[row] === okOutcome || !noResponse.test(errorOf(history, row) ?? '')) missed.set(id, 0);
+    if (outcome[row] === okOutcome || !isUnanswered(errorOf(history, row))) missed.set(id, 0);
     else if (count !== undefined && faulty.every(([first, last]) => to < first || from > last))
       missed.set(id, count + 1);
   }
   const isExplained = (name: string): boolean =>
-    events.some(({ f, value }) => {
-      const { node: one, nodes } = fieldsOf(value);
-      const isRemoval = faultNamed(f.replace(/^start-/, ''))?.kind === 'members';
-      return (
-        isRemoval ||
-        (f === 'node-exited' && one === name) ||
-        (f === 'no-answer' && Array.isArray(nodes) && nodes.includes(name))
-      );
-    });
+    events.some(
+      (event) =>
+        changesMembers(event) ||
+        (event.kind === 'node-exited' && event.node === name) ||
+        (event.kind === 'no-answer' && event.nodes.includes(name)),
+    );
   return [...missed]
     .flatMap(([id, count]) => (count >= attemptsMin ? [nodeNames.get(id)] : []))
     .filter((name) => !isExplained(name));
 }
 
-function silentNodes(history: History, events: readonly Op[]): readonly SilentNode[] {
+function silentNodes(history: History, events: readonly FaultEvent[]): readonly SilentNode[] {
   const { start, completion, outcome, length } = history.operations;
   const { node, timeNs, nodeNames } = history.events;
   const responsive = new Set<number>();
@@ -96,8 +90,7 @@ function silentNodes(history: History, events: readonly Op[]): readonly SilentNo
     const [from, to] = [start[row] ?? 0, completion[row] ?? noEvent];
     const first = node[from] ?? noName;
     const last = node[to] ?? first;
-    const isAnswer =
-      to !== noEvent && (outcome[row] === okOutcome || !noResponse.test(errorOf(history, row) ?? ''));
+    const isAnswer = to !== noEvent && (outcome[row] === okOutcome || !isUnanswered(errorOf(history, row)));
     if (isAnswer) responsive.add(last);
     if (last !== first && (timeNs[to] ?? 0) - (timeNs[from] ?? 0) < redirectMaxMs * nsPerMs)
       responsive.add(first);
@@ -107,9 +100,9 @@ function silentNodes(history: History, events: readonly Op[]): readonly SilentNo
     else rows.push(row);
   }
   const faulty = faultyPeriods(events);
-  const { nodes: unrecovered } = fieldsOf(events.findLast(({ f }) => f === 'no-answer')?.value ?? null);
+  const unrecovered = events.findLast((event) => event.kind === 'no-answer')?.nodes ?? [];
   // A node that a membership fault adds may be discarded before it has joined.
-  const grownAt = events.find(({ f }) => faultNamed(f.replace(/^start-/, ''))?.kind === 'members')?.index;
+  const grownAt = events.find(changesMembers)?.index;
   const isMissed = (id: number, row: number): boolean => {
     const to = completion[row] === noEvent ? Infinity : (completion[row] ?? 0);
     const isCalm = faulty.every(([from, until]) => to < from || (start[row] ?? 0) > until);
@@ -120,17 +113,21 @@ function silentNodes(history: History, events: readonly Op[]): readonly SilentNo
     .map(([id, rows]) => {
       const name = nodeNames.get(id);
       const missed = rows.filter((row) => isMissed(id, row));
-      const staysSilent = Array.isArray(unrecovered) && (unrecovered as readonly Json[]).includes(name);
+      const staysSilent = unrecovered.includes(name);
       return { node: name, missed, isCertain: missed.length >= attemptsMin || staysSilent };
     })
     .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
 }
 
 /** The first and last event of each injected fault. */
-function faultyPeriods(events: readonly Op[]): readonly (readonly [from: number, until: number])[] {
-  const entryOf = ({ value }: Op): Json | undefined => fieldsOf(value)['entry'];
-  const ends = new Map(events.filter(({ f }) => f.startsWith('stop-')).map((op) => [entryOf(op), op.index]));
+function faultyPeriods(events: readonly FaultEvent[]): readonly (readonly [from: number, until: number])[] {
+  const stops = events.filter((event) => event.kind === 'stop');
+  const ends = new Map(stops.map(({ entry, index }) => [entry, index]));
   return events
-    .filter(({ f }) => f.startsWith('start-'))
-    .map((op) => [op.index, ends.get(entryOf(op)) ?? Infinity]);
+    .filter((event) => event.kind === 'start')
+    .map(({ entry, index }) => [index, ends.get(entry) ?? Infinity]);
+}
+
+function changesMembers(event: FaultEvent): boolean {
+  return event.kind === 'start' && faultNamed(event.fault)?.kind === 'members';
 }

@@ -3,8 +3,8 @@
  * violates no guarantee. If no write succeeded after the last fault, the run retries for a while and records the result
  * (run/recoveryWrite.ts).
  */
-import { fieldsOf } from '../../base/json.ts';
-import { nsPerMs, recoveryWriteEvent, type Op } from '../../contract/event.ts';
+import { nsPerMs } from '../../contract/event.ts';
+import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -22,13 +22,13 @@ const failingMinMs = 5000;
 /** O(operations). */
 export function writeGap(
   history: History,
-  events: readonly Op[],
+  events: readonly FaultEvent[],
   observers: readonly string[],
 ): Gap | undefined {
   const faults = [...injectedFaults(events)];
-  const lastStop = events.findLast(({ f }) => f.startsWith('stop-'));
+  const lastStop = events.findLast(({ kind }) => kind === 'stop');
   if (faults.length === 0 || lastStop === undefined) return undefined;
-  const retried = events.findLast(({ f }) => f === recoveryWriteEvent);
+  const retried = events.findLast((event) => event.kind === 'recovery-write');
   const cause =
     retried === undefined
       ? lastingFailure(history, lastStop.index, healOf(events)?.index ?? Infinity, observers)
@@ -38,12 +38,11 @@ export function writeGap(
   return { code: 'no-write', text, faults, ...cause };
 }
 
-function failureIn({ value }: Op): Cause | undefined {
-  const { ok, node, error } = fieldsOf(value);
-  if (ok === true) return undefined;
+function failureIn({ ok, node, error }: FaultEvent & { kind: 'recovery-write' }): Cause | undefined {
+  if (ok) return undefined;
   return {
-    ...(typeof node === 'string' && { nodes: [node] }),
-    ...(typeof error === 'string' && { error: oneLine(error) }),
+    ...(node !== undefined && { nodes: [node] }),
+    ...(error !== undefined && { error: oneLine(error) }),
   };
 }
 

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { finalAttempts, finalRetryMs } from '../../../workloads/singleKey.ts';
 import { listed } from '../../checkers/describe.ts';
 import { nsPerMs, type Op, type Operation } from '../../contract/event.ts';
+import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { pending } from '../../generator/generator.ts';
 import { perKeyGroups, type Generator, type Invocation } from '../../generator/index.ts';
 import type { UsedKey } from '../../generator/workload.ts';
@@ -63,7 +64,7 @@ export function whyUndrained(
   nemesisEvents: readonly Op[],
   nextFinal: NextFinal,
 ): string | null {
-  const heal = healOf(nemesisEvents);
+  const heal = healOf(faultEventsIn(nemesisEvents));
   if (heal === undefined) return null;
   const doneByKey = new Map<string | undefined, TimedOperation[]>();
   for (const operation of operations) {

@@ -1,6 +1,7 @@
 /** Operations and faults in the form in which the functions of a user's test see them. */
 import { fieldsOf } from '../../base/json.ts';
 import { nsPerMs, type Op, type Operation } from '../../contract/event.ts';
+import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import type { RecordedFault, TimedOperation } from './defineTest.ts';
 
@@ -26,10 +27,12 @@ export function copiedRecordOf(operation: Operation): TimedOperation {
 /** The faults that were injected, in order. `events` are those of the nemesis. */
 export function faultRecords(events: readonly Op[]): readonly RecordedFault[] {
   const stops = new Map(
-    events.filter(({ f }) => f.startsWith('stop-')).map((op) => [fieldsOf(op.value)['entry'], op]),
+    events
+      .filter((op) => decodeFaultEvent(op).kind === 'stop')
+      .map((op) => [fieldsOf(op.value)['entry'], op]),
   );
   return events.flatMap((op) => {
-    const attempt = attemptOf(op);
+    const attempt = attemptOf(decodeFaultEvent(op));
     if (attempt === undefined || attempt.failure !== undefined) return [];
     const details = fieldsOf(op.value);
     const { nodes, entry } = details;

@@ -103,11 +103,14 @@ describe('the strongest level that held', () => {
   });
 
   it('keeps the reason of an attempt that hit the memory limit, although its retry runs out of budget', () => {
+    const check: Checker['check'] = (_history, budget) => {
+      budget.spend(101);
+      return unknownVerdict(budgetUsedUp);
+    };
     const { verdicts } = findStrongest({
       history,
-      checkerOf: (name) =>
-        name === 'linearizable' ? { name, meaning: '', check: () => unknownVerdict(budgetUsedUp) } : null,
-      budget: unlimited,
+      checkerOf: (name) => (name === 'linearizable' ? { name, meaning: '', check } : null),
+      budget: nodeBudget(100),
       known: new Map([['linearizable', unknownVerdict(memoryUsedUp)]]),
     });
     assert.equal(verdicts.get('linearizable')?.reason, memoryUsedUp);

@@ -1,5 +1,6 @@
 /** How the run folder of a session differs from that of a seed. */
 import type { RunConfig } from '../../../contract/config.ts';
+import { faultEventsIn } from '../../../contract/faultEvent.ts';
 import type { Op } from '../../../contract/event.ts';
 import type { Results } from '../../../contract/results.ts';
 import { faultWarnings } from '../../../faults/faultReports.ts';
@@ -11,7 +12,7 @@ import { unfinishedEvent } from './session.ts';
 
 /** A move may have been ignored. If its fault were listed, `check` would miss it and withhold the pass. */
 export function sessionConfig(config: RunConfig, history: readonly Op[]): RunConfig {
-  return { ...config, faults: [...injectedFaults(history)] };
+  return { ...config, faults: [...injectedFaults(faultEventsIn(history))] };
 }
 
 /** Leaves out the warnings about random runs: a person aims the faults, and clients need not move between nodes. */

@@ -2,7 +2,8 @@
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../../checkers/budget.ts';
 import { apiProfileOf } from '../../../client/profiles/index.ts';
-import { replicasEvent, type Op } from '../../../contract/event.ts';
+import type { Op } from '../../../contract/event.ts';
+import { faultEventsIn } from '../../../contract/faultEvent.ts';
 import type { Results } from '../../../contract/results.ts';
 import { rosterOf } from '../../../contract/roster.ts';
 import { seedFaults, type SeedFaults } from '../../../results/evidence/campaign.ts';
@@ -84,10 +85,7 @@ export function runSetupOf(plan: SimPlan, run: Runner = runnerOf(plan)): RunSetu
 
 export function trialOf(plan: TrialPlan, simulated: Simulated): Trial {
   const { history, hash, probes, failure, abandoned, sampled } = simulated;
-  const caveats = [
-    ...history.filter(({ f }) => f === replicasEvent).flatMap(hiddenReplicaWarnings),
-    ...(sampled?.warnings ?? []),
-  ];
+  const caveats = [...faultEventsIn(history).flatMap(hiddenReplicaWarnings), ...(sampled?.warnings ?? [])];
   const shared = {
     seed: plan.config.seed,
     profile: plan.simProfile.name,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Json } from '../../../../harness/base/json.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
+import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
 import { injectedFaults } from '../../../../harness/results/evidence/faults.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
 import { fault, gapsIn, heal, read, write } from './runs.ts';
@@ -14,7 +15,7 @@ function injectedBy(...events: readonly (readonly [f: string, value: Json])[]): 
     f,
     value,
   }));
-  return [...injectedFaults(history)];
+  return [...injectedFaults(faultEventsIn(history))];
 }
 
 describe('injected faults', () => {

@@ -1,0 +1,120 @@
+/**
+ * The nemesis events of a history as a typed union. A history stores them as a name and free fields, as Jepsen does.
+ * Code that decides anything reads them through `decodeFaultEvent`, which accepts the events of every release.
+ */
+import { fieldsOf, type Json, type JsonObject } from '../base/json.ts';
+import { recoveryWriteEvent, replicasEvent, type Op } from './event.ts';
+
+/** The schedule entry that an event belongs to. */
+interface OfEntry {
+  readonly fault: string;
+  /** Undefined in another tool's history. */
+  readonly entry: number | undefined;
+}
+
+type Details =
+  /** `changed`: the entry's actions changed the cluster. */
+  | (OfEntry & { readonly kind: 'start'; readonly changed: boolean; readonly leaderHit: boolean })
+  /** `nodes` is undefined if the entry names none, as when it hits them all. */
+  | (OfEntry & { readonly kind: 'stop'; readonly nodes: readonly string[] | undefined })
+  /** The entry was skipped, because its target did not exist. */
+  | (OfEntry & { readonly kind: 'unavailable'; readonly why: string | undefined })
+  /** `bytes` is how much unsynced data was lost, if the runtime counts it. */
+  | (OfEntry & { readonly kind: 'power-lost'; readonly bytes: number | undefined })
+  | (OfEntry & { readonly kind: 'members-changed' })
+  /** The original membership could not be restored. */
+  | { readonly kind: 'members-given-up' }
+  /** A node exited without being killed. */
+  | { readonly kind: 'node-exited'; readonly node: string; readonly why: string }
+  /** A user's own fault took its node down, or let it start again. */
+  | { readonly kind: 'node-stopped' | 'node-released'; readonly node: string }
+  /** All faults have ended. `started` are the nodes that had exited, and were started again. */
+  | { readonly kind: 'heal'; readonly started: readonly string[] }
+  /** These nodes did not respond after healing. */
+  | { readonly kind: 'no-answer'; readonly nodes: readonly string[] }
+  /** Whether a write succeeded after the final reads, and otherwise where and why it failed. */
+  | {
+      readonly kind: 'recovery-write';
+      readonly ok: boolean;
+      readonly node: string | undefined;
+      readonly error: string | undefined;
+    }
+  /** The replicas behind a proxy that were read directly, and those that could not be. */
+  | { readonly kind: 'replicas'; readonly compared: readonly string[]; readonly hidden: readonly string[] }
+  | { readonly kind: 'other' };
+
+export type FaultEvent = Details &
+  Pick<Op, 'index' | 'timeNs'> & {
+    /** A message for each action that failed while the event took effect. */
+    readonly problems: readonly string[];
+  };
+
+/** The nemesis events among these. O(events). */
+export function faultEventsIn(history: readonly Op[]): readonly FaultEvent[] {
+  return history.filter(({ process }) => process === 'nemesis').map(decodeFaultEvent);
+}
+
+/** Decodes an event of the nemesis. Never throws: an unknown event is `other`, and a malformed field is absent. */
+export function decodeFaultEvent({ index, timeNs, f, value }: Op): FaultEvent {
+  const fields = fieldsOf(value);
+  const details = entryDetails(f, fields) ?? namedDetails(f, fields);
+  return { ...details, index, timeNs, problems: stringsIn(fields['problems']) };
+}
+
+/** Decodes `start-FAULT`, `stop-FAULT` and `unavailable-FAULT`. */
+function entryDetails(name: string, fields: JsonObject): Details | undefined {
+  const [, kind, fault] = /^(start|stop|unavailable)-(.+)$/.exec(name) ?? [];
+  if (fault === undefined) return undefined;
+  const entry = numberIn(fields['entry']);
+  const { changed, leaderHit, nodes, why } = fields;
+  if (kind === 'start')
+    return { kind, fault, entry, changed: changed === true, leaderHit: leaderHit === true };
+  if (kind === 'stop')
+    return { kind, fault, entry, nodes: nodes === undefined ? undefined : stringsIn(nodes) };
+  return { kind: 'unavailable', fault, entry, why: stringIn(why) };
+}
+
+function namedDetails(kind: string, fields: JsonObject): Details {
+  const fault = stringIn(fields['fault']) ?? '';
+  const entry = numberIn(fields['entry']);
+  const node = stringIn(fields['node']);
+  switch (kind) {
+    case 'disk-damaged':
+      return { kind: 'power-lost', fault, entry, bytes: numberIn(fields['bytes']) };
+    case 'disk-intact':
+      return { kind: 'power-lost', fault, entry, bytes: 0 };
+    case 'members-changed':
+      return { kind, fault, entry };
+    case 'members-given-up':
+      return { kind };
+    case 'node-exited':
+      return node === undefined
+        ? { kind: 'other' }
+        : { kind, node, why: stringIn(fields['why']) ?? 'exited' };
+    case 'node-stopped':
+    case 'node-released':
+      return node === undefined ? { kind: 'other' } : { kind, node };
+    case 'heal':
+      return { kind, started: stringsIn(fields['started']) };
+    case 'no-answer':
+      return { kind, nodes: stringsIn(fields['nodes']) };
+    case recoveryWriteEvent:
+      return { kind, ok: fields['ok'] === true, node, error: stringIn(fields['error']) };
+    case replicasEvent:
+      return { kind, compared: stringsIn(fields['compared']), hidden: stringsIn(fields['hidden']) };
+    default:
+      return { kind: 'other' };
+  }
+}
+
+function numberIn(value: Json | undefined): number | undefined {
+  return typeof value === 'number' ? value : undefined;
+}
+
+function stringIn(value: Json | undefined): string | undefined {
+  return typeof value === 'string' ? value : undefined;
+}
+
+function stringsIn(value: Json | undefined): readonly string[] {
+  return Array.isArray(value) ? (value as readonly Json[]).filter((item) => typeof item === 'string') : [];
+}

@@ -1,0 +1,62 @@
+/**
+ * Why an operation failed. A history stores this as one string that starts with a code: a fixed tag, or the status of
+ * the response. The tags are part of the stored format and never change. What follows a code is for people, and no
+ * decision depends on it.
+ */
+
+/** The errors that the client reports when it has no response. */
+export type ClientError =
+  | { readonly code: 'timeout' }
+  /** The request was not sent. */
+  | { readonly code: 'refused'; readonly why?: string | undefined }
+  /** The connection ended after the request may have been sent. */
+  | { readonly code: 'broken'; readonly why: string }
+  /** A user's operation threw. `why` is in the words of its library. */
+  | { readonly code: 'thrown'; readonly why: string };
+
+export type OperationError =
+  | ClientError
+  | { readonly code: 'status'; readonly status: number }
+  /** A user's operation rejected the request in its own words, or the history is another tool's. */
+  | { readonly code: 'other' };
+
+const timeoutTag = 'timeout';
+const refusedTag = 'connection refused';
+const prefixes = { refused: 'cannot connect: ', broken: 'connection broken: ', thrown: 'client error: ' };
+
+export function encodeError(error: ClientError): string {
+  if (error.code === 'timeout') return timeoutTag;
+  return error.why === undefined ? refusedTag : prefixes[error.code] + error.why;
+}
+
+export function decodeError(stored: string = ''): OperationError {
+  if (stored === timeoutTag) return { code: 'timeout' };
+  if (stored.toLowerCase().startsWith(refusedTag)) return { code: 'refused' };
+  for (const code of ['refused', 'broken', 'thrown'] as const)
+    if (stored.startsWith(prefixes[code])) return { code, why: stored.slice(prefixes[code].length) };
+  if (/^\d{3}\b/.test(stored)) return { code: 'status', status: Number(stored.slice(0, 3)) };
+  return { code: 'other' };
+}
+
+/** Whether the node responded with one of these statuses. */
+export function hasStatus(stored: string | undefined, ...statuses: readonly number[]): boolean {
+  const error = decodeError(stored);
+  return error.code === 'status' && statuses.includes(error.status);
+}
+
+/** How Node and the common database drivers report a network failure. */
+const networkFailure =
+  /ECONN|EHOSTUNREACH|ETIMEDOUT|EPIPE|fetch failed|socket hang up|other side closed|timed? ?out/i;
+
+/** Whether the error shows that no response arrived. */
+export function isUnanswered(stored: string | undefined): boolean {
+  const error = decodeError(stored);
+  if (error.code === 'thrown') return networkFailure.test(error.why);
+  return error.code === 'timeout' || error.code === 'refused' || error.code === 'broken';
+}
+
+/** Whether a client would see this error if the program's handler threw an exception. */
+export function isCrashSymptom(stored: string | undefined): boolean {
+  const { code } = decodeError(stored);
+  return code === 'broken' || code === 'thrown' || hasStatus(stored, 500);
+}
