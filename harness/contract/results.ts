@@ -98,8 +98,16 @@ export interface InternalFailure {
  * - `no-write`: no write succeeded after the faults were healed.
  * - `no-response`: a node never responded.
  * - `no-restart`: a node could not be started again.
+ * - `no-end`: the simulator gave the run up.
  */
-export type GapCode = 'no-fault' | 'no-success' | 'no-final' | 'no-write' | 'no-response' | 'no-restart';
+export type GapCode =
+  | 'no-fault'
+  | 'no-success'
+  | 'no-final'
+  | 'no-write'
+  | 'no-response'
+  | 'no-restart'
+  | 'no-end';
 
 /** Evidence that a pass requires, and that the history lacks. */
 export interface Gap {
@@ -126,6 +134,8 @@ export interface Results {
   /** Set only if the program under test could not be checked. */
   readonly problem?: Problem;
   readonly internalFailure?: InternalFailure;
+  /** Whether any node returned its state. Absent if none was asked for it. */
+  readonly hasState?: boolean;
   /** The invariants that were checked on samples of the nodes' state. */
   readonly invariants?: readonly string[];
   readonly model: string;
@@ -158,6 +168,8 @@ export interface Results {
     readonly impliedBy?: Readonly<Partial<Record<Guarantee, Guarantee>>>;
   };
   readonly checkers: Readonly<Record<string, Verdict>>;
+  /** The names of the checkers that decide `valid`. Absent in older results. */
+  readonly deciding?: readonly string[];
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
   readonly figures?: RunMetrics;
   readonly faults: Readonly<Record<string, FaultReport>>;

@@ -22,9 +22,6 @@ export interface StateSource {
 /** Stands for a call of a user's `state` function. No route has this path. */
 export const stateCall: WireRequest = { method: 'GET', path: 'state()' };
 
-/** Part of the warning about a route that never returned a state. */
-export const noStateWarning = ' returned no state';
-
 /** The part of a run that receives samples. */
 export interface SampledStates {
   readonly source: StateSource;
@@ -34,6 +31,8 @@ export interface SampledStates {
 }
 
 export interface StateFindings {
+  /** Whether any node returned its state. */
+  readonly hasState: boolean;
   /** Only changes, sorted by time. */
   readonly states: readonly NodeState[];
   readonly failure: InternalFailure | null;

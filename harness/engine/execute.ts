@@ -2,16 +2,15 @@
 import { nsPerMs, type Op } from '../contract/event.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
-import type { StateFindings } from '../contract/state.ts';
 import { overtimeMaxMs } from '../run/overtime.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
-import { linkProbes } from '../runtime/process/linkReport.ts';
 import { driveRun } from '../runtime/process/processDriver.ts';
 import type { RunningSystem, StartContext } from '../targets/systemUnderTest.ts';
 import { NodeOutput } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
 import { deadlineMsOf, runnerOf } from './planned.ts';
+import { recordedOf, type RecordedOnProcesses } from './record.ts';
 
 export interface RunObserver {
   onRecord(op: Op): void;
@@ -19,25 +18,16 @@ export interface RunObserver {
 }
 
 /** A run whose history cannot be checked, because the program did not start or did not understand its requests. */
-export interface RunFailure {
-  readonly history: readonly Op[];
+export interface RunFailure extends RecordedOnProcesses {
   readonly problem: Problem;
 }
 
-export interface Execution {
-  readonly history: readonly Op[];
-  /** The final state of the run. */
-  readonly view: RunView;
-  readonly interrupted: boolean;
+export interface Execution extends Omit<RecordedOnProcesses, 'problem'> {
   /** Why the history could not be written, such as a full disk. The run ended at that point. */
   readonly writeError: Error | undefined;
   readonly output: NodeOutput;
-  /** Set if the nodes serve their state. */
-  readonly sampled?: StateFindings | undefined;
   /** It has been closed. */
   readonly system: Pick<RunningSystem, 'removeData'>;
-  /** Counts of the links' effects on messages. */
-  readonly linkProbes: Readonly<Record<string, number>>;
 }
 
 const viewIntervalMs = 100;
@@ -91,24 +81,13 @@ export async function execute(
         output.note(nowNs);
       },
     });
-    const last = run.view(durationMs * nsPerMs);
-    const view = { ...last, warnings: [...last.warnings, ...((await system.warnings?.()) ?? [])] };
-    const traffic = await cluster.traffic();
+    const ended = { run, system, history, interrupted, durationMs, printedBy: output.by };
+    const recorded = await recordedOf(plan, ended);
     tryWrite(() => writer.close());
-    const sampled = run.states?.findings();
-    tryWrite(() => folder.writeStates(sampled?.states ?? []));
+    tryWrite(() => folder.writeStates(recorded.sampled?.states ?? []));
     const problem = interrupted || writeError ? null : preflight?.diagnose(history, cluster);
-    if (problem) return { history, problem };
-    return {
-      history,
-      view,
-      interrupted,
-      writeError,
-      output,
-      sampled,
-      system,
-      linkProbes: linkProbes(traffic),
-    };
+    if (problem) return { history, failure: null, problem };
+    return { ...recorded, writeError, output, system };
   } finally {
     tryWrite(() => writer.close());
     await system.close();

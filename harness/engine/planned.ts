@@ -1,9 +1,5 @@
-/** Builds and checks the run of a plan, in the same way for every command and both runtimes. */
-import type { Op } from '../contract/event.ts';
-import type { Results } from '../contract/results.ts';
+/** Builds the run of a plan, in the same way for every command and both runtimes. */
 import { directedRun, directedTestNamed } from '../directed/index.ts';
-import { faultReports } from '../faults/faultReports.ts';
-import { checkRun, type CheckRunInput } from '../results/checkRun.ts';
 import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { settlingFor } from '../run/sessions.ts';
@@ -29,23 +25,4 @@ export function runnerOf(
   const options = { config, workload, model, profile, state, ...target.runnerOptions?.(config), ...clients };
   const test = directedTestNamed(config.test ?? '');
   return test === undefined ? new Runner(options) : directedRun(test, options);
-}
-
-export type CheckSettings = Pick<CheckRunInput, 'budget' | 'isBrief' | 'inCampaign' | 'probes' | 'warnings'>;
-
-export function checkPlanned(
-  { config, model, workload }: Pick<Plan, 'config' | 'model' | 'workload'>,
-  history: readonly Op[],
-  settings: CheckSettings,
-): Results {
-  const claim = model.claim(config.options);
-  return checkRun({
-    history,
-    config,
-    model,
-    workload,
-    claim,
-    faults: faultReports(history, config),
-    ...settings,
-  });
 }

@@ -86,6 +86,6 @@ function unlessAborted<T>(planning: Promise<T>, signal: AbortSignal): Promise<T>
 }
 
 function startFailure(error: unknown): RunFailure {
-  if (error instanceof ProgramError) return { history: [], problem: error.problem };
+  if (error instanceof ProgramError) return { history: [], failure: null, problem: error.problem };
   throw error;
 }

@@ -8,11 +8,11 @@ import { nodeBudget } from '../checkers/budget.ts';
 import type { Explanation } from '../contract/explanation.ts';
 import type { Results } from '../contract/results.ts';
 import type { Validity } from '../contract/verdict.ts';
-import { checkPlanned } from '../engine/planned.ts';
 import type { Session } from '../engine/sim/session/session.ts';
 import { replaySession, SessionRun } from '../engine/sim/session/sessionRun.ts';
-import { withFailure } from '../results/internalFailure.ts';
 import { Trace } from '../runtime/sim/trace.ts';
+import { asPlayed } from '../engine/sim/session/storedSession.ts';
+import { judge } from '../results/judge.ts';
 
 export interface LiveVerdict {
   readonly valid: Validity;
@@ -47,12 +47,8 @@ export class LiveCheck {
   private check(): LiveVerdict {
     const { plan, history, simulation } = this.run;
     const { failure, isOver } = simulation;
-    const checked = checkPlanned(plan, history, {
-      budget: nodeBudget(searchNodesMax),
-      isBrief: true,
-      inCampaign: true,
-    });
-    const results = withFailure(checked, failure);
+    const effort = { budget: nodeBudget(searchNodesMax), isBrief: true };
+    const results = judge(asPlayed(plan, history), { history, failure }, effort);
     return { valid: results.valid, isFinal: isOver && failure === null, results };
   }
 }

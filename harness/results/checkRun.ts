@@ -1,34 +1,28 @@
-/**
- * Computes a run's results from its history: the verdict on its claim, plus metrics and warnings. The verdict depends
- * on the history alone.
- */
+/** The part of the judge (judge.ts) that reads the history: the verdict on the claim, plus metrics and warnings. */
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { Claim } from '../contract/claim.ts';
 import type { Budget } from '../checkers/checker.ts';
 import { outcomesOf } from '../checkers/stats.ts';
-import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
 import type { FaultReport, Results } from '../contract/results.ts';
 import { describeTarget } from '../contract/target.ts';
 import type { Validity, Verdict } from '../contract/verdict.ts';
 import { faultWarnings } from '../faults/faultReports.ts';
-import { survivedBy } from '../faults/index.ts';
-import { isCoveredBy } from '../faults/triggered.ts';
+import { claimsToSurvive } from '../faults/survival.ts';
 import { History } from '../history/columns/history.ts';
 import { specOfWorkload } from '../generator/workload.ts';
 import { runChecks, unknownReasons } from '../verdict/runChecks.ts';
 import { claimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
-import { requiringEvidence } from './evidence/index.ts';
+import { requiringEvidence, type RunFacts } from './evidence/index.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
 import { reproLine, type ModelDefaults } from './repro.ts';
 import { roamingWarnings } from '../run/sessions.ts';
 
-export interface CheckRunInput {
+export interface CheckRunInput extends RunFacts {
   readonly history: readonly Op[];
-  readonly config: RunConfig;
   readonly claim: Claim;
   readonly workload: CheckedWorkload;
   /** Shared by all checkers. */
@@ -37,8 +31,6 @@ export interface CheckRunInput {
    * Compute only the verdict and one small counterexample. After a violation, do not look for other levels that held.
    */
   readonly isBrief?: boolean;
-  /** The run is one seed of many. Faults are then required of the whole campaign, not of this run. */
-  readonly inCampaign?: true;
   /** The report for each fault, by name. */
   readonly faults: Readonly<Record<string, FaultReport>>;
   readonly probes?: Readonly<Record<string, number>>;
@@ -85,6 +77,7 @@ export function checkRun(input: CheckRunInput): Results {
       impliedBy: Object.fromEntries(impliedBy),
     },
     checkers: Object.fromEntries(checkers),
+    deciding,
     operations: outcomesOf(history),
     figures: metricsOf({ history, spec, held, checkers }),
     faults: input.faults,
@@ -115,14 +108,10 @@ export function meaningsOf({
   );
 }
 
-/**
- * Warns about selected faults that the model does not claim to survive. Violations under them are expected. A database
- * or a user's test that is given power losses is meant to survive them.
- */
+/** Violations are expected under faults that the system does not claim to survive. */
 function unclaimedFaultWarnings({ config, model }: CheckRunInput): string[] {
-  const survived = model === undefined ? config.faults : survivedBy(model, config.options);
   return config.faults
-    .filter((fault) => !isCoveredBy(survived, fault) && !(fault === 'disk' && config.system !== undefined))
+    .filter((fault) => !claimsToSurvive({ config, model }, fault))
     .map((fault) => `with these options, ${config.model} does not claim to survive ${fault} faults`);
 }
 

@@ -29,6 +29,8 @@ export function gapInSpanish({
       return `ninguna escritura tuvo éxito después de reparar los fallos${quoted}`;
     case 'no-response':
       return `${where} nunca ${isOne ? 'respondió' : 'respondieron'}${reason}`;
+    case 'no-end':
+      return 'el simulador abandonó la ejecución antes de su final';
     case 'no-restart':
       return `${where} no ${isOne ? 'pudo' : 'pudieron'} reiniciarse${reason}`;
   }

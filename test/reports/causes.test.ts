@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import type { SimResult } from '../../harness/engine/sim/result.ts';
-import { checkTrial, simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
+import { judgeTrial, simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
 import { planTrial } from '../../harness/engine/sim/trials/trialPlan.ts';
 import { withoutInvariants } from '../../harness/runtime/sim/invariants.ts';
 import { Trace } from '../../harness/runtime/sim/trace.ts';
@@ -46,7 +46,7 @@ describe('the cause of a planted bug under random faults', () => {
       for (const seed of seeds) {
         const [plan, trace] = [planTrial(campaign, seed), new Trace()];
         const { history } = simulatePlan({ ...plan, model: withoutInvariants(plan.model) }, trace);
-        const results = checkTrial(plan, history);
+        const results = judgeTrial(plan, { history, failure: null });
         assert.equal(results.valid, false, `seed ${seed}`);
         assertNoFalseCause(`${model} ${bug}`, { history, results, trace: trace.recorded() });
       }

@@ -7,14 +7,15 @@ import type { Results } from '../../contract/results.ts';
 import { worst } from '../../contract/verdict.ts';
 import { claimsLinearizable, ifClaimed, verdictBy } from '../verdicts.ts';
 import type { BenchSystem } from '../system.ts';
-import { checkPlanned } from '../../engine/planned.ts';
+import type { Recorded } from '../../contract/recorded.ts';
+import { judge } from '../../results/judge.ts';
 
 export type CheckedSystem = Pick<BenchSystem, 'model' | 'config' | 'workload'>;
 
 /** Checks an ordinary run with faults and final reads against the whole claim. */
-export function checkFaultyRun(system: CheckedSystem, history: readonly Op[], budget: Budget): BenchVerdict {
+export function checkFaultyRun(system: CheckedSystem, recorded: Recorded, budget: Budget): BenchVerdict {
   return verdictBy(system, (level) => {
-    const { valid, reasons, repro } = checkAgainst(system, level, history, budget);
+    const { valid, reasons, repro } = checkAgainst(system, level, recorded, budget);
     const runs = level === null ? 1 : 0;
     return { valid, runs, ...(reasons[0] !== undefined && { why: reasons[0], repro }) };
   });
@@ -26,7 +27,7 @@ export function checkFaultyRun(system: CheckedSystem, history: readonly Op[], bu
  */
 export function checkLoad(system: CheckedSystem, history: readonly Op[], budget: Budget): BenchVerdict {
   const withoutFaults = { ...system, config: { ...system.config, faults: [], schedule: [] } };
-  const { valid, reasons } = checkAgainst(withoutFaults, 'linearizable', history, budget);
+  const { valid, reasons } = checkAgainst(withoutFaults, 'linearizable', { history, failure: null }, budget);
   return {
     valid: claimsLinearizable(system) ? valid : true,
     linearizable: ifClaimed(system, valid),
@@ -61,9 +62,9 @@ export function worstOf(verdicts: readonly BenchVerdict[]): BenchVerdict {
 function checkAgainst(
   system: CheckedSystem,
   level: Guarantee | null,
-  history: readonly Op[],
+  recorded: Recorded,
   budget: Budget,
 ): Results {
   const config = level === null ? system.config : { ...system.config, guarantee: level };
-  return checkPlanned({ ...system, config }, history, { budget, isBrief: true });
+  return judge({ ...system, config }, recorded, { budget, isBrief: true });
 }

@@ -7,15 +7,17 @@ import { driveRun } from '../../runtime/process/processDriver.ts';
 import { checkFaultyRun } from './checkHistory.ts';
 import { unfinishedError, withFreshCluster, type Workspace } from './freshCluster.ts';
 import type { BenchSystem } from '../system.ts';
+import { recordedOf } from '../../engine/record.ts';
 
 const checkBudgetMs = 20_000;
 
 /** Uses the system's own run configuration, so `repro` reproduces the run. */
 export async function verdictOf(system: BenchSystem, workspace: Workspace): Promise<BenchVerdict> {
   const history: Op[] = [];
-  await withFreshCluster(system, workspace, system.config.seed, async ({ running }) => {
-    const { interrupted } = await driveRun({
-      run: runnerOf(system),
+  const recorded = await withFreshCluster(system, workspace, system.config.seed, async ({ running }) => {
+    const run = runnerOf(system, { sampling: 'polled' });
+    const { interrupted, durationMs } = await driveRun({
+      run,
       cluster: running.cluster,
       client: await running.connect(),
       record: (op) => history.push(op),
@@ -23,10 +25,11 @@ export async function verdictOf(system: BenchSystem, workspace: Workspace): Prom
       signal: workspace.signal,
     });
     if (interrupted) throw unfinishedError(workspace.signal, 'a run with faults');
+    return recordedOf(system, { run, system: running, history, interrupted, durationMs });
   });
   return checkFaultyRun(
     system,
-    history,
+    recorded,
     deadlineBudget(() => performance.now(), checkBudgetMs),
   );
 }

@@ -35,11 +35,6 @@ interface Running extends Task {
   taken: number;
 }
 
-export interface TaskOutcome {
-  readonly nodes: number;
-  readonly undecided: readonly { readonly part: number; readonly reason: string }[];
-}
-
 export class Tasks {
   nodes = 0;
   readonly undecided: { part: number; reason: string }[] = [];

@@ -2,24 +2,21 @@
 import { appendFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { System } from '../../contract/system.ts';
-import { deadlineBudget } from '../../checkers/budget.ts';
 import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
-import { withFailure, withInvariants } from '../../results/internalFailure.ts';
 import { shellQuote } from '../../text/shellQuote.ts';
 import { createRunFolder, writeAtomically } from '../../store/runFolder.ts';
 import { planScenario, type Scenario } from './trials/scenario.ts';
 import type { Campaign } from './trials/trialPlan.ts';
 import { NodeOutput } from '../nodeOutput.ts';
-import { writeResults } from '../results.ts';
+import { resultsOf, writeResults } from '../results.ts';
 import { selectsProgram, type CampaignOptions } from './campaign.ts';
 import type { RecordedRun } from './serve.ts';
-import { checkPlanned } from '../planned.ts';
 import { simulatedReference } from '../../targets/reference/simulated.ts';
 import { sessionIn } from './session/parse.ts';
 import { planSession } from './session/sessionPlan.ts';
-import { sessionConfig, sessionWarnings } from './session/storedSession.ts';
+import { asPlayed, sessionWarnings } from './session/storedSession.ts';
 
 export interface ScenarioFile {
   readonly version: 1;
@@ -34,8 +31,6 @@ export interface Storage {
   readonly spell?: (command: string) => string;
 }
 
-const checkBudgetMs = 60_000;
-
 export function replayLine(folder: string): string {
   return `npm run sim -- --replay ${shellQuote(folder)}`;
 }
@@ -47,10 +42,9 @@ export async function writeRunFolder(
   run: RecordedRun,
   { out, spell = (command) => command }: Storage,
 ): Promise<string> {
-  const { history, scenario, failure, warnings } = run;
-  const planned = planScenario(campaign, scenario);
-  const config = planned.session ? sessionConfig(planned.config, history) : planned.config;
-  const plan = { ...planned, config };
+  const { history, scenario } = run;
+  const plan = asPlayed(planScenario(campaign, scenario), history);
+  const { config } = plan;
   const folder = createRunFolder(config, { ...(out !== undefined && { out }), startedAt: new Date() });
   const { paths } = folder;
   folder.writeConfig(config);
@@ -62,13 +56,7 @@ export async function writeRunFolder(
   const stored: ScenarioFile = { version: 1, options: portableOptions(options, run), scenario };
   writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
 
-  const budget = deadlineBudget(() => performance.now(), checkBudgetMs);
-  const checked = checkPlanned(plan, history, {
-    budget,
-    warnings: [...(run.trial.isAbandoned ? [run.trial.unknown ?? ''] : []), ...warnings],
-    probes: run.trial.probes,
-  });
-  const judged = withFailure(withInvariants(checked, run.trial.invariants), failure);
+  const judged = resultsOf(plan, run);
   const results = {
     ...judged,
     ...(plan.session && { warnings: sessionWarnings(plan, judged, history) }),

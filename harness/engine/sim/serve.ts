@@ -2,9 +2,7 @@
 import type { System } from '../../contract/system.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import type { Op } from '../../contract/event.ts';
 import { HarnessError, stackOf, UsageError } from '../../contract/exit.ts';
-import type { InternalFailure } from '../../contract/results.ts';
 import type { SimTrace } from '../../contract/trace.ts';
 import { sessionsFor } from '../../run/sessions.ts';
 import type { Constraints } from './trials/reductions.ts';
@@ -16,6 +14,8 @@ import { planTrial, profileOf, type Campaign, type TrialPlan } from './trials/tr
 import { trialOf, type Trial } from './trials/trial.ts';
 import { serveTasks } from '../workerPool.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
+import type { Recorded } from '../../contract/recorded.ts';
+import { asPlayed } from './session/storedSession.ts';
 
 /** A reference model or a user's program, ready to run. */
 export interface SimSubject<Model extends System = System> {
@@ -35,13 +35,10 @@ export type Work =
 export type Task = Work & { readonly options: CampaignOptions; readonly folder?: string | undefined };
 
 /** One run with everything that its run folder needs. */
-export interface RecordedRun extends SimTrace {
+export interface RecordedRun extends Recorded, SimTrace {
   readonly scenario: Scenario;
   readonly trial: Trial;
   readonly config: RunConfig;
-  readonly history: readonly Op[];
-  readonly failure: InternalFailure | null;
-  readonly warnings: readonly string[];
 }
 
 /** Limits on one shrink, which keep it under about a minute. */
@@ -147,8 +144,6 @@ export async function record<Model extends System>(
   const plan = planScenario(campaign, scenario);
   const trace = new Trace(campaign.target.isSimulatable && plan.model.describe);
   const simulated = await subject.simulate(plan, trace);
-  const { history, failure } = simulated;
-  const warnings = [...(simulated.warnings ?? []), ...(simulated.sampled?.warnings ?? [])];
-  const trial = trialOf(plan, simulated);
-  return { scenario, trial, config: plan.config, history, failure, warnings, ...trace.recorded() };
+  const trial = trialOf(asPlayed(plan, simulated.history), simulated);
+  return { ...simulated, ...trace.recorded(), scenario, trial, config: plan.config };
 }

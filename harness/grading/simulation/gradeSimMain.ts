@@ -5,25 +5,21 @@
 import { readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { nodeBudget } from '../../checkers/budget.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Results } from '../../contract/results.ts';
-import { checkPlanned } from '../../engine/planned.ts';
 import { campaignOf, selectsProgram, withDefaults, type CampaignOptions } from '../../engine/sim/campaign.ts';
 import { writeRunFolder } from '../../engine/sim/failureFolder.ts';
 import { programSubject } from '../../engine/sim/programSubject.ts';
 import { record, shrinkSeed, type SimSubject } from '../../engine/sim/serve.ts';
-import { checkTrial, prepareCampaign, searchNodesMax, simulatePlan } from '../../engine/sim/trials/trial.ts';
+import { judgeTrial, prepareCampaign, simulatePlan } from '../../engine/sim/trials/trial.ts';
 import { planTrial, type TrialPlan } from '../../engine/sim/trials/trialPlan.ts';
 import { openCampaign } from '../../engine/sim/workers.ts';
 import { serveTasks } from '../../engine/workerPool.ts';
-import { History } from '../../history/columns/history.ts';
-import { withSamples } from '../../results/internalFailure.ts';
 import { withoutInvariants } from '../../runtime/sim/invariants.ts';
 import type { Simulated } from '../../runtime/sim/simulation.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { explanations } from '../trials/explanations.ts';
-import { outcomeOf, sawWritten, stateEvidence, whyStuck, type TrialFinding } from '../trials/outcome.ts';
+import { simulatedOutcomeOf, stateEvidence } from '../trials/outcome.ts';
 import type { SimFinding, SimTask } from './tasks.ts';
 
 interface Opened {
@@ -37,9 +33,6 @@ const noShrinking = { attempts: 0, steps: 0 };
 
 const freeBytesMin = 16 * 2 ** 20;
 
-/** Failures that end a simulated run, but not a real one. */
-const fatalFailures: readonly string[] = ['crash', 'endless-loop', 'out-of-memory'];
-
 /** By the options other than the test. */
 const opened = new Map<string, Promise<Opened>>();
 
@@ -52,7 +45,12 @@ serveTasks(async (task: SimTask): Promise<SimFinding> => {
   const options = { ...shared.options, ...(test !== undefined && { test }) };
   const plan = planTrial(subject.campaign, task.seed);
   const simulated = await subject.simulate(plan);
-  const finding = { ...judge(plan, simulated), options, profile: plan.simProfile.name, hash: simulated.hash };
+  const finding = {
+    ...findingOf(plan, simulated),
+    options,
+    profile: plan.simProfile.name,
+    hash: simulated.hash,
+  };
   if (task.storeIn === undefined) return finding;
   // Without a sandbox, a simulated Python program writes to the real disk.
   const { bavail, bsize } = statfsSync(tmpdir());
@@ -81,28 +79,7 @@ async function open({ options: given, folder, hidesState }: SimTask): Promise<Op
   return { options, subject };
 }
 
-function judge(plan: TrialPlan, simulated: Simulated): Omit<SimFinding, 'options' | 'profile' | 'hash'> {
-  const { history, failure, abandoned, sampled } = simulated;
-  const cutShort = failure !== null && fatalFailures.includes(failure.kind) ? failure.explanation : abandoned;
-  if (cutShort !== undefined) return { outcome: 'undecided', cutShort };
-  const { test } = plan.config;
-  const checked =
-    test === undefined
-      ? checkTrial(plan, history)
-      : checkPlanned(plan, history, { budget: nodeBudget(searchNodesMax), isBrief: true });
-  const results = withSamples(checked, { states: [], invariants: [], warnings: [], ...sampled, failure });
-  const evidence = sampled === undefined ? {} : stateEvidence(results);
-  if (test === undefined) return { ...seedFinding(results), ...evidence };
-  const observed = { sawWritten: sawWritten(History.of(history)), isDisturbed: false };
-  // In virtual time, a missed deadline is no bad luck.
-  const { isLate: _, ...finding } = outcomeOf({ hasFaults: false, options: { test } }, results, observed);
-  return { ...finding, ...evidence };
-}
-
-/** A seed is too short to be held to the minimum of a real run. It is vacuous only if the program did not recover. */
-function seedFinding({ valid, reasons: [why], gaps = [] }: Results): TrialFinding {
-  if (valid === true) return { outcome: 'held' };
-  const stuck = valid === false ? undefined : whyStuck(gaps);
-  if (stuck !== undefined) return { outcome: 'vacuous', why: stuck };
-  return { outcome: valid === false ? 'violated' : 'undecided', ...(why !== undefined && { why }) };
+function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFinding, 'options' | 'profile' | 'hash'> {
+  const results = judgeTrial(plan, simulated);
+  return { ...simulatedOutcomeOf(plan.config.test, results, simulated.history), ...stateEvidence(results) };
 }

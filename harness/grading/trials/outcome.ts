@@ -1,13 +1,14 @@
-/** Classifies the results of one run as the outcome of a trial. */
+/** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
 import { gapInSpanish } from '../../../reports/story/gapsEs.ts';
 import type { GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
-import type { Gap, GapCode, Results } from '../../contract/results.ts';
-import type { History } from '../../history/columns/history.ts';
+import type { Results } from '../../contract/results.ts';
+import { History } from '../../history/columns/history.ts';
 import { returnsData } from '../../results/evidence/successes.ts';
 import { machineComplaintIn, machineFailed } from '../machineFailure.ts';
 import type { PlannedTrial } from './plan.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
-import { noStateWarning } from '../../contract/state.ts';
+import type { Op } from '../../contract/event.ts';
+import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 
 export interface TrialFinding {
   readonly outcome: TrialOutcome;
@@ -17,10 +18,12 @@ export interface TrialFinding {
   readonly why?: Text;
 }
 
-/** A random run with fewer successes is vacuous. A correct program exceeds this even on a busy machine. */
+/** A random run with fewer successes earns nothing. A correct program exceeds this even on a busy machine. */
 const successesMin = 20;
 /** Anomalies that an overloaded machine can cause. All others prove a violation regardless of timing. */
 const timingAnomalies: readonly string[] = ['diverged', 'unanswered', 'not-repaired'];
+/** Failures that end a simulated run, but not a real one. */
+const fatalFailures: readonly string[] = ['crash', 'endless-loop', 'out-of-memory'];
 
 const overloaded: Text = {
   en: 'the grading machine was overloaded, so the result is unreliable',
@@ -52,71 +55,106 @@ export function outcomeOf(trial: Trial, results: Results, observed: Observations
   return isOnlyFault ? { ...finding, brokenInvariant: internalFailure.kind } : finding;
 }
 
-/** For a run whose state was sampled. Empty if no node returned any. */
-export function stateEvidence({ invariants = [], warnings }: Results): Pick<GradedTrial, 'invariants'> {
-  return warnings.some((warning) => warning.includes(noStateWarning)) ? {} : { invariants };
+export interface SimulatedFinding extends TrialFinding {
+  /** Why the run ended before its end. Only a real run can tell what would have followed. */
+  readonly cutShort?: string;
+}
+
+/** For a run in virtual time: the directed test `test`, or else one seed of a list. */
+export function simulatedOutcomeOf(
+  test: string | undefined,
+  results: Results,
+  history: readonly Op[],
+): SimulatedFinding {
+  const { internalFailure: failure, reasons } = results;
+  const standing = standingOf(results);
+  if (standing === 'abandoned') return { outcome: 'undecided', cutShort: reasons[0]! };
+  if (failure !== undefined && fatalFailures.includes(failure.kind))
+    return { outcome: 'undecided', cutShort: failure.explanation };
+  if (test !== undefined) {
+    const observed = { sawWritten: sawWritten(History.of(history)), isDisturbed: false };
+    // In virtual time, a missed deadline is no bad luck.
+    const { isLate: _, ...finding } = outcomeOf({ hasFaults: false, options: { test } }, results, observed);
+    return finding;
+  }
+  if (standing === 'held') return { outcome: 'held' };
+  const why = whyOf(results);
+  if (standing === 'violated') return { outcome: 'violated', why };
+  // A seed is too short to be held to the minimum of a real run. It counts against a program that did not recover.
+  return { outcome: standing === 'stuck' ? 'vacuous' : 'undecided', why };
+}
+
+/** Empty unless a node returned its state. */
+export function stateEvidence({ hasState, invariants = [] }: Results): Pick<GradedTrial, 'invariants'> {
+  return hasState === true ? { invariants } : {};
 }
 
 function classify(trial: Trial, results: Results, observed: Observations): TrialFinding {
-  const { valid, reasons, problem, gaps = [] } = results;
-  const [gap] = valid === false ? [] : gaps;
-  const reason = gap === undefined ? reasons[0] : textOf(gap);
-  const why = reason === undefined ? {} : { why: reason };
   const disturbed = { outcome: 'disturbed', why: overloaded } as const;
-  const isLate =
-    problem?.kind === 'start' || problem?.kind === 'no-answer' || hasOnlyTimingAnomalies(results);
+  const isLate = hasOnlyMissedDeadlines(results);
   if (observed.isDisturbed && isLate) return disturbed;
-  const [sandboxFailure] = sandboxError.exec(problem?.explanation ?? gap?.error ?? '') ?? [];
-  if (sandboxFailure !== undefined) return { outcome: 'disturbed', why: sandboxFailed(sandboxFailure) };
-  const isNotStarted = problem?.kind === 'build' || problem?.kind === 'start';
-  const complaint = machineComplaintIn(isNotStarted ? problem.explanation : (gap?.error ?? ''));
-  if (complaint !== undefined) return { outcome: 'disturbed', why: machineFailed(complaint) };
-  if (problem !== undefined) return { outcome: 'broken', ...why };
-  if (valid === false) return { outcome: 'violated', ...why, ...(isLate && { isLate }) };
-  const stuck = whyStuck(gaps);
-  if (stuck !== undefined) return { outcome: 'vacuous', why: stuck };
-  const vacuity = vacuityOf(trial, results, observed);
-  if (vacuity !== null) return observed.isDisturbed ? disturbed : { outcome: 'vacuous', why: vacuity };
-  return valid === true ? { outcome: 'held' } : { outcome: 'undecided', ...why };
+  const standing = standingOf(results);
+  const why = whyOf(results);
+  if (standing === 'violated') return { outcome: 'violated', why, ...(isLate && { isLate }) };
+  const machineFailure = machineFailureIn(results);
+  if (machineFailure !== undefined) return { outcome: 'disturbed', why: machineFailure };
+  const tooLittle = (reason: Text): TrialFinding =>
+    observed.isDisturbed ? disturbed : { outcome: 'vacuous', why: reason };
+  switch (standing) {
+    case 'broken':
+      return { outcome: 'broken', why };
+    case 'stuck':
+      // The program had many seconds to recover, which a busy machine does not explain.
+      return { outcome: 'vacuous', why };
+    case 'vacuous':
+    case 'unresponsive':
+      return tooLittle(why);
+    case 'abandoned':
+      return { outcome: 'undecided', why };
+    case 'held':
+    case 'undecided': {
+      const shortfall = shortfallOf(trial, results, observed);
+      if (shortfall !== null) return tooLittle(shortfall);
+      return standing === 'held' ? { outcome: 'held' } : { outcome: 'undecided', why };
+    }
+  }
 }
 
-/**
- * Undefined unless the program worked at first and never recovered. It had many seconds to do so, which a busy machine does not
- * explain.
- */
-export function whyStuck(gaps: readonly Gap[]): Text | undefined {
-  const has = (code: GapCode): boolean => gaps.some((gap) => gap.code === code);
-  const isStuck = !has('no-success') && (has('no-write') || has('no-final') || has('no-restart'));
-  return isStuck && gaps[0] !== undefined ? textOf(gaps[0]) : undefined;
+/** The first reason against a pass. A gap that is the program's doing comes before one that is not. */
+function whyOf({ valid, reasons: [reason = ''], gaps = [] }: Results): Text {
+  const gap = gaps.find(({ code }) => standingOfGap[code] !== 'undecided') ?? gaps[0];
+  return valid === false || gap === undefined ? reason : { en: gap.text, es: gapInSpanish(gap) };
 }
 
-function textOf(gap: Gap): Text {
-  return { en: gap.text, es: gapInSpanish(gap) };
+/** What the sandbox or the operating system reported, if the program failed because of them. */
+function machineFailureIn({ problem, gaps = [] }: Results): Text | undefined {
+  const error = problem?.explanation ?? gaps[0]?.error ?? '';
+  const [sandboxFailure] = sandboxError.exec(error) ?? [];
+  if (sandboxFailure !== undefined) return sandboxFailed(sandboxFailure);
+  // These problems quote the responses of a program that did start.
+  if (problem?.kind === 'api' || problem?.kind === 'no-answer') return undefined;
+  const complaint = machineComplaintIn(error);
+  return complaint === undefined ? undefined : machineFailed(complaint);
 }
 
-/** Whether every anomaly is a missed deadline. */
-function hasOnlyTimingAnomalies({ valid, checkers }: Results): boolean {
-  const kinds = Object.values(checkers)
-    .filter((verdict) => verdict.valid === false)
-    .flatMap(({ anomalies }) => anomalies.map(({ kind }) => kind));
-  return valid === false && kinds.length > 0 && kinds.every((kind) => timingAnomalies.includes(kind));
+/** Whether the run failed, and only in ways that an overloaded machine can cause. */
+function hasOnlyMissedDeadlines(results: Results): boolean {
+  const { problem, internalFailure } = results;
+  if (problem !== undefined) return problem.kind === 'start' || problem.kind === 'no-answer';
+  if (internalFailure !== undefined) return false;
+  const kinds = decidingVerdicts(results)
+    .filter(([, { valid }]) => valid === false)
+    .flatMap(([, { anomalies }]) => anomalies.map(({ kind }) => kind));
+  return kinds.length > 0 && kinds.every((kind) => timingAnomalies.includes(kind));
 }
 
-/**
- * Returns why a run without violations is vacuous, or null. For example, a server that rejects every request violates
- * no guarantee.
- */
-function vacuityOf(
+/** Points take more than a pass, for which one success of each kind is enough. Null if the run showed enough. */
+function shortfallOf(
   { hasFaults, options }: Trial,
-  { operations, checkers, faults, gaps = [] }: Results,
+  { operations, faults }: Results,
   { sawWritten }: Observations,
 ): Text | null {
-  const isDirected = options.test !== undefined;
-  // A fault that could not be injected is not the program's doing.
-  const gap = gaps.find(({ code }) => code !== 'no-fault');
-  if (gap !== undefined) return textOf(gap);
-  if (checkers['stats']?.valid === 'unknown') return checkers['stats'].reason ?? 'no operation succeeded';
-  if (operations.ok < (isDirected ? 1 : successesMin))
+  if (options.test === undefined && operations.ok < successesMin)
     return {
       en: `too few operations succeeded (${operations.ok})`,
       es: `muy pocas operaciones tuvieron éxito (${operations.ok})`,
@@ -126,7 +164,8 @@ function vacuityOf(
       en: 'no read returned a written value',
       es: 'ninguna lectura devolvió un valor escrito',
     };
-  const injected = Object.values(faults);
+  // A fault that could not be injected is not the program's doing.
+  const injected = Object.values(faults).filter((fault) => fault.injected > 0);
   if (hasFaults && injected.length > 0 && injected.every(({ effective }) => !effective))
     return {
       en: 'none of the injected faults took effect',

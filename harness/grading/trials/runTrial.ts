@@ -11,7 +11,7 @@ import { settingsOf } from '../../engine/options.ts';
 import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
 import { readHistory } from '../../engine/check/library.ts';
-import { readConfig, runPaths } from '../../store/runFolder.ts';
+import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
 import { explanations } from './explanations.ts';
@@ -73,13 +73,12 @@ export async function runTrial(
     sawWritten: sawWritten(History.of(history)),
     isDisturbed,
   });
-  const isSampled = results.invariants !== undefined || hasStateRoute(folder);
   if (outcome === 'held') rmSync(folder, { recursive: true, force: true });
   return {
     ...common,
     outcome,
     ...details,
-    ...(isSampled && stateEvidence(results)),
+    ...stateEvidence(results),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(why) : why }),
     ...(outcome === 'violated' && explanations(folder, history, results)),
     ...(results.problem && {
@@ -88,10 +87,6 @@ export async function runTrial(
     repeat: studentCommand(results.repro, context),
     ...(outcome !== 'held' && { evidence: relative(context.out, folder) }),
   };
-}
-
-function hasStateRoute(folder: string): boolean {
-  return orElse(() => readConfig(folder)?.submission?.manifest.state, undefined) !== undefined;
 }
 
 /** A run that produced no result. This is a harness failure, not the student's fault. */

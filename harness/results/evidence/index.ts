@@ -6,8 +6,7 @@
 import type { RunConfig } from '../../contract/config.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Gap } from '../../contract/results.ts';
-import type { System } from '../../contract/system.ts';
-import { faultNamed, survivedBy } from '../../faults/index.ts';
+import { claimsToSurvive, type Claimant } from '../../faults/survival.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -22,12 +21,12 @@ import { kindGap, roleGap, stats } from './successes.ts';
 import { writeGap } from './writes.ts';
 
 /** What is known about a history that Ordeal recorded. */
-export interface RunFacts {
+export interface RunFacts extends Claimant {
   readonly config: RunConfig;
-  /** The system under test, if its definition is at hand. */
-  readonly model?: Pick<System, 'survives' | 'customFaults'> | undefined;
   /** The run is one seed of many. Faults are then required of the whole campaign, not of this run. */
   readonly inCampaign?: true | undefined;
+  /** Why the runtime gave the run up. */
+  readonly abandoned?: string | undefined;
 }
 
 /** The plan, with the history's gaps. It can still find a violation, but cannot pass if there is a gap. O(events). */
@@ -68,15 +67,11 @@ function gapsOf(
   ];
   // A system need not restart after a crash that it does not claim to survive, but that still explains other gaps.
   const isRelevant = mustRecover || gaps.some((gap) => gap !== undefined);
-  return [isRelevant ? restartGap(history, events) : undefined, ...gaps];
+  return [endGap(run), isRelevant ? restartGap(history, events) : undefined, ...gaps];
 }
 
-function claimsToSurvive({ config, model }: RunFacts, fault: string): boolean {
-  // A database or a user's test rejects the faults that do not apply to it.
-  if (config.system !== undefined) return true;
-  if (model !== undefined) return survivedBy(model, config.options).includes(fault);
-  const { maelstrom } = config;
-  return maelstrom === undefined || maelstrom.isDurable === true || faultNamed(fault)?.kind !== 'crashes';
+function endGap({ abandoned }: RunFacts): Gap | undefined {
+  return abandoned === undefined ? undefined : { code: 'no-end', text: abandoned };
 }
 
 /**

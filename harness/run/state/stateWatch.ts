@@ -5,12 +5,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
 import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
-import {
-  noStateWarning,
-  type SampledStates,
-  type StateFindings,
-  type StateSource,
-} from '../../contract/state.ts';
+import type { SampledStates, StateFindings, StateSource } from '../../contract/state.ts';
 import type { RaftState } from '../../contract/trace.ts';
 import { RaftCheck } from '../../checkers/raft/raftCheck.ts';
 import { StateLog } from './stateLog.ts';
@@ -88,8 +83,8 @@ export class StateWatch implements SampledStates {
     const warnings = problems.map((problem) => `the state from ${name} is unusable in part: ${problem}`);
     if (this.lives.size === 0) {
       const loss = raft === undefined ? '' : ', so no Raft invariant was checked';
-      const warning = `${name}${noStateWarning}${loss}: ${problems[0] ?? this.failure}`;
-      return { states: [], failure, invariants, warnings: [warning] };
+      const warning = `${name} returned no state${loss}: ${problems[0] ?? this.failure}`;
+      return { hasState: false, states: [], failure, invariants, warnings: [warning] };
     }
     if (raft !== undefined && this.check.hasNoFields)
       warnings.push(
@@ -99,7 +94,7 @@ export class StateWatch implements SampledStates {
       warnings.push(
         `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index. After a snapshot, give the index of its first entry as "logFrom"`,
       );
-    return { states: this.log.states, failure, invariants, warnings };
+    return { hasState: true, states: this.log.states, failure, invariants, warnings };
   }
 
   private stateIn(outcome: WireOutcome): JsonObject | undefined {

@@ -153,9 +153,9 @@ function samplerOf(
 /** A broken invariant is known only at the end of the run. */
 function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
   if (run.states === undefined || result.history.length === 0) return result;
-  const { states, failure, invariants, warnings } = run.states.findings();
+  const { states, failure, ...sampled } = run.states.findings();
   trace?.sampled(states);
-  return { ...result, failure: result.failure ?? failure, sampled: { invariants, warnings } };
+  return { ...result, failure: result.failure ?? failure, sampled };
 }
 
 function isPowerLoss({ fault }: ScheduleEntry): boolean {

@@ -105,8 +105,6 @@ export class SimNetwork {
   private readonly onFault: OnFault;
   private quietFromUs: number;
   private gate: MessageGate | null = null;
-  /** The number of messages that a rule held, dropped or reset. Shows whether partitions affected any traffic. */
-  cutCount = 0;
   readonly traps: Traps | undefined;
   trace: Trace | undefined;
   /** If set, messages travel through it, so that each can be watched, held or dropped. */
@@ -223,7 +221,6 @@ export class SimNetwork {
       packet.arrive(link.from, link.to, content);
       return;
     }
-    this.cutCount++;
     this.stop(mode === 'hold' ? 'held' : 'dropped', packet);
     if (mode === 'hold') link.held.push(packet);
   };

@@ -8,7 +8,6 @@ import { rosterOf } from '../../contract/roster.ts';
 import type { Op } from '../../contract/event.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { Report, Run } from '../../contract/runtime.ts';
-import type { StateFindings } from '../../contract/state.ts';
 import { type ClusterObserver, SimCluster } from './cluster.ts';
 import type { HostFlaw } from './flaws.ts';
 import { type InvariantWatch, watchInvariants } from './invariants.ts';
@@ -18,6 +17,7 @@ import type { Trace } from './trace.ts';
 import { TraceHash } from './traceHash.ts';
 import type { VirtualCluster } from './virtualCluster.ts';
 import { SimDriver } from './simDriver.ts';
+import type { Recorded } from '../../contract/recorded.ts';
 
 export interface RunSetup {
   readonly run: Run;
@@ -42,25 +42,13 @@ export interface SimulationSetup extends RunSetup {
   readonly onStatus?: ClusterObserver['released'] | undefined;
 }
 
-export interface Simulated {
-  readonly history: readonly Op[];
-  /** A failure inside the cluster, which ends the run. */
-  readonly failure: InternalFailure | null;
-  /** Why the run was abandoned without a verdict. */
-  readonly abandoned?: string;
-  /** Protocol errors of a user's program. */
-  readonly warnings?: readonly string[];
-  /** The invariants that were checked on samples of a program's state, and what was wrong with the samples. */
-  readonly sampled?: Pick<StateFindings, 'invariants' | 'warnings'>;
-  /** Counts of protocol events, such as elections. */
-  readonly probes: ReadonlyMap<string, number>;
+export interface Simulated extends Recorded {
+  readonly probes: Readonly<Record<string, number>>;
   /** Events that nodes handled. */
   readonly steps: number;
   readonly hash: string;
   /** How much virtual time it took. */
   readonly timeNs: number;
-  /** Messages that a partition held or dropped. */
-  readonly cutMessages: number;
 }
 
 /** Thousands of times the event rate of a busy cluster. Only a loop in which no time passes reaches it. */
@@ -130,10 +118,10 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   }
 
   result(): Simulated {
-    const { driver, failure, probes, steps } = this;
+    const { driver, failure, steps } = this;
     const { history, nowNs: timeNs } = driver;
-    const cutMessages = this.cluster.network.cutCount;
-    return { history, failure, probes, steps, hash: this.hash.digest(), timeNs, cutMessages };
+    const probes = Object.fromEntries(this.probes);
+    return { history, failure, probes, steps, hash: this.hash.digest(), timeNs };
   }
 }
 

@@ -6,6 +6,7 @@ import { operationsProfile } from '../../client/profiles/operations.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import type { Dialect } from './dialects.ts';
+import { maelstromSurvives } from '../../faults/survival.ts';
 
 /** Maelstrom numbers nodes from n0, and many programs make n0 their leader. */
 export const firstNumber = 0;
@@ -26,7 +27,7 @@ export function systemOf({ name, workload, claim, templates }: Dialect, isDurabl
     firstNumber,
     claim: () => claim,
     // Most programs keep their state in memory, which Maelstrom allows.
-    survives: () => ['partitions', 'poor-links', 'pauses', ...(isDurable ? (['crashes'] as const) : [])],
+    survives: () => maelstromSurvives(isDurable),
   };
 }
 

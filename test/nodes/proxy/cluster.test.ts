@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
-import { simulatePlan, checkTrial } from '../../../harness/engine/sim/trials/trial.ts';
+import { simulatePlan, judgeTrial } from '../../../harness/engine/sim/trials/trial.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import { models } from '../../../nodes/index.ts';
 import type { NodeId } from '../../../harness/base/ids.ts';
@@ -38,7 +38,7 @@ describe('proxies in a cluster', () => {
       );
       assert(meanwhile.length > 20, `${meanwhile.length} writes were acknowledged without ${dead}`);
       assert(meanwhile.every(({ node }) => node !== dead));
-      assert.equal(checkTrial(plan, history).valid, true);
+      assert.equal(judgeTrial(plan, { history, failure: null }).valid, true);
     }
   });
 

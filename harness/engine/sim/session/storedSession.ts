@@ -1,6 +1,4 @@
 /** How the run folder of a session differs from that of a seed. */
-import type { RunConfig } from '../../../contract/config.ts';
-import { faultEventsIn } from '../../../contract/faultEvent.ts';
 import type { Op } from '../../../contract/event.ts';
 import type { Results } from '../../../contract/results.ts';
 import { faultWarnings } from '../../../faults/faultReports.ts';
@@ -9,10 +7,12 @@ import { injectedFaults } from '../../../results/evidence/faults.ts';
 import { sessionLevels } from '../../../verdict/run.ts';
 import type { TrialPlan } from '../trials/trialPlan.ts';
 import { unfinishedEvent } from './session.ts';
+import { faultEventsIn } from '../../../contract/faultEvent.ts';
 
-/** A move may have been ignored. If its fault were listed, `check` would miss it and withhold the pass. */
-export function sessionConfig(config: RunConfig, history: readonly Op[]): RunConfig {
-  return { ...config, faults: [...injectedFaults(faultEventsIn(history))] };
+/** The plan by which a run is judged. A session may ignore a move, so it has to show only the faults that it injected. */
+export function asPlayed(plan: TrialPlan, history: readonly Op[]): TrialPlan {
+  if (plan.session === undefined) return plan;
+  return { ...plan, config: { ...plan.config, faults: [...injectedFaults(faultEventsIn(history))] } };
 }
 
 /** Leaves out the warnings about random runs: a person aims the faults, and clients need not move between nodes. */

@@ -2,7 +2,6 @@
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../../checkers/budget.ts';
 import { apiProfileOf } from '../../../client/profiles/index.ts';
-import type { Op } from '../../../contract/event.ts';
 import { faultEventsIn } from '../../../contract/faultEvent.ts';
 import type { Results } from '../../../contract/results.ts';
 import { rosterOf } from '../../../contract/roster.ts';
@@ -11,10 +10,13 @@ import type { Runner } from '../../../run/runner.ts';
 import type { RunTimings } from '../../../run/runnerOptions.ts';
 import { simulate, type RunSetup, type Simulated } from '../../../runtime/sim/simulation.ts';
 import type { Trace } from '../../../runtime/sim/trace.ts';
-import { checkPlanned, deadlineMsOf, runnerOf } from '../../planned.ts';
+import { deadlineMsOf, runnerOf } from '../../planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
 import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings } from '../../../faults/faultReports.ts';
+import type { Recorded } from '../../../contract/recorded.ts';
+import { judge, type JudgedPlan } from '../../../results/judge.ts';
+import { decidingVerdicts, standingOf } from '../../../results/standing.ts';
 
 /** The outcome of one seed. */
 export interface Trial {
@@ -43,7 +45,7 @@ export interface Trial {
 }
 
 /** The search budget that all checkers of a run share, many times what a typical run needs. */
-export const searchNodesMax = 2_000_000;
+const searchNodesMax = 2_000_000;
 
 /** Shorter than in real runs, since no machine is overloaded here. With `--latency`, the real timeouts apply. */
 const timings: Partial<RunTimings> = { attemptTimeoutMs: 400, operationTimeoutMs: 1200, leaderPollMs: 1000 };
@@ -83,52 +85,56 @@ export function runSetupOf(plan: SimPlan, run: Runner = runnerOf(plan)): RunSetu
   };
 }
 
-export function trialOf(plan: TrialPlan, simulated: Simulated): Trial {
-  const { history, hash, probes, failure, abandoned, sampled } = simulated;
+/** The brief results of a simulated run. Their budget counts steps, so they are the same on every machine. */
+export function judgeTrial(plan: JudgedPlan, recorded: Recorded): Results {
+  return judge(plan, recorded, { budget: nodeBudget(searchNodesMax), isBrief: true });
+}
+
+/** Condenses a run and its results to what a tally needs. */
+export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTrial(plan, simulated)): Trial {
+  const { history, hash, probes, sampled } = simulated;
   const caveats = [...faultEventsIn(history).flatMap(hiddenReplicaWarnings), ...(sampled?.warnings ?? [])];
-  const shared = {
+  return {
     seed: plan.config.seed,
     profile: plan.simProfile.name,
     operations: history.filter(({ type }) => type === 'invoke').length,
     hash,
-    probes: Object.fromEntries(probes),
+    probes,
     faults: seedFaults(plan, history),
     ...(caveats.length > 0 && { caveats }),
     ...(sampled && { invariants: sampled.invariants }),
-  };
-  if (failure !== null) {
-    const [first, ...more] = failure.explanation.split('\n');
-    const explanation = [`${first} (at ${Math.round(failure.timeNs / 1e6)} ms)`, ...more].join('\n');
-    return { ...shared, kind: failure.kind, explanation, unknown: null, vacuous: false };
-  }
-  const verdict = verdictOf(checkTrial(plan, history));
-  // A prefix of a history can show a violation, but not the absence of one.
-  const isUnknown = abandoned !== undefined && verdict.kind === null;
-  return {
-    ...shared,
-    ...verdict,
-    ...(isUnknown && { unknown: abandoned, vacuous: false, isAbandoned: true }),
+    kind: null,
+    explanation: '',
+    unknown: null,
+    vacuous: false,
+    ...findingOf(results),
   };
 }
 
-export function checkTrial(plan: TrialPlan, history: readonly Op[]): Results {
-  return checkPlanned(plan, history, { budget: nodeBudget(searchNodesMax), isBrief: true, inCampaign: true });
+/** The fields in which a trial differs from one that held. */
+function findingOf(results: Results): Partial<Trial> {
+  const { reasons } = results;
+  switch (standingOf(results)) {
+    case 'held':
+      return {};
+    case 'violated':
+      return violationOf(results);
+    case 'vacuous':
+      return { vacuous: true, whyVacuous: reasons[0]! };
+    case 'abandoned':
+      return { unknown: reasons[0]!, isAbandoned: true };
+    default:
+      return { unknown: reasons.join('; ') };
+  }
 }
 
-function verdictOf(
-  results: Results,
-): Pick<Trial, 'kind' | 'explanation' | 'unknown' | 'vacuous' | 'whyVacuous'> {
-  const checkers = Object.entries(results.checkers);
-  const [violated] = checkers.filter(([, { valid }]) => valid === false);
-  // Bad luck can keep a kind of operation from succeeding in one seed. It does not explain a failure to recover.
-  const { gaps = [] } = results;
-  const vacuous =
-    results.checkers['stats']?.valid === 'unknown' && gaps.every(({ code }) => code === 'no-success');
-  if (results.valid === false && violated !== undefined) {
-    const [kind, { anomalies }] = violated;
-    return { kind, explanation: anomalies[0]?.explanation ?? '', unknown: null, vacuous };
+function violationOf(results: Results): Pick<Trial, 'kind' | 'explanation'> {
+  const { internalFailure: failure } = results;
+  if (failure === undefined) {
+    const [kind, { anomalies }] = decidingVerdicts(results).find(([, { valid }]) => valid === false)!;
+    return { kind, explanation: anomalies[0]?.explanation ?? '' };
   }
-  const unknown = results.valid === 'unknown' && !vacuous ? results.reasons.join('; ') : null;
-  const [whyVacuous] = vacuous ? results.reasons : [];
-  return { kind: null, explanation: '', unknown, vacuous, ...(whyVacuous !== undefined && { whyVacuous }) };
+  const [first, ...more] = failure.explanation.split('\n');
+  const explanation = [`${first} (at ${Math.round(failure.timeNs / 1e6)} ms)`, ...more].join('\n');
+  return { kind: failure.kind, explanation };
 }

@@ -47,6 +47,8 @@ export interface SimPlan<Model extends System = System> extends Plan<Model> {
 /** Everything that a seed determines. */
 export interface TrialPlan<Model extends System = System> extends SimPlan<Model> {
   readonly simProfile: Pick<SimProfile, 'name'>;
+  /** Set for a seed with random faults, which may have none. A directed test or a session stands alone. */
+  readonly inCampaign?: true;
   /** The faults that the profile asked for, including those that do not apply. Absent if the user chose the faults. */
   readonly profileFaults?: readonly string[];
 }
@@ -112,6 +114,7 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
       workload: inBursts(plan.workload, burstSeconds, prng.fork('bursts')),
     }),
     simProfile,
+    inCampaign: true,
     ...(isMixed && { profileFaults: faults }),
     personality: { ...world, network },
     prng: prng.fork('world'),

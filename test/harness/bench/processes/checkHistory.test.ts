@@ -29,31 +29,40 @@ describe('the benchmark verdict on a history', () => {
   const loose = systemFor('quorum', 3, 'r=1', 'w=1');
 
   it('is a violation, with an explanation, for a stale read under a claim of linearizability', () => {
-    for (const verdict of [checkLoad(strict, stale, unlimited), checkFaultyRun(strict, stale, unlimited)]) {
+    for (const verdict of [
+      checkLoad(strict, stale, unlimited),
+      checkFaultyRun(strict, { history: stale, failure: null }, unlimited),
+    ]) {
       assert.deepEqual([verdict.valid, verdict.linearizable], [false, false]);
       assert.match(verdict.why ?? '', /read of k1/);
     }
-    assert.match(checkFaultyRun(strict, stale, unlimited).repro ?? '', /--model quorum .*--seed 1/);
+    assert.match(
+      checkFaultyRun(strict, { history: stale, failure: null }, unlimited).repro ?? '',
+      /--model quorum .*--seed 1/,
+    );
   });
 
   it('is valid but not linearizable for a stale read under a weaker claim', () => {
     const verdict = checkLoad(loose, stale, unlimited);
     assert.deepEqual([verdict.valid, verdict.linearizable], [true, false]);
-    assert.equal(checkFaultyRun(loose, stale, unlimited).linearizable, false);
+    assert.equal(checkFaultyRun(loose, { history: stale, failure: null }, unlimited).linearizable, false);
   });
 
   it('leaves linearizability unknown if it is neither claimed nor violated', () => {
     const fine = stale.slice(0, 4);
     assert.equal(checkLoad(strict, fine, unlimited).linearizable, true);
-    for (const verdict of [checkLoad(loose, fine, unlimited), checkFaultyRun(loose, fine, unlimited)])
+    for (const verdict of [
+      checkLoad(loose, fine, unlimited),
+      checkFaultyRun(loose, { history: fine, failure: null }, unlimited),
+    ])
       assert.equal(verdict.linearizable, 'unknown');
   });
 
   it('is the worst one when several are combined', () => {
     const withoutFaults = { ...strict, config: { ...strict.config, faults: [] } };
-    const fine = checkFaultyRun(withoutFaults, stale.slice(0, 4), unlimited);
+    const fine = checkFaultyRun(withoutFaults, { history: stale.slice(0, 4), failure: null }, unlimited);
     assert.equal(
-      checkFaultyRun(strict, stale.slice(0, 4), unlimited).valid,
+      checkFaultyRun(strict, { history: stale.slice(0, 4), failure: null }, unlimited).valid,
       'unknown',
       'no fault was injected',
     );

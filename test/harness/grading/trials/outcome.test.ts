@@ -42,7 +42,7 @@ describe('the outcome of a trial', () => {
     assert.equal(outcome({ operations: { ok: 3 } }), 'vacuous');
     assert.equal(outcome({}, { sawWritten: false }), 'vacuous');
     assert.equal(outcome({ faults: { kill: { ...fault, effective: false } } }), 'vacuous');
-    assert.equal(outcome({ valid: 'unknown', checkers: { stats: { valid: 'unknown' } } }), 'vacuous');
+    assert.equal(outcome(lacking('no-success')), 'vacuous');
   });
 
   const lacking = (...codes: GapCode[]): object => ({

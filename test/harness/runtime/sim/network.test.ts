@@ -86,7 +86,6 @@ describe('the simulated network', () => {
       [1, 2, 3],
     );
     assert(arrived.every(({ atUs }) => atUs > 1_000_000));
-    assert.equal(network.cutCount, 3);
   });
 
   for (const mode of ['drop', 'reset', 'refuse'] as const) {

@@ -91,7 +91,7 @@ describe('a simulation', () => {
     assert.equal(failure, null);
     assert(operationsOf(history).filter(({ completion }) => completion?.type === 'ok').length > 20);
     assert(history.some(({ f }) => f === 'kill'));
-    assert((probes.get('gossip') ?? 0) > 10);
+    assert((probes['gossip'] ?? 0) > 10);
     assert(timeNs >= 500e6);
     for (const [at, op] of history.entries()) assert.equal(op.index, at);
   });

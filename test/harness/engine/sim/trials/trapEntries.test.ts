@@ -4,7 +4,7 @@ import { fieldsOf } from '../../../../../harness/base/json.ts';
 import { campaignOf } from '../../../../../harness/engine/sim/campaign.ts';
 import { planScenario, recordSeed } from '../../../../../harness/engine/sim/trials/scenario.ts';
 import {
-  checkTrial,
+  judgeTrial,
   runTrial,
   simulatePlan,
   trialOf,
@@ -53,7 +53,7 @@ describe('faults that messages trigger', () => {
         assert.deepEqual(fieldsOf(start.value)['nodes'], [params['hits'] === 'sender' ? from : to]);
         strikes++;
       }
-      assert.doesNotMatch(checkTrial(plan, history).warnings.join('\n'), /does not claim/);
+      assert.doesNotMatch(judgeTrial(plan, { history, failure: null }).warnings.join('\n'), /does not claim/);
     }
     assert(strikes > 10, `${strikes}`);
   });

@@ -1,0 +1,55 @@
+/** Collects what was observed during a run on real processes. */
+import { serviceOf } from '../client/profile.ts';
+import { nsPerMs, type Op } from '../contract/event.ts';
+import type { Recorded } from '../contract/recorded.ts';
+import type { StateFindings } from '../contract/state.ts';
+import { injectedFaults } from '../results/evidence/faults.ts';
+import { failureWarnings, type PrintedBy } from '../results/failureWarnings.ts';
+import { unreadWarnings } from '../run/preflight/unreadValues.ts';
+import type { Runner } from '../run/runner.ts';
+import { linkProbes, linkWarnings } from '../runtime/process/linkReport.ts';
+import type { RunningSystem } from '../targets/systemUnderTest.ts';
+import type { Plan } from './plan.ts';
+import { faultEventsIn } from '../contract/faultEvent.ts';
+
+/** A run on real processes that has just ended. Its system is still up. */
+interface EndedRun {
+  readonly run: Runner;
+  readonly system: RunningSystem;
+  readonly history: readonly Op[];
+  readonly interrupted: boolean;
+  readonly durationMs: number;
+  readonly printedBy?: PrintedBy;
+}
+
+export interface RecordedOnProcesses extends Recorded {
+  readonly sampled?: StateFindings | undefined;
+}
+
+export async function recordedOf(
+  { target, config, workload, profile }: Plan,
+  { run, system, history, interrupted, durationMs, printedBy }: EndedRun,
+): Promise<RecordedOnProcesses> {
+  const view = run.view(durationMs * nsPerMs);
+  const systemWarnings = (await system.warnings?.()) ?? [];
+  const linkCounts = linkProbes(await system.cluster.traffic());
+  const sampled = run.states?.findings();
+  const service = serviceOf(profile);
+  const injected = injectedFaults(faultEventsIn(history));
+  return {
+    history,
+    failure: sampled?.failure ?? null,
+    interrupted,
+    sampled,
+    probes: view.probes,
+    linkCounts,
+    warnings: [
+      ...(target.warnings?.(config) ?? []),
+      ...view.warnings,
+      ...systemWarnings,
+      ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), printedBy),
+      ...unreadWarnings(history, profile),
+      ...linkWarnings(linkCounts, (fault) => Number(injected.has(fault))),
+    ],
+  };
+}

@@ -1,0 +1,24 @@
+/** Answers whether a system claims to survive a fault, for a planned run and a stored one alike. */
+import type { RunConfig } from '../contract/config.ts';
+import type { FaultKind, System } from '../contract/system.ts';
+import { faultsOf, survivedBy } from './index.ts';
+import { isCoveredBy } from './triggered.ts';
+
+export interface Claimant {
+  readonly config: Pick<RunConfig, 'options' | 'system' | 'maelstrom'>;
+  /** The system's definition. A run folder does not hold that of a database, a user's test or a Maelstrom program. */
+  readonly model?: Pick<System, 'survives' | 'customFaults'> | undefined;
+}
+
+export function claimsToSurvive({ config, model }: Claimant, fault: string): boolean {
+  // A database or a user's test rejects the faults that do not apply to it.
+  if (config.system !== undefined) return true;
+  if (model !== undefined) return isCoveredBy(survivedBy(model, config.options), fault);
+  if (config.maelstrom === undefined) return true;
+  return isCoveredBy(faultsOf(...maelstromSurvives(config.maelstrom.isDurable === true)), fault);
+}
+
+/** What a Maelstrom program claims to survive. */
+export function maelstromSurvives(isDurable: boolean): readonly FaultKind[] {
+  return ['partitions', 'poor-links', 'pauses', ...(isDurable ? (['crashes'] as const) : [])];
+}

@@ -1,0 +1,86 @@
+/**
+ * The one place where a run gets its verdict, for every command and both runtimes. In order of precedence:
+ *
+ * 1. A program that could not be tested is unknown, whatever its history shows.
+ * 2. A failure inside the cluster is a violation. It is named first, since it is nearer to the mistake than its effects.
+ * 3. A violation in the history stands, even if the run was cut short.
+ * 4. A pass needs every deciding checker to hold, and no gap in the evidence (evidence/).
+ */
+import { outcomesOf } from '../checkers/stats.ts';
+import type { RunConfig } from '../contract/config.ts';
+import type { Recorded } from '../contract/recorded.ts';
+import type { Problem, Results } from '../contract/results.ts';
+import type { System } from '../contract/system.ts';
+import { faultReports } from '../faults/faultReports.ts';
+import { History } from '../history/columns/history.ts';
+import { checkRun, type CheckRunInput } from './checkRun.ts';
+import { withFailure } from './internalFailure.ts';
+
+/** The parts of a plan that say what a run has to show. */
+export interface JudgedPlan extends Pick<CheckRunInput, 'config' | 'workload' | 'inCampaign'> {
+  readonly model: System;
+  readonly target?: {
+    /** Adds metrics of the links' traffic. It must not change the verdict. */
+    extendResults?(
+      results: Results,
+      run: { readonly config: RunConfig; readonly interrupted: boolean },
+    ): Results;
+  };
+}
+
+/** How much work to spend. Too little makes a verdict unknown, but never wrong. */
+export type JudgeEffort = Pick<CheckRunInput, 'budget' | 'isBrief'>;
+
+export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Results {
+  const { problem, failure, linkCounts, interrupted = false } = recorded;
+  if (problem !== undefined) return untested(plan, recorded, problem, effort);
+  const results = withFailure(withSamples(checkHistory(plan, recorded, effort), recorded), failure);
+  if (linkCounts === undefined) return results;
+  return plan.target?.extendResults?.(results, { config: plan.config, interrupted }) ?? results;
+}
+
+function checkHistory(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Results {
+  const { config, model, workload, inCampaign } = plan;
+  const { history, abandoned, interrupted, probes, linkCounts, warnings = [] } = recorded;
+  return checkRun({
+    ...effort,
+    history,
+    config,
+    model,
+    workload,
+    inCampaign,
+    abandoned,
+    claim: model.claim(config.options),
+    faults: faultReports(history, config),
+    probes: { ...probes, ...linkCounts },
+    warnings: [
+      ...(interrupted ? ['interrupted: the run ended early, and only the history so far was checked'] : []),
+      ...(abandoned === undefined ? [] : [abandoned]),
+      ...warnings,
+    ],
+  });
+}
+
+function withSamples(results: Results, { sampled, failure }: Recorded): Results {
+  if (sampled === undefined) return results;
+  const { hasState, invariants } = sampled;
+  const warnings = [...results.warnings, ...sampled.warnings];
+  // Summaries explain what clients saw instead of listing the reasons.
+  if (results.valid === false && failure !== null && invariants.includes(failure.kind))
+    warnings.push(`the nodes' state also violates ${failure.kind}: ${failure.explanation}`);
+  const noted = { ...results, hasState, warnings };
+  return invariants.length === 0 ? noted : { ...noted, invariants };
+}
+
+function untested(plan: JudgedPlan, { history }: Recorded, problem: Problem, effort: JudgeEffort): Results {
+  return {
+    ...checkHistory(plan, { history: [], failure: null }, effort),
+    valid: 'unknown',
+    reasons: problem.explanation.split('\n', 1),
+    gaps: [],
+    problem,
+    operations: outcomesOf(History.of(history)),
+    faults: {},
+    warnings: [],
+  };
+}

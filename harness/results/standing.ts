@@ -1,0 +1,48 @@
+/** Tells the kinds of unknown verdict apart. Campaigns count seeds by their standing, and grading maps it to points. */
+import type { GapCode, Results } from '../contract/results.ts';
+import type { Verdict } from '../contract/verdict.ts';
+
+/**
+ * What a run showed. All but `held` and `violated` have an unknown verdict.
+ * - `broken`: the program could not be tested.
+ * - `abandoned`: the runtime gave the run up.
+ * - `vacuous`: some kind of operation never succeeded, and nothing else is wrong. In a short run, that may be bad luck.
+ * - `stuck`: the program worked at first, and did not recover from its faults.
+ * - `unresponsive`: a node never responded, or the program did not work even after the faults were healed.
+ * - `undecided`: through no fault of the program. For example, no fault was injected, or a search ran out of budget.
+ */
+export type Standing =
+  | 'held'
+  | 'violated'
+  | 'broken'
+  | 'abandoned'
+  | 'vacuous'
+  | 'stuck'
+  | 'unresponsive'
+  | 'undecided';
+
+/** The standing of a run that has only this gap. */
+export const standingOfGap: Readonly<Record<GapCode, Standing>> = {
+  'no-end': 'abandoned',
+  'no-success': 'vacuous',
+  'no-final': 'stuck',
+  'no-write': 'stuck',
+  'no-restart': 'stuck',
+  'no-response': 'unresponsive',
+  'no-fault': 'undecided',
+};
+
+export function standingOf({ valid, problem, gaps = [] }: Results): Standing {
+  if (problem !== undefined) return 'broken';
+  if (valid !== 'unknown') return valid ? 'held' : 'violated';
+  const found = new Set(gaps.map(({ code }) => standingOfGap[code]));
+  if (found.has('abandoned')) return 'abandoned';
+  if (found.has('stuck')) return found.has('vacuous') ? 'unresponsive' : 'stuck';
+  if (found.has('unresponsive')) return 'unresponsive';
+  return found.has('vacuous') ? 'vacuous' : 'undecided';
+}
+
+/** The checkers that decide the verdict, by name. The others measure, or check levels that nobody claimed. */
+export function decidingVerdicts({ checkers, deciding }: Results): readonly (readonly [string, Verdict])[] {
+  return Object.entries(checkers).filter(([name]) => deciding?.includes(name) ?? true);
+}
