@@ -1,16 +1,10 @@
 /** Each check has samples that must fail it, and a twin from a correct program that must not. */
 import assert from 'node:assert/strict';
-import { nodeId, type NodeId } from '../../../../harness/base/ids.ts';
+import { nodeId } from '../../../../harness/base/ids.ts';
 import type { JsonObject } from '../../../../harness/base/json.ts';
-import { createPrng } from '../../../../harness/base/prng.ts';
-import type { NodeState, RaftState } from '../../../../harness/contract/trace.ts';
-import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
-import { simulatePlan } from '../../../../harness/engine/sim/trials/trial.ts';
-import { planTrial } from '../../../../harness/engine/sim/trials/trialPlan.ts';
 import { invariantNames } from '../../../../harness/checkers/raft/finding.ts';
 import { RaftCheck, type RaftVerdict } from '../../../../harness/checkers/raft/raftCheck.ts';
 import { readRaft } from '../../../../harness/run/state/raftFields.ts';
-import { Trace } from '../../../../harness/runtime/sim/trace.ts';
 import { invariants } from '../../../../nodes/raft/invariants.ts';
 
 /** A node's number and state, or its restart. */
@@ -199,54 +193,242 @@ describe('the check of sampled Raft states', () => {
   });
 });
 
-describe('the check, on the states of the simulated reference model', () => {
-  interface Sample extends NodeState {
-    readonly life: number;
-    readonly raft: RaftState;
-  }
+describe('the limits of what samples prove', () => {
+  const restart = (node: number): Step => [node, 'restart'];
+  const votes = (votedFor: string | number | null): JsonObject => ({ votedFor });
+  const after = (logFrom: number, commit: number, ...log: number[]): JsonObject => ({ logFrom, commit, log });
+  const commits = (...indexes: number[]): Step[] => indexes.map((commit) => [1, { commit }]);
+  const forgets = [...held(leader(1, 2, votes(1))), restart(1), follower(1, 2, votes(null))];
+  const votesTwice = [...twoCandidates, ...voteThenOther, ...twoCandidates];
+  const truncates = [leader(1, 2, logOf(1, 1, 2, 2, 2, 2)), leader(1, 2, logOf(1, 1, 2, 2))];
+  const differ = [follower(1, 3, logOf(0, 1, 3)), follower(2, 3, logOf(0, 2, 3))];
+  /** Logs of a later term that match their commit indexes, and contradict nothing. */
+  const later = [1, 2, 3].map((node) => follower(node, 9, after(20, 20, 9)));
 
-  function samplesOf(seed: number): readonly Sample[] {
-    const plan = planTrial(campaignOf({ model: 'raft', set: [], timeLimit: 4 }), seed);
-    const lives: Sample[] = [];
-    // The trace does not say when a node restarted, but its core is created again.
-    const incarnations = new Map<string, number>();
-    const create: typeof plan.model.create = (init) => {
-      incarnations.set(init.self, init.incarnation ?? 0);
-      return plan.model.create(init);
+  /** The samples, and a part of the explanation if they prove a violation. */
+  const table: Record<string, readonly [steps: readonly Step[], explanation?: string]> = {
+    'a commit index that rises and falls': [commits(1, 3, 3, 2), 'from 3 to 2'],
+    'a term that falls': [[follower(1, 2), follower(1, 1)], 'from term 2 to 1$'],
+    'a sample without a term': [[follower(1, 2), [1, { commit: 1 }], follower(1, 2)]],
+    'a lost term with a vote': [
+      [...held(follower(1, 2, votes('b'))), restart(1), follower(1, 1)],
+      'from term 2 to 1',
+    ],
+    'a lost term without a vote': [[...held(follower(1, 2, votes(null))), restart(1), follower(1, 1)]],
+    'a lost term with a vote for 0': [[...held(follower(1, 2, votes(0))), restart(1), follower(1, 1)]],
+    'a leader that keeps its vote': [[...forgets.slice(0, -1), follower(1, 2, votes(1))]],
+    'a leader that showed no vote': [[...held(leader(1, 2, votes(null))), ...forgets.slice(-2)]],
+    'a follower that loses what may be a note of its leader': [
+      [...held(follower(1, 2, votes(2))), ...forgets.slice(-2)],
+    ],
+    'a lost vote, if votes are cleared within a term': [
+      [...forgets, follower(2, 2, votes(1)), ...held(follower(2, 2, votes(null)))],
+    ],
+    'a lost vote, if votes are cleared with each term': [
+      [...forgets, follower(2, 2, votes(1)), ...held(follower(2, 3, votes(null)))],
+      'forgot it',
+    ],
+    'a second vote for the loser': [
+      [...twoCandidates, leader(1, 2, votes('a')), ...voteThenOther],
+      'then voted for n2',
+    ],
+    'a second vote after one for a leader never seen as a candidate': [
+      [leader(1, 2, votes('a')), candidate(2, 2, votes('b')), ...voteThenOther],
+      'then voted for n2',
+    ],
+    'a second vote long after the first': [
+      [...held(voteThenOther[0]!), ...held(voteThenOther[0]!), ...votesTwice],
+      'then voted for n2',
+    ],
+    'a vote followed by candidacy in the same term': [
+      [
+        candidate(2, 1, votes('b')),
+        candidate(1, 2, votes('a')),
+        follower(2, 2, votes('a')),
+        candidate(2, 2, votes('b')),
+      ],
+      'n2 voted for n1 in term 2, and then voted for n2',
+    ],
+    'a candidate that votes for its rival': [
+      [...twoCandidates, candidate(1, 2, votes('b')), twoCandidates[1]!],
+      'n1 voted for n1',
+    ],
+    'a vote left over from an earlier term': [
+      [candidate(1, 1, votes('a')), candidate(2, 2, votes('b')), ...voteThenOther, twoCandidates[1]!],
+    ],
+    'a vote stored only for an earlier term': [
+      [
+        ...held(follower(3, 1, votes('a'))),
+        voteThenOther[0]!,
+        restart(3),
+        voteThenOther[1]!,
+        ...twoCandidates,
+      ],
+    ],
+    'a vote that was not stored with its term': [
+      [
+        ...held(follower(3, 2, votes(null))),
+        voteThenOther[0]!,
+        restart(3),
+        voteThenOther[1]!,
+        ...twoCandidates,
+      ],
+    ],
+    'votes for a name that two nodes use': [[...votesTwice, candidate(4, 3, votes('a'))]],
+    'votes for a node with two names': [[...votesTwice, candidate(1, 3, votes('c'))]],
+    'votes for a node that clears its own as leader': [
+      [...votesTwice, leader(1, 3, votes(0))],
+      'then voted for n2',
+    ],
+    'votes for a candidate seen before it voted': [
+      [...votesTwice, candidate(1, 3, votes(null))],
+      'then voted for n2',
+    ],
+
+    'a truncation, if the log never matches its commit index': [truncates],
+    'a truncation, if the log matched only before it': [[leader(1, 2, logOf(1, 1)), ...truncates]],
+    'a truncation, if the log matches a commit index from 0': [
+      [...truncates, leader(1, 2, logOf(2, 1, 2, 2))],
+      'at index 4',
+    ],
+    'a truncation, if the log matches only a lower commit index': [
+      [
+        leader(1, 2, logOf(2, 1, 2, 2, 2, 2)),
+        leader(1, 2, logOf(2, 1, 2, 2, 2)),
+        restart(1),
+        follower(1, 3, logOf(1, 1, 2)),
+      ],
+    ],
+    'a truncation, if nothing is ever committed': [[leader(1, 2, logOf(0, 2, 2)), leader(1, 2, logOf(0, 2))]],
+    'a truncation in the last sample': [[truncates[0]!, leader(1, 2, logOf(1, 1))], 'at index 2'],
+    'a truncation, if another log ends short': [[...truncates, ...later, follower(4, 9, logOf(20, 9))]],
+    'a truncation, beside a node that committed nothing': [
+      [...truncates, ...later, follower(4, 9, logOf(0))],
+      'at index 4',
+    ],
+    'a truncation between two terms as leader': [
+      [
+        truncates[0]!,
+        ...Array.from({ length: 5 }, () => [1, { role: 'leader', term: 4 }] as Step),
+        leader(1, 4, logOf(1, 1)),
+        ...later,
+      ],
+    ],
+    'a truncation after stepping down': [[truncates[0]!, follower(1, 2, logOf(1, 1)), ...later]],
+    'a truncation before winning': [[candidate(1, 2, logOf(1, 1, 1)), leader(1, 2, logOf(1, 1)), ...later]],
+    'an overwritten entry': [
+      [leader(1, 2, logOf(0, 1, 1)), leader(1, 2, logOf(0, 1, 2)), ...later],
+      'at index 2',
+    ],
+    'the loss of the only entry after a snapshot': [
+      [leader(1, 2, after(5, 0, 2)), leader(1, 2, logOf(0)), ...later],
+      'at index 5',
+    ],
+    'the loss of entries that were never shown': [
+      [leader(1, 2, after(5, 0)), leader(1, 2, logOf(0)), ...later],
+    ],
+    'an acknowledged entry lost in a restart': [
+      [...held(follower(1, 3, logOf(0, 1, 2, 3))), restart(1), follower(1, 3, logOf(0, 1, 2)), ...later],
+      'lost entry 3 across a restart',
+    ],
+    'a restart after samples without a log': [[...held(follower(1, 2)), restart(1), ...later]],
+    'logs that differ, if only one matches its commit index later': [[...differ, later[0]!]],
+    'one node with two logs that differ': [
+      [differ[0]!, follower(1, 4, logOf(0, 2, 3)), ...later],
+      'two logs of n1 both',
+    ],
+    'a term that starts at two indexes': [
+      [
+        follower(1, 3, logOf(0, 1, 3)),
+        follower(1, 3, logOf(0, 1, 3, 3)),
+        follower(3, 3, logOf(0, 1, 3)),
+        follower(2, 3, logOf(0, 1, 1, 3)),
+        ...later,
+      ],
+      'n1 and n2 both have an entry of term 3 at index 3',
+    ],
+    'a term that starts the log of only one node': [
+      [follower(1, 3, logOf(0, 3, 3)), differ[1]!, ...later],
+      'term 3 at index 2',
+    ],
+    'entries of a term that share no index': [
+      [
+        follower(1, 3, logOf(0, 1, 3)),
+        follower(2, 3, logOf(0, 1, 1, 3)),
+        follower(3, 3, logOf(0, 3)),
+        ...later,
+      ],
+    ],
+    'a term whose start is in a snapshot': [
+      [follower(1, 3, logOf(0, 1, 3, 3)), follower(2, 3, after(3, 0, 3)), ...later],
+    ],
+    'a commit that its node forgot before another contradicted it': [
+      [
+        follower(1, 1, logOf(1, 1)),
+        follower(1, 1, logOf(2, 1, 1)),
+        restart(1),
+        follower(1, 1, logOf(1, 1, 1)),
+        follower(2, 2, logOf(2, 1, 2)),
+        ...later,
+      ],
+      'at index 2, but n2',
+    ],
+    'a leader with another entry at a committed index': [
+      [
+        follower(1, 2, logOf(1, 1)),
+        follower(1, 2, logOf(2, 1, 2)),
+        follower(3, 2, logOf(1, 1)),
+        leader(2, 3, logOf(0, 1, 1)),
+        ...later,
+      ],
+      'lacks entry 2',
+    ],
+    'a leader that gets a committed entry too late': [
+      [follower(1, 2, logOf(2, 1, 2)), leader(2, 3, logOf(0, 1)), leader(2, 3, logOf(0, 1, 2)), ...later],
+      'lacks entry 2',
+    ],
+    'a leader whose last entry is the committed one': [
+      [follower(1, 2, logOf(2, 1, 2, 2)), leader(2, 3, logOf(0, 1, 2)), ...later],
+    ],
+    'a leader with the committed entry in its snapshot': [
+      [follower(1, 2, logOf(2, 1, 2)), leader(2, 3, after(3, 2)), ...later],
+    ],
+    'a leader that lacks a later commit of its own term': [
+      [leader(1, 2, logOf(0)), leader(1, 2, logOf(1, 2)), ...later],
+    ],
+    'a leader that lacks a commit of an unknown term': [[leader(1, 2, logOf(0)), [2, logOf(1, 2)], ...later]],
+  };
+  for (const [name, [steps, explanation]] of Object.entries(table))
+    it(`${explanation === undefined ? 'accepts' : 'rejects'} ${name}`, () => {
+      const { failure } = verdictOf(steps);
+      if (explanation === undefined) assert.equal(failure, null);
+      else assert.match(failure?.explanation ?? 'nothing found', new RegExp(explanation));
+    });
+
+  it('rejects a torn commit index only if two samples are below two earlier ones', () => {
+    assert.equal(verdictOf(commits(3, 3, 2, 3), false).failure, null);
+    assert.equal(verdictOf(commits(3, 3, 2, 2), false).failure?.kind, 'monotonic-commit');
+  });
+
+  it('reports the earliest violation, at the sample that completed it', () => {
+    const committed = follower(1, 2, logOf(2, 1, 2));
+    const incomplete = leader(2, 3, logOf(0, 1));
+    const rest = [leader(3, 3), ...later];
+    const placeOf = (steps: Step[]) => {
+      const { kind, node, timeNs } = verdictOf([...steps, ...rest]).failure!;
+      return [kind, node, timeNs];
     };
-    const described = new Trace(plan.model.describe);
-    const record = described.state.bind(described);
-    described.state = (node, status) => {
-      record(node, status);
-      const last = described.recorded().states.findLast((state) => state.node === node);
-      if (last?.raft !== undefined && lives.findLast((one) => one.node === node)?.state !== last.state)
-        lives.push({ ...last, raft: last.raft, life: incarnations.get(node) ?? 0 });
-    };
-    simulatePlan({ ...plan, model: { ...plan.model, create } }, described);
-    return lives;
-  }
+    assert.deepEqual(placeOf([committed, incomplete]), ['leader-completeness', 'n2', 100e6]);
+    assert.deepEqual(placeOf([incomplete, committed]), ['leader-completeness', 'n1', 100e6]);
+  });
 
-  function checked(samples: readonly Sample[], isAtomic: boolean): RaftVerdict {
-    const check = new RaftCheck();
-    for (const { node, life, timeNs, raft } of samples)
-      check.add({ node: node as NodeId, life, askedNs: timeNs, timeNs, raft, isAtomic });
-    return check.verdict();
-  }
-
-  it('finds nothing in any subsequence', () => {
-    const seen = new Set<string>();
-    for (let seed = 1; seed <= 7; seed++) {
-      const samples = samplesOf(seed);
-      const prng = createPrng(seed);
-      for (const share of [1, 0.7, 0.3, 0.1, 0.03, 0.01])
-        for (let round = 0; round < 10; round++) {
-          const until = round < 5 ? Infinity : prng.int(0, samples.length);
-          const some = samples.filter((_, at) => at < until && prng.chance(share));
-          const { failure, invariants: names } = checked(some, round % 2 === 0);
-          assert.equal(failure, null, `seed ${seed}, share ${share}, round ${round}`);
-          for (const name of names) seen.add(name);
-        }
-    }
-    assert.deepEqual(seen, new Set(invariantNames));
+  it('counts an invariant as checked once a sample could have broken it', () => {
+    const checked = (...steps: Step[]) => verdictOf(steps).invariants;
+    const onLogs = ['log-matching', 'state-machine-safety', 'monotonic-commit'];
+    const roleless: Step = [1, { term: 1, votedFor: 1, ...logOf(1, 1) }];
+    assert.deepEqual(checked(...held(roleless)), onLogs);
+    assert.deepEqual(checked(...held(roleless), restart(1), roleless), [...onLogs, 'durable-log']);
+    assert.deepEqual(checked(...held(follower(1, 1, { votedFor: 2, ...logOf(1, 1) }))), invariantNames);
+    assert.deepEqual(checked([1, logOf(5, 1)]), ['monotonic-commit']);
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import type { Json } from '../../../../harness/base/json.ts';
-import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
+import type { ClusterAction, WireOutcome } from '../../../../harness/contract/runtime.ts';
 import type { StateFindings } from '../../../../harness/contract/state.ts';
 import type { RaftFieldNames } from '../../../../harness/contract/trace.ts';
 import { readRaft } from '../../../../harness/run/state/raftFields.ts';
@@ -110,5 +110,96 @@ describe('the states that a run keeps', () => {
     }
     assert.ok(JSON.stringify(log.states).length <= stateLimits.all + 1);
     assert.equal(log.states.filter(({ timeNs }) => timeNs % 100 === 0).length, 60);
+  });
+});
+
+describe('a watch on the state', () => {
+  const leads = ok({ role: 'leader', term: 1 });
+  const node = nodeId(1);
+
+  it('stops checking only when a node may have lost what it stored', () => {
+    const checksAfter = (kind: string, isDurable: boolean) => {
+      const watch = watchOf(isDurable);
+      watch.onCommand({ kind: 'perform', id: 0, actions: [{ kind, node } as ClusterAction] });
+      return findingsOf([leads, leads], watch).failure !== null;
+    };
+    const kinds = ['kill', 'stop', 'pause', 'custom'];
+    assert.deepEqual(
+      kinds.filter((kind) => checksAfter(kind, true)),
+      ['kill', 'stop', 'pause'],
+    );
+    assert.deepEqual(
+      kinds.filter((kind) => checksAfter(kind, false)),
+      ['pause'],
+    );
+  });
+
+  it('notices from its samples that a node without a disk has restarted', () => {
+    const watch = watchOf(false);
+    watch.add({ node, life: 1, askedNs: 0, outcome: leads, isAtomic: true }, 0);
+    assert.equal(findingsOf([leads, leads], watch).failure, null);
+  });
+
+  it('knows that a follower has caught up from its term and commit index', () => {
+    const followed = (leader: object, follower: object) => {
+      const watch = watchOf();
+      const shared = { term: 2, commit: 1 };
+      findingsOf(
+        [ok({ role: 'leader', ...shared, ...leader }), ok({ role: 'follower', ...shared, ...follower })],
+        watch,
+      );
+      return watch.followedBy(nodeId(2));
+    };
+    assert.equal(followed({}, {}), 'n1');
+    for (const change of [{ role: 'candidate' }, { term: 3 }, { commit: 2 }])
+      assert.deepEqual([followed(change, {}), followed({}, change)], [undefined, undefined]);
+    for (const both of [{ term: null }, { commit: 0 }, { commit: null }])
+      assert.equal(followed(both, both), undefined);
+  });
+
+  it('needs a role with a term, or a commit index', () => {
+    const states: Json[] = [{ role: 'leader' }, { term: 1 }, { role: 'leader', term: 1 }, { commit: 1 }];
+    assert.deepEqual(
+      states.map((state) => findingsOf([ok(state)]).warnings.length),
+      [1, 1, 0, 0],
+    );
+  });
+
+  it('limits its warnings', () => {
+    const errors = Array.from({ length: 20 }, (_, at): WireOutcome => ({
+      kind: 'answer',
+      status: 400 + at,
+      body: {},
+    }));
+    assert.equal(findingsOf([leads, ...errors]).warnings.length, 8);
+  });
+
+  describe('of another protocol', () => {
+    const source = { request: { method: 'GET', path: '/' }, name: 'GET /', within: 'state' } as const;
+    const found = (outcome: WireOutcome) =>
+      findingsOf([outcome], new StateWatch({ source, nodes: () => [], onRaft: () => assert.fail() }));
+
+    it('keeps the state, and checks nothing', () => {
+      const states = [{ timeNs: 0, node, state: { keys: 1 } }];
+      assert.deepEqual(found(ok({ state: { keys: 1 } })), {
+        hasState: true,
+        states,
+        failure: null,
+        invariants: [],
+        warnings: [],
+      });
+    });
+
+    it('says why there is none', () => {
+      const table: [WireOutcome, string][] = [
+        [{ kind: 'refused' }, 'no request completed'],
+        [{ kind: 'broken', why: 'reset' }, 'reset'],
+        [{ kind: 'answer', status: 503, body: {} }, 'a response had status 503'],
+      ];
+      for (const [outcome, why] of table) {
+        const { hasState, states, warnings } = found(outcome);
+        assert.deepEqual([hasState, states, warnings], [false, [], [`GET / returned no state: ${why}`]]);
+      }
+    });
   });
 });

@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { NodeFacts } from '../../../../harness/checkers/raft/facts.ts';
+import { Terms } from '../../../../harness/checkers/raft/terms.ts';
+import type { RaftState } from '../../../../harness/contract/trace.ts';
+
+function watched(isAtomic: boolean) {
+  const facts = new NodeFacts();
+  const add = (ms: number, raft: RaftState, life = 0) =>
+    facts.add({ node: nodeId(1), life, askedNs: ms * 1e6, timeNs: ms * 1e6, isAtomic, raft });
+  return { facts, add };
+}
+
+function agreed(first: RaftState, second: RaftState) {
+  const { add } = watched(false);
+  add(0, first);
+  return add(100, second)!;
+}
+
+describe('samples that may be torn', () => {
+  it('give a fact only in pairs from one life, at least 50 ms apart', () => {
+    const { add } = watched(false);
+    const facts = [add(100, {}), add(149, {}), add(150, {}), add(300, {}, 1)];
+    assert.deepEqual(
+      facts.map((fact) => fact?.fromNs),
+      [undefined, undefined, 100e6, undefined],
+    );
+  });
+
+  it('give a role and a vote only with their term', () => {
+    const state: RaftState = { term: 1, role: 'candidate', votedFor: 2 };
+    const followedBy = (changes: RaftState) => {
+      const { term, role, vote } = agreed(state, { ...state, ...changes });
+      return [term, role, vote];
+    };
+    assert.deepEqual(followedBy({}), [1, 'candidate', '2']);
+    assert.deepEqual(followedBy({ role: 'follower', votedFor: 3 }), [1, undefined, undefined]);
+    assert.deepEqual(followedBy({ term: 2 }), [undefined, undefined, undefined]);
+  });
+
+  it('give bounds on the log and the commit index, if both have them', () => {
+    const state = { commit: 1, log: [1, 1] };
+    const { commit, log } = agreed(state, { commit: 2, log: [1, 2, 2] });
+    assert.deepEqual(commit, { min: 1, max: 2 });
+    assert.deepEqual(log, { terms: Terms.of([1], 1), end: 3, committed: 1 });
+    for (const fact of [agreed(state, {}), agreed({}, state)])
+      assert.deepEqual([fact.commit, fact.log], [undefined, undefined]);
+  });
+});
+
+describe('a leader that shows a new term', () => {
+  it('has no known role for 300 ms', () => {
+    const { add } = watched(true);
+    assert.deepEqual(
+      [0, 1].map((ms) => add(ms, { role: 'leader', term: 1 })?.role),
+      ['leader', 'leader'],
+    );
+    const roles = [100, 399, 400].map((ms) => add(ms, { role: 'leader', term: 2 })?.role);
+    assert.deepEqual(roles, [undefined, undefined, 'leader']);
+  });
+
+  it('is believed once it has stepped down', () => {
+    const { add } = watched(true);
+    add(0, { role: 'leader', term: 1 });
+    assert.equal(add(1, { role: 'follower', term: 2 })?.role, 'follower');
+    assert.equal(add(2, { role: 'leader', term: 3 })?.role, 'leader');
+  });
+});
+
+describe('what must survive a restart', () => {
+  /** The time of the last sample that must have been stored, after two restarts. */
+  function storedMs(isAtomic: boolean, timesMs: number[]) {
+    const { facts, add } = watched(isAtomic);
+    for (const ms of timesMs) add(ms, {});
+    add(60_000, {}, 1);
+    add(61_000, {}, 2);
+    return facts.stored && facts.stored.timeNs / 1e6;
+  }
+  const untilTwoSeconds = Array.from({ length: 41 }, (_, at) => 50 * at);
+
+  it('was shown 300 ms earlier in virtual time', () => assert.equal(storedMs(true, untilTwoSeconds), 1700));
+  it('was shown a second earlier on a real machine', () =>
+    assert.equal(storedMs(false, untilTwoSeconds), 1000));
+  it('is nothing if the node may have been paused since', () =>
+    assert.equal(storedMs(true, [0, 5000, 9000]), undefined));
+});
