@@ -6,6 +6,7 @@ import { foundUnits } from './found.ts';
 import { fuzzUnits } from './fuzz.ts';
 import { maelstromUnits } from './maelstrom.ts';
 import { modelUnits } from './models.ts';
+import { mutationUnits } from './mutation/units.ts';
 import { inventoryUnits } from './ownTests.ts';
 import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
@@ -114,6 +115,7 @@ export const longUnits: readonly Unit[] = [
   mongodbUnit,
   ...fuzzUnits,
   ...cleanUnits,
+  ...mutationUnits,
   ...interleave([
     ...processUnits.map((unit) => [unit]),
     foundUnits,
