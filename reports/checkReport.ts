@@ -2,7 +2,7 @@
 import { guarantees } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
-import type { Problem } from '../harness/contract/results.ts';
+import type { InternalFailure, Problem } from '../harness/contract/results.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
 import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.ts';
 import { linearizationsOf } from '../harness/verdict/linearizations.ts';
@@ -26,6 +26,8 @@ export interface CheckReportInput {
   readonly records?: Pick<HistoryView, 'messages' | 'states'>;
   /** Why the run's program could not be tested. */
   readonly problem?: Problem | undefined;
+  /** What went wrong inside the run's cluster. */
+  readonly failure?: InternalFailure | undefined;
   readonly warnings?: readonly string[];
   readonly repro?: string | undefined;
 }
@@ -64,7 +66,14 @@ export function renderCheckReport(input: CheckReportInput): string {
   return renderPage(view, { title, facts });
 }
 
-function resultsOf({ outcome, model, problem, warnings = [], repro }: CheckReportInput): HistoryResults {
+function resultsOf({
+  outcome,
+  model,
+  problem,
+  failure,
+  warnings = [],
+  repro,
+}: CheckReportInput): HistoryResults {
   const { valid, levels, checkers, plan, history } = outcome;
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
   return {
@@ -80,6 +89,7 @@ function resultsOf({ outcome, model, problem, warnings = [], repro }: CheckRepor
     operations: outcomesOf(history),
     warnings,
     ...(repro !== undefined && { repro }),
+    ...(failure && { valid: false, internalFailure: failure }),
     ...(problem && { valid: 'unknown', problem, reasons: problem.explanation.split('\n', 1) }),
   };
 }

@@ -98,7 +98,7 @@ export interface InternalFailure {
  * - `no-write`: no write succeeded after the faults were healed.
  * - `no-response`: a node never responded.
  * - `no-restart`: a node could not be started again.
- * - `no-end`: the simulator gave the run up.
+ * - `no-end`: the simulator gave the run up, or no seed of a campaign ended.
  */
 export type GapCode =
   | 'no-fault'

@@ -1,14 +1,21 @@
 /** A pool of worker processes for CPU-bound tasks in virtual time. Tasks and results are plain JSON. */
 import { fork, type ChildProcess } from 'node:child_process';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { jobFlags } from '../build/processes.ts';
 import { HarnessError } from '../contract/exit.ts';
 import { dieWithParent } from '../runtime/watch/processWatch.ts';
 import { deserializeError, serializeError, type SerializedError } from './workerProtocol.ts';
 
-export interface PoolWork<Task, Result> {
-  /** The path of a program that calls `serveTasks`. */
-  readonly program: string;
+export interface PoolOptions {
+  /** The path of a program that calls `serveTasks`, or a function that compiles it. */
+  readonly program: string | (() => Promise<string>);
+  /** The most that run at once. Each starts when it is first needed. */
   readonly workers: number;
+  /** A worker that takes longer for one task is killed. */
+  readonly taskTimeoutMs?: number;
+}
+
+export interface PoolWork<Task, Result> extends PoolOptions {
   /** Shared by all workers. */
   readonly tasks: IterableIterator<Task>;
   readonly onResult: (result: Result, task: Task) => void;
@@ -18,7 +25,7 @@ export interface PoolWork<Task, Result> {
   readonly signal: AbortSignal;
 }
 
-export interface PoolWorker<Task, Result> {
+interface PoolWorker<Task, Result> {
   /** One request at a time. If the worker dies, the response is an error with its stderr. */
   request(task: Task): Promise<Response<Result>>;
   kill(): void;
@@ -28,49 +35,141 @@ type Response<Result> =
   | { readonly result: Result }
   | { readonly error: SerializedError; readonly stderr?: string };
 
-/** Rejects as soon as a task throws or a worker dies unexpectedly. */
-export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Promise<void> {
-  const { program, tasks, onResult, signal } = work;
-  if (signal.aborted) return;
-  const workers = new Set<PoolWorker<Task, Result>>();
-  const start = (): PoolWorker<Task, Result> => {
-    const worker = startWorker<Task, Result>(program);
-    workers.add(worker);
-    return worker;
-  };
-  const feed = async (): Promise<void> => {
-    let worker: PoolWorker<Task, Result> | undefined;
-    for (const task of tasks) {
-      const response = await (worker ??= start()).request(task);
-      if (signal.aborted) return;
-      if ('result' in response) {
-        onResult(response.result, task);
-        continue;
-      }
-      const result = response.stderr === undefined ? undefined : work.resultOnCrash?.(task, response.stderr);
-      if (result === undefined) throw deserializeError(response.error);
-      workers.delete(worker);
-      worker = undefined;
-      onResult(result, task);
-    }
-  };
-  const kill = (): void => {
-    for (const worker of workers) worker.kill();
-  };
-  signal.addEventListener('abort', kill);
-  // A worker would take a moment to notice that its parent is gone.
-  process.on('exit', kill);
-  try {
-    await Promise.all(Array.from({ length: work.workers }, feed));
-  } finally {
-    signal.removeEventListener('abort', kill);
-    process.removeListener('exit', kill);
-    kill();
+/** A worker died, hung or was stopped. */
+export class WorkerLost extends HarnessError {
+  /** What it had printed. */
+  readonly stderr: string;
+
+  constructor(message: string, stderr = '') {
+    super(message);
+    this.stderr = stderr;
   }
 }
 
-/** `program` is the path of a program that calls `serveTasks`. */
-export function startWorker<Task, Result>(program: string): PoolWorker<Task, Result> {
+/** A task that starts when it is awaited, or earlier if a worker would otherwise be idle. */
+export interface QueuedTask<Result> {
+  /** Rejects with the task's own error, or with WorkerLost. */
+  result(): Promise<Result>;
+  /** Takes it off the queue, unless it has started. */
+  cancel(): void;
+}
+
+export class WorkerPool<Task, Result> {
+  private readonly options: PoolOptions;
+  private readonly all = new Set<PoolWorker<Task, Result>>();
+  private readonly idle: PoolWorker<Task, Result>[] = [];
+  private program: Promise<string> | undefined;
+  /** The functions that start the waiting tasks. */
+  private queue: (() => void)[] = [];
+  private running = 0;
+  /** Tasks start only while a result is awaited, so that they leave the machine to real runs in between. */
+  private awaited = 0;
+  private isClosed = false;
+
+  constructor(options: PoolOptions) {
+    this.options = options;
+  }
+
+  add(task: Task): QueuedTask<Result> {
+    let start!: () => void;
+    const result = new Promise<Result>((resolve) => (start = () => resolve(this.run(task))));
+    // A task that started early may never be awaited.
+    result.catch(() => undefined);
+    this.queue.push(start);
+    const others = (): (() => void)[] => this.queue.filter((other) => other !== start);
+    return {
+      cancel: () => void (this.queue = others()),
+      result: () => {
+        if (this.queue.includes(start)) this.queue = [start, ...others()];
+        this.awaited++;
+        this.startTasks();
+        return result.finally(() => this.awaited--);
+      },
+    };
+  }
+
+  /** Every awaited result is then rejected. */
+  close(): void {
+    this.isClosed = true;
+    for (const worker of this.all) worker.kill();
+  }
+
+  private startTasks(): void {
+    while (this.awaited > 0 && this.running < this.options.workers && this.queue.length > 0)
+      this.queue.shift()!();
+  }
+
+  private async run(task: Task): Promise<Result> {
+    this.running++;
+    try {
+      return await this.request(task);
+    } finally {
+      // Whoever awaits this result first gets to ask for its next one.
+      setImmediate(() => {
+        this.running--;
+        this.startTasks();
+      });
+    }
+  }
+
+  private async request(task: Task): Promise<Result> {
+    const { program, taskTimeoutMs } = this.options;
+    const path = typeof program === 'string' ? program : await (this.program ??= program());
+    if (this.isClosed) throw new WorkerLost('the simulation was stopped');
+    const worker = this.idle.pop() ?? startWorker(path);
+    this.all.add(worker);
+    const timer = taskTimeoutMs === undefined ? undefined : setTimeout(() => worker.kill(), taskTimeoutMs);
+    const response = await worker.request(task);
+    clearTimeout(timer);
+    if ('error' in response && response.stderr !== undefined) {
+      this.all.delete(worker);
+      throw new WorkerLost(response.error.message, response.stderr);
+    }
+    this.idle.push(worker);
+    if ('error' in response) throw deserializeError(response.error);
+    return response.result;
+  }
+}
+
+/** Runs the tasks in a pool of their own. Rejects as soon as one throws or a worker dies unexpectedly. */
+export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Promise<void> {
+  const { tasks, onResult, resultOnCrash, signal } = work;
+  if (signal.aborted) return;
+  const pool = new WorkerPool<Task, Result>(work);
+  const resultOf = async (task: Task): Promise<Result> => {
+    try {
+      return await pool.add(task).result();
+    } catch (error) {
+      const result = error instanceof WorkerLost ? resultOnCrash?.(task, error.stderr) : undefined;
+      if (result === undefined) throw error;
+      return result;
+    }
+  };
+  const feed = async (): Promise<void> => {
+    for (const task of tasks) {
+      const result = await resultOf(task);
+      if (signal.aborted) return;
+      onResult(result, task);
+    }
+  };
+  const close = (): void => pool.close();
+  signal.addEventListener('abort', close);
+  // A worker would take a moment to notice that its parent is gone.
+  process.on('exit', close);
+  try {
+    await Promise.all(Array.from({ length: work.workers }, feed));
+  } catch (error) {
+    // A signal to the process group also ends the workers and the compiler, and their end may be noticed first.
+    await nextTurn();
+    if (!signal.aborted) throw error;
+  } finally {
+    signal.removeEventListener('abort', close);
+    process.removeListener('exit', close);
+    close();
+  }
+}
+
+function startWorker<Task, Result>(program: string): PoolWorker<Task, Result> {
   const child = fork(program, [String(process.pid)], {
     execArgv: [...jobFlags],
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
@@ -81,7 +180,9 @@ export function startWorker<Task, Result>(program: string): PoolWorker<Task, Res
 function connectTo<Task, Result>(worker: ChildProcess): (task: Task) => Promise<Response<Result>> {
   let respond = (_: Response<Result>): void => undefined;
   let stderr = '';
-  const fail = (error: Error): void => respond({ error: serializeError(error), stderr });
+  /** Set once the worker is gone, which may happen between two requests. */
+  let failure: Response<Result> | undefined;
+  const fail = (error: Error): void => respond((failure = { error: serializeError(error), stderr }));
   worker.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   worker.on('message', (response: Response<Result>) => respond(response));
   worker.on('error', fail);
@@ -90,6 +191,7 @@ function connectTo<Task, Result>(worker: ChildProcess): (task: Task) => Promise<
   );
   return (task) =>
     new Promise((resolve) => {
+      if (failure !== undefined) return resolve(failure);
       respond = resolve;
       // A failed send means that the worker died, which `close` reports with more detail.
       worker.send({ task }, () => undefined);

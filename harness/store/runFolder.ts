@@ -33,6 +33,7 @@ import { makeFolder } from './makeFolder.ts';
 import type { MessageCoverage } from '../contract/messageRecord.ts';
 import type { Results } from '../contract/results.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
+import type { Recorded } from '../contract/recorded.ts';
 
 /** In UTF-16 units, of up to three bytes each. A file name may have 255 bytes. */
 const labelLengthMax = 60;
@@ -152,9 +153,16 @@ export function readConfig(folder: string): RunConfig | undefined {
  * The findings in a run's results that its history does not show. They may be missing, since checking does not need
  * them.
  */
-export function readFindings(folder: string): Pick<Results, 'problem' | 'internalFailure'> {
-  const { problem, internalFailure } = readResults(folder) ?? {};
-  return { ...(problem && { problem }), ...(internalFailure && { internalFailure }) };
+export function readFindings(
+  folder: string,
+): Pick<Results, 'problem' | 'internalFailure'> & Pick<Recorded, 'abandoned'> {
+  const { problem, internalFailure, gaps } = readResults(folder) ?? {};
+  const end = gaps?.find(({ code }) => code === 'no-end');
+  return {
+    ...(problem && { problem }),
+    ...(internalFailure && { internalFailure }),
+    ...(end && { abandoned: end.text }),
+  };
 }
 
 /** Undefined if the run has no results, or malformed ones. */

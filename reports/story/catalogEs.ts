@@ -129,6 +129,16 @@ const grading: Catalog = [
     '{a} is too large to copy for every node (over {b} files or 2 GiB); put submission.json in a folder that contains only the program',
     '{a} es demasiado grande para copiarla a cada nodo (más de {b} archivos o 2 GiB); pon submission.json en una carpeta que contenga solo el programa',
   ],
+  ['a simulated run had no verdict: <a>', 'una ejecución simulada no tuvo veredicto: <a>'],
+  ['only seeds without a fault had enough to check', 'solo las semillas sin fallos dieron datos suficientes'],
+  [
+    'no seed injected {a}: the runs ended too early, or the targets did not exist',
+    'ninguna semilla inyectó {a}: las ejecuciones terminaron demasiado pronto, o sus objetivos no existían',
+  ],
+  [
+    'no fault was injected: the system does not claim to survive {a}, or has too few nodes',
+    'no se inyectó ningún fallo: el sistema no afirma tolerar {a}, o tiene muy pocos nodos',
+  ],
   [
     '{a} cannot be injected into {b}: <c>. Available faults: {d}',
     'no se puede inyectar {a} en {b}: <c>. Fallos disponibles: {d}',

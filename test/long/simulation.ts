@@ -2,16 +2,13 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { campaignOf } from '../../harness/engine/sim/campaign.ts';
-import { record, shrinkSeed, type SimSubject } from '../../harness/engine/sim/serve.ts';
+import { record, referenceSubject, shrinkSeed } from '../../harness/engine/sim/serve.ts';
 import { median } from '../../harness/bench/statistics/median.ts';
-import { prepareCampaign, simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
 import { runCommand } from '../command.ts';
 import { applyBlock, chapters, stepPattern } from '../e2e/tutorialPage.ts';
 import { pins } from '../nodes/pinnedBugs.ts';
 import { simulate } from './runs.ts';
 import type { Outcome, Unit } from './unit.ts';
-import type { NodeModel } from '../../nodes/kernel/model.ts';
 
 const shrinking: Unit = {
   name: 'planted bugs shrink to a few steps',
@@ -19,12 +16,7 @@ const shrinking: Unit = {
   run: async () => {
     const shrunk: Record<'faults' | 'operations' | 'seconds', number>[] = [];
     for (const { bug, options, seed, kind } of pins.filter(({ clientsOnly }) => !clientsOnly)) {
-      const campaign = campaignOf({ ...options, bug });
-      await prepareCampaign(campaign);
-      const subject: SimSubject<NodeModel> = {
-        campaign,
-        simulate: simulatePlan,
-      };
+      const subject = await referenceSubject({ ...options, bug });
       const startedMs = performance.now();
       const { scenario, trial } = await record(subject, await shrinkSeed(subject, seed));
       if (trial.kind !== kind) return { passed: false, figure: `${bug} became ${trial.kind}` };

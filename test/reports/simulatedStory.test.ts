@@ -111,7 +111,7 @@ describe('the report of a shrunk failure', () => {
   const open = pageOpener();
   const options = { model: 'raft', bug: 'ack-before-commit', set: [], timeLimit: 8 };
   const campaign = campaignOf(options);
-  const subject: SimSubject<NodeModel> = { campaign, simulate: simulatePlan };
+  const subject: SimSubject<NodeModel> = { campaign, options, simulate: simulatePlan };
   let run: RecordedRun;
   let out = '';
   before(async () => {

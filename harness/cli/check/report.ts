@@ -117,7 +117,9 @@ function reasonsOf({ row, input, outcome }: CheckedFile): readonly string[] {
       );
   }
   lines.splice(verdicts.filter(({ verdict }) => verdict.valid === false).length, 0, ...explanation);
-  if (row.valid === false || isStrongestRequested)
+  if (row.internalFailure !== undefined)
+    lines.unshift(`  this run failed inside the cluster (${row.reasons[0]})`);
+  if (outcome.valid === false || isStrongestRequested)
     lines.push(...describeLevels(levels, isStrongestRequested));
   const staleness = checkers.get('staleness');
   if (staleness?.valid === true)

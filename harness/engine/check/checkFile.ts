@@ -10,6 +10,7 @@ import { exportEdn } from './exportEdn.ts';
 import { checkInputOf } from './input.ts';
 import { defaultBudgetSeconds, inputOptionsOf, type CheckFileOptions } from './options.ts';
 import { mergedSource, readRecording, sourceAt, type Recording, type Source } from './recording.ts';
+import { withFailure } from '../../results/internalFailure.ts';
 
 /**
  * Files up to this size are read regardless of the budget, so that a small budget still yields a spec and a count.
@@ -76,7 +77,15 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
       ),
   });
   signal?.throwIfAborted();
-  return withBudgetAdvice(checked, budget);
+  return withStoredFailure(withBudgetAdvice(checked, budget));
+}
+
+/** A run folder gets the verdict of its run. A question about one guarantee is about the history alone. */
+function withStoredFailure(checked: CheckedFile): CheckedFile {
+  const { recording, options } = checked.input;
+  const { internalFailure } = recording.source;
+  if (internalFailure === undefined || options.guarantee !== undefined) return checked;
+  return { ...checked, row: withFailure(checked.row, internalFailure) };
 }
 
 /** Checkers do not know how their budget is measured, or how to raise it. */

@@ -2,7 +2,7 @@
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { atMost, shareOf } from '../../checkers/budget.ts';
 import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
-import type { Gap, Problem } from '../../contract/results.ts';
+import type { Gap, InternalFailure, Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
 import { History } from '../../history/columns/history.ts';
 import { ignoredColumns, type Mapping } from '../../history/tables/mapping.ts';
@@ -32,6 +32,8 @@ export interface CheckRow {
   readonly gaps?: readonly Gap[];
   /** Set for a run whose program could not be tested. */
   readonly problem?: Problem;
+  /** Set for a run that failed inside the cluster, unless a guarantee was requested. Its history need not show that. */
+  readonly internalFailure?: InternalFailure;
   readonly format: string;
   readonly spec: string;
   readonly guarantee: {
@@ -67,7 +69,12 @@ type PlanOf = (input: CheckInput) => CheckPlan;
 
 const asPlanned: PlanOf = ({ plan }) => plan;
 const withEvidence: PlanOf = ({ plan, history, spec, recording: { source } }) =>
-  requiringEvidence(plan, history, spec, source.config && runFactsOf(source.config));
+  requiringEvidence(
+    plan,
+    history,
+    spec,
+    source.config && { ...runFactsOf(source.config), abandoned: source.abandoned },
+  );
 
 export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
@@ -81,6 +88,7 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
   const simulatorNote =
     failure &&
+    input.options.guarantee !== undefined &&
     `this run failed inside the cluster (${failure.kind}: ${failure.explanation}); the verdict covers only the history`;
   const hints = [...(simulatorNote ? [simulatorNote] : []), ...hintsFor(input, outcome.valid, effort)].map(
     (hint) => `${input.recording.source.path}: ${hint}`,

@@ -39,6 +39,8 @@ export interface Source {
   /** Why the run's program could not be tested. */
   readonly problem?: Problem | undefined;
   readonly internalFailure?: InternalFailure;
+  /** Why the simulator gave the run up. */
+  readonly abandoned?: string;
   readonly onBytes?: OnBytes | undefined;
 }
 

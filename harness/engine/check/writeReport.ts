@@ -32,6 +32,7 @@ export function reportWriter(target: string, repro: string): (checked: CheckedFi
       model: recording.source.run?.model,
       ...(recording.source.config && recordsIn(dirname(recording.source.file))),
       problem: row.problem,
+      failure: row.internalFailure,
       warnings: [...row.warnings, ...ignoredColumnsOf(row)],
       repro,
       budget: deadlineBudget(() => performance.now(), linearizeBudgetMs),

@@ -43,7 +43,8 @@ export async function writeRunFolder(
   { out, spell = (command) => command }: Storage,
 ): Promise<string> {
   const { history, scenario } = run;
-  const plan = asPlayed(planScenario(campaign, scenario), history);
+  // A folder is read apart from its campaign, so it needs all the evidence itself.
+  const { inCampaign: _, ...plan } = asPlayed(planScenario(campaign, scenario), history);
   const { config } = plan;
   const folder = createRunFolder(config, { ...(out !== undefined && { out }), startedAt: new Date() });
   const { paths } = folder;

@@ -51,7 +51,7 @@ export async function programSubject(
   hasRun = true;
   return {
     campaign,
-    isSlow: options.isSlow === true,
+    options,
     simulate: (each, trace) =>
       simulate(each, { ...runSetupOf(each, runnerOf(each, { sampling: 'reported' })), trace }),
   };

@@ -11,17 +11,18 @@ import { shrink, type Attempt } from './trials/shrink.ts';
 import type { Simulated } from '../../runtime/sim/simulation.ts';
 import { Trace } from '../../runtime/sim/trace.ts';
 import { planTrial, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
-import { trialOf, type Trial } from './trials/trial.ts';
+import { prepareCampaign, simulatePlan, trialOf, type Trial } from './trials/trial.ts';
 import { serveTasks } from '../workerPool.ts';
-import { simReproLine, type CampaignOptions } from './campaign.ts';
+import { campaignOf, simReproLine, type CampaignOptions } from './campaign.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { asPlayed } from './session/storedSession.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
 
 /** A reference model or a user's program, ready to run. */
 export interface SimSubject<Model extends System = System> {
   readonly campaign: Campaign<Model>;
-  /** See `CampaignOptions`. */
-  readonly isSlow?: boolean;
+  /** With their defaults. */
+  readonly options: CampaignOptions;
   simulate(plan: TrialPlan<Model>, trace?: Trace): Simulated | Promise<Simulated>;
 }
 
@@ -45,31 +46,54 @@ export interface RecordedRun extends Recorded, SimTrace {
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
-function costOf({ campaign, isSlow }: SimSubject, { steps }: Simulated): number {
+function costOf({ campaign, options }: SimSubject, { steps }: Simulated): number {
   if (campaign.target.isSimulatable) return steps;
-  return isSlow === true ? 6000 + 30 * steps : 10 * steps;
+  return options.isSlow === true ? 6000 + 30 * steps : 10 * steps;
 }
 
-export function serveCampaign<Model extends System>(
-  open: (options: CampaignOptions, folder: string | undefined) => Promise<SimSubject<Model>>,
+/** Throws UsageError. */
+export async function referenceSubject(options: CampaignOptions): Promise<SimSubject<NodeModel>> {
+  const campaign = campaignOf(options);
+  await prepareCampaign(campaign);
+  return { campaign, options, simulate: simulatePlan };
+}
+
+/** Serves tasks on the subjects that their options select. A subject is opened once, for all its directed tests. */
+export function serveSubjects<T extends { readonly options: Partial<CampaignOptions> }, Result>(
+  open: (task: T) => Promise<SimSubject>,
+  perform: (subject: SimSubject, task: T) => Promise<Result>,
 ): void {
-  let opened: Promise<SimSubject> | undefined;
-  serveTasks(async (task: Task): Promise<readonly Trial[] | RecordedRun> => {
-    const shared = await (opened ??= open(task.options, task.folder));
-    const subject = { ...shared, campaign: { ...shared.campaign, test: task.options.test } };
-    if (task.kind === 'record')
-      return record(subject, await shrinkSeed(subject, task.seed, { attempts: 0, steps: 0 }));
-    if (task.kind === 'replay') return record(subject, task.scenario);
-    if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
-    const trials: Trial[] = [];
-    for (const seed of task.seeds)
-      trials.push(
-        await runSeed(subject, seed).catch((error: unknown) =>
-          rethrowWithRepro(error, subject, task.options, seed),
-        ),
-      );
-    return trials;
+  const opened = new Map<string, SimSubject>();
+  serveTasks(async (task: T) => {
+    const { test, ...others } = task.options;
+    const key = JSON.stringify(others);
+    const subject = opened.get(key) ?? (await open({ ...task, options: others }));
+    opened.set(key, subject);
+    if (test === undefined) return perform(subject, task);
+    const { campaign, options } = subject;
+    return perform({ ...subject, campaign: { ...campaign, test }, options: { ...options, test } }, task);
   });
+}
+
+export function serveCampaign(
+  open: (options: CampaignOptions, folder: string | undefined) => Promise<SimSubject>,
+): void {
+  serveSubjects((task: Task) => open(task.options, task.folder), performWork);
+}
+
+async function performWork(subject: SimSubject, task: Task): Promise<readonly Trial[] | RecordedRun> {
+  if (task.kind === 'record')
+    return record(subject, await shrinkSeed(subject, task.seed, { attempts: 0, steps: 0 }));
+  if (task.kind === 'replay') return record(subject, task.scenario);
+  if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
+  const trials: Trial[] = [];
+  for (const seed of task.seeds)
+    trials.push(
+      await runSeed(subject, seed).catch((error: unknown) =>
+        rethrowWithRepro(error, subject, task.options, seed),
+      ),
+    );
+  return trials;
 }
 
 async function runSeed(subject: SimSubject, seed: number): Promise<Trial> {

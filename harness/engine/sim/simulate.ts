@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { en } from '../../../reports/story/en.ts';
 import { codeIdentity } from '../../build/identity.ts';
-import { HarnessError, UsageError } from '../../contract/exit.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Results } from '../../contract/results.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { explainStored } from '../explainStored.ts';
@@ -166,8 +166,8 @@ export async function storeFirstFinding(
     const folder = await writeRunFolder(workers.campaign, workers.options, run, options);
     return { ...result, firstUnknown: { ...firstUnknown, folder } };
   } catch (error) {
-    if (!(error instanceof HarnessError)) throw error;
-    onWarning?.(`seed ${(first ?? firstUnknown)?.seed} was not shrunk: ${error.message}`);
+    // Whatever went wrong here, the failures that were found stand.
+    onWarning?.(`seed ${(first ?? firstUnknown)?.seed} was not shrunk: ${messageOf(error)}`);
     return result;
   }
 }
@@ -185,10 +185,12 @@ function replayScenario(path: string, options: SimOptions): Promise<SimResult> {
     if (run?.scenario.moves !== undefined) return storeSession(result, run, workers, options);
     const [failure] = result.failures;
     if (run === undefined || failure === undefined) return result;
-    return {
-      ...result,
-      failures: [await storeFailure({ ...failure, repro: replayLine(path) }, run, workers, options)],
-    };
+    const found = { ...failure, repro: replayLine(path) };
+    const kept = await storeFailure(found, run, workers, options).catch((error: unknown) => {
+      options.onWarning?.(`the run was not stored: ${messageOf(error)}`);
+      return found;
+    });
+    return { ...result, failures: [kept] };
   });
 }
 

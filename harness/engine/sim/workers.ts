@@ -96,7 +96,7 @@ export class Workers {
     // A program can crash its worker, which must lose only the seed that it was running.
     const size = campaign.target.isSimulatable ? seedsPerBatch : 1;
     await runInPool<SeedsTask, readonly Trial[]>({
-      program: await this.program(),
+      program: () => this.program(),
       workers: Math.min(jobs, Math.ceil((each.length * range.count) / seedsPerBatch)),
       tasks: batchesOf(each, this.subject.folder, range, size),
       signal,
@@ -117,7 +117,7 @@ export class Workers {
   async record(work: Exclude<Work, { kind: 'seeds' }>): Promise<RecordedRun | undefined> {
     let recorded: RecordedRun | undefined;
     await runInPool<Task, RecordedRun>({
-      program: await this.program(),
+      program: () => this.program(),
       workers: 1,
       tasks: [{ ...work, options: this.options, folder: this.subject.folder }].values(),
       signal: this.signal,

@@ -2,8 +2,9 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import { gradeJobProgram } from '../../build/processes.ts';
 import { messageOf, ProgramError, UsageError } from '../../contract/exit.ts';
-import { textIn, type GradedTrial, type TrialOutcome } from '../../contract/grading.ts';
+import type { GradedTrial } from '../../contract/grading.ts';
 import {
   selectsProgram,
   simDefaults,
@@ -13,12 +14,14 @@ import {
 } from '../../engine/sim/campaign.ts';
 import { openProgram } from '../../engine/sim/programCampaign.ts';
 import { spellFor } from '../../engine/spelling.ts';
+import { WorkerLost, WorkerPool, type QueuedTask } from '../../engine/workerPool.ts';
+import { watchdogReportIn } from '../../runtime/guest/watchdog.ts';
 import type { PlannedTrial } from '../trials/plan.ts';
 import { secondsSince, type TrialContext } from '../trials/runTrial.ts';
 import { combineOptions, type TrialOptions } from '../trials/trialOptions.ts';
 import type { SimulatedLanguage } from './language.ts';
-import { SimWorkers, WorkerLost, type QueuedRun } from './simWorkers.ts';
-import type { SimFinding, SimRun } from './tasks.ts';
+import { earlyVerdictOf, verdictOfRuns } from './seedList.ts';
+import type { SimFinding, SimRun, SimTask } from './tasks.ts';
 
 /** A trial that the simulator could not decide. */
 export interface NotSimulated extends Pick<GradedTrial, 'problem' | 'repeat'> {
@@ -38,8 +41,8 @@ export interface SimulatorOptions extends Pick<SimRun, 'hidesState'> {
   readonly signal: AbortSignal;
 }
 
-/** A list of seeds is left to real processes once this many were cut short. Such a seed can take minutes. */
-const cutShortMax = 3;
+/** A run takes seconds. This only stops a program that has found a way to block the simulator. */
+const taskTimeoutMs = 5 * 60_000;
 
 /** Applies to all later trials of the program. */
 class Unrepeatable extends Error {
@@ -50,10 +53,10 @@ class Unrepeatable extends Error {
 
 export class Simulator {
   private readonly options: SimulatorOptions;
-  private readonly workers: SimWorkers;
+  private readonly workers: WorkerPool<SimTask, SimFinding>;
   private readonly aborter = new AbortController();
   /** By `keyOf` their run. */
-  private readonly queued = new Map<string, QueuedRun>();
+  private readonly queued = new Map<string, QueuedTask<SimFinding>>();
   private expected: readonly SimRun[] = [];
   private opened: Promise<void> | undefined;
   private scratch: string | undefined;
@@ -64,7 +67,7 @@ export class Simulator {
 
   constructor(options: SimulatorOptions) {
     this.options = options;
-    this.workers = new SimWorkers(options.workers);
+    this.workers = new WorkerPool({ program: gradeJobProgram, workers: options.workers, taskTimeoutMs });
     if (options.signal.aborted) this.workers.close();
     options.signal.addEventListener('abort', () => this.workers.close(), { signal: this.aborter.signal });
   }
@@ -96,9 +99,10 @@ export class Simulator {
       if (error instanceof WorkerLost || error instanceof Unrepeatable || error instanceof ProgramError)
         this.failure = error;
       const [first] = runs;
-      const repeat = first === undefined ? '' : repeatLine(first, { ...first, profile: undefined }, context);
+      const repeat = first === undefined ? '' : repeatLine(first.options, first, context);
       const problem = error instanceof ProgramError && { problem: error.problem };
-      return { whyNot: firstSentence(messageOf(error), context), repeat, ...problem };
+      const report = error instanceof WorkerLost ? watchdogReportIn(error.stderr) : undefined;
+      return { whyNot: firstSentence(report?.explanation ?? messageOf(error), context), repeat, ...problem };
     } finally {
       this.forget(trial, context);
     }
@@ -118,37 +122,25 @@ export class Simulator {
   ): Promise<Omit<GradedTrial, 'seconds'> | NotSimulated> {
     const isBatch = trial.seeds !== undefined;
     const findings: SimFinding[] = [];
-    const fail = async (run: SimRun, finding: SimFinding): Promise<Omit<GradedTrial, 'seconds'>> => {
-      this.forget(trial, context);
-      return {
-        name: isBatch ? `seed ${run.seed}` : trial.name,
-        ...(await this.store(run, finding, context)),
-      };
-    };
     for (const run of [...runs, ...this.expected]) this.enqueue(run);
     for (const run of runs) {
-      const finding = await this.findingOf(run);
-      if (finding.outcome === 'violated') return fail(run, finding);
-      findings.push(finding);
-      const cutShort = findings.flatMap((one) => one.cutShort ?? []);
-      if (cutShort.length === cutShortMax)
-        return {
-          whyNot: firstSentence(cutShort[0] ?? '', context),
-          repeat: repeatLine(run, finding, context),
-        };
+      findings.push(await this.findingOf(run));
+      if (earlyVerdictOf(findings) !== undefined) break;
     }
-    const [held, vacuous] = [withOutcome(findings, 'held'), withOutcome(findings, 'vacuous')];
-    // A correct program may be slow to recover in one seed of many, but not in every third.
-    if (vacuous[0] !== undefined && 2 * vacuous.length >= held.length)
-      return fail(runs[findings.indexOf(vacuous[0])] as SimRun, vacuous[0]);
-    const [first, firstFinding] = [runs[0], findings[0]] as [SimRun, SimFinding];
-    const profile = isBatch ? undefined : firstFinding.profile;
-    const repeat = repeatLine(first, { ...firstFinding, profile }, context, findings.length);
-    if (held.length === 0) {
-      const { cutShort, why: unknown = '' } = firstFinding;
-      const why = cutShort ?? `no simulated run had a verdict: ${textIn(unknown, 'en')}`;
-      return { whyNot: firstSentence(why, context), repeat };
+    this.forget(trial, context);
+    const verdict = verdictOfRuns(findings, isBatch);
+    if (verdict.kind === 'failed') {
+      const run = runs[verdict.at]!;
+      const stored = await this.store(run, findings[verdict.at]!, context);
+      return { name: isBatch ? `seed ${run.seed}` : trial.name, ...stored };
     }
+    const { options, trial: first } = findings[0]!;
+    const all = { seed: first.seed, seeds: findings.length };
+    if (verdict.kind === 'undecided') {
+      const shown = verdict.at === undefined ? all : findings[verdict.at]!.trial;
+      return { whyNot: firstSentence(verdict.why, context), repeat: repeatLine(options, shown, context) };
+    }
+    const repeat = repeatLine(options, all, context);
     const sampled = findings.flatMap(({ invariants }) => (invariants === undefined ? [] : [invariants]));
     return {
       name: isBatch ? `seeds ${first.seed}–${first.seed + findings.length - 1}` : trial.name,
@@ -162,7 +154,7 @@ export class Simulator {
   private async findingOf(run: SimRun): Promise<SimFinding> {
     const again = this.hasRepeated ? undefined : this.workers.add({ ...run, folder: this.built });
     const [finding, repeated = finding] = await Promise.all([this.enqueue(run).result(), again?.result()]);
-    if (repeated.hash !== finding.hash) throw new Unrepeatable();
+    if (repeated.trial.hash !== finding.trial.hash) throw new Unrepeatable();
     this.hasRepeated = true;
     return finding;
   }
@@ -170,19 +162,23 @@ export class Simulator {
   /** No point is lost by a run that does not repeat. */
   private async store(
     run: SimRun,
-    { hash }: SimFinding,
+    { trial }: SimFinding,
     context: SimContext,
   ): Promise<Omit<GradedTrial, 'name' | 'seconds'>> {
     const stored = await this.workers.add({ ...run, folder: this.built, storeIn: context.runs }).result();
-    const { folder = '', options: _, profile: __, hash: again, ...finding } = stored;
-    if (again !== hash) {
+    const { folder = '', options, trial: again, ...finding } = stored;
+    if (again.hash !== trial.hash) {
       rmSync(folder, { recursive: true, force: true });
       throw new Unrepeatable();
     }
-    return { ...finding, repeat: repeatLine(run, stored, context), evidence: relative(context.out, folder) };
+    return {
+      ...finding,
+      repeat: repeatLine(options, trial, context),
+      evidence: relative(context.out, folder),
+    };
   }
 
-  private enqueue(run: SimRun): QueuedRun {
+  private enqueue(run: SimRun): QueuedTask<SimFinding> {
     const queued = this.queued.get(keyOf(run)) ?? this.workers.add({ ...run, folder: this.built });
     this.queued.set(keyOf(run), queued);
     return queued;
@@ -212,10 +208,6 @@ export class Simulator {
   }
 }
 
-function withOutcome(findings: readonly SimFinding[], wanted: TrialOutcome): readonly SimFinding[] {
-  return findings.filter(({ outcome }) => outcome === wanted);
-}
-
 function keyOf(run: SimRun): string {
   return JSON.stringify(run);
 }
@@ -228,15 +220,14 @@ function campaignOptions(given: TrialOptions): Partial<CampaignOptions> {
   return { ...options, isolation: sandbox === true ? 'sandbox' : 'process' };
 }
 
-/** The command for the student's machine. Without a profile, it runs `count` seeds. */
+/** The command for the student's machine. */
 function repeatLine(
-  { seed }: SimRun,
-  { options, profile }: Pick<SimRun, 'options'> & { readonly profile: string | undefined },
+  options: SimRun['options'],
+  { seed, profile, seeds = 1 }: { readonly seed: number; readonly profile?: string; readonly seeds?: number },
   { studentOptions = {} }: SimContext,
-  count = 1,
 ): string {
   const { network: _, ...own } = studentOptions;
-  return spellFor('', simReproLine({ ...options, ...own }, { seed, profile, seeds: count }));
+  return spellFor('', simReproLine({ ...options, ...own }, { seed, profile, seeds }));
 }
 
 /** Without the grader's paths, and without the advice for users of `sim` that follows it. */

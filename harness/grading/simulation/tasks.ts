@@ -1,7 +1,10 @@
 /** What the grader asks of its simulation workers, and what they answer. */
 import type { GradedTrial } from '../../contract/grading.ts';
 import type { CampaignOptions } from '../../engine/sim/campaign.ts';
-import type { TrialFinding } from '../trials/outcome.ts';
+import { judgeTrial, trialOf, type Trial } from '../../engine/sim/trials/trial.ts';
+import type { TrialPlan } from '../../engine/sim/trials/trialPlan.ts';
+import type { Simulated } from '../../runtime/sim/simulation.ts';
+import { simulatedOutcomeOf, stateEvidence, type SimulatedFinding } from '../trials/outcome.ts';
 
 /** One run in virtual time: a directed test, or a seed with random faults. */
 export interface SimRun {
@@ -17,13 +20,20 @@ export interface SimTask extends SimRun {
   readonly storeIn?: string;
 }
 
-export interface SimFinding extends TrialFinding, Pick<GradedTrial, 'advice' | 'invariants'> {
-  readonly hash: string;
-  /** The options with their defaults, and the seed's profile. A command needs both to replay the run. */
+export interface SimFinding extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants'> {
+  /** The run as `sim` counts it. */
+  readonly trial: Trial;
+  /** With their defaults, which a command needs to replay the run. */
   readonly options: CampaignOptions;
-  readonly profile: string;
-  /** Why the run ended before its end. Only a real run can tell what would have followed. */
-  readonly cutShort?: string;
   /** The run folder, if the task asked for one. */
   readonly folder?: string;
+}
+
+export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFinding, 'options'> {
+  const results = judgeTrial(plan, simulated);
+  return {
+    ...simulatedOutcomeOf(plan.config.test, results, simulated.history),
+    ...stateEvidence(results),
+    trial: trialOf(plan, simulated, results),
+  };
 }

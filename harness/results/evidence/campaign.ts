@@ -55,10 +55,15 @@ export class CampaignEvidence {
   /** The number of seeds in which each fault was due. */
   private readonly due = new Map<string, number>();
   private readonly injected = new Set<string>();
+  private hasSeed = false;
+  /** Whether some seed was not vacuous, and whether one of those had a fault. */
   private hasCheckedSeed = false;
+  private hasCheckedFault = false;
 
   add({ vacuous, faults }: { readonly vacuous: boolean; readonly faults?: SeedFaults }): void {
+    this.hasSeed = true;
     if (!vacuous) this.hasCheckedSeed = true;
+    if (!vacuous && faults?.injected.length !== 0) this.hasCheckedFault = true;
     for (const fault of faults?.requested ?? []) this.requested.add(fault);
     for (const fault of faults?.planned ?? []) this.planned.add(fault);
     for (const fault of faults?.due ?? []) this.due.set(fault, (this.due.get(fault) ?? 0) + 1);
@@ -72,8 +77,18 @@ export class CampaignEvidence {
 
   /** What is missing for a pass. */
   get gaps(): readonly Gap[] {
-    const text = 'in every seed, some kind of operation never succeeded';
-    return [...(this.hasCheckedSeed ? [] : [{ code: 'no-success', text } as const]), ...this.faultGaps];
+    if (!this.hasSeed)
+      return [{ code: 'no-end', text: 'the campaign was stopped before any seed had ended' }];
+    return [...this.successGaps, ...this.faultGaps];
+  }
+
+  /** Seeds that happened to have no fault cannot make up for the others. */
+  private get successGaps(): readonly Gap[] {
+    if (this.injected.size > 0 ? this.hasCheckedFault : this.hasCheckedSeed) return [];
+    const text = this.hasCheckedSeed
+      ? 'only seeds without a fault had enough to check'
+      : 'in every seed, some kind of operation never succeeded';
+    return [{ code: 'no-success', text }];
   }
 
   private get faultGaps(): readonly Gap[] {

@@ -91,7 +91,10 @@ describe('npm run sim', () => {
       assert.equal(shrunk?.repro, `npm run sim -- --replay ${folder}`);
       assert.equal((await run('--no-shrink')).hash, hash);
 
-      const checked = await runCommand(['check', folder]);
+      const asRun = await runCommand(['check', folder]);
+      assert.equal(asRun.code, exitCodes.invalid);
+      assert.match(asRun.stdout, /this run failed inside the cluster \(replica-forward: /);
+      const checked = await runCommand(['check', folder, '--guarantee', 'linearizable']);
       assert.notEqual(checked.code, exitCodes.invalid);
       assert.match(checked.stdout + checked.stderr, /this run failed inside the cluster \(replica-forward: /);
     });

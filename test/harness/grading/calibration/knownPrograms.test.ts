@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { knownPrograms } from '../../../../harness/grading/calibration/knownPrograms.ts';
-import { SimWorkers } from '../../../../harness/grading/simulation/simWorkers.ts';
+import { gradeJobProgram } from '../../../../harness/build/processes.ts';
+import { WorkerPool } from '../../../../harness/engine/workerPool.ts';
+import type { SimFinding, SimTask } from '../../../../harness/grading/simulation/tasks.ts';
 import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
 import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { models } from '../../../../nodes/index.ts';
@@ -44,7 +46,7 @@ const named: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 describe('the default rubric', () => {
-  const workers = new SimWorkers(1);
+  const workers = new WorkerPool<SimTask, SimFinding>({ program: gradeJobProgram, workers: 1 });
   after(() => workers.close());
 
   for (const [name, items] of Object.entries(named))

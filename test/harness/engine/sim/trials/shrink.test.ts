@@ -7,10 +7,11 @@ import { simulatePlan } from '../../../../../harness/engine/sim/trials/trial.ts'
 import { workloads } from '../../../../../workloads/index.ts';
 import type { NodeModel } from '../../../../../nodes/kernel/model.ts';
 
-function subjectOf(options: Partial<CampaignOptions>): SimSubject<NodeModel> & { attempts: number } {
-  const campaign = campaignOf({ set: [], timeLimit: 3, ...options });
+function subjectOf(given: Partial<CampaignOptions>): SimSubject<NodeModel> & { attempts: number } {
+  const options = { set: [], timeLimit: 3, ...given };
   const subject: ReturnType<typeof subjectOf> = {
-    campaign,
+    campaign: campaignOf(options),
+    options,
     attempts: 0,
     simulate: (plan, trace) => (subject.attempts++, simulatePlan(plan, trace)),
   };
