@@ -13,6 +13,8 @@ import { replaySession, SessionRun } from '../engine/sim/session/sessionRun.ts';
 import { Trace } from '../runtime/sim/trace.ts';
 import { asPlayed } from '../engine/sim/session/storedSession.ts';
 import { judge } from '../results/judge.ts';
+import type { Recorded } from '../contract/recorded.ts';
+import type { TrialPlan } from '../engine/sim/trials/trialPlan.ts';
 
 export interface LiveVerdict {
   readonly valid: Validity;
@@ -23,6 +25,11 @@ export interface LiveVerdict {
 
 /** A fraction of a second. A check that needs more is unknown. */
 const searchNodesMax = 500_000;
+
+export function liveResults(plan: TrialPlan, recorded: Recorded): Results {
+  const effort = { budget: nodeBudget(searchNodesMax), isBrief: true };
+  return judge(asPlayed(plan, recorded.history), recorded, effort);
+}
 
 /** Checks again whenever an operation has ended, or the run has. */
 export class LiveCheck {
@@ -47,8 +54,7 @@ export class LiveCheck {
   private check(): LiveVerdict {
     const { plan, history, simulation } = this.run;
     const { failure, isOver } = simulation;
-    const effort = { budget: nodeBudget(searchNodesMax), isBrief: true };
-    const results = judge(asPlayed(plan, history), { history, failure }, effort);
+    const results = liveResults(plan, { history, failure });
     return { valid: results.valid, isFinal: isOver && failure === null, results };
   }
 }

@@ -20,7 +20,7 @@ import type { PlannedTrial } from '../trials/plan.ts';
 import { secondsSince, type TrialContext } from '../trials/runTrial.ts';
 import { combineOptions, type TrialOptions } from '../trials/trialOptions.ts';
 import type { SimulatedLanguage } from './language.ts';
-import { earlyVerdictOf, verdictOfRuns } from './seedList.ts';
+import { earlyVerdictOf, verdictOfRuns } from '../scoring/seedList.ts';
 import type { SimFinding, SimRun, SimTask } from './tasks.ts';
 
 /** A trial that the simulator could not decide. */

@@ -6,7 +6,15 @@ import {
   type GradedTrial,
   type TrialOutcome,
 } from '../../../../harness/contract/grading.ts';
-import { failedPrerequisite, gradeOfItem, isDecided } from '../../../../harness/grading/scoring/itemGrade.ts';
+import {
+  blockedItem,
+  brokenItem,
+  failedPrerequisite,
+  gradeOfItem,
+  isDecided,
+  unimplementedItem,
+  withheldItem,
+} from '../../../../harness/grading/scoring/itemGrade.ts';
 
 const item = (policy?: Policy): RubricItem => ({
   id: 'a',
@@ -20,6 +28,33 @@ const graded = (policy: Policy, ...outcomes: readonly TrialOutcome[]): string =>
   const { points, status, why } = gradeOfItem(item(policy), trialsOf(...outcomes), outcomes.length);
   return `${points} ${status}${why === undefined ? '' : `: ${textIn(why, 'en')}`}`;
 };
+
+describe('an item without trials', () => {
+  it('earns nothing, says why, and keeps what the rubric says about it', () => {
+    const hinted = { ...item(), hints: { 'stale-read': 'Read the paper' } };
+    const common = {
+      id: 'a',
+      title: 'A',
+      max: 10,
+      visibility: 'visible',
+      hints: hinted.hints,
+      points: 0,
+      trials: [],
+    };
+    assert.deepEqual(brokenItem(hinted, 'x'), { ...common, status: 'broken', why: 'x' });
+    assert.deepEqual(unimplementedItem(hinted, 'x'), { ...common, status: 'failed', why: 'x' });
+    assert.deepEqual(withheldItem(hinted, 'x'), { ...common, status: 'withheld', why: 'x' });
+    const failed = brokenItem({ ...item(), title: { es: 'Arranca', en: 'Starts' } }, 'x');
+    assert.deepEqual(blockedItem(hinted, failed), {
+      ...common,
+      status: 'blocked',
+      why: {
+        en: 'requires “Starts”, which earned no points',
+        es: 'requiere «Arranca», que no obtuvo puntos',
+      },
+    });
+  });
+});
 
 describe('the points of an item', () => {
   it('are awarded in full if every trial held', () => {

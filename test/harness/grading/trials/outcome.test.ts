@@ -1,81 +1,148 @@
 import assert from 'node:assert/strict';
-import type { GapCode, Results } from '../../../../harness/contract/results.ts';
+import type { Problem } from '../../../../harness/contract/results.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
-import { outcomeOf, sawWritten, type Observations } from '../../../../harness/grading/trials/outcome.ts';
-import type { PlannedTrial } from '../../../../harness/grading/trials/plan.ts';
+import {
+  outcomeOf,
+  sawWritten,
+  simulatedOutcomeOf,
+  type Observations,
+  type TrialFinding,
+} from '../../../../harness/grading/trials/outcome.ts';
+import { textIn, type TrialOutcome } from '../../../../harness/contract/grading.ts';
+import type { Recorded } from '../../../../harness/contract/recorded.ts';
+import { fault, heal, read, times, write, type Step } from '../../results/evidence/runs.ts';
+import {
+  crash,
+  judged,
+  noRecovery,
+  notRestarted,
+  partition,
+  recorded,
+  runPlan,
+  runs,
+  twoLeaders,
+  untestable,
+  working,
+  type RunName,
+} from '../../results/recordedRuns.ts';
 
-const trial: PlannedTrial = {
-  name: 'seed 1',
-  options: { seed: 1 },
-  hasFaults: true,
-  seconds: 9,
-};
+const random = { hasFaults: true, options: {} };
 const quiet: Observations = { sawWritten: true, isDisturbed: false };
-const fault = { injected: 1, unavailable: 0, activeMs: 500, leaderHit: 0, effective: true };
+const busy = { ...quiet, isDisturbed: true };
 
-function outcome(results: object, observations: Partial<Observations> = {}): string {
-  const defaults = {
-    valid: true,
-    reasons: [],
-    operations: { ok: 500 },
-    checkers: {},
-    faults: { kill: fault },
-  };
-  return outcomeOf(trial, { ...defaults, ...results } as unknown as Results, { ...quiet, ...observations })
-    .outcome;
+const outcome = (run: Recorded, observed = quiet): TrialOutcome =>
+  outcomeOf(random, judged(run), observed).outcome;
+const inBothLanguages = ({ why = '' }: TrialFinding): string => `${textIn(why, 'en')} / ${textIn(why, 'es')}`;
+const withSuccesses = (count: number): Recorded =>
+  recorded([write(1), partition, heal, times(count - 2, read(1))]);
+
+/** The replicas of an eventual store still disagree long after the last write. */
+const diverged = recorded([...working, partition, write(2), heal, times(150, [...read(2), ...atReplica(1)])]);
+const eventual = runPlan({ model: 'eventual' });
+
+function atReplica(value: number): Step {
+  return read(value, { node: 'n2' }).map((op) => ({ ...op, process: 1 }));
 }
 
-const anomaly = (kind: string): object => ({
-  valid: false,
-  reasons: ['it is wrong'],
-  checkers: { a: { valid: false, anomalies: [{ kind }] } },
-});
-
 describe('the outcome of a trial', () => {
-  it('follows the verdict if the run was not vacuous', () => {
-    assert.equal(outcome({}), 'held');
-    assert.equal(outcome({ valid: 'unknown' }), 'undecided');
-    assert.equal(outcome(anomaly('lost-write')), 'violated');
+  type Row = readonly [quiet: TrialOutcome, busy: TrialOutcome, directed: TrialOutcome, seed: TrialOutcome];
+  const table: Readonly<Record<RunName, Row>> = {
+    correct: ['held', 'held', 'held', 'held'],
+    stale: ['violated', 'violated', 'violated', 'violated'],
+    invariant: ['violated', 'violated', 'violated', 'violated'],
+    staleAndInvariant: ['violated', 'violated', 'violated', 'violated'],
+    staleAndAbandoned: ['violated', 'violated', 'violated', 'violated'],
+    crashed: ['violated', 'violated', 'undecided', 'undecided'],
+    abandoned: ['undecided', 'undecided', 'undecided', 'undecided'],
+    noFault: ['undecided', 'undecided', 'undecided', 'undecided'],
+    noWrite: ['vacuous', 'disturbed', 'vacuous', 'undecided'],
+    neverWorked: ['vacuous', 'disturbed', 'vacuous', 'undecided'],
+    silentNode: ['vacuous', 'disturbed', 'vacuous', 'undecided'],
+    stuck: ['vacuous', 'vacuous', 'vacuous', 'vacuous'],
+    stuckAfterTrap: ['vacuous', 'vacuous', 'vacuous', 'vacuous'],
+    unreadable: ['vacuous', 'vacuous', 'vacuous', 'vacuous'],
+    notRestarted: ['vacuous', 'vacuous', 'vacuous', 'vacuous'],
+    notUnderstood: ['broken', 'broken', 'broken', 'undecided'],
+  };
+  for (const [name, expected] of Object.entries(table))
+    it(`follows from the run "${name}" on a quiet machine, on a busy one, and in virtual time`, () => {
+      const run = runs[name as RunName];
+      const results = judged(run);
+      const findings = [
+        outcomeOf(random, results, quiet),
+        outcomeOf(random, results, busy),
+        simulatedOutcomeOf('write-and-read', results, run.history),
+        simulatedOutcomeOf(undefined, results, run.history),
+      ];
+      assert.deepEqual(
+        findings.map((finding) => finding.outcome),
+        expected,
+      );
+    });
+
+  it('is vacuous if a pass showed too little, unless the machine was busy', () => {
+    const idleFault = recorded([...working, fault('partition'), heal, read(1)]);
+    const rows = [
+      [withSuccesses(19), quiet, /^too few .* \(19\) \/ muy pocas/],
+      [runs.correct, { ...quiet, sawWritten: false }, /^no read returned .* \/ ninguna lectura/],
+      [idleFault, quiet, /^none of the injected .* \/ ninguno/],
+    ] as const;
+    for (const [run, observed, why] of rows) {
+      const finding = outcomeOf(random, judged(run), observed);
+      assert.equal(finding.outcome, 'vacuous');
+      assert.match(inBothLanguages(finding), why);
+      assert.equal(outcome(run, { ...observed, isDisturbed: true }), 'disturbed');
+    }
+    assert.equal(outcome(withSuccesses(20)), 'held');
+    assert.equal(outcome(runs.correct, { ...quiet, sawWritten: null }), 'held');
+    const oneOfTwo = recorded([...working, partition, fault('pause'), heal, read(1)]);
+    assert.equal(
+      outcomeOf(random, judged(oneOfTwo, runPlan({ faults: 'partition,pause' })), quiet).outcome,
+      'held',
+    );
+    for (const run of [withSuccesses(3), idleFault])
+      assert.deepEqual(simulatedOutcomeOf('write-and-read', judged(run), run.history), { outcome: 'held' });
   });
 
-  it('is vacuous if the run tested too little', () => {
-    assert.equal(outcome({ operations: { ok: 3 } }), 'vacuous');
-    assert.equal(outcome({}, { sawWritten: false }), 'vacuous');
-    assert.equal(outcome({ faults: { kill: { ...fault, effective: false } } }), 'vacuous');
-    assert.equal(outcome(lacking('no-success')), 'vacuous');
+  it('gives the reason that decided it', () => {
+    const why = (run: Recorded, observed = quiet): string =>
+      inBothLanguages(outcomeOf(random, judged(run), observed));
+    const staleAndStuck = recorded([...working, partition, write(2), heal, read(1), noRecovery]);
+    assert.equal(outcome(staleAndStuck), 'violated');
+    assert.match(why(staleAndStuck), /^linearizable: /);
+    assert.match(why(runs.stuck), /^no write succeeded .* \/ ninguna escritura/);
+    assert.match(why(runs.noFault), /^no fault was injected.* \/ no se inyectó/);
+    assert.match(why(runs.noWrite, busy), /overloaded.* \/ .*sobrecargada/);
+    assert.match(why(untestable('start', 'bwrap: no proc')), /failed \(bwrap: no proc\) \/ el aislamiento/);
   });
 
-  const lacking = (...codes: GapCode[]): object => ({
-    valid: 'unknown',
-    gaps: codes.map((code) => ({ code, text: code })),
+  it('names a broken invariant only if the trial would otherwise have held', () => {
+    const found = [runs.correct, runs.stale, runs.stuck, withSuccesses(3)]
+      .map((run) => judged({ ...run, failure: twoLeaders }))
+      .map((results) => outcomeOf(random, results, quiet).brokenInvariant);
+    assert.deepEqual(found, ['election-safety', undefined, undefined, undefined]);
   });
 
-  it('gives a program that is stuck after a fault no points, however busy the machine was', () => {
-    for (const code of ['no-write', 'no-final', 'no-restart'] as const)
-      for (const isDisturbed of [false, true])
-        assert.equal(outcome(lacking(code), { isDisturbed }), 'vacuous', code);
-    assert.equal(outcome({ ...lacking('no-write'), ...anomaly('lost-write') }), 'violated');
-  });
-
-  it('does not blame the program for other missing evidence that it may not have caused', () => {
-    assert.equal(outcome(lacking('no-fault')), 'undecided');
-    assert.equal(outcome(lacking('no-response')), 'vacuous');
-    assert.equal(outcome(lacking('no-response'), { isDisturbed: true }), 'disturbed');
-    assert.equal(outcome(lacking('no-success', 'no-final'), { isDisturbed: true }), 'disturbed');
-    const gaps = [{ code: 'no-restart', text: '', error: "bwrap: Can't mount proc on /newroot/proc" }];
-    assert.equal(outcome({ valid: 'unknown', gaps }), 'disturbed');
+  it('is left to real processes after a failure that only ends a simulated run', () => {
+    for (const kind of ['crash', 'endless-loop', 'out-of-memory']) {
+      const results = judged({ ...runs.correct, failure: { ...crash, kind } });
+      assert.deepEqual(simulatedOutcomeOf(undefined, results, []), {
+        outcome: 'undecided',
+        cutShort: crash.explanation,
+      });
+    }
   });
 
   it('does not blame the program for a sandbox that could not be set up', () => {
-    const after = (line: string): string =>
-      outcome({ valid: 'unknown', problem: { kind: 'start', explanation: `node n1 exited\n    ${line}` } });
+    const after = (line: string): string => outcome(untestable('start', `node n1 exited\n    ${line}`));
     assert.equal(after("bwrap: Can't mount proc on /newroot/proc"), 'disturbed');
     assert.equal(after('bwrap: execvp ./server: No such file or directory'), 'broken');
+    assert.equal(after('my bwrap: failed'), 'broken');
+    assert.equal(outcome(notRestarted("bwrap: Can't mount proc on /newroot/proc")), 'disturbed');
   });
 
   it('does not blame the program for a build or start that the machine prevented', () => {
-    const after = (kind: string, explanation: string): string =>
-      outcome({ valid: 'unknown', problem: { kind, explanation } });
+    const after = (kind: Problem['kind'], text: string): string => outcome(untestable(kind, text));
     const printed = (line: string): string => `node n1 exited with code 1\n    ${line}`;
     const byMachine = [
       'node n1 could not be started: spawn node EMFILE',
@@ -94,21 +161,40 @@ describe('the outcome of a trial', () => {
       printed('node.c:1:10: fatal error: store.h: No such file or directory'),
       printed('KeyError: not found'),
     ];
-    for (const kind of ['build', 'start']) {
+    for (const kind of ['api', 'no-answer'] as const) assert.equal(after(kind, byMachine[0]!), 'broken');
+    for (const kind of ['build', 'start'] as const) {
       for (const text of byMachine) assert.equal(after(kind, text), 'disturbed', text);
       for (const text of byProgram) assert.equal(after(kind, text), 'broken', text);
     }
   });
 
-  it('blames an overloaded machine for missed deadlines, but never for a proven violation', () => {
-    assert.equal(outcome(anomaly('diverged'), { isDisturbed: true }), 'disturbed');
-    assert.equal(outcome(anomaly('lost-write'), { isDisturbed: true }), 'violated');
-    assert.equal(
-      outcome({ valid: 'unknown', problem: { kind: 'start' } }, { isDisturbed: true }),
-      'disturbed',
+  it('blames an overloaded machine for a late start or response', () => {
+    const failed = (['start', 'no-answer', 'build', 'api'] as const).map((kind) => untestable(kind));
+    assert.deepEqual(
+      failed.map((run) => outcome(run, busy)),
+      ['disturbed', 'disturbed', 'broken', 'broken'],
     );
-    assert.equal(outcome({ valid: 'unknown', problem: { kind: 'start' } }), 'broken');
-    assert.equal(outcome({ operations: { ok: 3 } }, { isDisturbed: true }), 'disturbed');
+    for (const run of failed) assert.equal(outcome(run), 'broken');
+  });
+
+  it('blames it for late convergence, even though levels that were not claimed fail too', () => {
+    const results = judged(diverged, eventual);
+    assert(results.guarantee.violated.includes('linearizable'));
+    assert.equal(outcomeOf(random, results, busy).outcome, 'disturbed');
+    const why = results.reasons[0];
+    assert.deepEqual(outcomeOf(random, results, quiet), { outcome: 'violated', why, isLate: true });
+    assert.deepEqual(simulatedOutcomeOf('write-and-read', results, diverged.history), {
+      outcome: 'violated',
+      why,
+    });
+  });
+
+  it('never blames it if a violation is proven besides', () => {
+    const invented = recorded([atReplica(7), diverged.history]);
+    for (const run of [invented, { ...diverged, failure: twoLeaders }]) {
+      const finding = outcomeOf(random, judged(run, eventual), busy);
+      assert.deepEqual([finding.outcome, finding.isLate], ['violated', undefined]);
+    }
   });
 });
 
@@ -122,7 +208,7 @@ describe('whether a read saw a written value', () => {
     );
 
   it('is true for any non-empty result', () => {
-    assert.deepEqual([reading(5), reading('x'), reading([1])], [true, true, true]);
+    assert.deepEqual([reading(5), reading('x', 'get'), reading([1])], [true, true, true]);
     assert.deepEqual([reading(null), reading(0), reading([])], [false, false, false]);
   });
 

@@ -4,7 +4,7 @@
  */
 import { textIn } from '../../contract/grading.ts';
 import { Tally } from '../../engine/sim/trials/tally.ts';
-import type { SimFinding } from './tasks.ts';
+import type { SimFinding } from '../simulation/tasks.ts';
 
 type Finding = Pick<SimFinding, 'outcome' | 'why' | 'cutShort' | 'trial'>;
 

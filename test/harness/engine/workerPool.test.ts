@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { simResultOf } from '../../../harness/engine/sim/result.ts';
+import { storeFirstFinding } from '../../../harness/engine/sim/simulate.ts';
+import { Tally } from '../../../harness/engine/sim/trials/tally.ts';
+import { trialOf } from '../../../harness/engine/sim/trials/trial.ts';
+import { Workers } from '../../../harness/engine/sim/workers.ts';
+import { runInPool, WorkerLost, WorkerPool } from '../../../harness/engine/workerPool.ts';
+import { temporaryFolder } from '../../e2e/folder.ts';
+import { options, runs, seedPlan } from '../results/recordedRuns.ts';
+
+/** Answers with all the tasks that it has had. */
+const worker = `let seen = '';
+process.on('message', ({ task }) => {
+  if (task === 'die') process.stderr.write('last words', () => process.exit(1));
+  else if (task !== 'hang') process.send({ result: (seen += task) });
+});`;
+
+describe('a pool of workers', () => {
+  const folder = temporaryFolder();
+  let pool: WorkerPool<string, string>;
+  let program: string;
+  beforeEach(() => {
+    program = join(folder(), 'worker.cjs');
+    writeFileSync(program, worker);
+    pool = new WorkerPool({ program, workers: 1 });
+  });
+  afterEach(() => pool.close());
+
+  it('runs an awaited task before those that were queued earlier', async () => {
+    const queued = pool.add('a');
+    assert.equal(await pool.add('b').result(), 'b');
+    assert.equal(await queued.result(), 'ba');
+  });
+
+  it('reports what a dead worker printed, and replaces it', async () => {
+    await assert.rejects(pool.add('die').result(), { stderr: 'last words' });
+    assert.equal(await pool.add('a').result(), 'a');
+  });
+
+  it('kills a worker that hangs', async () => {
+    pool = new WorkerPool({ program, workers: 1, taskTimeoutMs: 20 });
+    await assert.rejects(pool.add('hang').result(), WorkerLost);
+  });
+
+  it('reports a compiler that stopped, unless a signal did that', async () => {
+    const compile = (isSignalled: boolean): Promise<void> => {
+      const stop = new AbortController();
+      const stopped = (): Promise<string> => {
+        if (isSignalled) setImmediate(() => stop.abort());
+        return Promise.reject(new Error('The service was stopped'));
+      };
+      return runInPool({
+        program: stopped,
+        workers: 1,
+        tasks: ['a'].values(),
+        onResult: () => assert.fail(),
+        signal: stop.signal,
+      });
+    };
+    await assert.rejects(compile(false), /service was stopped/);
+    await assert.doesNotReject(compile(true));
+  });
+});
+
+describe('a campaign that cannot start a worker to shrink', () => {
+  it('keeps its failures', async () => {
+    const tally = new Tally();
+    tally.add(trialOf(seedPlan(), runs.stale));
+    const found = simResultOf(tally.summary(), 0, options);
+    const warnings: string[] = [];
+    const result = await Workers.use(options, undefined, (workers) => {
+      workers.record = () => Promise.reject(new Error("Cannot find module 'esbuild'"));
+      return storeFirstFinding(found, workers, { shrink: true, onWarning: (one) => warnings.push(one) });
+    });
+    assert.deepEqual(result, found);
+    assert.deepEqual(warnings, ["seed 1 was not shrunk: Cannot find module 'esbuild'"]);
+  });
+});

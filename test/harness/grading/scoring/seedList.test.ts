@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict';
+import {
+  earlyVerdictOf,
+  verdictOfRuns,
+  type ListVerdict,
+} from '../../../../harness/grading/scoring/seedList.ts';
+import { findingOf } from '../../../../harness/grading/simulation/tasks.ts';
+import { runs, seedPlan, type RunName } from '../../results/recordedRuns.ts';
+
+const findingsOf = (names: readonly RunName[]) =>
+  names.map((name, at) => findingOf(seedPlan({}, at + 1), runs[name]));
+const correct = (count: number): RunName[] => Array<RunName>(count).fill('correct');
+
+describe('a list of graded seeds', () => {
+  const held = { kind: 'held' } as const;
+  const loop = { kind: 'undecided', why: 'a message loop', at: 1 } as const;
+  const silent = 'a simulated run had no verdict: n2 never responded: timeout';
+  const rows: readonly (readonly [string, readonly RunName[], ListVerdict])[] = [
+    ['holds if every seed does', correct(2), held],
+    ['fails by one violation', [...correct(5), 'stale'], { kind: 'failed', at: 5 }],
+    ['fails by a violation before a run was given up', ['staleAndAbandoned'], { kind: 'failed', at: 0 }],
+    ['fails if a third did not recover', [...correct(2), 'stuck'], { kind: 'failed', at: 2 }],
+    ['holds if fewer did not recover', [...correct(3), 'stuck'], held],
+    [
+      'is undecided if a third has no verdict',
+      [...correct(2), 'silentNode'],
+      { kind: 'undecided', why: silent, at: 2 },
+    ],
+    ['holds if fewer have no verdict', [...correct(3), 'silentNode'], held],
+    ['holds in spite of vacuous seeds', ['noWrite', 'noWrite', 'correct'], held],
+    ['holds if two of many were cut short', ['abandoned', 'crashed', ...correct(5)], held],
+    ['is undecided if three were', ['correct', 'abandoned', 'crashed', 'crashed', ...correct(7)], loop],
+    ['holds if one seed had a fault', ['noFault', 'correct'], held],
+    [
+      'is undecided if that seed was set aside',
+      ['noFault', 'noFault', 'noFault', 'stuck'],
+      { kind: 'undecided', why: 'only seeds without a fault had enough to check' },
+    ],
+  ];
+  for (const [name, names, expected] of rows)
+    it(name, () => assert.deepEqual(verdictOfRuns(findingsOf(names), true), expected));
+
+  it('earns nothing without a fault, or without a seed that held', () => {
+    const verdict = (...names: RunName[]): string => JSON.stringify(verdictOfRuns(findingsOf(names), true));
+    assert.match(verdict('noFault', 'noFault'), /"undecided".*no seed injected partition/);
+    assert.match(verdict('noWrite', 'noWrite'), /"undecided".*no verdict: too little to check/);
+  });
+
+  it('goes on while later seeds can change its outcome', () => {
+    assert.equal(earlyVerdictOf(findingsOf(['stuck', 'crashed', 'abandoned', 'silentNode'])), undefined);
+  });
+
+  it('does not lend its rule for faults to a directed test, whose own outcome decides', () => {
+    assert.deepEqual(verdictOfRuns(findingsOf(['noFault']), false), held);
+  });
+});

@@ -1,0 +1,137 @@
+import assert from 'node:assert/strict';
+import {
+  textIn,
+  type GradedTrial,
+  type Rubric,
+  type RubricItem,
+} from '../../../../harness/contract/grading.ts';
+import type { Recorded } from '../../../../harness/contract/recorded.ts';
+import { gradeOfItem } from '../../../../harness/grading/scoring/itemGrade.ts';
+import { chargedItem, excused, requireState } from '../../../../harness/grading/scoring/stateRules.ts';
+import { simulatedOutcomeOf, stateEvidence } from '../../../../harness/grading/trials/outcome.ts';
+import { judged, runs, sampled, twoLeaders } from '../../results/recordedRuns.ts';
+
+/** The first is about `durable-log` among others, and the second about no invariant. */
+const aboutLogs = 'forgets-after-kill';
+const plain = 'write-and-read';
+
+const item = (id: string, rest: Partial<RubricItem>): RubricItem => ({ id, title: id, points: 2, ...rest });
+const directed = item('directed', { tests: [plain] });
+const random = item('random', { random: {} });
+const rubricOf = (...items: RubricItem[]): Rubric => ({
+  title: 'Lab',
+  model: 'raft',
+  state: '/state',
+  items,
+});
+
+function trialOf(run: Recorded, name = plain): GradedTrial {
+  const results = judged(run);
+  return {
+    name,
+    repeat: '',
+    seconds: 0,
+    ...simulatedOutcomeOf(name, results, run.history),
+    ...stateEvidence(results),
+  };
+}
+
+describe('an invariant that breaks in a directed test', () => {
+  const lostLog = { ...runs.invariant, failure: { ...twoLeaders, kind: 'durable-log' } };
+
+  it('is charged to another item only if the test is not about it and its history is valid', () => {
+    const rows = [
+      [runs.invariant, plain, random],
+      [runs.invariant, aboutLogs, random],
+      [lostLog, aboutLogs, undefined],
+      [runs.staleAndInvariant, plain, undefined],
+      [runs.invariant, 'seed 1', undefined],
+    ] as const;
+    for (const [run, name, expected] of rows)
+      assert.equal(chargedItem(rubricOf(directed, random), directed, trialOf(run, name)), expected);
+  });
+
+  it('is charged to the next random item of that program that one failure is sure to cost', () => {
+    const trial = trialOf(runs.invariant);
+    const unfit = [
+      item('tests', { tests: [plain] }),
+      item('other', { random: {}, program: 'other' }),
+      item('share', { random: {}, policy: 'proportional' }),
+      item('some', { random: {}, policy: { atLeast: 1 } }),
+    ];
+    const earlier = item('earlier', { random: {} });
+    assert.equal(
+      chargedItem(rubricOf(unfit[0]!, earlier, directed, ...unfit, random), directed, trial),
+      random,
+    );
+    assert.equal(chargedItem(rubricOf(earlier, directed, ...unfit), directed, trial), undefined);
+    assert.equal(chargedItem(rubricOf(earlier, random), earlier, trial), undefined);
+  });
+
+  it('leaves no complaint with the trial that is excused', () => {
+    const { outcome, why, evidence } = excused({ ...trialOf(runs.invariant), evidence: 'runs/1' });
+    assert.deepEqual([outcome, why, evidence], ['held', undefined, undefined]);
+  });
+});
+
+describe('a rubric that requires the state', () => {
+  const showing = (...invariants: string[]): Recorded => ({
+    ...runs.correct,
+    sampled: { ...sampled, invariants },
+  });
+  const hidden = { ...runs.correct, sampled: { ...sampled, hasState: false, invariants: [] } };
+  const votes = showing('election-safety', 'one-vote-per-term');
+  const logs = showing('monotonic-commit', 'log-matching');
+
+  /** The grade of the rubric's first item. */
+  function graded(rubric: Rubric, all: readonly Recorded[], language = 'en'): string {
+    const first = rubric.items[0]!;
+    const grade = gradeOfItem(
+      first,
+      all.map((run) => trialOf(run)),
+      all.length,
+    );
+    const { points, status, why = '' } = requireState(rubric, first, grade);
+    return `${points} ${status} ${textIn(why, language)}`;
+  }
+
+  const { state: _, ...lenient } = rubricOf(random);
+  const withInvariants = rubricOf(item('logs', { tests: [plain, aboutLogs] }), random);
+  const rows: readonly (readonly [string, Rubric, readonly Recorded[], RegExp])[] = [
+    ['pays if the trials together show every field', rubricOf(random), [votes, hidden, logs], /^2 passed/],
+    [
+      'pays nothing for hidden state',
+      rubricOf(random),
+      [hidden],
+      /^0 failed .* GET \/state returned no JSON/,
+    ],
+    ['names missing logs', rubricOf(random), [votes], /^0 failed .* usable "commit", "log"$/],
+    ['names missing votes', rubricOf(random), [logs], /^0 failed .* usable "role", "term", "votedFor"$/],
+    [
+      'names a route with settings',
+      { ...lenient, state: { path: '/debug' } },
+      [hidden],
+      /GET \/debug returned/,
+    ],
+    ["names an adapter's function", { ...lenient, state: {} }, [hidden], /but state\(\) returned/],
+    [
+      'asks for no fields of another model',
+      { ...rubricOf(random), model: 'quorum' },
+      [showing()],
+      /^2 passed/,
+    ],
+    ['is needed for any of this', lenient, [hidden], /^2 passed/],
+    ['keeps the reason of an item that failed', rubricOf(random), [runs.stale], /^0 failed linearizable/],
+    ['spares an item that no invariant could cost', rubricOf(directed, random), [hidden], /^2 passed/],
+    ['does not spare it without a later random item', rubricOf(directed), [hidden], /^0 failed/],
+    ['does not spare a test about invariants', withInvariants, [hidden], /^0 failed/],
+    ['spares that test for another model', { ...withInvariants, model: 'quorum' }, [hidden], /^2 passed/],
+  ];
+  for (const [name, rubric, all, expected] of rows)
+    it(name, () => assert.match(graded(rubric, all), expected));
+
+  it('gives its reasons in Spanish', () => {
+    assert.match(graded(rubricOf(random), [hidden], 'es'), /GET \/state no devolvió/);
+    assert.match(graded(rubricOf(random), [votes], 'es'), /le falta .* "commit", "log"$/);
+  });
+});

@@ -1,0 +1,184 @@
+import assert from 'node:assert/strict';
+import { nodeBudget } from '../../../harness/checkers/budget.ts';
+import type { GapCode, Results } from '../../../harness/contract/results.ts';
+import { claimsToSurvive } from '../../../harness/faults/survival.ts';
+import { withoutFailure } from '../../../harness/results/internalFailure.ts';
+import { judge, type JudgedPlan } from '../../../harness/results/judge.ts';
+import { decidingVerdicts, standingOf, type Standing } from '../../../harness/results/standing.ts';
+import { fault, heal, read, write } from './evidence/runs.ts';
+import {
+  crash,
+  judged,
+  noRecovery,
+  partition,
+  recorded,
+  runPlan,
+  runs,
+  sampled,
+  seedPlan,
+  twoLeaders,
+  working,
+  type RunName,
+} from './recordedRuns.ts';
+
+const codesOf = ({ gaps = [] }: Results): readonly GapCode[] => gaps.map(({ code }) => code);
+const invariantReason = 'election-safety: n1 and n2 both lead term 2';
+
+describe('the judge', () => {
+  const table: Readonly<Record<RunName, readonly [Standing, ...GapCode[]]>> = {
+    correct: ['held'],
+    stale: ['violated'],
+    invariant: ['violated'],
+    staleAndInvariant: ['violated'],
+    crashed: ['violated', 'no-fault'],
+    abandoned: ['abandoned', 'no-end'],
+    staleAndAbandoned: ['violated', 'no-end'],
+    noFault: ['undecided', 'no-fault'],
+    noWrite: ['vacuous', 'no-success'],
+    neverWorked: ['unresponsive', 'no-success', 'no-final'],
+    stuck: ['stuck', 'no-write'],
+    stuckAfterTrap: ['stuck', 'no-write'],
+    unreadable: ['stuck', 'no-final'],
+    silentNode: ['unresponsive', 'no-response'],
+    notRestarted: ['stuck', 'no-restart'],
+    notUnderstood: ['broken'],
+  };
+  for (const [name, expected] of Object.entries(table))
+    it(`finds the run "${name}" ${expected[0]}, with any effort`, () => {
+      const run = runs[name as RunName];
+      const brief = judge(runPlan(), run, { budget: nodeBudget(100_000), isBrief: true });
+      for (const results of [judged(run), brief])
+        assert.deepEqual([standingOf(results), ...codesOf(results)], expected);
+    });
+
+  it('leaves the faults of a seed to its campaign', () => {
+    assert.equal(judged(runs.noFault, seedPlan()).valid, true);
+  });
+
+  it('requires recovery only if the system claims to survive every injected fault', () => {
+    const plan = runPlan();
+    const fragile = { ...plan, model: { ...plan.model, survives: () => ['partitions'] as const } };
+    const killedToo = recorded([...working, partition, fault('kill'), heal, read(1), noRecovery]);
+    assert.deepEqual(codesOf(judged(killedToo, plan)), ['no-write']);
+    assert.deepEqual(codesOf(judged(runs.stuck, fragile)), ['no-write']);
+    assert.deepEqual(codesOf(judged(killedToo, fragile)), []);
+    assert.deepEqual(codesOf(judged(runs.stuckAfterTrap, fragile)), []);
+  });
+
+  it('withdraws a level only if a gap is the reason why it held', () => {
+    const holds = (name: RunName): readonly boolean[] => {
+      const { held } = judged(runs[name]).guarantee;
+      return [held.includes('linearizable'), held.includes('sequential')];
+    };
+    assert.deepEqual(holds('stuck'), [true, true]);
+    assert.deepEqual(holds('unreadable'), [false, true]);
+    assert.deepEqual(holds('noWrite'), [false, false]);
+  });
+
+  it('names a failure inside the cluster first, and keeps a violation in the history', () => {
+    const { internalFailure, reasons } = judged(runs.staleAndInvariant);
+    assert.deepEqual(internalFailure, twoLeaders);
+    assert.deepEqual(reasons, [invariantReason, ...judged(runs.stale).reasons]);
+    assert.deepEqual(judged({ ...runs.stuck, failure: twoLeaders }).reasons, [invariantReason]);
+  });
+
+  it('does not judge the responses of a program that misunderstood its requests', () => {
+    const { valid, reasons, guarantee, operations, faults, warnings } = judged(runs.notUnderstood);
+    assert.deepEqual(
+      [valid, reasons, guarantee.violated, operations.ok, faults, warnings],
+      ['unknown', ['it has no such route'], [], 25, {}, []],
+    );
+  });
+
+  it("passes on the runtime's warnings, and adds its own", () => {
+    const rows = [
+      [runs.correct, []],
+      [runs.invariant, []],
+      [{ ...runs.stale, sampled }, []],
+      [{ ...runs.stale, sampled, failure: crash }, []],
+      [runs.staleAndInvariant, [`the nodes' state also violates ${invariantReason}`]],
+      [runs.abandoned, ['a message loop']],
+      [{ ...runs.correct, warnings: ['a'], sampled: { ...sampled, warnings: ['b'] } }, ['a', 'b']],
+      [
+        { ...runs.correct, interrupted: true },
+        ['interrupted: the run ended early, and only the history so far was checked'],
+      ],
+    ] as const;
+    for (const [run, expected] of rows)
+      assert.deepEqual(
+        judged(run).warnings.filter((warning) => !warning.includes('the leader')),
+        expected,
+      );
+  });
+
+  it('says whether the state was seen, and what it was checked for', () => {
+    const found = [undefined, sampled, { ...sampled, hasState: false, invariants: [] }]
+      .map((one) => judged({ ...runs.correct, sampled: one }))
+      .map(({ hasState, invariants }) => [hasState, invariants]);
+    assert.deepEqual(found, [
+      [undefined, undefined],
+      [true, ['election-safety']],
+      [false, undefined],
+    ]);
+  });
+
+  it('lets the target measure traffic only if the links were counted', () => {
+    const plan: JudgedPlan = {
+      ...runPlan(),
+      target: {
+        extendResults: (results, { interrupted }) => ({
+          ...results,
+          probes: { ...results.probes, cut: Number(interrupted) },
+        }),
+      },
+    };
+    const run = { ...runs.correct, probes: { elections: 1 } };
+    const counted = { ...run, linkCounts: { passed: 7 } };
+    assert.deepEqual(judged(run, plan).probes, { elections: 1 });
+    assert.deepEqual(judged(counted).probes, { elections: 1, passed: 7 });
+    assert.deepEqual(judged(counted, plan).probes, { elections: 1, passed: 7, cut: 0 });
+  });
+});
+
+describe('the verdict on the history alone', () => {
+  it('is that of the same run without its failure', () => {
+    for (const run of [runs.correct, runs.stale, runs.stuck, runs.noWrite]) {
+      const plain = judged(run);
+      const restored = withoutFailure(judged({ ...run, failure: twoLeaders }));
+      assert.deepEqual(restored, plain.valid === 'unknown' ? { ...plain, reasons: [] } : plain);
+      assert.deepEqual(withoutFailure(plain), plain);
+    }
+  });
+
+  it('ignores levels that nobody claimed, unless old results do not tell them apart', () => {
+    const run = recorded([write(1), partition, write(2), read(1), heal, read(2)], { failure: twoLeaders });
+    const results = judged(run, runPlan({ guarantee: 'no-lost-writes' }));
+    assert(results.guarantee.violated.includes('linearizable'));
+    assert.equal(withoutFailure(results).valid, true);
+    const { deciding: _, ...old } = results;
+    assert.deepEqual(decidingVerdicts(old), Object.entries(results.checkers));
+  });
+});
+
+describe('the faults that a stored run claims to survive', () => {
+  const claim = { guarantees: [], because: '' };
+  const maelstrom = { program: 'x', args: [], workload: 'lin-kv', topology: 'grid', claim };
+  const all = ['partition', 'flaky', 'message', 'pause', 'kill', 'disk'];
+  const rows = [
+    ['a Maelstrom program', { maelstrom }, all.slice(0, 4)],
+    ['a durable Maelstrom program', { maelstrom: { ...maelstrom, isDurable: true } }, all.slice(0, 5)],
+    ['a model that is no longer registered', {}, all],
+  ] as const;
+  for (const [name, config, expected] of rows)
+    it(`are known for ${name}`, () => {
+      assert.deepEqual(
+        all.filter((one) => claimsToSurvive({ config: { options: {}, ...config } }, one)),
+        expected,
+      );
+    });
+
+  it('are all that a database accepts', () => {
+    const config = { options: {}, system: { given: 'etcd', version: null, claim } };
+    assert(claimsToSurvive({ config, model: { survives: () => [] } }, 'disk'));
+  });
+});

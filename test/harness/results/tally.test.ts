@@ -1,0 +1,143 @@
+/** How the results of seeds add up to the verdict of a campaign. */
+import assert from 'node:assert/strict';
+import type { CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
+import { Tally, validityOf, type Summary } from '../../../harness/engine/sim/trials/tally.ts';
+import { trialOf, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
+import { seedFaults } from '../../../harness/results/evidence/campaign.ts';
+import type { Simulated } from '../../../harness/runtime/sim/simulation.ts';
+import { runs, sampled, seedPlan } from './recordedRuns.ts';
+
+const { correct, stale, crashed, abandoned, noFault, noWrite, stuck, neverWorked } = runs;
+
+function trialsOf(all: readonly Simulated[], options?: Partial<CampaignOptions>): readonly Trial[] {
+  return all.map((run, at) => trialOf(seedPlan(options, at + 1), run));
+}
+
+function tallyOf(trials: readonly Trial[]): Tally {
+  const tally = new Tally();
+  for (const trial of trials) tally.add(trial);
+  return tally;
+}
+
+/** Also asserts that the order of arrival does not matter. */
+function summaryOf(all: readonly Simulated[], options?: Partial<CampaignOptions>): Summary {
+  const trials = trialsOf(all, options);
+  const summary = tallyOf(trials).summary();
+  assert.equal(JSON.stringify(tallyOf(trials.toReversed()).summary()), JSON.stringify(summary));
+  return summary;
+}
+
+describe('the verdict of a campaign', () => {
+  const two = { faults: 'pause,partition' };
+  const many = (count: number): Simulated[] => Array<Simulated>(count).fill(correct);
+  const rows: readonly (readonly [string, readonly Simulated[], RegExp, Partial<CampaignOptions>?])[] = [
+    ['every seed held', [correct, correct], /^true$/],
+    ['one seed failed', [correct, stuck, stale], /^false$/],
+    ['one seed did not recover', [correct, stuck], /^unknown$/],
+    ['one seed was abandoned', [correct, abandoned], /^unknown$/],
+    ['one seed was vacuous', [correct, noWrite], /^true$/],
+    ['one seed had no fault', [correct, noFault], /^true$/],
+    ['no seed ended', [], /^unknown no-end: .* stopped before any seed had ended$/],
+    ['every seed was vacuous', [noWrite, noWrite], /^unknown no-success: in every seed, .* succeeded$/],
+    [
+      'every seed with a fault was vacuous',
+      [noWrite, noFault],
+      /^unknown no-success: only seeds without a fault/,
+    ],
+    ['no fault was wanted', [noFault], /^true$/, { faults: 'none' }],
+    ['no fault was injected', [noFault], /^unknown no-fault: no seed injected partition, pause:/, two],
+    [
+      'no fault applies',
+      [noFault],
+      /^unknown no-fault: .* survive flaky, partition, or has too few/,
+      { nodes: 1, faults: 'partition,flaky' },
+    ],
+    ['four seeds missed a fault', many(4), /^true$/, two],
+    ['five seeds missed a fault', many(5), /^unknown no-fault: no seed injected pause:/, two],
+  ];
+  for (const [name, all, expected, options] of rows)
+    it(`is right if ${name}`, () => {
+      const summary = summaryOf(all, options);
+      const gaps = summary.gaps.map(({ code, text }) => `${code}: ${text}`);
+      assert.match([validityOf(summary), ...gaps].join(' '), expected);
+    });
+
+  it('accepts the seeds of older shards, which do not list their faults', () => {
+    const old = trialsOf([noFault]).map(({ faults: _, ...trial }) => trial);
+    assert.equal(validityOf(tallyOf(old).summary()), true);
+  });
+
+  it('expects only the faults of a profile that were scheduled, and never a message fault', () => {
+    const plan = seedPlan();
+    const faults = ['partition', 'pause', 'message'];
+    const config = {
+      ...plan.config,
+      faults,
+      schedule: [...plan.config.schedule, ...seedPlan({ faults: 'kill' }).config.schedule],
+    };
+    assert.deepEqual(seedFaults({ ...plan, config }, []).due, ['partition', 'pause']);
+    assert.deepEqual(seedFaults({ ...plan, config, profileFaults: ['disk'] }, correct.history), {
+      requested: ['disk'],
+      planned: faults,
+      due: ['partition'],
+      injected: ['partition'],
+    });
+  });
+});
+
+describe('the summary of a campaign', () => {
+  it('counts each seed once, and lists failures in seed order', () => {
+    const all = [crashed, noWrite, stale, stuck, noWrite, correct, runs.staleAndInvariant];
+    const { seeds, failures, unknown, vacuous, caveats } = summaryOf(all);
+    assert.deepEqual([seeds, unknown, vacuous], [7, 1, 2]);
+    assert.deepEqual(
+      failures.map(({ seed, kind }) => `${seed} ${kind}`),
+      ['1 crash', '3 linearizable', '7 election-safety'],
+    );
+    assert.equal(failures[0]!.explanation, 'n2 threw (at 500 ms)\n  at node.js:1');
+    assert.match(failures[1]!.explanation, /read/);
+    assert.match(caveats.join(), /^seed 2 had nothing to check: .* no write/);
+    const tally = tallyOf(trialsOf(all));
+    assert.deepEqual([tally.seeds, tally.failureCount], [7, 3]);
+  });
+
+  it('gives the reasons of the first seed without a verdict', () => {
+    assert.equal(summaryOf([correct]).firstUnknown, null);
+    assert.deepEqual(summaryOf([correct, abandoned, stuck]).firstUnknown, {
+      seed: 2,
+      reason: 'a message loop',
+      isAbandoned: true,
+    });
+    const { reason, ...rest } = summaryOf([neverWorked, abandoned]).firstUnknown!;
+    assert.deepEqual(rest, { seed: 1 });
+    assert.match(reason, /^too little to check: .*; no final read succeeded/);
+  });
+
+  it('sums operations and probes, and merges what the samples showed', () => {
+    const { operations, probes, invariants, caveats } = summaryOf([
+      {
+        ...correct,
+        probes: { votes: 1 },
+        sampled: { ...sampled, invariants: ['log-matching'], warnings: ['b'] },
+      },
+      { ...correct, probes: { elections: 2, votes: 3 }, sampled: { ...sampled, warnings: ['a', 'b'] } },
+    ]);
+    assert.deepEqual(
+      [operations, invariants, caveats],
+      [46, ['election-safety', 'log-matching'], ['a', 'b']],
+    );
+    assert.equal(JSON.stringify(probes), '{"elections":2,"votes":4}');
+    const plain = summaryOf([correct]);
+    assert.deepEqual([plain.invariants, plain.caveats], [undefined, []]);
+  });
+
+  it('has a hash that depends on the trace of every seed', () => {
+    const other = { ...correct, hash: '1' };
+    const hashes = [
+      [correct, correct],
+      [correct, other],
+      [other, correct],
+    ].map((all) => summaryOf(all).hash);
+    assert.equal(new Set(hashes).size, 3);
+  });
+});
