@@ -82,3 +82,8 @@ export interface RunConfig {
   readonly system?: TestedSystem;
   readonly maelstrom?: MaelstromProgram;
 }
+
+/** Whether the nodes are Ordeal's own, so that their behaviour need not be learnt. */
+export function testsReferenceModel({ submission, system, maelstrom }: RunConfig): boolean {
+  return submission === undefined && system === undefined && maelstrom === undefined;
+}

@@ -28,6 +28,8 @@ type Details =
   | { readonly kind: 'node-exited'; readonly node: string; readonly why: string }
   /** A user's own fault took its node down, or let it start again. */
   | { readonly kind: 'node-stopped' | 'node-released'; readonly node: string }
+  /** A restart that outlasted the end of its fault has succeeded, or has failed. */
+  | { readonly kind: 'node-ready' | 'node-not-ready'; readonly node: string }
   /** All faults have ended. `started` are the nodes that had exited, and were started again. */
   | { readonly kind: 'heal'; readonly started: readonly string[] }
   /** These nodes did not respond after healing. */
@@ -92,6 +94,8 @@ function namedDetails(kind: string, fields: JsonObject): Details {
         ? { kind: 'other' }
         : { kind, node, why: stringIn(fields['why']) ?? 'exited' };
     case 'node-stopped':
+    case 'node-ready':
+    case 'node-not-ready':
     case 'node-released':
       return node === undefined ? { kind: 'other' } : { kind, node };
     case 'heal':

@@ -135,6 +135,8 @@ export type Command =
   | { readonly kind: 'breakpoint'; readonly breakpoint: Breakpoint | null }
   /** Replaces the traps, and delivers the messages that they held. Only the simulator has traps. */
   | { readonly kind: 'traps'; readonly traps: readonly Trap[] }
+  /** Stops or continues the clock against which restarted nodes must become ready. */
+  | { readonly kind: 'ready-clock'; readonly isStopped: boolean }
   /** Schedules a `wake` report, replacing any earlier one. */
   | { readonly kind: 'wake'; readonly atNs: number }
   /** The run is over: all events are recorded and all faults are healed. */

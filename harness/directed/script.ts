@@ -113,6 +113,7 @@ export class Script implements Director {
       this.endInterruption();
       this.endOperation();
       if (nowNs < this.untilNs) return { untilNs: this.untilNs };
+      if (nowNs < faults.restartsDueNs) return { untilNs: faults.restartsDueNs };
       if (faults.isBusy || (this.isAwaitingResponses && clients.busy > 0)) return { untilNs: null };
       this.isAwaitingResponses = false;
       const step = this.nextStep();

@@ -131,16 +131,19 @@ export interface Transition {
  *   `stop`.
  * - A node that is down is not paused. It is paused after it restarts, if an entry still requires that.
  * - A clock is set in any node state, but never in the same batch as another action on that node.
+ * - The process and the clock of a node that is still `starting` are left for a later step.
  */
 export function transition(
   current: ClusterState,
   desired: ClusterState,
   nodes: readonly NodeId[],
+  starting: ReadonlySet<NodeId> = new Set(),
 ): Transition {
+  const settled = nodes.filter((node) => !starting.has(node));
   const actions: ClusterAction[] = [];
   const down = new Map(current.down);
   const paused = new Set(current.paused);
-  for (const node of nodes) {
+  for (const node of settled) {
     const by = desired.down.get(node);
     if (by !== undefined) {
       if (down.has(node)) continue;
@@ -160,7 +163,7 @@ export function transition(
       else paused.delete(node);
     }
   }
-  const clocks = appendClockActions(current.clocks, desired.clocks, nodes, actions);
+  const clocks = appendClockActions(current.clocks, desired.clocks, settled, actions);
   actions.push(...linkActions(current.links, desired.links, nodes));
   actions.push(...customActions(current, desired, 'stop'), ...customActions(desired, current, 'start'));
   return { actions, next: { ...desired, down, paused, clocks } };
@@ -225,14 +228,23 @@ function linkActions(
 export function hitsLeader(effect: FaultEffect, nodes: readonly NodeId[], leader: NodeId | null): boolean {
   if (leader === null) return false;
   if (effect.members?.leaves === leader) return true;
-  const { down = [], paused = [], clocks = [], links = [], custom = [] } = effect;
-  if ([...down, ...clocks, ...custom].some(({ node }) => node === leader) || paused.includes(leader))
-    return true;
+  if (nodesHitBy(effect).includes(leader)) return true;
+  const { links = [] } = effect;
   const leaderLinks = links.filter(({ from, to }) => from === leader || to === leader);
   if (!links.some(isCut)) return leaderLinks.length > 0;
   const unreachable = new Set(leaderLinks.filter(isCut).flatMap(({ from, to }) => [from, to]));
   unreachable.delete(leader);
   return nodes.filter((node) => !unreachable.has(node)).length <= nodes.length / 2;
+}
+
+/** The nodes on whose processes an effect acts. */
+export function nodesHitBy({
+  down = [],
+  paused = [],
+  clocks = [],
+  custom = [],
+}: FaultEffect): readonly NodeId[] {
+  return [...down, ...clocks, ...custom].map(({ node }) => node).concat(paused);
 }
 
 function isCut({ rule }: { readonly rule: Partial<LinkRule> }): boolean {

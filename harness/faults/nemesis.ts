@@ -1,7 +1,8 @@
 /**
  * Executes a fault schedule. The active entries define the desired cluster state, and its difference from the current
  * state becomes actions. The nemesis is pure: it takes times and reports, and returns actions and history events. One
- * batch of actions is in flight at a time, and its events are emitted once it has taken effect.
+ * batch of actions is in flight at a time, and its events are emitted once it has taken effect. A slow restart
+ * outlasts its batch, and ends with `node-ready` or `node-not-ready`.
  *
  * Events: `start-FAULT`, `stop-FAULT`, `unavailable-FAULT` (no such target), `members-changed` (once confirmed),
  * `disk-damaged` (a power loss hit unsynced data), `disk-intact` (it found none), `node-exited`, `node-stopped` and
@@ -13,6 +14,7 @@ import { createPrng } from '../base/prng.ts';
 import {
   healthy,
   hitsLeader,
+  nodesHitBy,
   repairActions,
   transition,
   unionOf,
@@ -74,6 +76,10 @@ export class Nemesis {
   private readonly actives: Active[] = [];
   /** Nodes that exited on their own. They stay down until `heal`. */
   private readonly exitedNodes = new Set<NodeId>();
+  /** Nodes whose restart has outlasted its batch. */
+  private readonly starting = new Set<NodeId>();
+  /** The entry that waits for one of them. Only one may, or they would all start at once. */
+  private blocked: ScheduleEntry | null = null;
   /** The cluster state once the batch in flight has taken effect. */
   private state: ClusterState = healthy;
   /** The cached desired state; null if it must be recomputed. */
@@ -89,6 +95,8 @@ export class Nemesis {
   private sawProblems = false;
   private repaired = false;
   private lastAdvanceMs = -1;
+  /** The waiting entries up to this time have been tried, and found no target. */
+  private triedMs = -1;
 
   constructor(options: NemesisOptions) {
     this.nodes = options.nodes;
@@ -103,7 +111,9 @@ export class Nemesis {
   get nextMs(): number | null {
     if (this.performing || this.healing) return null;
     // An overdue entry is waiting for its target.
-    const starts = this.waiting.map(({ atMs }) => (atMs > this.lastAdvanceMs ? atMs : atMs + targetWaitMs));
+    const starts = this.waiting
+      .filter((entry) => entry !== this.blocked)
+      .map(({ atMs }) => (atMs > this.triedMs ? atMs : atMs + targetWaitMs));
     const changes = this.actives.map(({ effect, startMs, endMs }) =>
       Math.min(endMs, startMs + nextDriftMs(effect, this.lastAdvanceMs - startMs)),
     );
@@ -136,7 +146,11 @@ export class Nemesis {
 
   /** Whether the node is down or discarded, for any reason, and so cannot be the leader. */
   isDown(node: NodeId): boolean {
-    return this.state.down.has(node) || !this.nodes.includes(node);
+    return this.state.down.has(node) || this.starting.has(node) || !this.nodes.includes(node);
+  }
+
+  get hasActive(): boolean {
+    return this.actives.length > 0;
   }
 
   /** The active entries, for display. */
@@ -154,6 +168,7 @@ export class Nemesis {
     if (this.performing) return { actions: [], events: [] };
     if (!this.healing) {
       this.lastAdvanceMs = nowMs;
+      this.triedMs = nowMs;
       this.endWhere(({ endMs }) => endMs <= nowMs);
       this.startDue(nowMs, leader !== null && this.isDown(leader) ? null : leader);
     }
@@ -191,14 +206,29 @@ export class Nemesis {
     return this.reconcile();
   }
 
-  /** Reports that the actions of the last step have completed or failed. */
-  performed(problems: readonly string[]): NemesisStep {
+  /** Reports that the actions of the last step have completed or failed, except on the nodes that are `starting`. */
+  performed(problems: readonly string[], starting: readonly NodeId[] = []): NemesisStep {
     assert(this.performing, 'the report lists actions that were not requested');
     this.performing = false;
     this.existingNodes = this.nodes;
+    for (const node of starting) this.starting.add(node);
     this.problems.push(...problems);
     this.sawProblems ||= problems.length > 0;
     return this.reconcile();
+  }
+
+  /** Reports the end of a restart that outlasted its batch. */
+  restarted(node: NodeId, problems: readonly string[], isDown: boolean): NemesisStep {
+    this.starting.delete(node);
+    this.blocked = null;
+    // Makes every overdue entry due at once.
+    this.triedMs = -1;
+    this.sawProblems ||= problems.length > 0;
+    const f = isDown || problems.length > 0 ? 'node-not-ready' : 'node-ready';
+    const event = { f, value: problems.length > 0 ? { node, problems } : { node } };
+    if (this.performing) return { actions: [], events: [event] };
+    const { actions, events } = this.reconcile();
+    return { actions, events: [event, ...events] };
   }
 
   /** Reports that a membership change for this node has been requested. */
@@ -278,6 +308,7 @@ export class Nemesis {
 
   private startDue(nowMs: number, leader: NodeId | null): void {
     const deferred: ScheduleEntry[] = [];
+    this.blocked = null;
     for (let entry = this.waiting.at(-1); entry !== undefined && entry.atMs <= nowMs;) {
       this.waiting.pop();
       if (this.startEntry(entry, nowMs, leader) === 'wait') deferred.push(entry);
@@ -293,11 +324,15 @@ export class Nemesis {
     const effect = effectOf(faultOf(entry), entry.params, view, createPrng(entry.seed));
     if ('unavailable' in effect) {
       if (effect.isTransient === true && nowMs < entry.atMs + targetWaitMs) return 'wait';
-      this.pending.push({
-        f: `unavailable-${entry.fault}`,
-        value: { entry: entry.id, ...entry.params, why: effect.unavailable },
-      });
-      return 'done';
+      return this.skip(entry, effect.unavailable);
+    }
+    const late = nodesHitBy(effect).find((node) => this.starting.has(node));
+    if (late !== undefined) {
+      // An unscheduled entry must not start after its `stop`.
+      if (this.blocked !== null || entry.durationMs === Infinity)
+        return this.skip(entry, `${late} was still starting`);
+      this.blocked = entry;
+      return 'wait';
     }
     // Whole milliseconds round-trip through nanoseconds exactly. With a fraction, the timer could fire slightly early
     // forever.
@@ -314,13 +349,18 @@ export class Nemesis {
     return 'done';
   }
 
+  private skip({ id, fault, params }: ScheduleEntry, why: string): 'done' {
+    this.pending.push({ f: `unavailable-${fault}`, value: { entry: id, ...params, why } });
+    return 'done';
+  }
+
   /** The next actions towards the desired state. If there are none, the batch is done and its events are emitted. */
   private reconcile(): NemesisStep {
     const provisioning = this.provision();
     const { actions, next } =
       provisioning.length > 0
         ? { actions: provisioning, next: withoutDiscarded(this.state, provisioning) }
-        : transition(this.state, (this.desired ??= this.unionOfActives()), this.nodes);
+        : transition(this.state, (this.desired ??= this.unionOfActives()), this.nodes, this.starting);
     this.state = next;
     this.actionCount += actions.length;
     const batch = actions.length > 0 ? actions : this.repairs();
@@ -328,7 +368,7 @@ export class Nemesis {
       this.performing = true;
       return { actions: batch, events: [] };
     }
-    if (this.healing) this.isHealed = this.hasGivenUp || this.tracker.isSettled;
+    if (this.healing) this.isHealed = this.starting.size === 0 && (this.hasGivenUp || this.tracker.isSettled);
     return { actions: [], events: this.flushEvents() };
   }
 
@@ -357,17 +397,19 @@ export class Nemesis {
    * node (a no-op if it is up), resume it, reset its clock and open all links.
    */
   private repairs(): readonly ClusterAction[] {
-    if (!this.healing || !this.sawProblems || this.repaired) return [];
+    if (!this.healing || !this.sawProblems || this.repaired || this.starting.size > 0) return [];
     this.repaired = true;
     return repairActions(this.nodes);
   }
 
   private flushEvents(): NemesisEvent[] {
     const { pending, problems, actionCount } = this;
-    this.pending = [];
-    this.problems = [];
+    // The cluster has not healed until every node is back.
+    this.pending = pending.filter(({ f }) => f === 'heal' && this.starting.size > 0);
+    if (this.pending.length === 0 || this.pending.length < pending.length) this.problems = [];
     this.actionCount = 0;
-    return pending.map(({ f, value, isReportedLater = false }) => ({
+    const due = pending.filter((event) => !this.pending.includes(event));
+    return due.map(({ f, value, isReportedLater = false }) => ({
       f,
       value: {
         ...value,

@@ -45,6 +45,8 @@ export interface DirectedRun {
 export interface DirectedFaults {
   /** Whether a cluster action is still in progress. No other may start until it completes. */
   readonly isBusy: boolean;
+  /** Until when it is worth waiting for the nodes that are restarting; in the past if there is none. */
+  readonly restartsDueNs: number;
   /** The last known leader. */
   readonly leader: NodeId | null;
   /** Whether nodes respond but do not report a leader. */

@@ -1,7 +1,7 @@
 /**
  * Injects a run's faults. It turns nemesis actions into commands, one batch at a time, and records the resulting
  * events. It tracks the leader so that faults can target it, and applies membership changes as the cluster confirms
- * them. A batch that the runtime never completes times out.
+ * them.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { MembershipRequests } from '../contract/system.ts';
@@ -16,6 +16,7 @@ import { exitWarning, problemWarning } from '../faults/faultReports.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
 import { isTriggered, TriggeredFaults } from '../faults/triggered.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
+import { Batches, type Performed } from './batches.ts';
 import type { DirectedFaults } from './director.ts';
 import { isAcknowledgedWrite, LeaderWatch } from './leaderWatch.ts';
 import { MemberChanges } from './memberChanges.ts';
@@ -36,10 +37,15 @@ export interface FaultInjectionOptions {
   readonly membership: MembershipRequests | null;
   /** The assumed leader, until a node reports one. */
   readonly leader: NodeId | undefined;
+  /** See `BatchesOptions`. */
+  readonly awaitsRestarts: boolean;
   /** The client pool records events and must know the current nodes. */
   readonly clients: Pick<ClientPool, 'recordNemesis' | 'setNodes'>;
   readonly onHealed: () => void;
 }
+
+/** How long an interrupted run waits for restarts: a little longer than the hooks of a restart may go on. */
+const interruptedRestartMs = 8000;
 
 export class FaultInjection implements DirectedFaults {
   readonly leaderWatch: LeaderWatch;
@@ -49,7 +55,7 @@ export class FaultInjection implements DirectedFaults {
   private readonly members: MemberChanges | null;
   /** Null if the schedule has no traps, and once the cluster is being healed. */
   private triggered: TriggeredFaults | null;
-  private performId: number | null = null;
+  private readonly batches: Batches;
   private knownNodes: readonly NodeId[];
   private downNodes: readonly NodeId[] = [];
 
@@ -61,6 +67,13 @@ export class FaultInjection implements DirectedFaults {
     this.triggered = timed.length < schedule.length ? new TriggeredFaults(schedule) : null;
     const nemesis = new Nemesis({ nodes, roles, schedule: timed, changesMembers: membership !== null });
     this.nemesis = nemesis;
+    this.batches = new Batches({
+      port,
+      timeoutMs: timings.performTimeoutMs,
+      awaitsRestarts: options.awaitsRestarts,
+      onBatch: (performed, starting) => this.completeBatch(performed, starting),
+      onRestart: (node, performed) => this.completeRestart(node, performed),
+    });
     const follow = this.follow.bind(this);
     this.members = membership && new MemberChanges({ membership, nemesis, requests, follow });
     this.leaderWatch = new LeaderWatch({
@@ -112,12 +125,12 @@ export class FaultInjection implements DirectedFaults {
   }
 
   onTimer(name: FaultTimer): void {
-    const { port, timings } = this.options;
+    const { port } = this.options;
     switch (name) {
       case 'nemesis':
         return this.follow(this.nemesis.advance(port.elapsedMs(), this.leaderTarget));
       case 'perform':
-        return this.completeBatch([`not performed within ${timings.performTimeoutMs} ms`]);
+        return this.batches.settle();
       case 'leader':
         return port.timers.set('leader', this.leaderWatch.poll(port.nowNs));
       case 'members':
@@ -127,8 +140,8 @@ export class FaultInjection implements DirectedFaults {
   }
 
   /** Handles a completed batch. Batches that already timed out are ignored. */
-  onPerformed(id: number, problems: readonly string[], down?: readonly NodeId[]): void {
-    if (id === this.performId) this.completeBatch(problems, down);
+  onPerformed(id: number, problems: readonly string[], down: readonly NodeId[] = []): void {
+    this.batches.onPerformed(id, { problems, down });
   }
 
   onDamaged(node: NodeId, what: string, bytes?: number): void {
@@ -137,6 +150,7 @@ export class FaultInjection implements DirectedFaults {
 
   onHeld(held: Held): void {
     this.options.clients.recordNemesis(this.nemesis.held(held), this.options.port.nowNs);
+    this.batches.onHeld(held);
   }
 
   /** Called with every event of the history. */
@@ -164,7 +178,16 @@ export class FaultInjection implements DirectedFaults {
   }
 
   get isBusy(): boolean {
-    return this.performId !== null;
+    return this.batches.isBusy;
+  }
+
+  get restartsDueNs(): number {
+    return this.batches.restartsDueNs;
+  }
+
+  /** The verdict of an interrupted run must not wait for a slow node. */
+  onInterrupt(): void {
+    this.batches.finishBy(this.options.port.inMs(interruptedRestartMs));
   }
 
   inject(fault: string, params: ScheduleEntry['params']): void {
@@ -191,22 +214,24 @@ export class FaultInjection implements DirectedFaults {
     this.members?.finishBy(this.options.port.inMs(timeoutMs));
   }
 
-  private completeBatch(problems: readonly string[], down: readonly NodeId[] = []): void {
+  private completeBatch({ problems, down }: Performed, starting: readonly NodeId[]): void {
     this.downNodes = down;
-    this.performId = null;
-    this.options.port.timers.set('perform', null);
     this.warnings.push(...problems.map(problemWarning));
-    this.follow(this.nemesis.performed(problems));
+    this.follow(this.nemesis.performed(problems, starting));
+  }
+
+  private completeRestart(node: NodeId, { problems, down }: Performed): void {
+    this.downNodes = [...this.downNodes, ...down];
+    this.warnings.push(...problems.map(problemWarning));
+    this.follow(this.nemesis.restarted(node, problems, down.length > 0));
   }
 
   /** Executes a nemesis step: records its events and performs its actions. */
   private follow({ events, actions }: NemesisStep): void {
-    const { port, timings, clients, onHealed } = this.options;
+    const { port, clients, onHealed } = this.options;
     for (const event of events) clients.recordNemesis(event, port.nowNs);
-    if (actions.length > 0) {
-      this.performId = port.perform(actions);
-      port.timers.set('perform', port.inMs(timings.performTimeoutMs));
-    }
+    if (actions.length > 0) this.batches.perform(actions);
+    this.batches.setFaulty(this.nemesis.hasActive);
     this.updateClientNodes();
     this.planNemesis();
     this.members?.schedulePoll(port.nowNs);

@@ -19,7 +19,7 @@ import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
 import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
-import type { RunConfig } from '../contract/config.ts';
+import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
@@ -116,6 +116,7 @@ export class Runner implements Run {
       // Proxies know only the nodes that existed when they started.
       membership: fronts.length === 0 ? (model.membership ?? null) : null,
       leader: options.leader,
+      awaitsRestarts: testsReferenceModel(config),
       clients: this.clients,
       onHealed: () => this.phase === 'heal' && this.recover(),
     });
@@ -224,6 +225,7 @@ export class Runner implements Run {
         return this.director?.onBreakpoint(report);
       case 'interrupt':
         this.interrupted = true;
+        this.faults.onInterrupt();
         if (this.isMainPhase) return this.heal();
         return this.phase === 'heal' ? this.faults.awaitMembers(0) : this.finish();
     }

@@ -89,6 +89,10 @@ export class RuntimePort<Name = TimerName> {
     this.commands.push({ kind: 'breakpoint', breakpoint });
   }
 
+  setReadyClock(isStopped: boolean): void {
+    this.commands.push({ kind: 'ready-clock', isStopped });
+  }
+
   setTraps(traps: readonly Trap[]): void {
     this.commands.push({ kind: 'traps', traps });
   }

@@ -86,6 +86,8 @@ export interface HookLimits {
   readonly deadlineMs: number;
   /** Asked once, at the deadline: how much longer the hook may take. */
   readonly extraMs?: () => number;
+  /** A clock that may stand still. The deadline must have passed on it too. */
+  readonly clock?: { readonly nowMs: number } | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -99,15 +101,19 @@ export interface HookLimits {
 export async function callHook<T>(
   origin: string,
   hook: () => T | PromiseLike<T>,
-  { deadlineMs, extraMs, signal }: HookLimits,
+  { deadlineMs, extraMs, clock, signal }: HookLimits,
 ): Promise<T> {
   const interrupted = (): Error => new Interrupted(`interrupted while waiting for your ${origin}`);
   if (signal?.aborted === true) throw interrupted();
   let giveUp = (_: Error): void => undefined;
   const givenUp = new Promise<never>((_, reject) => (giveUp = reject));
   const onAbort = (): void => giveUp(interrupted());
-  const overdue = (ms: number): void =>
-    giveUp(new HookOverdue(`your ${origin} did not finish within ${inSeconds(ms)}`));
+  const startMs = clock?.nowMs ?? 0;
+  const overdue = (ms: number): void => {
+    const leftMs = clock === undefined ? 0 : startMs + ms - clock.nowMs;
+    if (leftMs > 0) cancel = afterRunningFor(leftMs, () => overdue(ms));
+    else giveUp(new HookOverdue(`your ${origin} did not finish within ${inSeconds(ms)}`));
+  };
   let cancel = afterRunningFor(deadlineMs, () => {
     const moreMs = extraMs?.() ?? 0;
     if (moreMs === 0) overdue(deadlineMs);

@@ -43,7 +43,8 @@ function restartError(events: readonly FaultEvent[], node: string): string | und
 }
 
 function restarts(event: FaultEvent, node: string): boolean {
-  if (event.kind === 'node-released') return event.node === node;
+  if (event.kind === 'node-released' || event.kind === 'node-ready' || event.kind === 'node-not-ready')
+    return event.node === node;
   if (event.kind === 'heal') return event.started.includes(node);
   if (event.kind !== 'stop') return false;
   const kind = faultNamed(event.fault)?.kind;

@@ -27,6 +27,7 @@ import {
   listensWithin,
   NotStarted,
 } from './readiness.ts';
+import type { ReadyClock } from './readyClock.ts';
 import { spawnHint } from './spawnHint.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
 import { nodeVariable } from './supervisor/marked.ts';
@@ -41,6 +42,7 @@ export interface SlotOptions {
   /** Environment variables shared by all nodes. */
   readonly env: Readonly<Record<string, string>>;
   readonly readyMs: number;
+  readonly readyClock: ReadyClock;
   readonly stopGraceMs: number;
   /** If false, the port may change until the node has been ready once. */
   readonly isPortFixed: boolean;
@@ -77,6 +79,7 @@ export class NodeSlot {
   private wasReady = false;
   private isUp = false;
   private isPaused = false;
+  private isClosed = false;
   /** The process id of the last incarnation. */
   private group = 0;
   /** Keyed by process id, because an exit event may arrive after the next incarnation has started. */
@@ -225,6 +228,7 @@ export class NodeSlot {
 
   /** Called once the cluster has closed and no more exit events will come. */
   onClosed(): void {
+    this.isClosed = true;
     this.clock.clear(this.group);
     // A removed node keeps its port until now, so that a stale request cannot reach a different node.
     if (!this.options.isPortFixed) releasePort(this.place.port);
@@ -295,16 +299,16 @@ export class NodeSlot {
       if (error instanceof HarnessError) throw error;
       return this.cannotSpawn(program, error as Error);
     }
-    const { readyMs } = this.options;
-    const isOver = (): boolean => this.exit() !== null || signal?.aborted === true;
+    const { readyMs, readyClock } = this.options;
+    const isOver = (): boolean => this.exit() !== null || this.isClosed || signal?.aborted === true;
     const wrongPort = new WrongPortDetector(program.listens?.port ?? port, readyMs);
-    const isOnWrongPort = (): boolean => wrongPort.isCertain(performance.now(), () => this.listensOn());
+    const isOnWrongPort = (): boolean => wrongPort.isCertain(readyClock.nowMs, () => this.listensOn());
     const { handshake } = this.options;
     const isReady = handshake
       ? handshake(this.place, readyMs, isOver)
       : program.isWorker
         ? keepsRunning(this.wasReady ? 0 : workerTrialMs, isOver)
-        : listensWithin(readyMs, () => this.isListening(program), isOver, isOnWrongPort);
+        : listensWithin(readyMs, readyClock, () => this.isListening(program), isOver, isOnWrongPort);
     if (await isReady) {
       await this.supervisor.order({ kind: 'listening', node });
       this.wasReady = true;

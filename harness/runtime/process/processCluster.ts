@@ -22,6 +22,7 @@ import { NodeSlot, type Handshake, type NodeState } from './nodeSlot.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, ProgramOf } from './program.ts';
 import { describeExit } from './readiness.ts';
+import { ReadyClock } from './readyClock.ts';
 import { runJob, type Job, type JobEnd } from './job.ts';
 import type { ClusterWatcher, DrivenCluster } from './processDriver.ts';
 import type { Exit } from './supervisor/control.ts';
@@ -83,6 +84,7 @@ export async function startCluster(options: ClusterOptions): Promise<ProcessClus
 }
 
 export class ProcessCluster implements DrivenCluster {
+  readonly readyClock = new ReadyClock();
   private readonly options: ClusterOptions;
   private readonly mark = `${process.pid}-${randomUUID()}`;
   private readonly slots = new Map<NodeId, NodeSlot>();
@@ -340,6 +342,7 @@ export class ProcessCluster implements DrivenCluster {
       folder,
       env: { PATH: process.env['PATH'] ?? '', PYTHONUNBUFFERED: '1', [markVariable]: this.mark },
       readyMs: this.options.readyMs ?? readyDefaultMs,
+      readyClock: this.readyClock,
       stopGraceMs: this.options.stopGraceMs ?? stopGraceDefaultMs,
       isPortFixed: this.fixedPort(node) !== undefined,
       network: this.wiring.network,

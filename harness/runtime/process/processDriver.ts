@@ -12,6 +12,7 @@ import { PreciseTimer } from './preciseTimer.ts';
 import { awaitFirstWrite } from './firstWriteWait.ts';
 import { HttpClient } from './httpClient.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
+import type { ReadyClock } from './readyClock.ts';
 import type { Wiring } from './wiring.ts';
 
 /** The cluster interface that the driver needs. ProcessCluster implements it. */
@@ -21,6 +22,8 @@ export interface DrivenCluster {
   perform(actions: readonly ClusterAction[]): Promise<readonly string[]>;
   isDown(node: NodeId): boolean;
   readonly wiring?: Pick<Wiring, 'setBreakpoint'>;
+  /** Absent if the cluster starts no nodes. */
+  readonly readyClock?: ReadyClock | undefined;
   /** Subscribes to unexpected events. */
   watch(watcher: ClusterWatcher): void;
   close(): Promise<void>;
@@ -195,6 +198,8 @@ class ProcessDriver {
       }
       case 'traps':
         throw new HarnessError('faults that a message triggers exist only in the simulator');
+      case 'ready-clock':
+        return this.options.cluster.readyClock?.setStopped(command.isStopped);
       case 'wake':
         return this.setWake(command.atNs);
       case 'finish':

@@ -9,6 +9,7 @@ import { startHint, type StartEvidence } from './startHint.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import type { NodePlace, NodeProgram } from './program.ts';
+import type { ReadyClock } from './readyClock.ts';
 import type { Exit } from './supervisor/control.ts';
 
 /** A process failed to build or start. The caller decides whether the harness or the user's program is at fault. */
@@ -24,12 +25,13 @@ const attemptMs = 1_000;
 /** Polls until `isListening` holds. Gives up at the deadline, or when `isOver` or `shouldGiveUp` holds. */
 export async function listensWithin(
   deadlineMs: number,
+  clock: ReadyClock,
   isListening: () => Promise<boolean>,
   isOver: () => boolean,
   shouldGiveUp: () => boolean,
 ): Promise<boolean> {
-  const end = performance.now() + deadlineMs;
-  while (performance.now() < end && !isOver()) {
+  const end = clock.nowMs + deadlineMs;
+  while (clock.nowMs < end && !isOver()) {
     if (await isListening()) return !isOver();
     if (shouldGiveUp()) return false;
     await sleep(pollMs);

@@ -87,6 +87,9 @@ export class SimDriver {
         return this.cluster.network.traps?.set(command.traps, this.startedUs, (report) =>
           this.scheduler.after(0, () => this.report(report)),
         );
+      case 'ready-clock':
+        // Here only the run limits the time of a restart.
+        return;
       case 'wake':
         this.wakeUs = Math.max(this.scheduler.nowUs, this.startedUs + Math.ceil(command.atNs / 1000));
         this.scheduleWake();

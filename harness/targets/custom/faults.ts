@@ -1,6 +1,7 @@
 /** Performs the faults that a user's test defines. */
 import { messageOf } from '../../contract/exit.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
+import type { ReadyClock } from '../../runtime/process/readyClock.ts';
 import { callHook } from '../../runtime/userCode.ts';
 import { withGrace } from '../deployment/hooks.ts';
 import { withPerform, type RunningRoles } from '../deployment/start.ts';
@@ -12,7 +13,7 @@ import { HeldNodes } from './heldNodes.ts';
 type CustomAction = Extract<ClusterAction, { kind: 'custom' }>;
 
 export interface FaultLimits {
-  /** Bounds each call. No other fault can end while a call is pending, including a pause that blocks the call. */
+  /** Bounds each call. Unless it has taken its node down, no other fault can end while it is pending. */
   readonly deadlineMs: number;
   /** The extra time of a call that stops or starts its node. Null if Ordeal did not start the nodes. */
   readonly restartMs: number | null;
@@ -26,10 +27,17 @@ export function withCustomFaults(
 ): RunningCluster {
   if (faults.length === 0) return cluster;
   const held = new HeldNodes(cluster);
+  /** The last call of each fault on each node. A `stop` can be due while its `start` still waits for the node. */
+  const calls = new Map<string, Promise<unknown>>();
   const performOwn = (action: CustomAction): Promise<readonly string[]> => {
     const fault = faults.find(({ name }) => name === action.fault) as CustomFault;
     const node = nodes.find(({ name }) => name === action.node) as TestNode;
-    return new FaultCall(action, held, limits).run(fault, node);
+    const run = (): Promise<readonly string[]> =>
+      new FaultCall(action, held, limits).run(fault, node, cluster.readyClock);
+    const key = `${action.node} ${action.fault}`;
+    const call = calls.get(key)?.then(run, run) ?? run();
+    calls.set(key, call);
+    return call;
   };
   const perform = async (actions: readonly ClusterAction[]): Promise<readonly string[]> => {
     const builtIn = held.perform(actions.filter(({ kind }) => kind !== 'custom'));
@@ -55,14 +63,18 @@ class FaultCall {
   }
 
   /** Resolves with a message for each problem. */
-  async run(fault: CustomFault, testNode: TestNode): Promise<readonly string[]> {
+  async run(
+    fault: CustomFault,
+    testNode: TestNode,
+    clock: ReadyClock | undefined,
+  ): Promise<readonly string[]> {
     const { fault: name, node, step } = this.action;
     const { deadlineMs, restartMs, interrupt } = this.limits;
     const hooks = guarded(fault, ['start', 'stop'], asUsageError);
     const hook = (): unknown => hooks[step]?.({ ...testNode, ...this.control() });
     const extraMs = (): number => (this.changes.length === 0 ? 0 : (restartMs ?? 0));
     const failure = await withGrace(interrupt, (signal) =>
-      callHook(`${step} on ${node}`, hook, { deadlineMs, extraMs, signal }),
+      callHook(`${step} on ${node}`, hook, { deadlineMs, extraMs, clock, signal }),
     ).then(() => null, messageOf);
     this.isOver = true;
     if (step === 'stop' || failure !== null) this.changes.push(this.held.release(node, name));

@@ -14,8 +14,8 @@ export class HeldNodes {
   private readonly holders = new Map<NodeId, Set<string>>();
   /** What the nemesis believes. Other nodes are up. */
   private readonly wanted = new Map<NodeId, 'down' | 'paused'>();
-  /** The last change. Changes run one at a time, so that none sees a node halfway through another. */
-  private tail: Promise<unknown> = Promise.resolve();
+  /** The last change of each node. Its changes run one at a time, so that none sees it halfway through another. */
+  private readonly tails = new Map<NodeId, Promise<unknown>>();
 
   constructor(cluster: RunningCluster) {
     this.cluster = cluster;
@@ -29,7 +29,8 @@ export class HeldNodes {
 
   /** Performs the nemesis's actions, except those that need a held node's process. */
   perform(actions: readonly ClusterAction[]): Promise<readonly string[]> {
-    return this.enqueue(() => {
+    const nodes = actions.flatMap((action) => (action.kind === 'link' ? [] : [action.node]));
+    return this.enqueue(nodes, () => {
       const possible = actions.filter((action) => {
         if (action.kind === 'kill' || action.kind === 'stop') this.wanted.set(action.node, 'down');
         if (action.kind !== 'start' && action.kind !== 'pause' && action.kind !== 'resume') return true;
@@ -43,7 +44,7 @@ export class HeldNodes {
 
   /** Resolves once the node's process is gone, with a message for each failed action. */
   hold(node: NodeId, fault: string, kind: 'kill' | 'stop'): Promise<readonly string[]> {
-    return this.enqueue(async () => {
+    return this.enqueue([node], async () => {
       const holders = this.holders.get(node) ?? new Set();
       if (holders.has(fault)) return [];
       this.holders.set(node, holders.add(fault));
@@ -55,7 +56,7 @@ export class HeldNodes {
 
   /** Starts the node, unless something else keeps it down. Does nothing if the fault does not hold it. */
   release(node: NodeId, fault: string): Promise<readonly string[]> {
-    return this.enqueue(async () => {
+    return this.enqueue([node], async () => {
       const holders = this.holders.get(node);
       if (holders?.delete(fault) !== true) return [];
       if (holders.size === 0) this.holders.delete(node);
@@ -78,9 +79,10 @@ export class HeldNodes {
     return [...problems, ...(await this.cluster.perform([{ kind: 'pause', node }]))];
   }
 
-  private enqueue<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.tail.then(change);
-    this.tail = done.catch(() => undefined);
+  private enqueue<T>(nodes: readonly NodeId[], change: () => Promise<T>): Promise<T> {
+    const done = Promise.all(nodes.flatMap((node) => this.tails.get(node) ?? [])).then(change);
+    const tail = done.catch(() => undefined);
+    for (const node of nodes) this.tails.set(node, tail);
     return done;
   }
 }

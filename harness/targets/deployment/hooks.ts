@@ -1,5 +1,6 @@
 /** The limits on hooks: the functions of a deployment that run when a node starts, and users' faults. */
 import { NotStarted } from '../../runtime/process/readiness.ts';
+import type { ReadyClock } from '../../runtime/process/readyClock.ts';
 import { callHook, HookOverdue } from '../../runtime/userCode.ts';
 import type { Hooks } from './deployment.ts';
 import type { PlacedNode } from './roleNodes.ts';
@@ -11,12 +12,13 @@ export const hookGraceMs = 5000;
 export async function runHook(
   name: keyof Hooks,
   { role, own }: PlacedNode,
+  clock: ReadyClock,
   signal: AbortSignal,
 ): Promise<void> {
   const { hooks, readyMs: deadlineMs } = role;
   if (hooks?.[name] === undefined) return;
   try {
-    await callHook(`${name} on ${own.name}`, () => hooks[name]?.(own), { deadlineMs, signal });
+    await callHook(`${name} on ${own.name}`, () => hooks[name]?.(own), { deadlineMs, clock, signal });
   } catch (error) {
     if (!(error instanceof HookOverdue)) throw error;
     throw new NotStarted(`${error.message}. If it normally takes this long, raise readySeconds`);

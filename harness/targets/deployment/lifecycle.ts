@@ -77,7 +77,12 @@ export class Lifecycle {
 
   hook(name: 'prepare' | 'started', node: NodeId): Promise<void> {
     const call = (signal: AbortSignal): Promise<void> =>
-      runHook(name, this.nodes.at(node), AbortSignal.any([signal, this.closing.signal]));
+      runHook(
+        name,
+        this.nodes.at(node),
+        this.processes.readyClock,
+        AbortSignal.any([signal, this.closing.signal]),
+      );
     return this.hasFormed ? withGrace(this.context.signal, call) : call(this.context.signal);
   }
 

@@ -136,6 +136,7 @@ export function withPerform(
   return {
     perform,
     nodes: cluster.nodes,
+    readyClock: cluster.readyClock,
     ...(cluster.wiring && { wiring: cluster.wiring }),
     endpoint: (node) => cluster.endpoint(node),
     url: (node) => cluster.url(node),

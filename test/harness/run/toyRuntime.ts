@@ -91,6 +91,7 @@ export class ToyRuntime {
 
   private execute(command: Command): void {
     switch (command.kind) {
+      case 'ready-clock':
       case 'traps':
       case 'breakpoint':
         throw new Error('this runtime cannot watch messages');
