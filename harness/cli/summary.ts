@@ -172,9 +172,10 @@ function trafficLines({ traffic }: Results): string[] {
 }
 
 function faultLines({ faults }: Results): string[] {
-  const counts = Object.entries(faults).map(([name, { injected, leaderHit, undoneBytes }]) => {
+  const counts = Object.entries(faults).map(([name, { injected, leaderHit, leaderUnknown, undoneBytes }]) => {
     const notes = [
       ...(leaderHit > 0 ? [`leader hit ${leaderHit}×`] : []),
+      ...(leaderUnknown === undefined ? [] : [`leader unknown ${leaderUnknown}×`]),
       ...(undoneBytes === undefined ? [] : [undoneText(undoneBytes)]),
     ];
     return `${name} ${injected}×${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;

@@ -47,6 +47,8 @@ export interface ClientOptions {
 export interface ClientPort {
   /** Sends a request. Returns the id with which its outcome will be delivered. */
   send(node: NodeId, request: WireRequest, timeoutMs: number): number;
+  /** Receives the end of each attempt to write, including the redirects that the history omits. */
+  readonly onWrite?: ((node: NodeId, isAccepted: boolean) => void) | undefined;
   /** Increments a coverage probe. */
   count(probe: 'retries' | 'redirects' | 'duplicates' | 'unclear-attempts'): void;
 }
@@ -168,6 +170,9 @@ export class Client {
     const route = routeName(node, action.kind);
     const classified = attemptOutcome(profile, action, outcome, this.routes.has(route));
     if (classified.kind === 'ok') this.routes.add(route);
+    // A mismatch is no refusal, and a follower may find one by itself.
+    if (!current.operation.isObserver && !(classified.kind === 'noEffect' && classified.decided))
+      this.options.port.onWrite?.(node, classified.kind === 'ok');
     switch (classified.kind) {
       case 'ok':
         if (outcome.kind === 'answer' && outcome.body !== undefined)

@@ -8,7 +8,7 @@ import type { Sessions, ConvergenceTiming } from '../contract/claim.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Json } from '../base/json.ts';
 import type { WireRequest } from '../contract/wire.ts';
-import { Client, routeName, type ClientResult } from './client.ts';
+import { Client, routeName, type ClientPort, type ClientResult } from './client.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { exhausted, stagger, type Generator } from '../generator/index.ts';
 import { Interpreter, type Completion, type Dispatch } from '../generator/interpreter.ts';
@@ -36,6 +36,7 @@ export interface ClientPoolOptions {
   readonly record: (op: Op) => void;
   /** Changes a completion before it is recorded. */
   readonly amend?: (invocation: Op, completion: Completion, nowNs: number) => Completion;
+  readonly onWrite?: ClientPort['onWrite'];
   /** Sends a request. Returns the id with which its outcome will be delivered. */
   readonly send: (node: NodeId, request: WireRequest, timeoutMs: number, process?: number) => number;
   /** Schedules `onTimer` for a thread. */
@@ -241,7 +242,7 @@ export class ClientPool {
       attemptTimeoutMs,
       operationTimeoutMs,
       prng: prng.fork(`client-${thread}`),
-      port: { send, count },
+      port: { send, count, onWrite: this.options.onWrite },
       routes: this.routes,
     });
   }

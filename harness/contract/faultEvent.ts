@@ -12,9 +12,21 @@ interface OfEntry {
   readonly entry: number | undefined;
 }
 
+/** How the leader was known (harness/run/leader/leaderWatch.ts). */
+export type LeaderSource = 'state' | 'route' | 'writes' | 'unknown';
+
+const situationCauses = ['missed', 'stalled', 'unfinished', 'no-failover'] as const;
+/** Why the situation of a directed test arose in no attempt. Only `no-failover` is the program's fault. */
+export type SituationCause = (typeof situationCauses)[number];
+
 type Details =
   /** `changed`: the entry's actions changed the cluster. */
-  | (OfEntry & { readonly kind: 'start'; readonly changed: boolean; readonly leaderHit: boolean })
+  | (OfEntry & {
+      readonly kind: 'start';
+      readonly changed: boolean;
+      readonly leaderHit: boolean;
+      readonly isLeaderUnknown: boolean;
+    })
   /** `nodes` is undefined if the entry names none, as when it hits them all. */
   | (OfEntry & { readonly kind: 'stop'; readonly nodes: readonly string[] | undefined })
   /** The entry was skipped, because its target did not exist. */
@@ -43,6 +55,9 @@ type Details =
     }
   /** The replicas behind a proxy that were read directly, and those that could not be. */
   | { readonly kind: 'replicas'; readonly compared: readonly string[]; readonly hidden: readonly string[] }
+  /** A directed test did not know the leader, and gave each node a turn in its place. */
+  | { readonly kind: 'each-node-tried' }
+  | { readonly kind: 'no-situation'; readonly cause: SituationCause }
   | { readonly kind: 'other' };
 
 export type FaultEvent = Details &
@@ -70,7 +85,14 @@ function entryDetails(name: string, fields: JsonObject): Details | undefined {
   const entry = numberIn(fields['entry']);
   const { changed, leaderHit, nodes, why } = fields;
   if (kind === 'start')
-    return { kind, fault, entry, changed: changed === true, leaderHit: leaderHit === true };
+    return {
+      kind,
+      fault,
+      entry,
+      changed: changed === true,
+      leaderHit: leaderHit === true,
+      isLeaderUnknown: fields['leaderFrom'] === 'unknown',
+    };
   if (kind === 'stop')
     return { kind, fault, entry, nodes: nodes === undefined ? undefined : stringsIn(nodes) };
   return { kind: 'unavailable', fault, entry, why: stringIn(why) };
@@ -87,6 +109,7 @@ function namedDetails(kind: string, fields: JsonObject): Details {
       return { kind: 'power-lost', fault, entry, bytes: 0 };
     case 'members-changed':
       return { kind, fault, entry };
+    case 'each-node-tried':
     case 'members-given-up':
       return { kind };
     case 'node-exited':
@@ -98,6 +121,8 @@ function namedDetails(kind: string, fields: JsonObject): Details {
     case 'node-not-ready':
     case 'node-released':
       return node === undefined ? { kind: 'other' } : { kind, node };
+    case 'no-situation':
+      return { kind, cause: situationCauses.find((cause) => cause === fields['cause']) ?? 'unfinished' };
     case 'heal':
       return { kind, started: stringsIn(fields['started']) };
     case 'no-answer':

@@ -100,6 +100,8 @@ export interface GradedTrial {
   readonly brokenInvariant?: string;
   /** The violation is only a missed deadline, so a rerun might pass. */
   readonly isLate?: true;
+  /** It is undecided only because the situation of its test did not arise. The item's other trials decide without it. */
+  readonly isSetAside?: true;
   /** One sentence, translated where possible. */
   readonly why?: Text;
   /** For a violation, by language: the broken guarantee, the likely cause and the fix. */
@@ -128,7 +130,8 @@ const precedence: readonly TrialOutcome[] = ['broken', 'violated', 'vacuous', 'd
 /** For an item that lost points, the trial that `why` describes. */
 export function decidingTrial(trials: readonly GradedTrial[], isWithheld: boolean): GradedTrial | undefined {
   for (const outcome of isWithheld ? precedence.slice(-2) : precedence) {
-    const found = trials.find((trial) => trial.outcome === outcome);
+    const matching = trials.filter((trial) => trial.outcome === outcome);
+    const found = matching.find(({ isSetAside }) => isSetAside !== true) ?? matching[0];
     if (found !== undefined) return found;
   }
   return undefined;

@@ -10,8 +10,10 @@ export interface FaultReport {
   /** Entries whose target did not exist, or whose actions all failed. */
   readonly unavailable: number;
   readonly activeMs: number;
-  /** Entries that hit the current leader. */
+  /** Entries that hit a node that was known to lead. */
   readonly leaderHit: number;
+  /** Entries that started while the leader was unknown. Absent if there were none. */
+  readonly leaderUnknown?: number;
   readonly effective: boolean;
   /** The unsynced bytes that power losses took from a real program. */
   readonly undoneBytes?: number;
@@ -97,6 +99,8 @@ export interface InternalFailure {
  * - `no-final`: the final operations did not succeed.
  * - `no-write`: no write succeeded after the faults were healed.
  * - `no-response`: a node never responded.
+ * - `no-situation`: the situation of a directed test did not arise, through no fault of the program.
+ * - `no-failover`: it did not arise, because the program never replaced its leader.
  * - `no-restart`: a node could not be started again.
  * - `no-end`: the simulator gave the run up, or no seed of a campaign ended.
  */
@@ -106,6 +110,8 @@ export type GapCode =
   | 'no-final'
   | 'no-write'
   | 'no-response'
+  | 'no-situation'
+  | 'no-failover'
   | 'no-restart'
   | 'no-end';
 

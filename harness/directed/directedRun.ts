@@ -1,5 +1,6 @@
 /** Sets up a run that is driven by a directed test, and selects its checks. */
 import type { Claim } from '../contract/claim.ts';
+import { testsReferenceModel } from '../contract/config.ts';
 import type { System } from '../contract/system.ts';
 import { expectations } from '../checkers/expectations.ts';
 import type { Workload } from '../generator/workload.ts';
@@ -7,7 +8,7 @@ import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { implies } from '../verdict/levels.ts';
 import { sendsDuplicates, type DirectedTest } from './directedTest.ts';
-import { Script } from './script.ts';
+import { Attempts } from './attempts.ts';
 
 /**
  * Adds the test's per-operation expectations to a workload's checks. At level `none`, no consistency level is
@@ -29,8 +30,8 @@ const noClaim: Claim = {
 /** The runner for a test. For determinism, requests are sent only once unless the test is about duplicates. */
 export function directedRun(test: DirectedTest, options: DirectedOptions): Runner {
   const { model, profile, leader } = options;
-  const reportsLeader = leader !== undefined || profile?.leader !== undefined;
-  const leadership = model.leaderless ? 'none' : reportsLeader ? 'reported' : 'unreported';
+  const reportsLeader = testsReferenceModel(options.config) && profile?.leader !== undefined;
+  const leadership = model.leaderless ? 'none' : reportsLeader ? 'reported' : 'observed';
   const { guarantee, options: values } = options.config;
   const levels = guarantee === null ? (model.claim?.(values).guarantees ?? []) : [guarantee];
   // Under a weaker level, a read may be late, and which value it returns matters all the same.
@@ -46,7 +47,10 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
       ...(test.level === 'none' && { claim: () => noClaim }),
     },
     timings: { ...options.timings, ...timings },
-    lead: (run) => new Script(test, run, { leadership, waitsForWrites }),
+    lead: (run) => {
+      const probe = profile?.writesAtFirst === true ? undefined : run.firstWrite;
+      return new Attempts(test, run, { leadership, assumed: leader, probe, waitsForWrites });
+    },
   });
 }
 

@@ -3,7 +3,8 @@
  * the program is. It is plain data. Each step starts when the previous one has finished, so the outcome does not
  * depend on luck.
  *
- * Nodes are referred to by number. If the system has a leader, node 1 is the initial leader. Otherwise it is n1.
+ * Nodes are referred to by number. If the system has a leader, node 1 is the initial leader, or each node in turn if
+ * that is unknown (attempts.ts). Otherwise it is n1.
  */
 import type { Guarantee } from '../contract/guarantee.ts';
 import type { OptionValues } from '../contract/system.ts';
@@ -90,7 +91,7 @@ export type AnyOf = 'any' | 'others';
 /**
  * - `done` (default): retried until it succeeds. If it never does, the test is inconclusive.
  * - `answer`: retried likewise, but the test fails if it never succeeds.
- * - `eventually`: retried for several elections. If it never succeeds, the remaining steps are skipped without blame.
+ * - `eventually`: retried for several elections. If it never succeeds, the test's situation has not arisen.
  * - `repair`: a read of what only repair can have brought there. The test fails if it never returns `until`.
  * - `refusal`: sent once, and the test fails if it succeeds.
  * - `anything`: sent once. The response is checked like that of any other operation.

@@ -12,6 +12,7 @@ import {
 import type { BreakpointReport } from '../contract/runtime.ts';
 import type { DirectedRun, Next } from '../run/director.ts';
 import type { RetryingOperation } from './retryingOperation.ts';
+import { waitUntil, type Waits } from './waits.ts';
 
 export interface InterruptionOptions {
   readonly run: DirectedRun;
@@ -32,8 +33,6 @@ const drainMs = 50;
 const reactionMs = 25;
 /** Time for the program to give up and respond. After that, the operation is concurrent with the following steps. */
 const responseMs = 2_000;
-
-type Waits = Generator<Exclude<Next, 'done'>, void>;
 
 export class Interruption {
   /** The messages that were delivered between the invocation and the faults. */
@@ -71,25 +70,21 @@ export class Interruption {
   private *steps(): Waits {
     const { run, asking, operation, node, after, faults } = this.options;
     const { port, clients } = run;
-    yield* this.until(() => false, port.inMs(drainMs));
+    yield* waitUntil(port, () => false, port.inMs(drainMs));
     port.setBreakpoint({ node, after });
-    yield* this.until(() => this.isBreakpointSet);
+    yield* waitUntil(port, () => this.isBreakpointSet);
     asking.proceed(port.nowNs);
-    yield* this.until(() => asking.hasCompleted || this.hit !== undefined);
-    yield* this.until(() => asking.hasCompleted, port.inMs(reactionMs));
+    yield* waitUntil(port, () => asking.hasCompleted || this.hit !== undefined);
+    yield* waitUntil(port, () => asking.hasCompleted, port.inMs(reactionMs));
     for (const change of faults) {
       change();
-      yield* this.until(() => !run.faults.isBusy);
+      yield* waitUntil(port, () => !run.faults.isBusy);
     }
     // The response to the client can overtake the report of the message, but the report of a fault cannot.
     const { hit } = this;
     if (hit !== undefined && operation !== null)
       clients.recordNemesis({ f: breakpointEvent, value: { ...hit, ...operation } }, port.nowNs);
     port.clearBreakpoint();
-    yield* this.until(() => asking.hasCompleted, port.inMs(responseMs));
-  }
-
-  private *until(condition: () => boolean, untilNs: number | null = null): Waits {
-    while (!condition() && this.options.run.port.nowNs < (untilNs ?? Infinity)) yield { untilNs };
+    yield* waitUntil(port, () => asking.hasCompleted, port.inMs(responseMs));
   }
 }

@@ -59,6 +59,15 @@ export class RetryingOperation {
     return this.completion !== undefined;
   }
 
+  get isFirstAttempt(): boolean {
+    return this.attempts === 1;
+  }
+
+  /** Whether the last attempt certainly had no effect. */
+  get wasRejected(): boolean {
+    return this.completion?.type === 'fail';
+  }
+
   /** The value specified by the test. */
   get intended(): Json {
     return this.options.step.value ?? null;

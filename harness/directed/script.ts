@@ -1,7 +1,6 @@
 /**
- * Drives a run through the steps of a directed test: one operation at a time, with faults in between. A step ends
- * when its operation completes or its fault has taken effect. Healing, final reads and checking then proceed as
- * usual.
+ * Drives a run through one attempt at a directed test: one operation at a time, with faults in between. A step ends
+ * when its operation completes or its fault has taken effect.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
@@ -12,26 +11,18 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { BreakpointReport } from '../contract/runtime.ts';
 import { fromFunction, limit } from '../generator/index.ts';
 import type { Completion } from '../generator/interpreter.ts';
-import type { DirectedRun, Director, Next } from '../run/director.ts';
+import type { DirectedRun, Next } from '../run/director.ts';
 import { RetryingOperation } from './retryingOperation.ts';
 import { Interruption } from './interruption.ts';
-import { LateReads } from './lateReads.ts';
+import type { LateReads } from './lateReads.ts';
 import { DuplicateRequest } from './duplicateRequest.ts';
+import type { Situation } from './situation.ts';
 import { SweepRounds } from './sweepRounds.ts';
-import type {
-  AnyOf,
-  OperationStep,
-  DirectedTest,
-  Group,
-  Hold,
-  Repeat,
-  Start,
-  Step,
-  Stop,
-} from './directedTest.ts';
+import type { AnyOf, OperationStep, Group, Hold, Repeat, Start, Step, Stop } from './directedTest.ts';
 
 /** Systems with a leader get extra time to detect its failure and elect a new one. */
-const timeoutMs = { none: 8_000, reported: 15_000, unreported: 15_000 } as const;
+export const failoverTimeoutMs = 15_000;
+const leaderlessTimeoutMs = 8_000;
 const exchangeMsDefault = 500;
 /** Data that is sent every interval arrives within two intervals. `lateMs` adds slack for busy machines. */
 const exchanges = 2;
@@ -43,27 +34,32 @@ const electionTimer = { failovers: 2.5, minMs: 500, maxMs: 12_000 } as const;
 /** After a test has disturbed their terms, nodes may need this many timeouts to agree on a leader. */
 const electionsMax = 3;
 
-/** Whether the system has a leader and, if so, whether nodes report it (`reported`) or not (`unreported`). */
-export type Leadership = 'none' | 'reported' | 'unreported';
+/** Whether the system has a leader and, if so, whether its word is enough (`reported`) or not (`observed`). */
+export type Leadership = 'none' | 'reported' | 'observed';
 
 export interface ScriptOptions {
   readonly leadership: Leadership;
-  /** Whether preparatory, closing and final reads wait for the last write to appear. */
-  readonly waitsForWrites: boolean;
+  /** Node 1. If leadership is `observed` and it does not serve the first operation, the node that does takes its place. */
+  readonly candidate: NodeId;
+  /** Keeps this attempt's keys apart from those of earlier ones. */
+  readonly keySuffix: string;
+  /** Null if reads do not wait for the last write to appear. */
+  readonly lateReads: LateReads | null;
+  readonly situation: Situation;
+  readonly warn: (warning: string) => void;
 }
 
 const lateWarning = 'an acknowledged write could not be read at once, so the test waited for it';
 
-export class Script implements Director {
+export class Script {
   private readonly run: DirectedRun;
   private readonly steps: Step[];
-  private readonly leadership: Leadership;
-  private readonly lateReads: LateReads | null;
+  private readonly options: ScriptOptions;
   private isFinished = false;
-  readonly readsAll: true | undefined;
-  readonly warnings: string[] = [];
-  /** The nodes in the order of the test's node numbers. Null while the leader is unknown. */
-  private numbered: readonly NodeId[] | null = null;
+  /** The nodes in the order of the test's node numbers. */
+  private numbered: readonly NodeId[];
+  /** Node 1 is only a candidate, so an operation goes on to the other nodes if it fails there. */
+  private isTentative: boolean;
   private retrying: RetryingOperation | null = null;
   private duplicate: DuplicateRequest | null = null;
   private interruption: Interruption | null = null;
@@ -88,25 +84,20 @@ export class Script implements Director {
   /** Maps each value in the test to the request that was sent for it. */
   private readonly sent = new Map<Json, WireRequest>();
 
-  constructor(
-    { steps, readsAll }: Pick<DirectedTest, 'steps' | 'readsAll'>,
-    run: DirectedRun,
-    { leadership, waitsForWrites }: ScriptOptions,
-  ) {
+  constructor(steps: readonly Step[], run: DirectedRun, options: ScriptOptions) {
     this.run = run;
-    this.readsAll = readsAll;
     this.steps = [...steps];
-    this.leadership = leadership;
-    this.lateReads = waitsForWrites ? new LateReads() : null;
+    this.options = options;
+    this.numbered = this.withLeaderFirst(options.candidate);
+    this.isTentative = options.leadership === 'observed';
   }
 
   private get timeoutMs(): number {
-    return timeoutMs[this.leadership];
+    return this.options.leadership === 'none' ? leaderlessTimeoutMs : failoverTimeoutMs;
   }
 
   dispatch(nowNs: number): Next {
-    const { clients, faults, port } = this.run;
-    if (this.numbered === null && !this.findLeader(nowNs)) return { untilNs: port.atMs(this.timeoutMs) };
+    const { clients, faults } = this.run;
     for (;;) {
       const next = (this.interruption ?? this.retrying ?? this.duplicate)?.proceed(nowNs) ?? 'done';
       if (next !== 'done') return next;
@@ -125,12 +116,12 @@ export class Script implements Director {
 
   handle(op: Op): void {
     if (op.process === 'nemesis') return;
-    this.lateReads?.handle(op);
+    this.options.lateReads?.handle(op);
     this.operation?.handle(op);
   }
 
   amend(invocation: Op, completion: Completion, nowNs: number): Completion {
-    const { lateReads } = this;
+    const { lateReads, warn } = this.options;
     const own = this.operation?.owns(invocation) === true ? this.operation : null;
     if (own?.step.isUnjudged === true && completion.type === 'ok')
       return { ...completion, type: 'info', error: 'acknowledged, but the test does not rely on that' };
@@ -141,7 +132,7 @@ export class Script implements Director {
     const excused = lateReads.excuse(invocation, completion, nowNs);
     if (excused === undefined) return completion;
     own?.readAgain();
-    if (!this.warnings.includes(lateWarning)) this.warnings.push(lateWarning);
+    warn(lateWarning);
     return excused;
   }
 
@@ -163,7 +154,7 @@ export class Script implements Director {
     if (steps === null) {
       const { swept, total } = sweepRounds.coverage;
       if (swept < total)
-        this.warnings.push(
+        this.options.warn(
           `the fault sweep stopped early: it tried only ${swept} of ${total} injection points in the operation`,
         );
       this.sweepRounds = null;
@@ -171,25 +162,25 @@ export class Script implements Director {
     }
     this.sweptKeys += 1;
     this.round = [{ wait: 'answers' }, ...steps];
-    if (this.leadership === 'none' || sweepRounds.isRecording) return;
+    if (this.options.leadership === 'none' || sweepRounds.isRecording) return;
     this.renumber(this.likelyLeader);
     this.isRenumbering = true;
   }
 
   /** Node 1 may have been deposed without knowing it yet. */
   private get likelyLeader(): NodeId | null {
-    const { leader } = this.run.faults;
-    return leader === null || leader === this.numbered?.[0] ? this.lastServedBy : leader;
+    const leader = this.run.faults.leaderWatch.reported;
+    return leader === null || leader === this.numbered[0] ? this.lastServedBy : leader;
   }
 
   private followLeader(): void {
     const { likelyLeader: leader, numbered } = this;
-    if (leader !== null && numbered?.includes(leader) === true)
+    if (leader !== null && numbered.includes(leader))
       this.numbered = [leader, ...numbered.filter((node) => node !== leader)];
   }
 
   private hold({ hold }: Hold): void {
-    const node = hold === null ? undefined : this.numbered?.[hold.node - 1];
+    const node = hold === null ? undefined : this.numbered[hold.node - 1];
     if (hold === null || node === undefined) this.run.port.clearBreakpoint();
     else this.run.port.setBreakpoint({ node, after: hold.after });
   }
@@ -217,6 +208,8 @@ export class Script implements Director {
     if ('stop' in step) return this.run.faults.stop(step.stop, step.isFirst, step.as);
     const params = this.paramsOf(step);
     if (Object.values(params).some((value) => Array.isArray(value) && value.length === 0)) return;
+    this.isTentative = false;
+    this.options.situation.onFault(step, this.numbered[0]!);
     this.run.faults.inject(step.start, params);
   }
 
@@ -232,7 +225,8 @@ export class Script implements Director {
 
   private startOperation(step: OperationStep): void {
     const { port, clients, entrances } = this.run;
-    const { ask: f, key = 'x', value = null, at, by, until, interrupt } = step;
+    const { ask: f, value = null, at, by, until, interrupt } = step;
+    const key = step.key === null ? null : `${step.key ?? 'x'}${this.options.keySuffix}`;
     if (step.needsSuccess === true && !this.hasSucceeded) return;
     if (at === 'each') {
       (this.sweepRounds === null ? this.steps : this.round).unshift(
@@ -244,7 +238,7 @@ export class Script implements Director {
     // Behind a proxy, a different node may serve the request, so a rejection cannot be required.
     const isBehindProxy = step.expect === 'refusal' && nodes.some((node) => !this.run.members.includes(node));
     this.patient = step.expect === 'eventually' ? { step, sinceNs: port.nowNs } : null;
-    const retrying = new RetryingOperation({
+    const retrying: RetryingOperation = new RetryingOperation({
       step: isBehindProxy ? { ...step, expect: 'anything' } : step,
       nodes,
       value: this.asWritten(value),
@@ -260,9 +254,9 @@ export class Script implements Director {
         clients.play(limit(1, op));
         clients.dispatch(port.nowNs);
       },
-      expected: (expected) => this.expect(expected),
+      expected: (expected) => this.expect(expected, retrying),
     });
-    const [node] = this.numbered ?? [];
+    const [node] = this.numbered;
     if (interrupt === undefined || node === undefined) {
       this.retrying = retrying;
       return;
@@ -274,12 +268,20 @@ export class Script implements Director {
   }
 
   /** If a program is slow to recover from a sweep's many faults, the sweep ends early. Earlier rounds still count. */
-  private expect(expected: Expected): void {
+  private expect(expected: Expected, operation: RetryingOperation): void {
     const { sweepRounds, run } = this;
-    if (sweepRounds === null || sweepRounds.isRecording || expected.outcome !== 'done')
-      return run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
-    sweepRounds.abandon();
-    this.round = this.round.filter((step) => 'stop' in step);
+    const isMet = (operation.success === undefined) === (expected.outcome === 'refusal');
+    if (sweepRounds !== null && !sweepRounds.isRecording && expected.outcome === 'done') {
+      sweepRounds.abandon();
+      this.round = this.round.filter((step) => 'stop' in step);
+    } else if (!isMet && this.options.situation.onUnmet(expected, operation)) this.skipRest();
+    else run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
+  }
+
+  private skipRest(): void {
+    this.steps.length = 0;
+    this.round = [];
+    this.sweepRounds = null;
   }
 
   private endInterruption(): void {
@@ -306,10 +308,10 @@ export class Script implements Director {
     const { replayableRequest } = this.run.clients;
     if (replayableRequest !== undefined) this.sent.set(retrying.intended, replayableRequest);
     if (retrying.isWrite) this.written.set(retrying.intended, retrying.value);
-    // If nodes do not report the leader, the node that serves the first operation is assumed to be it.
+    this.options.situation.onSuccess(retrying);
     this.lastServedBy = retrying.success.completion.node ?? null;
-    this.numbered ??= this.withLeaderFirst(this.lastServedBy);
-    if (this.isRenumbering) this.renumber(this.lastServedBy);
+    if (this.isRenumbering || this.isTentative) this.renumber(this.lastServedBy);
+    this.isTentative = false;
     this.isRenumbering = false;
   }
 
@@ -320,32 +322,20 @@ export class Script implements Director {
     const tookMs = (this.run.port.nowNs - sinceNs) / 1e6;
     this.patient = null;
     if (!this.hasSucceeded) {
-      this.warnings.push(
-        `the test ended early, because no ${step.ask} succeeded for ${Math.round(tookMs / 1000)} s`,
-      );
-      this.steps.length = 0;
+      this.options.situation.onStall(step);
+      this.skipRest();
     } else if (step.at === 'others')
       this.electionTimerMs = Math.min(maxMs, Math.max(minMs, Math.round(failovers * tookMs)));
   }
 
-  /** Returns true once node numbers are assigned, or once it is pointless to keep waiting for a reported leader. */
-  private findLeader(nowNs: number): boolean {
-    const { faults, port } = this.run;
-    const { leader, isLeaderUnreported } = faults;
-    if (this.leadership === 'none' || leader !== null) this.numbered = this.withLeaderFirst(leader);
-    const isUnreported = this.leadership === 'unreported' || isLeaderUnreported;
-    return this.numbered !== null || isUnreported || nowNs >= port.atMs(this.timeoutMs);
+  private withLeaderFirst(leader: NodeId): readonly NodeId[] {
+    return [leader, ...this.run.members.filter((node) => node !== leader)];
   }
 
-  private withLeaderFirst(leader: NodeId | null): readonly NodeId[] {
+  /** The target nodes of an operation, to be tried in turn. */
+  private nodesAt(given: number | AnyOf): readonly NodeId[] {
     const { members } = this.run;
-    return leader === null ? members : [leader, ...members.filter((node) => node !== leader)];
-  }
-
-  /** The target nodes of an operation, to be tried in turn. While the leader is unknown, all nodes are targets. */
-  private nodesAt(at: number | AnyOf): readonly NodeId[] {
-    const { members, entrances } = this.run;
-    if (this.numbered === null) return entrances;
+    const at = this.isTentative && given === 1 ? 'any' : given;
     if (typeof at === 'number') return [this.entranceOf(at)];
     const numbers = members.map((_, index) => index + 1).slice(at === 'any' ? 0 : 1);
     return numbers.map((number) => this.entranceOf(number));
@@ -354,7 +344,7 @@ export class Script implements Director {
   /** Behind proxies, numbers refer to the proxies, of which there may be fewer. */
   private entranceOf(number: number): NodeId {
     const { entrances } = this.run;
-    const node = this.numbered?.[number - 1];
+    const node = this.numbered[number - 1];
     const entrance = entrances.find((one) => one === node) ?? entrances[(number - 1) % entrances.length];
     if (entrance === undefined) throw new RangeError('no node accepts client requests');
     return entrance;
@@ -363,8 +353,8 @@ export class Script implements Director {
   private paramsOf({ start: _, nodes, from, to, ...others }: Start): ScheduleEntry['params'] {
     const named = (group: Group): readonly NodeId[] =>
       typeof group === 'string'
-        ? (this.numbered ?? []).slice(group === 'all' ? 0 : 1)
-        : group.flatMap((number) => this.numbered?.[number - 1] ?? []);
+        ? this.numbered.slice(group === 'all' ? 0 : 1)
+        : group.flatMap((number) => this.numbered[number - 1] ?? []);
     return {
       ...others,
       ...(nodes && { nodes: named(nodes) }),

@@ -11,8 +11,8 @@ import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from './plan.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 
-/** Far longer than any test takes. It only stops a test that hangs. */
-const timeLimitSeconds = 120;
+/** Far longer than any test takes, even with an attempt for each node. It only stops a test that hangs. */
+const timeLimitSeconds = 600;
 /** The seed has almost no effect on a directed test. */
 const defaultSeed = 1;
 

@@ -18,11 +18,20 @@ export function deadlineMsOf({ target, model, config, workload }: Plan): number 
 
 /** `clients` overrides how the target's clients behave. */
 export function runnerOf(
-  { target, config, model, workload, profile }: Plan,
+  { target, config, model, workload, profile, hasLiteralFaults = false }: Plan,
   clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead'> = {},
 ): Runner {
   const { state } = target;
-  const options = { config, workload, model, profile, state, ...target.runnerOptions?.(config), ...clients };
+  const options = {
+    config,
+    workload,
+    model,
+    profile,
+    state,
+    hasLiteralFaults,
+    ...target.runnerOptions?.(config),
+    ...clients,
+  };
   const test = directedTestNamed(config.test ?? '');
   return test === undefined ? new Runner(options) : directedRun(test, options);
 }

@@ -29,6 +29,8 @@ import type { Guarantee } from '../contract/guarantee.ts';
 
 export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly target: SystemUnderTest<Model>;
+  /** See `RunnerOptions`. */
+  readonly hasLiteralFaults?: boolean;
 }
 
 /** The user's settings, and those that only Ordeal supplies. */
@@ -94,7 +96,7 @@ export function planSeeded<Model extends System>(
   const { faults, schedule } = planFaults(target, settings, runtime, {
     ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
     name: describeTarget({ model: model.name, ...identity }).name,
-    isLeaderKnown: profile.leader !== undefined || model.firstLeads === true,
+    hasLeader: profile.leader !== undefined || model.leaderless !== true,
   });
   const config: RunConfig = {
     version: 1,
@@ -141,14 +143,14 @@ interface Decided extends Pick<
 > {
   /** How the user knows the target. */
   readonly name: string;
-  readonly isLeaderKnown: boolean;
+  readonly hasLeader: boolean;
 }
 
 function planFaults(
   target: SystemUnderTest,
   settings: SeededSettings,
   runtime: RuntimeAbilities,
-  { options, nodes, seed, faultIntervalSeconds, timeLimitSeconds, name, isLeaderKnown }: Decided,
+  { options, nodes, seed, faultIntervalSeconds, timeLimitSeconds, name, hasLeader }: Decided,
 ): Pick<RunConfig, 'faults' | 'schedule'> {
   const { model } = target;
   const roster = rosterOf(model, options, nodes);
@@ -192,7 +194,7 @@ function planFaults(
     declared: aimed,
     firstId: Math.max(-1, ...entries.map(({ id }) => id)) + 1,
   });
-  return { faults, schedule: adapted([...(isLeaderKnown ? entries : withoutLeader(entries)), ...brief]) };
+  return { faults, schedule: adapted([...(hasLeader ? entries : withoutLeader(entries)), ...brief]) };
 }
 
 /** Few programs claim to survive torn writes, so real ones get them only on request. Throws UsageError. */

@@ -14,6 +14,7 @@ interface Tally {
   injected: number;
   unavailable: number;
   leaderHit: number;
+  leaderUnknown: number;
   effective: boolean;
   undoneBytes?: number;
   /** The fault has taken nodes down, and they lost their memory. */
@@ -46,9 +47,16 @@ export function faultReports(
   return Object.fromEntries(
     [...tallies].map(([fault, tally]) => {
       if (tally.open.size > 0) tally.activeNs += lastNs - tally.sinceNs;
-      const { injected, unavailable, leaderHit, effective, activeNs, undoneBytes } = tally;
+      const { injected, unavailable, leaderHit, leaderUnknown, effective, activeNs, undoneBytes } = tally;
       const report = { injected, unavailable, activeMs: Math.round(activeNs / 1e6), leaderHit, effective };
-      return [fault, { ...report, ...(undoneBytes !== undefined && { undoneBytes }) }];
+      return [
+        fault,
+        {
+          ...report,
+          ...(leaderUnknown > 0 && { leaderUnknown }),
+          ...(undoneBytes !== undefined && { undoneBytes }),
+        },
+      ];
     }),
   );
 }
@@ -68,7 +76,9 @@ export function faultWarnings(
         : `the fault ${fault} was never injected${unavailable > 0 ? `: ${whyUnavailable(events, fault)}` : ''}`,
     );
   const injected = Object.values(reports).some((report) => report.injected > 0);
-  if (injected && !isLeaderless && Object.values(reports).every(({ leaderHit }) => leaderHit === 0))
+  const unknown = unknownLeaderWarnings(events);
+  if (unknown.length > 0) warnings.push(...unknown);
+  else if (injected && !isLeaderless && Object.values(reports).every(({ leaderHit }) => leaderHit === 0))
     warnings.push('no fault ever hit the leader');
   for (const event of events) {
     if (event.kind === 'members-given-up') warnings.push('the original membership could not be restored');
@@ -78,6 +88,16 @@ export function faultWarnings(
     warnings.push(...hiddenReplicaWarnings(event), ...event.problems.map(problemWarning));
   }
   return warnings;
+}
+
+/** Empty if the leader was known whenever a fault started, or is known to have been hit. */
+export function unknownLeaderWarnings(events: readonly FaultEvent[]): readonly string[] {
+  if (events.some(({ kind }) => kind === 'each-node-tried'))
+    return ['the leader was unknown, so the test tried each node in its place'];
+  const starts = events.filter((event) => event.kind === 'start');
+  if (starts.some(({ leaderHit }) => leaderHit) || !starts.some(({ isLeaderUnknown }) => isLeaderUnknown))
+    return [];
+  return ['the leader was unknown, so the faults may have missed it'];
 }
 
 export function hiddenReplicaWarnings(event: FaultEvent): readonly string[] {
@@ -128,6 +148,7 @@ function emptyTally(): Tally {
     injected: 0,
     unavailable: 0,
     leaderHit: 0,
+    leaderUnknown: 0,
     effective: false,
     hasLasted: false,
     activeNs: 0,
@@ -151,6 +172,7 @@ function onNemesis(tallies: ReadonlyMap<string, Tally>, event: FaultEvent, hasPe
   } else if (event.kind === 'start') {
     tally.injected++;
     if (event.leaderHit) tally.leaderHit++;
+    if (event.isLeaderUnknown) tally.leaderUnknown++;
     if (tally.open.size === 0) tally.sinceNs = timeNs;
     tally.open.set(entry, event.changed);
   } else {
@@ -163,7 +185,7 @@ function onNemesis(tallies: ReadonlyMap<string, Tally>, event: FaultEvent, hasPe
   }
 }
 
-function losesMemory(fault: string): boolean {
+export function losesMemory(fault: string): boolean {
   const kind = faultNamed(fault)?.kind;
   return kind === 'crashes' || kind === 'disks';
 }

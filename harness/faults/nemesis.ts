@@ -13,7 +13,6 @@ import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
 import {
   healthy,
-  hitsLeader,
   nodesHitBy,
   repairActions,
   transition,
@@ -27,6 +26,7 @@ import { describeFault } from './faultReports.ts';
 import { drifted, nextDriftMs } from './clock.ts';
 import { effectOf } from './entryEffect.ts';
 import { faultOf } from './index.ts';
+import { aimedEffect, type LeaderKnowledge } from './leaderAim.ts';
 import { MembershipTracker, type DueChange, type MemberStatus } from './membershipTracker.ts';
 import type { Roles } from '../contract/roster.ts';
 import type { ActiveFault } from '../contract/runView.ts';
@@ -46,6 +46,8 @@ export interface NemesisOptions {
   readonly schedule: readonly ScheduleEntry[];
   /** Whether the cluster supports membership changes. */
   readonly changesMembers?: boolean;
+  /** Given if the `leader` that the methods receive may be a guess. */
+  readonly knowledge?: LeaderKnowledge;
 }
 
 interface PendingEvent extends NemesisEvent {
@@ -69,6 +71,7 @@ export class Nemesis {
   private nodes: readonly NodeId[];
   private existingNodes: readonly NodeId[];
   private readonly roles: Roles | undefined;
+  private readonly knowledge: LeaderKnowledge | undefined;
   private readonly tracker: MembershipTracker;
   private hasGivenUp = false;
   /** Entries that have not started, in reverse order of time. */
@@ -102,6 +105,7 @@ export class Nemesis {
     this.nodes = options.nodes;
     this.existingNodes = options.nodes;
     this.roles = options.roles;
+    this.knowledge = options.knowledge;
     this.tracker = new MembershipTracker(options.nodes, options.changesMembers !== true);
     this.waiting = options.schedule.toSorted((a, b) => a.atMs - b.atMs || a.id - b.id).reverse();
     for (const entry of this.waiting) faultOf(entry);
@@ -337,13 +341,13 @@ export class Nemesis {
     // Whole milliseconds round-trip through nanoseconds exactly. With a fraction, the timer could fire slightly early
     // forever.
     const endMs = Math.round(nowMs + entry.durationMs);
-    this.actives.push({ entry, effect, startMs: Math.floor(nowMs), endMs });
-    const leaderHit = hitsLeader(effect, nodes, leader);
+    const aimed = aimedEffect(effect, nodes, leader, this.knowledge);
+    this.actives.push({ entry, effect: aimed.effect, startMs: Math.floor(nowMs), endMs });
     const { members } = effect;
     if (members !== undefined) this.tracker.start(entry.id, members);
     this.pending.push({
       f: `start-${entry.fault}`,
-      value: { entry: entry.id, ...effect.resolved, leader, leaderHit },
+      value: { entry: entry.id, ...aimed.effect.resolved, ...aimed.fields },
       ...((members?.isLost === false || damagedBy(effect).length > 0) && { isReportedLater: true }),
     });
     return 'done';

@@ -30,6 +30,8 @@ export const standingOfGap: Readonly<Record<GapCode, Standing>> = {
   'no-restart': 'stuck',
   'no-response': 'unresponsive',
   'no-fault': 'undecided',
+  'no-situation': 'undecided',
+  'no-failover': 'stuck',
 };
 
 export function standingOf({ valid, problem, gaps = [] }: Results): Standing {

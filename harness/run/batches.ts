@@ -72,6 +72,10 @@ export class Batches {
     return this.batch !== null;
   }
 
+  get isIdle(): boolean {
+    return this.batch === null && this.restarts.size === 0;
+  }
+
   /** When every pending restart will have had the time that it gets without faults; in the past if there is none. */
   get restartsDueNs(): number {
     return Math.max(...[...this.restarts.values()].map(({ sinceNs }) => sinceNs + this.timeoutNs));
@@ -124,9 +128,12 @@ export class Batches {
     for (const [node, restart] of this.restarts) {
       if (restart.open.size > 0) {
         if (port.nowNs < this.restartEndNs(restart)) continue;
-        const when = port.nowNs >= this.lastNs ? 'when the run was interrupted' : `within ${timeoutMs} ms`;
-        restart.problems.push(`start: node ${node} was not ready ${when}`);
-        if (port.nowNs < this.lastNs) restart.down.push(node);
+        if (port.nowNs >= this.lastNs) {
+          restart.problems.push(`start: node ${node} was still starting when the run was interrupted`);
+        } else {
+          restart.problems.push(`start: node ${node} was not ready within ${timeoutMs} ms`);
+          restart.down.push(node);
+        }
       }
       this.restarts.delete(node);
       onRestart(node, restart);

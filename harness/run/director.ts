@@ -4,9 +4,10 @@ import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import type { BreakpointReport } from '../contract/runtime.ts';
+import type { BreakpointReport, FirstWrite } from '../contract/runtime.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
+import type { LeaderWatch } from './leader/leaderWatch.ts';
 import type { RuntimePort } from './runtimePort.ts';
 
 /** When to dispatch again if nothing happens earlier, or `done` if there is no more work. */
@@ -20,6 +21,8 @@ export interface Director {
   /** Returns what to record for an operation that has completed. It may only say less than `completion` does. */
   amend(invocation: Op, completion: Completion, nowNs: number): Completion;
   onBreakpoint(report: BreakpointReport): void;
+  /** Called before healing, also if the time limit or an interrupt came before it was done. */
+  onEnd?(isInterrupted: boolean): void;
   /** Describes what it could not cover. */
   readonly warnings: readonly string[];
   /** Whether it performs all necessary reads itself. If so, final reads are skipped unless convergence is checked. */
@@ -37,6 +40,8 @@ export interface DirectedRun {
   readonly members: readonly NodeId[];
   /** The nodes that clients connect to. */
   readonly entrances: readonly NodeId[];
+  /** A write that no workload reads, if the system has one. */
+  readonly firstWrite: FirstWrite | undefined;
   /** The replicas' synchronization timing, if convergence is checked. */
   readonly settling: ConvergenceTiming | undefined;
 }
@@ -47,10 +52,7 @@ export interface DirectedFaults {
   readonly isBusy: boolean;
   /** Until when it is worth waiting for the nodes that are restarting; in the past if there is none. */
   readonly restartsDueNs: number;
-  /** The last known leader. */
-  readonly leader: NodeId | null;
-  /** Whether nodes respond but do not report a leader. */
-  readonly isLeaderUnreported: boolean;
+  readonly leaderWatch: LeaderWatch;
   /** Starts a fault now. It lasts until `stop`. */
   inject(fault: string, params: ScheduleEntry['params']): void;
   /** Stops all active instances of a fault, only the oldest, or only those whose parameter `as` is `name`. */

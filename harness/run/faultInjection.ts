@@ -18,7 +18,7 @@ import { isTriggered, TriggeredFaults } from '../faults/triggered.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import { Batches, type Performed } from './batches.ts';
 import type { DirectedFaults } from './director.ts';
-import { isAcknowledgedWrite, LeaderWatch } from './leaderWatch.ts';
+import { LeaderWatch, type LeaderWatchOptions } from './leader/leaderWatch.ts';
 import { MemberChanges } from './memberChanges.ts';
 import type { RunTimings } from './runnerOptions.ts';
 import type { FaultTimer, RuntimePort } from './runtimePort.ts';
@@ -35,8 +35,9 @@ export interface FaultInjectionOptions {
   readonly fronts: readonly NodeId[];
   /** Null if membership cannot be changed. */
   readonly membership: MembershipRequests | null;
-  /** The assumed leader, until a node reports one. */
-  readonly leader: NodeId | undefined;
+  readonly leaders: Pick<LeaderWatchOptions, 'trust' | 'isSampled' | 'assumed'>;
+  /** Which of the leader watch's nodes a fault that is meant for the leader hits. */
+  readonly aim: 'target' | 'literalTarget';
   /** See `BatchesOptions`. */
   readonly awaitsRestarts: boolean;
   /** The client pool records events and must know the current nodes. */
@@ -60,12 +61,28 @@ export class FaultInjection implements DirectedFaults {
   private downNodes: readonly NodeId[] = [];
 
   constructor(options: FaultInjectionOptions) {
-    const { port, requests, profile, timings, schedule, nodes, roles, fronts, membership, leader } = options;
+    const { port, requests, profile, timings, schedule, nodes, roles, fronts, membership, leaders } = options;
     this.options = options;
     this.knownNodes = nodes;
     const timed = schedule.filter((entry) => !isTriggered(entry));
     this.triggered = timed.length < schedule.length ? new TriggeredFaults(schedule) : null;
-    const nemesis = new Nemesis({ nodes, roles, schedule: timed, changesMembers: membership !== null });
+    this.leaderWatch = new LeaderWatch({
+      ...leaders,
+      nodes: () => (fronts.length === 0 ? this.nodes : this.nodes.filter((node) => !fronts.includes(node))),
+      profile,
+      pollMs: timings.leaderPollMs,
+      requests,
+      wantedNs: () => port.atMs(this.nemesis.nextStartMs),
+      // A fault that targets the leader may be waiting for this.
+      onChange: () => port.timers.set('nemesis', port.nowNs),
+    });
+    const nemesis = new Nemesis({
+      nodes,
+      knowledge: this.leaderWatch,
+      roles,
+      schedule: timed,
+      changesMembers: membership !== null,
+    });
     this.nemesis = nemesis;
     this.batches = new Batches({
       port,
@@ -76,16 +93,6 @@ export class FaultInjection implements DirectedFaults {
     });
     const follow = this.follow.bind(this);
     this.members = membership && new MemberChanges({ membership, nemesis, requests, follow });
-    this.leaderWatch = new LeaderWatch({
-      nodes: () => (fronts.length === 0 ? this.nodes : this.nodes.filter((node) => !fronts.includes(node))),
-      profile,
-      pollMs: timings.leaderPollMs,
-      assumed: leader,
-      requests,
-      wantedNs: () => port.atMs(nemesis.nextStartMs),
-      // A fault that targets the leader may be waiting for this.
-      onChange: () => port.timers.set('nemesis', port.nowNs),
-    });
   }
 
   /** The current nodes. */
@@ -101,18 +108,8 @@ export class FaultInjection implements DirectedFaults {
     return this.downNodes;
   }
 
-  /** The last known leader. */
-  get leader(): NodeId | null {
-    return this.leaderWatch.leader;
-  }
-
-  get isLeaderUnreported(): boolean {
-    return this.leaderWatch.isUnreported;
-  }
-
-  /** The target of leader faults. Falls back to the first node if the program does not report a leader. */
   private get leaderTarget(): NodeId | null {
-    return this.leader ?? (this.isLeaderUnreported ? this.nodes[0] : null) ?? null;
+    return this.leaderWatch[this.options.aim];
   }
 
   get active(): Nemesis['active'] {
@@ -134,7 +131,7 @@ export class FaultInjection implements DirectedFaults {
       case 'leader':
         return port.timers.set('leader', this.leaderWatch.poll(port.nowNs));
       case 'members':
-        this.members?.poll(this.nodes, this.leaderWatch.leader, port.nowNs);
+        this.members?.poll(this.nodes, this.leaderWatch.target, port.nowNs);
         return port.timers.set('members', this.members?.nextNs ?? null);
     }
   }
@@ -155,7 +152,6 @@ export class FaultInjection implements DirectedFaults {
 
   /** Called with every event of the history. */
   observe(op: Op): void {
-    this.leaderWatch.observe(op);
     if (this.triggered === null || !isAcknowledgedWrite(op)) return;
     const shortened = this.triggered.onWrite(op.node, this.options.port.elapsedMs());
     for (const { id, endMs } of shortened) this.nemesis.endAt(id, endMs);
@@ -232,6 +228,7 @@ export class FaultInjection implements DirectedFaults {
     for (const event of events) clients.recordNemesis(event, port.nowNs);
     if (actions.length > 0) this.batches.perform(actions);
     this.batches.setFaulty(this.nemesis.hasActive);
+    this.leaderWatch.setCalm(!this.nemesis.hasActive && this.batches.isIdle);
     this.updateClientNodes();
     this.planNemesis();
     this.members?.schedulePoll(port.nowNs);
@@ -253,4 +250,8 @@ export class FaultInjection implements DirectedFaults {
     port.timers.set('nemesis', nextMs === null ? null : port.atMs(nextMs));
     port.timers.set('leader', this.leaderWatch.nextNs);
   }
+}
+
+function isAcknowledgedWrite(op: Op): op is Op & { readonly node: NodeId } {
+  return op.type === 'ok' && op.f !== 'read' && op.f !== 'leader' && op.node !== undefined;
 }

@@ -19,13 +19,14 @@ import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
 import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
-import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
+import type { RunConfig } from '../contract/config.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
 import { faultyPhase } from '../faults/schedule.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
+import { faultPolicyOf } from './faultPolicy.ts';
 import type { Director, Next } from './director.ts';
 import { firstWriteOf } from './firstWrite.ts';
 import { FollowUps, followUpsMs } from './followUps.ts';
@@ -71,7 +72,6 @@ export class Runner implements Run {
     const { config, workload, model, profile = keyValueProfile } = options;
     const { fronts, all, entrances, roles, isProxied } = rosterOf(model, config.options, config.nodes);
     const { port } = this;
-    const { timers } = port;
     const send = port.send.bind(port);
     const requests = new BackgroundRequests(send);
     const claim = model.claim?.(config.options);
@@ -101,8 +101,9 @@ export class Runner implements Run {
       prng: createPrng(config.seed).fork('run'),
       record: (op) => this.recordOperation(op),
       amend: (call, completion, nowNs) => this.director?.amend(call, completion, nowNs) ?? completion,
+      onWrite: (node, isAccepted) => this.faults.leaderWatch.onWrite(node, isAccepted),
       send,
-      setTimer: (thread, atNs) => timers.set(thread, atNs),
+      setTimer: (thread, atNs) => port.timers.set(thread, atNs),
     });
     this.faults = new FaultInjection({
       port,
@@ -115,8 +116,7 @@ export class Runner implements Run {
       fronts,
       // Proxies know only the nodes that existed when they started.
       membership: fronts.length === 0 ? (model.membership ?? null) : null,
-      leader: options.leader,
-      awaitsRestarts: testsReferenceModel(config),
+      ...faultPolicyOf(options),
       clients: this.clients,
       onHealed: () => this.phase === 'heal' && this.recover(),
     });
@@ -129,9 +129,7 @@ export class Runner implements Run {
       requests,
       attemptTimeoutMs,
     });
-    const { clients, faults, settling } = this;
-    const members = all.filter((node) => !fronts.includes(node));
-    this.director = options.lead?.({ port, clients, faults, requests, members, entrances, settling });
+    this.director = this.createDirector(fronts, entrances);
     const { overtimeMs } = options;
     this.overtime =
       overtimeMs === undefined || this.director ? undefined : new Overtime(config, overtimeMs, this.history);
@@ -140,10 +138,15 @@ export class Runner implements Run {
       options.sampling === 'polled' && this.states ? new StatePolls(this.states, requests, port) : undefined;
   }
 
+  private createDirector(fronts: readonly NodeId[], entrances: readonly NodeId[]): Director | undefined {
+    const { port, clients, faults, requests, settling, firstWrite } = this;
+    const members = faults.nodes.filter((node) => !fronts.includes(node));
+    return this.options.lead?.({ port, clients, faults, requests, members, entrances, settling, firstWrite });
+  }
+
   private recordOperation(op: Op): void {
     this.port.record(op);
     this.history.push(op);
-    // A directed test picks the node for each request, so its acknowledgements do not reveal the leader.
     if (this.director === undefined) this.faults.observe(op);
     else this.director.handle(op);
   }
@@ -309,6 +312,7 @@ export class Runner implements Run {
   }
 
   private heal(): void {
+    this.director?.onEnd?.(this.interrupted);
     this.phase = 'heal';
     this.port.timers.set('phase', null);
     this.port.timers.set('generator', null);

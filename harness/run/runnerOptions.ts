@@ -24,8 +24,10 @@ export interface RunnerOptions {
     /** How to change its membership, if that is supported. */
     readonly membership?: MembershipRequests;
   };
-  /** The assumed leader, until a node reports one. */
+  /** The node that the program is told to make its first leader. */
   readonly leader?: NodeId;
+  /** For scenarios without `observesNodes`, whose failures depend on it: faults guess the leader, and wait for restarts. */
+  readonly hasLiteralFaults?: boolean;
   /** Overrides the nodes that clients connect to. */
   readonly entrances?: readonly NodeId[];
   /** The service's API. Defaults to the built-in key–value profile. */

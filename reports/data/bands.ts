@@ -6,7 +6,7 @@
  */
 import type { Op } from '../../harness/contract/event.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
-import { aimInWords } from '../../harness/faults/faultReports.ts';
+import { aimInWords, losesMemory } from '../../harness/faults/faultReports.ts';
 import { visible, visibleJson } from './text.ts';
 
 export interface Band {
@@ -53,10 +53,20 @@ export function bandsOf(history: readonly Op[], endNs: number): Band[] {
       open.set(id, openBand(op, fault));
     } else if (verb === 'stop') close(id, op.timeNs);
     else if (op.f === 'disk-damaged') noteDamage(open, fieldsOf(op.value));
+    else if (op.f === 'node-ready' || op.f === 'node-not-ready') extendCrash(bands, op);
     else if (op.f === 'heal') for (const openId of [...open.keys()]) close(openId, op.timeNs);
   }
   for (const openId of [...open.keys()]) close(openId, endNs);
   return bands.sort((a, b) => a.fromNs - b.fromNs || a.index - b.index);
+}
+
+/** A node is down until its restart has ended, which may be after its fault has. */
+function extendCrash(bands: Band[], { value, timeNs }: Op): void {
+  const { node } = fieldsOf(value);
+  const at = bands.findLastIndex(
+    ({ fault, nodes }) => (fault === heldDown || losesMemory(fault)) && nodes.some((one) => one === node),
+  );
+  if (at >= 0) bands[at] = { ...bands[at]!, toNs: timeNs };
 }
 
 function noteDamage(open: Map<string, OpenBand>, fields: JsonObject): void {

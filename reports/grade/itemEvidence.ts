@@ -13,6 +13,8 @@ export function evidenceLine({ trials }: ItemGrade, { evidence }: GradeWords): s
       .map(({ name }) => evidence.trial(name));
     return names.length === 0 ? [] : [`${evidence[runtime]}: ${names.join(', ')}.`];
   });
+  const setAside = trials.filter(({ isSetAside }) => isSetAside === true).map(({ name }) => name);
+  if (setAside.length > 0) places.push(`${evidence.setAside}: ${setAside.join(', ')}.`);
   const hasInvariants = trials.some(({ invariants = [] }) => invariants.length > 0);
   return [...places, hasInvariants ? evidence.historyAndState : evidence.history].join(' ');
 }

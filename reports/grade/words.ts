@@ -31,7 +31,10 @@ export interface GradeWords {
   readonly facts: Readonly<Record<'release' | 'sandbox' | 'seeds' | 'files' | 'rubric', string>>;
   readonly pure: string;
   readonly evidence: Readonly<
-    Record<Runtime | 'history' | 'historyAndState' | 'repeats' | 'notSimulated' | 'rules', string>
+    Record<
+      Runtime | 'history' | 'historyAndState' | 'repeats' | 'notSimulated' | 'setAside' | 'rules',
+      string
+    >
   > & {
     readonly trial: (name: string) => string;
   };
@@ -100,6 +103,7 @@ const english: GradeWords = {
     historyAndState: "Evidence: the responses to clients, and the nodes' state.",
     repeats:
       'Simulated tests run in virtual time, so they give the same result every time, however busy the machine is.',
+    setAside: 'Not counted, because the situation did not arise',
     notSimulated: 'not simulated',
     rules: '--rules sets the fields of submission.json that the rubric requires.',
     trial: (name) => name,
@@ -170,6 +174,7 @@ const spanish: GradeWords = {
     historyAndState: 'Evidencia: las respuestas a los clientes y el estado de los nodos.',
     repeats:
       'Las pruebas simuladas corren en tiempo virtual, así que siempre dan el mismo resultado, sea cual sea la carga de la máquina.',
+    setAside: 'No se cuenta, porque la situación no llegó a darse',
     notSimulated: 'sin simular',
     rules: '--rules fija los campos de submission.json que exige la rúbrica.',
     trial: (name) => name.replace(/^seed(s?) /, 'semilla$1 '),

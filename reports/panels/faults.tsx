@@ -121,7 +121,10 @@ function FaultRow({
       </td>
       <td>{count(report.injected)}</td>
       <td>{count(report.unavailable)}</td>
-      <td>{count(report.leaderHit)}</td>
+      <td>
+        {count(report.leaderHit)}
+        {report.leaderUnknown !== undefined && ` (${count(report.leaderUnknown)} unknown)`}
+      </td>
       <td>{duration(report.activeMs * 1e6)}</td>
       <td>{measured ? count(during.okPerSecond) : '–'}</td>
       <td>{measured ? percent(during.notOkRatio, 1) : '–'}</td>

@@ -31,6 +31,10 @@ export function gapInSpanish({
       return `${where} nunca ${isOne ? 'respondió' : 'respondieron'}${reason}`;
     case 'no-end':
       return 'el simulador abandonó la ejecución antes de su final';
+    case 'no-situation':
+      return `la situación de la prueba no llegó a darse, así que no demuestra nada${reason}`;
+    case 'no-failover':
+      return `la prueba necesita un nuevo líder, pero en dos intentos la mayoría no atendió ninguna petición sin el anterior${reason}`;
     case 'no-restart':
       return `${where} no ${isOne ? 'pudo' : 'pudieron'} reiniciarse${reason}`;
   }

@@ -4,6 +4,13 @@ import type { Catalog } from './catalog.ts';
 /** Build and start-up failures. */
 const starting: Catalog = [
   ['node {a} listens on port {b} instead of {c}', 'el nodo {a} escucha en el puerto {b} en lugar de {c}'],
+  ['no attempt hit the leader', 'ningún intento alcanzó al líder'],
+  [
+    'an operation that prepares it did not succeed in time',
+    'una operación que la prepara no tuvo éxito a tiempo',
+  ],
+  ['the run ended before the test did', 'la ejecución terminó antes que la prueba'],
+  ['node {a} was not ready within {1} ms', 'el nodo {a} no estuvo listo en {1} ms'],
   ['node {a} did not listen on {b} within {1} ms', 'el nodo {a} no empezó a escuchar en {b} en {1} ms'],
   ['node {a} could not be started: {b}', 'no se pudo arrancar el nodo {a}: {b}'],
   ['{a} could not be started: {b}', 'no se pudo arrancar {a}: {b}'],

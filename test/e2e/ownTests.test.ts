@@ -46,6 +46,23 @@ describe('a user’s own test', () => {
     return file;
   };
 
+  it('lets a restarted node wait for a paused one, for longer than readySeconds', async function () {
+    needsNamespaces(this);
+    const file = write(`readySeconds: 5, faults: ['pause', 'kill'], nodes: {
+      db: { port: 8080, command: () => ['node', '-e', server], env: (node) => ({ HOST: node.address }) },
+      app: { port: 8080, command: () => ['node', '-e', 'http.get(process.env.DB, () => ' + server + ')'],
+        env: (node) => ({ HOST: node.address, DB: node.urlOf('db') }) } },`);
+    const schedule = join(folder(), 'schedule.json');
+    const entries = [
+      { fault: 'pause', atMs: 300, durationMs: 6500, params: { nodes: ['n1'] } },
+      { fault: 'kill', atMs: 500, durationMs: 100, params: { nodes: ['n2'] } },
+    ];
+    writeFileSync(schedule, JSON.stringify(entries));
+    const result = await verify(file, { schedule, timeLimit: 8, rate: 20, out: folder() });
+    const history = readFileSync(join(result.folder, 'history.jsonl'), 'utf8');
+    assert.deepEqual(history.match(/node-(not-)?ready/g), ['node-ready']);
+  });
+
   it('finds the oversell in the inventory example, with a report and a repro command', async function () {
     needsNamespaces(this);
     const line = installProblem(postgresql);

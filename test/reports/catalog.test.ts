@@ -125,7 +125,16 @@ describe('the translation of harness messages', () => {
     });
 
   it('covers every kind of missing evidence, with and without details', () => {
-    const codes = ['no-fault', 'no-success', 'no-final', 'no-write', 'no-response', 'no-restart'] as const;
+    const codes = [
+      'no-fault',
+      'no-success',
+      'no-final',
+      'no-write',
+      'no-response',
+      'no-restart',
+      'no-situation',
+      'no-failover',
+    ] as const;
     const details = {
       operations: ['read'],
       keys: ['k1'],

@@ -1,6 +1,7 @@
 /**
  * Converts trials to points. A violation is final, a vacuous trial earns nothing, and an inconclusive trial withholds
- * the points until it is resolved. The same trials always give the same points.
+ * the points until it is resolved. A test whose situation did not arise is set aside, unless that leaves the item without
+ * evidence. The same trials always give the same points.
  */
 import {
   decidingTrial,
@@ -24,9 +25,10 @@ const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
 export function gradeOfItem(item: RubricItem, trials: readonly GradedTrial[], planned: number): ItemGrade {
   const { points: max, policy = 'all' } = item;
   const held = count(trials, 'held');
-  const inconclusive = count(trials, 'undecided') + count(trials, 'disturbed');
-  const share = shareFor(policy, held, planned);
-  const isWithheld = share !== shareFor(policy, held + inconclusive, planned);
+  const setAside = setAsideIn(trials, planned);
+  const inconclusive = count(trials, 'undecided') + count(trials, 'disturbed') - setAside;
+  const share = shareFor(policy, held, planned, setAside);
+  const isWithheld = share !== shareFor(policy, held + inconclusive, planned, setAside);
   const points = isWithheld ? 0 : roundedDown(max * share);
   const reason = share === 1 ? undefined : decidingTrial(trials, isWithheld);
   return {
@@ -96,10 +98,16 @@ function commonFields({ id, title, points: max, visibility = 'visible', hints }:
 }
 
 /** Returns a fraction rather than points, because an item worth 0 points can still be a prerequisite. */
-function shareFor(policy: Policy, held: number, planned: number): number {
-  if (policy === 'proportional') return held / planned;
-  const needed = policy === 'all' ? planned : policy.atLeast;
+function shareFor(policy: Policy, held: number, planned: number, setAside: number): number {
+  if (policy === 'proportional') return held / (planned - setAside);
+  const needed = Math.max(1, (policy === 'all' ? planned : policy.atLeast) - setAside);
   return held >= needed ? 1 : 0;
+}
+
+/** If no test's situation arose, the trials stay inconclusive, so that no program earns points by avoiding them all. */
+function setAsideIn(trials: readonly GradedTrial[], planned: number): number {
+  const { length } = trials.filter(({ isSetAside }) => isSetAside === true);
+  return length < planned ? length : 0;
 }
 
 /** Rounds down to hundredths, which any gradebook can store. */

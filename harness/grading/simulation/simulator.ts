@@ -129,6 +129,8 @@ export class Simulator {
     }
     this.forget(trial, context);
     const verdict = verdictOfRuns(findings, isBatch);
+    if (findings[0]!.isSetAside === true)
+      return { name: trial.name, ...(await this.store(runs[0]!, findings[0]!, context)) };
     if (verdict.kind === 'failed') {
       const run = runs[verdict.at]!;
       const stored = await this.store(run, findings[verdict.at]!, context);

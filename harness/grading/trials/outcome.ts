@@ -13,6 +13,7 @@ import { decidingVerdicts, standingOf, standingOfGap } from '../../results/stand
 export interface TrialFinding {
   readonly outcome: TrialOutcome;
   readonly isLate?: true;
+  readonly isSetAside?: true;
   readonly brokenInvariant?: string;
   /** Reasons that come from the checkers are in English only. */
   readonly why?: Text;
@@ -115,6 +116,8 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
     case 'undecided': {
       const shortfall = shortfallOf(trial, results, observed);
       if (shortfall !== null) return tooLittle(shortfall);
+      if (results.gaps?.some(({ code }) => code === 'no-situation') === true)
+        return observed.isDisturbed ? disturbed : { outcome: 'undecided', why, isSetAside: true };
       return standing === 'held' ? { outcome: 'held' } : { outcome: 'undecided', why };
     }
   }

@@ -17,6 +17,7 @@ import { finalGap } from './finals.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
 import { restartGap } from './restarts.ts';
 import { silenceGap } from './silentNodes.ts';
+import { situationGap } from './situation.ts';
 import { kindGap, roleGap, stats } from './successes.ts';
 import { writeGap } from './writes.ts';
 
@@ -63,6 +64,7 @@ function gapsOf(
     unsuccessful,
     finalGap(history, events, spec),
     mustRecover ? writeGap(history, events, plan.observers) : undefined,
+    situationGap(events),
     run.inCampaign ? undefined : faultGap(events, run.config.faults),
   ];
   // A system need not restart after a crash that it does not claim to survive, but that still explains other gaps.

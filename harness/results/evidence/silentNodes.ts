@@ -123,6 +123,14 @@ function silentNodes(history: History, events: readonly FaultEvent[]): readonly 
 function faultyPeriods(events: readonly FaultEvent[]): readonly (readonly [from: number, until: number])[] {
   const stops = events.filter((event) => event.kind === 'stop');
   const ends = new Map(stops.map(({ entry, index }) => [entry, index]));
+  // A crash lasts until its node is back.
+  for (const event of events) {
+    if (event.kind !== 'node-ready' && event.kind !== 'node-not-ready') continue;
+    const stop = stops.findLast(
+      ({ index, nodes }) => index < event.index && (nodes?.includes(event.node) ?? true),
+    );
+    if (stop !== undefined) ends.set(stop.entry, event.index);
+  }
   return events
     .filter((event) => event.kind === 'start')
     .map(({ entry, index }) => [index, ends.get(entry) ?? Infinity]);

@@ -132,11 +132,12 @@ describe("a profile's schedule", () => {
       assert(config.schedule.length > 0);
   });
 
-  it('targets the leader only if the program can name it', async () => {
+  it('targets the leader even if only its writes can reveal it', async () => {
     const aimsAtLeader = async (open: Open): Promise<boolean> =>
       JSON.stringify(await entriesOf(open, {})).includes('leader');
     assert.equal(await aimsAtLeader(submitted({})), true);
-    assert.equal(await aimsAtLeader(withoutLeaderRoute), false);
+    assert.equal(await aimsAtLeader(withoutLeaderRoute), true);
+    assert.equal(await aimsAtLeader(selected(broadcast)), false);
   });
 
   it('always drops messages in a challenge, as Maelstrom does', async () => {

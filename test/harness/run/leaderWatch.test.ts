@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { LatencyWindow } from '../../../harness/client/latencyWindow.ts';
-import { LeaderWatch } from '../../../harness/run/leaderWatch.ts';
+import { LeaderWatch, type RouteTrust } from '../../../harness/run/leader/leaderWatch.ts';
 import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import type { Json } from '../../../harness/base/json.ts';
@@ -12,6 +12,7 @@ function watch(
   profile = keyValueProfile,
   assumed?: NodeId,
   wantedNs = Infinity,
+  trust: RouteTrust = 'status',
 ): { leaders: LeaderWatch; cluster: FakeNodes; told: (NodeId | null)[] } {
   const cluster = new FakeNodes();
   const told: (NodeId | null)[] = [];
@@ -20,6 +21,8 @@ function watch(
     profile,
     pollMs: 200,
     assumed,
+    trust,
+    isSampled: false,
     requests: cluster.requests,
     wantedNs: () => wantedNs,
     onChange: () => told.push(leaders.leader),
@@ -31,25 +34,67 @@ function response(body: Json): { kind: 'answer'; status: number; body: Json } {
   return { kind: 'answer', status: 200, body };
 }
 
+/**
+ * `+2` and `-2`: n2 accepts or refuses a write. `=x`: the route names x. `L2`: the state of n2 says that it leads.
+ * `(` and `)`: a fault starts and ends. `!`: it hits the leader.
+ */
+function after(events: string): LeaderWatch {
+  const { leaders, cluster } = watch(keyValueProfile, undefined, Infinity, 'hint');
+  for (const [at, event] of events.split(' ').entries()) {
+    const kind = event[0];
+    const rest = event.slice(1);
+    if (kind === '+' || kind === '-') leaders.onWrite(nodeId(Number(rest)), kind === '+');
+    else if (kind === 'L') leaders.onSample(nodeId(Number(rest)), { role: 'leader', term: at });
+    else if (kind === '!') leaders.onLeaderHit();
+    else if (kind === '=') {
+      leaders.poll(0);
+      cluster.requests.onOutcome(cluster.asked.length - 1, response({ leader: rest }));
+    } else leaders.setCalm(kind === ')');
+  }
+  return leaders;
+}
+
 describe('the leader watch', () => {
-  it('replaces the assumed leader with the only node that acknowledges writes', () => {
-    const leaderAfter = (writers: readonly number[]): NodeId | null => {
-      const { leaders } = watch(keyValueProfile, nodeId(1));
-      const op = { index: 0, timeNs: 0, process: 0, type: 'ok', value: 1 } as const;
-      for (const writer of writers) {
-        leaders.observe({ ...op, f: 'read', node: nodeId(2) });
-        leaders.observe({ ...op, f: 'write', node: nodeId(writer) });
-      }
-      return leaders.leader;
-    };
-    assert.equal(leaderAfter([3, 3, 3, 3, 3, 3, 3, 3]), 'n3');
-    assert.equal(leaderAfter([3]), 'n1');
-    assert.equal(leaderAfter([3, 3]), 'n3');
-    assert.equal(
-      leaderAfter([3, 3, 2, 3, 3, 3, 3, 3, 3, 3, 3]),
-      'n1',
-      'followers that forward also acknowledge',
-    );
+  const cases = [
+    ['the only node that accepts writes', '-1 -2 +3 +3', 'n3 writes n3'],
+    ['one acknowledgement', '-1 -2 +3', 'null unknown n3'],
+    ['a node that was never asked', '-1 +3 +3 +3', 'null unknown n3'],
+    ['refusals during an election', '-1 -2 -3 +3 +3', 'null unknown n3'],
+    ['refusals during a fault', '+3 ( -1 -2 +3 ) +3', 'null unknown n3'],
+    ['followers that forward', '+3 +2 +3 -1 -2 +3 +3', 'null unknown n1'],
+    ['a leader that was hit', '-1 -2 +3 +3 ( !', 'null unknown n3'],
+    ['a failover and its reversal', '-1 -2 +3 +3 ( ! +2 ) +2 -2 +3', 'n3 writes n3'],
+    ['a route alone', '=2', 'null unknown n2'],
+    ['a route that writes confirm', '=2 -1 -3 +2 +2', 'n2 route n2'],
+    ['a route that counts from 0', '=2 -1 -2 +3 +3', 'n3 route n3'],
+    ['a route that counts from 0 and has news', '=2 -1 -2 +3 +3 =1', 'null unknown n2'],
+    ['a route that gives addresses', '=a:7 -1 -2 +3 +3 =b:7 -3 +1 =a:7', 'null unknown n3'],
+    ['a route that lies', '=3 -2 -3 +1 +1', 'n1 writes n1'],
+    ['a route that never changes', '=1 -2 -3 +1 +1 ( ! +3', 'n3 writes n3'],
+    ['state, with followers that forward', 'L2 +1 +3 +1 +1 +1', 'n2 state n2'],
+    ['state, and a deposed leader that acknowledges', '-1 -2 +3 +3 ( L2 +3 +3 +3', 'n2 state n2'],
+    ['state that lies', 'L1 -1 -2 +3 +3 +3', 'n3 writes n3'],
+  ] as const;
+  for (const [name, events, expected] of cases)
+    it(`gives the leader, its source and the target for ${name}`, () => {
+      const { leader, source, target } = after(events);
+      assert.equal(`${leader} ${source} ${target}`, expected);
+    });
+
+  it('aims at each node in turn while the leader is unknown, and most often at a hint', () => {
+    const targets = (leaders: LeaderWatch): string =>
+      Array.from({ length: 4 }, () => {
+        const { target } = leaders;
+        leaders.onGuess();
+        return target;
+      }).join(' ');
+    assert.equal(targets(after('+1 +2 +1')), 'n1 n2 n3 n1');
+    assert.equal(targets(after('=2 +1 +2 +1')), 'n2 n1 n2 n3');
+  });
+
+  it('keeps the targets of older scenarios: the route taken literally, or else the first node', () => {
+    assert.equal(after('=2 -1 -2 +3 +3').literalTarget, 'n2');
+    assert.equal(after('=a:7 -1 -2 +3 +3').literalTarget, 'n1');
   });
 
   it('trusts the highest term, and counts changes and elections', () => {
@@ -68,12 +113,12 @@ describe('the leader watch', () => {
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes, leaders.elections], ['n3', 5, 1, 3]);
   });
 
-  it('uses the assumed leader until a node reports one, which does not count as a change', () => {
+  it('aims at the assumed leader until a node reports one, which does not count as a change', () => {
     const [n1] = nodes;
     const { leaders, cluster, told } = watch(keyValueProfile, n1);
     leaders.poll(0);
     cluster.requests.onOutcome(0, { kind: 'answer', status: 404, body: undefined });
-    assert.deepEqual([leaders.leader, leaders.term, leaders.changes], ['n1', null, 0]);
+    assert.deepEqual([leaders.leader, leaders.target, leaders.term, leaders.changes], [null, 'n1', null, 0]);
     cluster.requests.onOutcome(1, response({ leader: 'n2', term: 1 }));
     assert.deepEqual([leaders.leader, leaders.term, leaders.changes], ['n2', 1, 0]);
     assert.deepEqual(told, ['n2'], 'the listener is notified');
@@ -109,9 +154,9 @@ describe('the leader watch', () => {
     leaders.poll(0);
     cluster.requests.onOutcome(0, { kind: 'answer', status: 503, body: undefined });
     cluster.requests.onOutcome(1, response({ leader: null, term: 1 }));
-    assert.equal(leaders.isUnreported, false, 'there is no leader yet');
+    assert.equal(leaders.awaitsReport, true, 'there is no leader yet');
     cluster.requests.onOutcome(2, { kind: 'answer', status: 404, body: undefined });
-    assert.equal(leaders.isUnreported, true);
+    assert.equal(leaders.awaitsReport, false);
     assert.deepEqual(told, [null]);
   });
 

@@ -329,3 +329,51 @@ describe('the view of a run', () => {
     assert.notEqual(last.leader, null);
   });
 });
+
+describe('a slow restart', () => {
+  const on = (id: number, fault: string, node: string, atMs: number, durationMs: number) => {
+    return { id, fault, atMs, durationMs, params: { nodes: [node] }, seed: '' };
+  };
+  // The pause is longer than a restart may take.
+  const schedule = [on(0, 'pause', 'n1', 1000, 7000), on(1, 'kill', 'n2', 1200, 300)];
+  const system = { name: 'toy', version: null, claim: { guarantees: [], because: '' } };
+  const needsOthers = { isReady: ({ paused }: ToyRuntime) => paused.size === 0 };
+  /** The events after the first two faults have started, each with its whole second. */
+  const eventsOf = (toy: Partial<ToyOptions>, more: typeof schedule = []): string =>
+    drive(configOf({ system, rate: 20, schedule: [...schedule, ...more] }), toy)
+      .history.filter(({ process, f }) => process === 'nemesis' && f !== 'recovery-write')
+      .slice(2)
+      .map(({ f, timeNs }) => `${f} ${Math.floor(timeNs / 1e9)}`)
+      .join(', ');
+
+  it('does not delay the end of the fault that it waits for, and is not timed meanwhile', () => {
+    assert.match(
+      eventsOf(needsOthers),
+      /^stop-kill 1, (stop-pause 8, node-ready 8|node-ready 8, stop-pause 8), heal 10$/,
+    );
+  });
+
+  it('lets faults hit other nodes, and one fault wait for its own', () => {
+    const more = [
+      on(2, 'pause', 'n3', 2000, 100),
+      on(3, 'kill', 'n2', 3000, 100),
+      on(4, 'kill', 'n2', 4000, 100),
+    ];
+    assert.match(
+      eventsOf(needsOthers, more),
+      /^stop-kill 1, start-pause 2, stop-pause 2, unavailable-kill 4, .*node-ready 8, .*start-kill 8, stop-kill 8, heal 10$/,
+    );
+  });
+
+  it('fails once it has had its time without faults, and is tried again before the cluster counts as healed', () => {
+    assert.equal(
+      eventsOf({ isReady: ({ nowNs }) => nowNs > 13.1e9 }),
+      'stop-kill 1, stop-pause 8, node-not-ready 13, heal 13',
+    );
+  });
+
+  it('does not keep an interrupted run from ending', () => {
+    const reports = [{ atMs: 3000, report: { kind: 'interrupt' } }] as const;
+    assert.match(eventsOf({ isReady: () => false, reports }), /^stop-kill 1, stop-pause 3, .*heal 11$/);
+  });
+});

@@ -33,6 +33,8 @@ export interface ToyOptions {
   readonly lostResponses?: number;
   /** Disables deduplication: a request is applied every time it arrives. */
   readonly forgetsRequestIds?: boolean;
+  /** A restart completes only once this holds. */
+  readonly isReady?: (world: ToyRuntime) => boolean;
   /** Additional reports to deliver at the given times. */
   readonly reports?: readonly { readonly atMs: number; readonly report: Report }[];
 }
@@ -92,6 +94,7 @@ export class ToyRuntime {
   private execute(command: Command): void {
     switch (command.kind) {
       case 'ready-clock':
+        return;
       case 'traps':
       case 'breakpoint':
         throw new Error('this runtime cannot watch messages');
@@ -104,9 +107,7 @@ export class ToyRuntime {
       case 'perform':
         for (const action of command.actions) this.perform(action);
         if (!this.performs) return;
-        this.after(1 + 20 * this.prng.next(), () => {
-          this.deliver({ kind: 'performed', id: command.id, problems: [] });
-        });
+        this.after(1 + 20 * this.prng.next(), () => this.complete(command));
         return;
       case 'wake': {
         const wake = ++this.wake;
@@ -118,6 +119,12 @@ export class ToyRuntime {
       case 'finish':
         this.finished = true;
     }
+  }
+
+  private complete(command: Extract<Command, { kind: 'perform' }>): void {
+    if (command.actions.some(({ kind }) => kind === 'start') && this.options.isReady?.(this) === false)
+      this.after(10, () => this.complete(command));
+    else this.deliver({ kind: 'performed', id: command.id, problems: [] });
   }
 
   private send({ id, node, request, timeoutMs }: Extract<Command, { kind: 'send' }>): void {
@@ -220,8 +227,11 @@ export class ToyRuntime {
         this.paused.delete(action.node);
         return;
       case 'start':
-        // If actions are never reported as performed, healing may start a node that is already up.
-        assert(this.down.delete(action.node) || !this.performs, `${action.node} is started, but it is up`);
+        // If an action is not reported in time, healing may start a node that is already up.
+        assert(
+          this.down.delete(action.node) || !this.performs || this.options.isReady,
+          `${action.node} is started, but it is up`,
+        );
         return;
       case 'pause':
         assert(!this.down.has(action.node), `${action.node} is paused, but it is down`);

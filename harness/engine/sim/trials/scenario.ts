@@ -28,6 +28,8 @@ export interface Scenario {
   readonly operations: readonly ScriptedOperation[] | null;
   readonly rate: number | null;
   readonly hasFinalReads: boolean;
+  /** Whether faults aim at the observed leader and end during restarts. Absent in scenarios from before they did. */
+  readonly observesNodes?: boolean;
   /** If true, only faults lose, duplicate or reorder messages. */
   readonly hasQuietNetwork: boolean;
   /** What a person did in the playground. They replace the schedule and the operations. */
@@ -65,6 +67,7 @@ export function recordSeed<Model extends System>(
       operations: workload.isAdaptive ? null : scriptOf(history),
       rate: workload.isAdaptive ? config.rate : null,
       hasFinalReads: true,
+      observesNodes: true,
       hasQuietNetwork: false,
     }),
   };
@@ -101,6 +104,7 @@ export function planScenario<Model extends System>(
     personality: scenario.hasQuietNetwork
       ? { ...personality, network: { ...personality.network, ...quietNetwork } }
       : personality,
+    hasLiteralFaults: scenario.observesNodes !== true,
     prng: timing === 0 ? prng : prng.fork(`timing-${timing}`),
   };
 }

@@ -13,7 +13,7 @@ import type { Trace } from '../../../runtime/sim/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
 import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
-import { hiddenReplicaWarnings } from '../../../faults/faultReports.ts';
+import { hiddenReplicaWarnings, unknownLeaderWarnings } from '../../../faults/faultReports.ts';
 import type { Recorded } from '../../../contract/recorded.ts';
 import { judge, type JudgedPlan } from '../../../results/judge.ts';
 import { decidingVerdicts, standingOf } from '../../../results/standing.ts';
@@ -93,7 +93,14 @@ export function judgeTrial(plan: JudgedPlan, recorded: Recorded): Results {
 /** Condenses a run and its results to what a tally needs. */
 export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTrial(plan, simulated)): Trial {
   const { history, hash, probes, sampled } = simulated;
-  const caveats = [...faultEventsIn(history).flatMap(hiddenReplicaWarnings), ...(sampled?.warnings ?? [])];
+  const events = faultEventsIn(history);
+  // A directed test that is not about the leader need not know it.
+  const aims = plan.config.test === undefined ? events : events.filter(({ kind }) => kind !== 'start');
+  const caveats = [
+    ...events.flatMap(hiddenReplicaWarnings),
+    ...unknownLeaderWarnings(aims),
+    ...(sampled?.warnings ?? []),
+  ];
   return {
     seed: plan.config.seed,
     profile: plan.simProfile.name,

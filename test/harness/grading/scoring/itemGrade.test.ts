@@ -61,6 +61,28 @@ describe('the points of an item', () => {
     assert.equal(graded('all', 'held', 'held'), '10 passed');
   });
 
+  it('do not depend on a test whose situation did not arise, unless there is no other evidence', () => {
+    const aside = { ...trialsOf('undecided')[0]!, isSetAside: true } as const;
+    const cases: readonly (readonly [Policy, readonly TrialOutcome[], string])[] = [
+      ['all', ['held'], '10 passed'],
+      ['all', ['violated'], '0 failed'],
+      ['all', ['held', 'undecided'], '0 withheld'],
+      ['all', [], '0 withheld'],
+      ['proportional', ['held', 'violated'], '5 failed'],
+      ['proportional', [], '0 withheld'],
+      [{ atLeast: 2 }, ['held'], '10 passed'],
+      [{ atLeast: 1 }, ['violated'], '0 failed'],
+    ];
+    for (const [policy, others, expected] of cases) {
+      const { points, status } = gradeOfItem(
+        item(policy),
+        [aside, ...trialsOf(...others)],
+        others.length + 1,
+      );
+      assert.equal(`${points} ${status}`, expected, JSON.stringify([policy, others]));
+    }
+  });
+
   it('are lost after one violation, even if other trials are inconclusive', () => {
     assert.equal(graded('all', 'held', 'violated'), '0 failed: violated');
     assert.equal(graded('all', 'undecided', 'violated'), '0 failed: violated');

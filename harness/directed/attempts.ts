@@ -1,0 +1,204 @@
+/**
+ * Plays a directed test until its situation has arisen. With a known leader, once is usually enough. Otherwise a test
+ * that aims at the leader is played with each node as node 1. All attempts share one run, each on keys of its own, so
+ * one command repeats them and a violation in any of them counts. If the situation never arises, the history says so.
+ */
+import type { NodeId } from '../base/ids.ts';
+import { expectedEvent } from '../checkers/expectations.ts';
+import type { Op } from '../contract/event.ts';
+import type { SituationCause } from '../contract/faultEvent.ts';
+import type { BreakpointReport } from '../contract/runtime.ts';
+import type { Completion } from '../generator/interpreter.ts';
+import type { DirectedRun, Director, Next } from '../run/director.ts';
+import { faultsIn, type DirectedTest } from './directedTest.ts';
+import { LateReads } from './lateReads.ts';
+import { surveyLeader, type Probe } from './leaderSurvey.ts';
+import { failoverTimeoutMs, Script, type Leadership } from './script.ts';
+import { aimOf, Situation, type Aim, type AttemptEnd } from './situation.ts';
+import { waitUntil, type Waits } from './waits.ts';
+
+export interface AttemptsOptions {
+  readonly leadership: Leadership;
+  /** The node that the program is told to make its first leader. */
+  readonly assumed: NodeId | undefined;
+  /** A write that no workload reads, if clients may send it to any node. */
+  readonly probe: Probe | undefined;
+  /** Whether preparatory, closing and final reads wait for the last write to appear. */
+  readonly waitsForWrites: boolean;
+}
+
+/** A program has already accepted a write, so one that reports its leader does so within this time. */
+const reportMs = 2000;
+/** Leadership may move between attempts, so one turn for each node can miss it. */
+const turnsMax = 3;
+/** One stall may be a run of split votes. */
+const stallsMax = 2;
+/** Time for a node that rejoins with a higher term to depose the leader. */
+const rejoinMs = 500;
+
+export class Attempts implements Director {
+  readonly readsAll: true | undefined;
+  private readonly test: DirectedTest;
+  private readonly run: DirectedRun;
+  private readonly options: AttemptsOptions;
+  private readonly aim: Aim;
+  private readonly lateReads: LateReads | null;
+  private readonly waits: Waits = this.playAll();
+  private readonly notes = new Set<string>();
+  private readonly ends: AttemptEnd[] = [];
+  /** The nodes that have had their turn as node 1. */
+  private readonly tried = new Set<NodeId>();
+  private script: Script | undefined;
+  private isSettled = false;
+  /** An attempt has shown that a supposed leader did not lead. */
+  private isMisled = false;
+
+  constructor(test: DirectedTest, run: DirectedRun, options: AttemptsOptions) {
+    this.test = test;
+    this.run = run;
+    this.options = options;
+    this.readsAll = test.readsAll;
+    this.aim = options.leadership === 'observed' ? aimOf(test) : 'nobody';
+    this.lateReads = options.waitsForWrites ? new LateReads() : null;
+  }
+
+  get warnings(): readonly string[] {
+    return [...this.notes];
+  }
+
+  dispatch(): Next {
+    return this.waits.next().value ?? 'done';
+  }
+
+  handle(op: Op): void {
+    this.script?.handle(op);
+  }
+
+  amend(invocation: Op, completion: Completion, nowNs: number): Completion {
+    return this.script?.amend(invocation, completion, nowNs) ?? completion;
+  }
+
+  onBreakpoint(report: BreakpointReport): void {
+    this.script?.onBreakpoint(report);
+  }
+
+  onEnd(isInterrupted: boolean): void {
+    const { clients, port } = this.run;
+    // A refusal is excused only by an attempt that worked.
+    const refused = this.ends.find((end) => end.kind === 'refused');
+    if (refused !== undefined && this.count('played') === 0 && !isInterrupted)
+      clients.recordNemesis(expectedEvent(refused.expected), port.nowNs);
+    if (!this.isSettled)
+      clients.recordNemesis({ f: 'no-situation', value: { cause: this.cause } }, port.nowNs);
+  }
+
+  private get cause(): SituationCause {
+    const stalls = this.ends.filter((end) => end.kind === 'stalled');
+    if (stalls.length >= stallsMax)
+      return stalls.every(({ isFailover }) => isFailover) ? 'no-failover' : 'stalled';
+    return this.ends.length >= this.attemptsMax ? 'missed' : 'unfinished';
+  }
+
+  private get attemptsMax(): number {
+    return turnsMax * this.run.members.length;
+  }
+
+  private count(kind: AttemptEnd['kind']): number {
+    return this.ends.filter((end) => end.kind === kind).length;
+  }
+
+  private *playAll(): Waits {
+    const { port, faults } = this.run;
+    const { leadership } = this.options;
+    if (leadership !== 'none') {
+      const endNs = port.atMs(leadership === 'reported' ? failoverTimeoutMs : reportMs);
+      yield* waitUntil(port, () => !faults.leaderWatch.awaitsReport, endNs);
+    }
+    for (;;) {
+      const candidate = yield* this.choose();
+      this.isSettled = this.settles(yield* this.play(candidate), candidate);
+      if (this.isSettled || this.count('stalled') >= stallsMax || this.ends.length >= this.attemptsMax)
+        return;
+      yield* this.restore();
+    }
+  }
+
+  /** The node that the next attempt tries first as node 1. */
+  private *choose(): Waits<NodeId> {
+    const { run, aim, tried } = this;
+    const { leadership, assumed, probe } = this.options;
+    const { leaderWatch } = run.faults;
+    const isFirst = this.ends.length === 0;
+    if (leadership === 'none') return run.members[0]!;
+    // A follower of a fixed leader may take a write for itself, which only a test aimed at the leader has to risk.
+    const needsLeader = aim === 'leader' || (aim === 'follower' && assumed === undefined);
+    const isSurveyed = probe !== undefined && (!isFirst || (needsLeader && leaderWatch.leader === null));
+    const winners = isSurveyed ? yield* surveyLeader(run, probe, isFirst ? 0 : failoverTimeoutMs) : [];
+    const { leader, reported } = leaderWatch;
+    if (leader !== null && !this.isMisled) return leader;
+    if (isFirst && assumed !== undefined) return reported ?? assumed;
+    const untried = run.members.filter((node) => !tried.has(node));
+    // The route outweighs the luck of one round, but not a clear result.
+    const votes = (node: NodeId): number =>
+      winners.filter((winner) => winner === node).length + (node === reported ? 1.5 : 0);
+    if (untried.length > 0) return untried.toSorted((a, b) => votes(b) - votes(a))[0]!;
+    return run.members[this.ends.length % run.members.length]!;
+  }
+
+  private *play(candidate: NodeId): Waits<Situation> {
+    const { run, test, ends, lateReads } = this;
+    const situation = new Situation(
+      run,
+      this.aim !== 'nobody' && this.count('refused') + 1 < run.members.length,
+    );
+    const script = new Script(test.steps, run, {
+      leadership: this.options.leadership,
+      candidate,
+      keySuffix: ends.length === 0 ? '' : `-try${ends.length + 1}`,
+      lateReads,
+      situation,
+      warn: (warning) => this.notes.add(warning),
+    });
+    this.script = script;
+    for (;;) {
+      const next = script.dispatch(run.port.nowNs);
+      if (next === 'done') return situation;
+      yield next;
+    }
+  }
+
+  /** Takes note of an attempt. Returns whether the history now shows what the test is about. */
+  private settles({ end: observed, aimed }: Situation, candidate: NodeId): boolean {
+    const { aim, tried, run } = this;
+    const end: AttemptEnd = observed.kind === 'missed' && aim !== 'leader' ? { kind: 'played' } : observed;
+    this.ends.push(end);
+    if (end.kind === 'unmet') return true;
+    if (end.kind === 'stalled') return false;
+    // A candidate that let another node serve the first operation was not the leader.
+    tried.add(candidate).add(aimed?.node ?? candidate);
+    if (aim !== 'leader') return end.kind === 'played';
+    const isKnown = aimed?.isKnown === true;
+    this.isMisled ||= isKnown && end.kind === 'missed';
+    if (isKnown && !this.isMisled) return end.kind === 'played';
+    if (run.members.some((node) => !tried.has(node))) return false;
+    if (this.count('played') === 0) return false;
+    run.clients.recordNemesis(
+      { f: 'each-node-tried', value: { attempts: this.ends.length } },
+      run.port.nowNs,
+    );
+    return true;
+  }
+
+  /** Ends what an attempt has left in place. */
+  private *restore(): Waits {
+    const { port, faults, clients } = this.run;
+    port.clearBreakpoint();
+    for (const fault of faultsIn(this.test)) {
+      faults.stop(fault);
+      yield* waitUntil(port, () => !faults.isBusy);
+    }
+    while (port.nowNs < faults.restartsDueNs) yield { untilNs: faults.restartsDueNs };
+    yield* waitUntil(port, () => clients.busy === 0);
+    yield* waitUntil(port, () => false, port.inMs(rejoinMs));
+  }
+}

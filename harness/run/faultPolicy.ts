@@ -1,0 +1,22 @@
+/** How far a run's faults can rely on the system under test. */
+import { testsReferenceModel } from '../contract/config.ts';
+import type { FaultInjectionOptions } from './faultInjection.ts';
+import type { RouteTrust } from './leader/leaderWatch.ts';
+import type { RunnerOptions } from './runnerOptions.ts';
+
+export function faultPolicyOf(
+  options: RunnerOptions,
+): Pick<FaultInjectionOptions, 'leaders' | 'aim' | 'awaitsRestarts'> {
+  const { config, state, sampling, leader, hasLiteralFaults = false } = options;
+  const isSampled = state?.raft !== undefined && sampling !== undefined;
+  return {
+    leaders: { trust: trustOf(options), isSampled, assumed: leader },
+    aim: hasLiteralFaults ? 'literalTarget' : 'target',
+    awaitsRestarts: hasLiteralFaults || testsReferenceModel(config),
+  };
+}
+
+function trustOf({ config, model }: RunnerOptions): RouteTrust {
+  if (model.leaderless === true || testsReferenceModel(config)) return 'certain';
+  return config.submission === undefined ? 'status' : 'hint';
+}

@@ -1,0 +1,259 @@
+/**
+ * Knows who leads, and how it knows:
+ * - `state`: the nodes' roles in samples of their state, or the status of a reference model, a database or a user's test.
+ *   The highest term wins.
+ * - `writes`: it is the only node that accepts writes. That overrules a state which keeps saying otherwise.
+ * - `route`: the same, and the program's leader route agrees. By itself, that route is only a hint.
+ *
+ * Otherwise the leader is unknown. Faults then aim at a guess, which is never reported as a fact. The route is polled
+ * periodically for display, and shortly before each fault. Polls are not part of the history.
+ */
+import type { NodeId } from '../../base/ids.ts';
+import { fieldsOf } from '../../base/json.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { LeaderSource } from '../../contract/faultEvent.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
+import type { RaftState } from '../../contract/trace.ts';
+import type { BackgroundRequests } from '../backgroundRequests.ts';
+import { nodeNamed, RouteHint } from './routeHint.ts';
+import { Writers } from './writers.ts';
+
+/**
+ * How far the leader route is believed.
+ * - `certain`: writes are not examined, because the nodes are Ordeal's own or have no leader.
+ * - `status`: the tester wrote it, so it counts as state.
+ * - `hint`: it is part of the program under test.
+ */
+export type RouteTrust = 'certain' | 'status' | 'hint';
+
+export interface LeaderWatchOptions {
+  /** The current nodes. */
+  readonly nodes: () => readonly NodeId[];
+  readonly profile: ApiProfile;
+  /** The polling interval when no fault needs the leader. */
+  readonly pollMs: number;
+  readonly trust: RouteTrust;
+  /** Whether `onSample` will be called. */
+  readonly isSampled: boolean;
+  /** The node that the program is told to make its first leader. */
+  readonly assumed?: NodeId | undefined;
+  readonly requests: BackgroundRequests;
+  /** When the leader is next needed: in the past if a fault is waiting, and infinite if it is not needed. */
+  readonly wantedNs: () => number;
+  /** Called when the target changes. */
+  readonly onChange?: () => void;
+}
+
+const pollTimeoutMs = 1000;
+/** Poll this long before the leader is needed: responses take time to arrive, but also go stale. */
+const aheadMs = 40;
+/** Statuses that mean the route does not exist. */
+const noRouteStatuses: readonly number[] = [404, 405, 501];
+/** The polling interval while a fault is waiting for a leader. */
+const urgentPollMs = 60;
+/** State may lag behind a new leader's first acknowledgement, but is wrong after this many. */
+const contradictionsMax = 2;
+
+export class LeaderWatch {
+  /** The number of reported leader changes, and of reported terms with a leader. */
+  changes = 0;
+  elections = 0;
+  private readonly options: LeaderWatchOptions;
+  private readonly writers: Writers;
+  private readonly route: RouteHint;
+  /** The leader according to the state, and its term. */
+  private stated: NodeId | null = null;
+  private statedTerm: number | null = null;
+  /** The stated leader has since shown another role in its term. */
+  private isDisowned = false;
+  /** The writes that another node has accepted since, as the only writer and without faults. */
+  private contradictions = 0;
+  private polledNs = -Infinity;
+  /** The samples of the nodes' state include their roles. */
+  private hasRoles = false;
+  private lacksRoute = false;
+  private isCalm = true;
+  /** The number of faults that were aimed at a guess. */
+  private guesses = 0;
+  private announced: NodeId | null;
+
+  constructor(options: LeaderWatchOptions) {
+    this.options = options;
+    this.writers = new Writers(options.nodes, options.profile.writesAtFirst === true);
+    this.route = new RouteHint(options.nodes);
+    this.announced = this.target;
+  }
+
+  /** Null if the leader is unknown. */
+  get leader(): NodeId | null {
+    return this.believed ?? this.writers.sole;
+  }
+
+  get source(): LeaderSource {
+    if (this.believed !== null || this.options.trust === 'certain') return 'state';
+    if (this.writers.sole === null) return 'unknown';
+    return this.route.isConfirmed === true ? 'route' : 'writes';
+  }
+
+  get term(): number | null {
+    if (this.source === 'state') return this.statedTerm;
+    return this.source === 'route' ? this.route.term : null;
+  }
+
+  /** The node that the state or the route names, unless writes contradict it. */
+  get reported(): NodeId | null {
+    return this.believed ?? this.route.node;
+  }
+
+  /** Whether the nodes have yet to name their first leader, and may still do so. */
+  get awaitsReport(): boolean {
+    const { profile, isSampled, trust } = this.options;
+    if (this.stated !== null) return false;
+    if (isSampled && trust === 'hint') return true;
+    return this.hasRoles || (profile.leader !== undefined && !this.lacksRoute && this.route.name === null);
+  }
+
+  /** The node at which to aim a fault that is meant for the leader; null if the fault should wait. */
+  get target(): NodeId | null {
+    const { nodes, assumed, trust } = this.options;
+    const { last, isShared } = this.writers;
+    const likely = this.leader ?? (isShared ? null : this.route.node);
+    if (likely !== null || trust === 'certain') return likely;
+    if (last !== null && !isShared) return last;
+    if (last === null && this.awaitsReport) return assumed ?? null;
+    // A hint that no write can confirm gets every second fault. The other nodes take turns.
+    const hint = this.route.node ?? assumed;
+    if (hint !== undefined && this.guesses % 2 === 0) return hint;
+    const others = nodes().filter((node) => node !== hint);
+    return others[(hint === undefined ? this.guesses : this.guesses >> 1) % others.length] ?? hint ?? null;
+  }
+
+  /** The node that `leader` means in a scenario without `observesNodes`: the route taken literally, or else the first node. */
+  get literalTarget(): NodeId | null {
+    const { nodes, assumed } = this.options;
+    const { writers, route } = this;
+    const named = this.stated ?? nodeNamed(route.name ?? '', nodes());
+    if (named !== null) return named;
+    if (assumed !== undefined) return writers.isShared ? assumed : (writers.first ?? assumed);
+    return !this.hasRoles && (this.lacksRoute || route.name !== null) ? nodes()[0]! : null;
+  }
+
+  private get believed(): NodeId | null {
+    return this.contradictions < contradictionsMax ? this.stated : null;
+  }
+
+  /**
+   * Polls every node that has no poll in flight. Returns the time of the next poll, or null if there is no leader
+   * route.
+   */
+  poll(nowNs: number): number | null {
+    const { nodes, profile, requests } = this.options;
+    const { leader: request } = profile;
+    if (request === undefined || (this.hasRoles && this.lacksRoute)) return null;
+    this.polledNs = nowNs;
+    const onOutcome = this.onPollOutcome.bind(this);
+    for (const node of nodes())
+      requests.request(
+        { purpose: `leader ${node}`, node, request, timeoutMs: pollTimeoutMs, onOutcome },
+        nowNs,
+      );
+    return this.nextNs;
+  }
+
+  /** The time of the next poll, which comes early if the leader is needed now or soon. */
+  get nextNs(): number | null {
+    const { profile, pollMs, wantedNs } = this.options;
+    if (profile.leader === undefined || (this.hasRoles && this.lacksRoute)) return null;
+    const wantedPollNs = Math.max(this.polledNs + urgentPollMs * 1e6, wantedNs() - aheadMs * 1e6);
+    return Math.min(this.polledNs + pollMs * 1e6, wantedPollNs);
+  }
+
+  /** Receives the outcome of one attempt to write. */
+  onWrite(node: NodeId, isAccepted: boolean): void {
+    const { writers, isCalm, options } = this;
+    // A proxy does not tell which node served a request.
+    if (options.trust === 'certain' || !options.nodes().includes(node)) return;
+    if (isAccepted) writers.onAccepted(node, isCalm);
+    else writers.onRefused(node, isCalm);
+    if (writers.sole === node) {
+      this.route.compare(node, isCalm);
+      if (node === this.stated) this.contradictions = 0;
+      // During a fault, a deposed leader may still acknowledge writes.
+      else if (isCalm) this.contradictions++;
+    }
+    this.announce();
+  }
+
+  setCalm(isCalm: boolean): void {
+    this.isCalm = isCalm;
+    if (!isCalm) this.writers.onFault();
+  }
+
+  /** A fault has hit the leader, which may therefore be replaced. */
+  onLeaderHit(): void {
+    this.writers.doubt();
+  }
+
+  /** A fault was aimed at `target` while the leader was unknown. */
+  onGuess(): void {
+    this.guesses++;
+  }
+
+  onSample(node: NodeId, { role, term }: RaftState): void {
+    if (role === undefined) return;
+    this.hasRoles = true;
+    if (role === 'leader') this.claim(node, term);
+    // A sample from the middle of an update can show the old leader in the new term.
+    else if (node === this.stated && term === this.statedTerm) this.isDisowned = true;
+  }
+
+  private onPollOutcome(outcome: WireOutcome): void {
+    if (outcome.kind !== 'answer') return;
+    const { nodes, trust } = this.options;
+    const { leader, term: given } = outcome.status === 200 ? fieldsOf(outcome.body) : {};
+    const term = typeof given === 'number' ? given : undefined;
+    // Programs also say "no leader" with -1 or an empty string.
+    const name = typeof leader === 'string' || (typeof leader === 'number' && leader >= 0) ? `${leader}` : '';
+    const node = nodeNamed(name, nodes());
+    if (node === null)
+      this.lacksRoute ||=
+        noRouteStatuses.includes(outcome.status) || (outcome.status === 200 && leader !== null);
+    if (trust === 'hint' && name !== '') this.hint(name, term);
+    else if (node !== null) this.claim(node, term);
+    this.announce();
+  }
+
+  private hint(name: string, term: number | undefined): void {
+    const { route, writers } = this;
+    const { name: before, isConfirmed } = route;
+    if (!route.onResponse(name, term)) return;
+    const isChange = before !== null && before !== name;
+    // A route that was right so far knows of a new leader before any write does.
+    if (isChange && isConfirmed === true) writers.doubt();
+    if (this.stated !== null) return;
+    this.elections++;
+    if (isChange && term !== undefined) this.changes++;
+  }
+
+  /** A claim without a term overrides earlier ones. */
+  private claim(node: NodeId, term: number | undefined): void {
+    const isNew = this.stated !== node;
+    const isCorrection = this.isDisowned && isNew && term === this.statedTerm;
+    if (term === undefined ? !isNew : term <= (this.statedTerm ?? -1) && !isCorrection) return;
+    // The route may have reported the first election already.
+    if (this.stated !== null || this.elections === 0) this.elections++;
+    if (this.statedTerm !== null && isNew) this.changes++;
+    this.isDisowned = false;
+    this.contradictions = 0;
+    this.stated = node;
+    if (term !== undefined) this.statedTerm = term;
+    this.announce();
+  }
+
+  private announce(): void {
+    const { target } = this;
+    if (target === this.announced) return;
+    this.announced = target;
+    this.options.onChange?.();
+  }
+}
