@@ -172,11 +172,12 @@ function trafficLines({ traffic }: Results): string[] {
 }
 
 function faultLines({ faults }: Results): string[] {
-  const counts = Object.entries(faults).map(([name, { injected, leaderHit, leaderUnknown, undoneBytes }]) => {
+  const counts = Object.entries(faults).map(([name, report]) => {
+    const { injected, leaderHit, leaderUnknown, undoneBytes, writes } = report;
     const notes = [
       ...(leaderHit > 0 ? [`leader hit ${leaderHit}×`] : []),
       ...(leaderUnknown === undefined ? [] : [`leader unknown ${leaderUnknown}×`]),
-      ...(undoneBytes === undefined ? [] : [undoneText(undoneBytes)]),
+      ...(undoneBytes === undefined ? [] : [undoneText(undoneBytes, writes)]),
     ];
     return `${name} ${injected}×${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;
   });

@@ -4,6 +4,7 @@
  */
 import { fieldsOf, type Json, type JsonObject } from '../base/json.ts';
 import { recoveryWriteEvent, replicasEvent, type Op } from './event.ts';
+import type { DiskWrites } from './runtime.ts';
 
 /** The schedule entry that an event belongs to. */
 interface OfEntry {
@@ -33,6 +34,7 @@ type Details =
   | (OfEntry & { readonly kind: 'unavailable'; readonly why: string | undefined })
   /** `bytes` is how much unsynced data was lost, if the runtime counts it. */
   | (OfEntry & { readonly kind: 'power-lost'; readonly bytes: number | undefined })
+  | (DiskWrites & { readonly kind: 'disk-writes'; readonly node: string })
   | (OfEntry & { readonly kind: 'members-changed' })
   /** The original membership could not be restored. */
   | { readonly kind: 'members-given-up' }
@@ -107,6 +109,8 @@ function namedDetails(kind: string, fields: JsonObject): Details {
       return { kind: 'power-lost', fault, entry, bytes: numberIn(fields['bytes']) };
     case 'disk-intact':
       return { kind: 'power-lost', fault, entry, bytes: 0 };
+    case 'disk-writes':
+      return node === undefined ? { kind: 'other' } : { kind, node, ...diskWritesIn(fields) };
     case 'members-changed':
       return { kind, fault, entry };
     case 'each-node-tried':
@@ -134,6 +138,16 @@ function namedDetails(kind: string, fields: JsonObject): Details {
     default:
       return { kind: 'other' };
   }
+}
+
+function diskWritesIn({ watched, synced, unfollowed, spared, readBack }: JsonObject): DiskWrites {
+  return {
+    watched: numberIn(watched) ?? 0,
+    synced: numberIn(synced) ?? 0,
+    unfollowed: numberIn(unfollowed) ?? 0,
+    spared: stringsIn(spared),
+    readBack: stringsIn(readBack),
+  };
 }
 
 function numberIn(value: Json | undefined): number | undefined {

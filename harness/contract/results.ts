@@ -17,6 +17,8 @@ export interface FaultReport {
   readonly effective: boolean;
   /** The unsynced bytes that power losses took from a real program. */
   readonly undoneBytes?: number;
+  /** Its writes to files: those that a power loss could undo, those of them that it synced, and the others. */
+  readonly writes?: { readonly watched: number; readonly synced: number; readonly unfollowed: number };
 }
 
 /** Headline metrics, independent of the claimed guarantee. A metric is null if the run cannot measure it. */
@@ -126,6 +128,8 @@ export interface Gap {
   readonly keys?: readonly string[];
   readonly faults?: readonly string[];
   readonly nodes?: readonly string[];
+  /** The files that a power loss could not reach. */
+  readonly files?: readonly string[];
   /** The error that the node or the fault reported. */
   readonly error?: string;
 }

@@ -55,6 +55,20 @@ export interface PowerLoss {
   readonly bytes?: number | undefined;
 }
 
+/** What became of the writes that a real node made to files while it was ready. The counts cover all its lives so far. */
+export interface DiskWrites {
+  /** Those that a power loss could undo. */
+  readonly watched: number;
+  /** Those of the watched that the node synced. */
+  readonly synced: number;
+  /** Those that no power loss could undo: outside its folder, through a mapping, or with `O_DIRECT`. */
+  readonly unfollowed: number;
+  /** The busiest files with such writes, at its last power loss. */
+  readonly spared: readonly string[];
+  /** The busiest spared files that kept unsynced writes, and have been read since. */
+  readonly readBack: readonly string[];
+}
+
 /** A primitive action on a cluster. Faults are translated into these; to add a primitive, add a variant. */
 export type ClusterAction =
   /**
@@ -172,6 +186,8 @@ export type Report =
     }
   /** A kill damaged unsynced data, as `what` describes. Precedes the `performed` report of its batch. */
   | ({ readonly kind: 'damaged'; readonly node: NodeId } & PowerLoss)
+  /** Follows each power loss and restart of a real program whose writes are watched. */
+  | { readonly kind: 'writes'; readonly node: NodeId; readonly writes: DiskWrites }
   | ({ readonly kind: 'held' } & Held)
   /** A node exited without being killed or stopped. */
   | { readonly kind: 'exited'; readonly node: NodeId; readonly why: string }

@@ -49,16 +49,31 @@ export function faultReports(
       if (tally.open.size > 0) tally.activeNs += lastNs - tally.sinceNs;
       const { injected, unavailable, leaderHit, leaderUnknown, effective, activeNs, undoneBytes } = tally;
       const report = { injected, unavailable, activeMs: Math.round(activeNs / 1e6), leaderHit, effective };
+      const writes = undoneBytes === undefined ? undefined : totalWrites(faultEventsIn(history));
       return [
         fault,
         {
           ...report,
           ...(leaderUnknown > 0 && { leaderUnknown }),
           ...(undoneBytes !== undefined && { undoneBytes }),
+          ...(writes && { writes }),
         },
       ];
     }),
   );
+}
+
+/** The sum of each node's last counts. Undefined if the history has none. */
+function totalWrites(events: readonly FaultEvent[]): FaultReport['writes'] {
+  const counts = events.filter((event) => event.kind === 'disk-writes');
+  if (counts.length === 0) return undefined;
+  const total = { watched: 0, synced: 0, unfollowed: 0 };
+  for (const last of new Map(counts.map((count) => [count.node, count])).values()) {
+    total.watched += last.watched;
+    total.synced += last.synced;
+    total.unfollowed += last.unfollowed;
+  }
+  return total;
 }
 
 /** Warnings about requested faults that had no effect, a leader that was never hit, and nodes that exited. */

@@ -15,6 +15,8 @@ import { runChecks, unknownReasons } from '../verdict/runChecks.ts';
 import { claimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
+import { faultEventsIn } from '../contract/faultEvent.ts';
+import { diskAssumptions } from './evidence/disks.ts';
 import { requiringEvidence, type RunFacts } from './evidence/index.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
@@ -89,6 +91,7 @@ export function checkRun(input: CheckRunInput): Results {
         ...silenceWarnings(history),
         ...unclaimedFaultWarnings(input),
         ...faultWarnings(input.history, input.faults, input.model?.leaderless),
+        ...diskAssumptions(faultEventsIn(input.history)),
       ]),
     ],
     repro: reproLine(config, input.model),

@@ -9,7 +9,7 @@ import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
 import type { Roles } from '../contract/roster.ts';
-import type { Held } from '../contract/runtime.ts';
+import type { DiskWrites, Held } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { TrapReport } from '../contract/trap.ts';
 import { exitWarning, problemWarning } from '../faults/faultReports.ts';
@@ -143,6 +143,11 @@ export class FaultInjection implements DirectedFaults {
 
   onDamaged(node: NodeId, what: string, bytes?: number): void {
     this.nemesis.damaged(node, what, bytes);
+  }
+
+  onWrites(node: NodeId, writes: DiskWrites): void {
+    const event = { f: 'disk-writes', value: { node, ...writes } };
+    this.options.clients.recordNemesis(event, this.options.port.nowNs);
   }
 
   onHeld(held: Held): void {

@@ -213,6 +213,8 @@ export class Runner implements Run {
         return this.faults.onPerformed(report.id, report.problems, report.down);
       case 'damaged':
         return this.faults.onDamaged(report.node, report.what, report.bytes);
+      case 'writes':
+        return this.faults.onWrites(report.node, report.writes);
       case 'held':
         return this.faults.onHeld(report);
       case 'state':

@@ -1,4 +1,5 @@
 /** Formats numbers and times for display, independently of the machine's locale. */
+import type { FaultReport } from '../../harness/contract/results.ts';
 
 export function count(value: number): string {
   // Avoid toLocaleString: loading its locale data would double the run time of a small check.
@@ -93,8 +94,9 @@ export function capitalised(text: string): string {
 }
 
 /** What the power losses of a run took from a real program. */
-export function undoneText(bytes: number): string {
-  return bytes === 0
-    ? 'power loss found nothing unsynced'
-    : `power loss undid ${plural(bytes, 'unsynced byte')}`;
+export function undoneText(bytes: number, writes?: FaultReport['writes']): string {
+  const undone = `power loss undid ${bytes === 0 ? 'nothing' : plural(bytes, 'unsynced byte')}`;
+  if (writes === undefined) return undone;
+  const { watched, synced, unfollowed } = writes;
+  return `${undone}; ${plural(watched, 'write')} watched, ${count(synced)} synced, ${count(unfollowed)} not followed`;
 }

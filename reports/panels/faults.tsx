@@ -117,7 +117,7 @@ function FaultRow({
       </th>
       <td class={report.effective ? 'good' : 'attention'}>
         {report.effective ? '✓ yes' : '⚠ no'}
-        {report.undoneBytes !== undefined && `: ${undoneText(report.undoneBytes)}`}
+        {report.undoneBytes !== undefined && `: ${undoneText(report.undoneBytes, report.writes)}`}
       </td>
       <td>{count(report.injected)}</td>
       <td>{count(report.unavailable)}</td>

@@ -8,6 +8,7 @@ export function gapInSpanish({
   keys = [],
   faults = [],
   nodes = [],
+  files = [],
   error,
 }: Gap): string {
   const [kinds, where] = [operations.join(', '), nodes.join(', ')];
@@ -16,6 +17,8 @@ export function gapInSpanish({
   const isOne = nodes.length === 1;
   switch (code) {
     case 'no-fault':
+      if (files.length > 0)
+        return `el corte de energía no alcanzó los datos del programa (${files.join(', ')}). Deben estar en la carpeta de datos del nodo, fuera de .cache, y escribirse sin mmap ni O_DIRECT`;
       return error === undefined
         ? `no se inyectó ningún fallo: la ejecución terminó antes del primero (${faults.join(', ')})`
         : `no se pudo inyectar ninguno de los fallos previstos (${es.translate(error)})`;

@@ -148,6 +148,7 @@ export class LoadRun implements Run {
           this.applyStep(this.nemesis.performed(report.problems));
         return;
       case 'damaged':
+      case 'writes':
       case 'held':
       case 'breakpoint-set':
       case 'message':

@@ -97,7 +97,9 @@ export class LiveView {
 
   /** Called for each history event as it is recorded. Only nemesis events are shown. */
   onRecord(op: Op): void {
-    if (op.process === 'nemesis') this.event(op.timeNs / 1e6, describeNemesisEvent(op));
+    // The summary gives the counts of writes.
+    if (op.process === 'nemesis' && op.f !== 'disk-writes')
+      this.event(op.timeNs / 1e6, describeNemesisEvent(op));
   }
 
   onView(view: RunView): void {

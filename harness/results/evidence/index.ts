@@ -12,6 +12,7 @@ import { okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { implies } from '../../verdict/levels.ts';
+import { diskGap } from './disks.ts';
 import { faultGap, injectedFaults } from './faults.ts';
 import { finalGap } from './finals.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
@@ -66,6 +67,7 @@ function gapsOf(
     mustRecover ? writeGap(history, events, plan.observers) : undefined,
     situationGap(events),
     run.inCampaign ? undefined : faultGap(events, run.config.faults),
+    diskGap(events),
   ];
   // A system need not restart after a crash that it does not claim to survive, but that still explains other gaps.
   const isRelevant = mustRecover || gaps.some((gap) => gap !== undefined);

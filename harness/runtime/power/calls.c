@@ -98,10 +98,14 @@ static Range range_of(const struct seccomp_notif *call) {
   }
 }
 
-/* Whether a change is durable when it returns, or moves data in a way that old pages cannot undo. */
+/* Whether a change is durable when it returns. */
+static bool is_synchronous(const struct seccomp_data *data, unsigned flags) {
+  return (flags & O_DSYNC) || (data->nr == SYS_pwritev2 && (data->args[5] & (RWF_DSYNC | RWF_SYNC)));
+}
+
+/* Whether a change may be durable when it returns, or moves data in a way that old pages cannot undo. */
 static bool must_survive(const struct seccomp_data *data, unsigned flags) {
-  if (flags & (O_DSYNC | O_DIRECT)) return true;
-  if (data->nr == SYS_pwritev2) return data->args[5] & (RWF_DSYNC | RWF_SYNC);
+  if (is_synchronous(data, flags) || (flags & O_DIRECT)) return true;
   if (data->nr == SYS_fallocate) return data->args[1] & ~FALLOC_FL_KEEP_SIZE;
   return data->nr == SYS_ioctl;
 }
@@ -116,20 +120,47 @@ static bool read_descriptor(pid_t thread, int fd, off_t *position, unsigned *fla
   return is_read && sscanf(text, "pos: %ld flags: %o", position, flags) == 2;
 }
 
-/* The disk whose folder holds an open file; NULL if there is none. Caches of compilers are not the program's data. */
-static Disk *disk_of(const char *link) {
-  char path[PATH_MAX] = "";
-  if (readlink(link, path, sizeof path - 1) < 0) return NULL;
-  for (Disk *disk = disks; disk < disks + disk_count; disk++) {
-    if (disk->folder == NULL || strncmp(path, disk->folder, strlen(disk->folder)) != 0) continue;
-    const char *inside = path + strlen(disk->folder) - 1;
-    return strstr(inside, "/__pycache__/") || strstr(inside, "/.cache/") ? NULL : disk;
+static bool starts_with(const char *text, const char *start) { return strncmp(text, start, strlen(start)) == 0; }
+
+/* Where a file is, for the node of `disk`. If it is in the folder of another node, that disk is marked as shared. */
+static Reach locate(const Disk *disk, const char *path) {
+  if (starts_with(path, "/proc/") || starts_with(path, "/sys/") || strstr(path, "/__pycache__/")) return IGNORED;
+  for (Disk *owner = disks; owner < disks + disk_count; owner++) {
+    if (owner->folder == NULL || !starts_with(path, owner->folder)) continue;
+    if (strstr(path + strlen(owner->folder) - 1, "/.cache/")) return CACHE;
+    if (owner == disk) return FOLLOWED;
+    owner->is_shared = true;
   }
-  return NULL;
+  return OUTSIDE;
+}
+
+static void let_survive(const struct stat *status) {
+  for (Disk *disk = disks; disk < disks + disk_count; disk++) forget_file(disk, find_file(disk, status));
 }
 
 static void on_synced(const struct stat *status) {
-  for (Disk *disk = disks; disk < disks + disk_count; disk++) forget_file(disk, find_file(disk, status));
+  for (Disk *disk = disks; disk < disks + disk_count; disk++) {
+    const File *file = find_file(disk, status);
+    if (file != NULL) disk->synced += file->writes;
+    on_stray_synced(disk, status);
+  }
+  let_survive(status);
+}
+
+static void on_all_synced(Disk *disk) {
+  for (int i = 0; i < disk->file_count; i++) disk->synced += disk->files[i]->writes;
+  on_stray_synced(disk, NULL);
+  forget_all(disk);
+}
+
+/* The entry of the undo log for a file that is about to change; NULL if the change survives. */
+static File *entry_for(Disk *disk, Reach reach, const char *link, const struct stat *status) {
+  if (disk->is_shared || has_writer(disk, status->st_ino)) return NULL;
+  File *file = find_file(disk, status);
+  /* An empty file elsewhere may be a temporary one. It has no pages to save. */
+  if (file == NULL && (reach == FOLLOWED || (reach == OUTSIDE && status->st_size == 0))) file = add_file(disk, link, status);
+  if (file != NULL) file->is_outside = reach != FOLLOWED;
+  return file;
 }
 
 /* Returns false if the descriptor cannot be inspected. */
@@ -138,16 +169,32 @@ static bool before_change(Disk *disk, const struct seccomp_notif *call, int fd, 
   unsigned flags;
   if (!read_descriptor(call->pid, fd, &position, &flags)) return false;
   if ((flags & O_ACCMODE) == O_RDONLY) return true;
+  char path[PATH_MAX] = "";
   File *file = find_file(disk, status);
-  Disk *owner = file != NULL ? disk : disk_of(link);
-  if (owner != NULL && owner != disk) owner->is_shared = true;
-  if (must_survive(&call->data, flags)) {
+  bool is_known = file != NULL && !file->is_outside;
+  bool is_named = readlink(link, path, sizeof path - 1) > 0;
+  Reach reach = is_known ? FOLLOWED : is_named ? locate(disk, path) : IGNORED;
+  /* Stores through a mapping make no call, so a mapping counts even if it precedes the node's readiness. */
+  if (call->data.nr == SYS_mmap) {
+    if (reach != IGNORED && (call->data.args[2] & PROT_WRITE)) on_stray_write(disk, MAPPED, link, path, status);
+    return true;
+  }
+  if (reach == FOLLOWED && (flags & O_DIRECT)) reach = DIRECT;
+  bool is_counted = disk->is_ready && reach != IGNORED && call->data.nr != SYS_ftruncate && call->data.nr != SYS_fallocate;
+  bool is_watched = is_counted && reach == FOLLOWED;
+  if (is_watched) disk->watched++;
+  else if (is_counted) on_stray_write(disk, reach, link, path, status);
+  if (is_synchronous(&call->data, flags)) {
+    disk->synced += is_watched;
     on_synced(status);
+  }
+  if (must_survive(&call->data, flags)) {
+    let_survive(status);
     add_writer((Writer){call->pid, .inode = status->st_ino});
     return true;
   }
-  if (owner != disk || disk->is_shared || has_writer(disk, status->st_ino)) return true;
-  if (file == NULL && (file = add_file(disk, link, status)) == NULL) return true;
+  if ((file = entry_for(disk, reach, link, status)) == NULL) return true;
+  file->writes += is_watched;
   /* Truncation survives. It is read from the size, because a call that asks for it may fail. */
   if (status->st_size < file->kept_size) file->kept_size = status->st_size;
   if (flags & O_APPEND) return true;
@@ -162,19 +209,22 @@ static bool inspect(Disk *disk, const struct seccomp_notif *call) {
   if (call->data.arch != NATIVE_ARCH || (unsigned)number >= FIRST_X32_CALL) return false;
   if (number == SYS_msync && !(call->data.args[2] & MS_SYNC)) return true;
   /* /proc does not name the file behind a mapping reliably on every file system. */
-  if (number == SYS_sync || number == SYS_syncfs || number == SYS_msync) {
+  if (number == SYS_msync) {
     forget_all(disk);
     return true;
   }
-  int fd = call->data.args[number == SYS_splice || number == SYS_copy_file_range ? 2 : 0];
+  if (number == SYS_sync || number == SYS_syncfs) {
+    on_all_synced(disk);
+    return true;
+  }
+  int fd = call->data.args[number == SYS_mmap ? 4 : number == SYS_splice || number == SYS_copy_file_range ? 2 : 0];
   char link[64];
   struct stat status;
   sprintf(link, "/proc/%d/fd/%d", call->pid, fd);
   /* A closed descriptor makes the call fail. */
   if (stat(link, &status) < 0) return errno == ENOENT && is_alive(call->pid);
   if (!S_ISREG(status.st_mode)) return true;
-  if (number != SYS_fsync && number != SYS_fdatasync && number != SYS_sync_file_range)
-    return before_change(disk, call, fd, link, &status);
+  if (number != SYS_fsync && number != SYS_fdatasync) return before_change(disk, call, fd, link, &status);
   on_synced(&status);
   return true;
 }

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { HarnessError } from '../../contract/exit.ts';
-import type { Damage, PowerLoss } from '../../contract/runtime.ts';
+import type { Damage, DiskWrites, PowerLoss } from '../../contract/runtime.ts';
 import { compileUnplug } from './unplug.ts';
 
 /** Why a power loss left a disk alone, by the last word of the watcher's answer. */
@@ -12,6 +12,9 @@ const obstacles: Readonly<Record<string, string>> = {
   shared: 'another node writes to its folder',
   hidden: 'Ordeal may not inspect its processes, or they are 32-bit programs',
 };
+
+/** How many files an event names. A store may have one for each key. */
+const namedMax = 5;
 
 export class Disks {
   private readonly program: string;
@@ -69,6 +72,25 @@ export class Disks {
     await this.ask('sync');
   }
 
+  /** Reports that a node serves clients. Its writes count from now until it is down. */
+  async onReady(disk: number): Promise<void> {
+    await this.ask(`ready ${disk}`);
+  }
+
+  /** What became of a node's writes. Those that could not be followed are known up to its last power loss. */
+  async writes(disk: number): Promise<DiskWrites> {
+    const [watched, synced, unfollowed, ...rest] = (await this.ask(`count ${disk}`)).split(' ');
+    const spared = rest.map(sparedFileOf).sort((one, other) => other.writes - one.writes);
+    const read = spared.filter(({ isRead }) => isRead);
+    return {
+      watched: Number(watched),
+      synced: Number(synced),
+      unfollowed: Number(unfollowed),
+      spared: spared.slice(0, namedMax).map(({ path }) => path),
+      readBack: read.slice(0, namedMax).map(({ path }) => path),
+    };
+  }
+
   /** Reports that a node's processes are gone. A file that somebody changes before they are back will survive. */
   async onDown(disk: number): Promise<void> {
     await this.ask(`down ${disk}`);
@@ -97,4 +119,9 @@ export class Disks {
     if (value === undefined) throw await this.ended;
     return value;
   }
+}
+
+function sparedFileOf(word: string): { writes: number; isRead: boolean; path: string } {
+  const [writes, isRead, hexPath] = word.split(':');
+  return { writes: Number(writes), isRead: isRead === '1', path: Buffer.from(hexPath!, 'hex').toString() };
 }

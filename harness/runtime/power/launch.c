@@ -5,6 +5,7 @@
 #include "unplug.h"
 #include <linux/filter.h>
 #include <stddef.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 
 /* Linux 5.19: once the watcher has a call, a signal no longer interrupts it. */
@@ -29,11 +30,19 @@ static struct sock_filter filter[] = {
     WATCH(SYS_write), WATCH(SYS_writev), WATCH(SYS_pwrite64), WATCH(SYS_pwritev), WATCH(SYS_pwritev2),
     WATCH(SYS_sendfile), WATCH(SYS_splice), WATCH(SYS_copy_file_range),
     WATCH(SYS_ftruncate), WATCH(SYS_fallocate),
-    WATCH(SYS_fsync), WATCH(SYS_fdatasync), WATCH(SYS_sync_file_range),
+    /* `sync_file_range` is no sync: it flushes neither the size of a file nor the cache of the disk. */
+    WATCH(SYS_fsync), WATCH(SYS_fdatasync),
     WATCH(SYS_sync), WATCH(SYS_syncfs), WATCH(SYS_msync),
 
     /* These can sync without a system call. Programs fall back to ordinary calls, as on a kernel that lacks them. */
     REFUSE(SYS_io_uring_setup), REFUSE(SYS_io_setup),
+
+    /* Shared mappings of files. Any other call skips these six instructions. */
+    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_mmap, 0, 6),
+    LOAD(args[3]),
+    IF(BPF_JSET, MAP_ANONYMOUS, SECCOMP_RET_ALLOW),
+    IF(BPF_JSET, MAP_SHARED, SECCOMP_RET_USER_NOTIF),
+    RETURN(SECCOMP_RET_ALLOW),
 
     UNLESS(SYS_ioctl, SECCOMP_RET_ALLOW),
     LOAD(args[1]),

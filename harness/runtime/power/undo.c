@@ -81,6 +81,7 @@ Loss lose_power(Disk *disk, Damage damage, unsigned seed) {
   Loss loss = {0, 0};
   srandom(seed);
   forget_deleted(disk);
+  spare_strays(disk);
   for (int i = 0; i < disk->file_count && !disk->is_shared; i++) {
     long long bytes = undo_file(disk->files[i], damage);
     loss.bytes += bytes;

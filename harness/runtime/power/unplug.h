@@ -53,7 +53,46 @@ typedef struct {
   int page_count;
   /* When the file last changed, as seen when its node went down. */
   struct timespec changed;
+  /* The counted writes since its last sync. */
+  long writes;
+  /* A new file elsewhere. It is undone only if it has moved into the node's folder by then. */
+  bool is_outside;
 } File;
+
+/* Whether a power loss can undo a write, or why not. */
+typedef enum {
+  FOLLOWED,
+  /* Not in the node's folder. */
+  OUTSIDE,
+  /* In a `.cache` folder, where compilers keep what they never sync. */
+  CACHE,
+  DIRECT,
+  MAPPED,
+  /* Certainly not the program's data. */
+  IGNORED,
+} Reach;
+
+/* A file with writes, since the last power loss, that cannot be undone. */
+typedef struct {
+  dev_t device;
+  ino_t inode;
+  /* Opened with O_PATH. */
+  int fd;
+  /* At its first write. */
+  char *path;
+  Reach reach;
+  /* Its writes, and those of them that a sync has covered. A mapping counts as one write. */
+  long writes, synced;
+} Stray;
+
+/* A stray that the last power loss left alone. */
+typedef struct {
+  char *path;
+  long writes;
+  /* Its inotify watch, if it kept unsynced writes; otherwise -1. */
+  int watch;
+  bool is_read;
+} Spared;
 
 /* The disk of one node. */
 typedef struct {
@@ -69,6 +108,14 @@ typedef struct {
   bool is_shared;
   /* Since the last power loss, the node made a call that could not be inspected. */
   bool is_hidden;
+  /* Writes count only while the node is ready. What it writes as it starts, such as a pid file, is no client's data. */
+  bool is_ready;
+  /* The writes of all its lives. Those that are `synced` are among the `watched`. */
+  long watched, synced, unfollowed;
+  /* Oldest first. */
+  Stray strays[FILES_MAX];
+  Spared spared[FILES_MAX];
+  int stray_count, spared_count;
 } Disk;
 
 /* What a node sends to the watcher when it starts, together with its seccomp listener. */
@@ -109,8 +156,16 @@ void save_range(Disk *disk, File *file, off_t at, off_t length);
 void forget_file(Disk *disk, File *file);
 void forget_all(Disk *disk);
 void forget_deleted(Disk *disk);
+void sweep_deleted(Disk *disk);
 void on_down(Disk *disk);
 void on_up(Disk *disk);
+
+/* strays.c */
+void on_stray_write(Disk *disk, Reach reach, const char *link, const char *path, const struct stat *status);
+void on_stray_synced(Disk *disk, const struct stat *status);
+void forget_deleted_strays(Disk *disk);
+void spare_strays(Disk *disk);
+void notice_reads(void);
 
 /* undo.c */
 Loss lose_power(Disk *disk, Damage damage, unsigned seed);

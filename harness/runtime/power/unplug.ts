@@ -10,7 +10,7 @@ import { UsageError } from '../../contract/exit.ts';
 import { findProgram } from '../netns/systemPath.ts';
 import { isLinux } from '../platform.ts';
 
-const sources = ['unplug.c', 'launch.c', 'watch.c', 'calls.c', 'unsynced.c', 'undo.c'];
+const sources = ['unplug.c', 'launch.c', 'watch.c', 'calls.c', 'unsynced.c', 'strays.c', 'undo.c'];
 const timeoutMs = 60_000;
 /** The first that lets an intercepted call proceed. */
 const kernelMin = '5.5';

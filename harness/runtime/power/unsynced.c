@@ -2,6 +2,8 @@
 #include "unplug.h"
 #include <time.h>
 
+enum { UNNAMED_SECONDS_MAX = 2 };
+
 Disk disks[DISKS_MAX];
 int disk_count;
 
@@ -21,9 +23,15 @@ static bool is_always_synced(int fd) {
   return ioctl(fd, FS_IOC_GETFLAGS, &attributes) == 0 && (attributes & FS_SYNC_FL);
 }
 
+/* The oldest file outside the folder, or else the oldest. */
+static File *least_needed(const Disk *disk) {
+  for (int i = 0; i < disk->file_count; i++)
+    if (disk->files[i]->is_outside) return disk->files[i];
+  return disk->files[0];
+}
+
 /* Returns NULL if the file cannot be followed. */
 File *add_file(Disk *disk, const char *path, const struct stat *status) {
-  if (status->st_nlink == 0) return NULL;
   File file = {status->st_dev, status->st_ino, open(path, O_RDONLY | O_NONBLOCK | O_NOCTTY), .kept_size = status->st_size};
   if (file.fd < 0) return NULL;
   /* Another thread may have replaced the descriptor. */
@@ -35,7 +43,7 @@ File *add_file(Disk *disk, const char *path, const struct stat *status) {
     return NULL;
   }
   if (disk->file_count == FILES_MAX) forget_deleted(disk);
-  if (disk->file_count == FILES_MAX) forget_file(disk, disk->files[0]);
+  if (disk->file_count == FILES_MAX) forget_file(disk, least_needed(disk));
   *added = file;
   return disk->files[disk->file_count++] = added;
 }
@@ -119,10 +127,18 @@ static bool has_changed(const File *file, const struct stat *status) {
 /* Gives back their space. */
 void forget_deleted(Disk *disk) { forget_where(disk, is_deleted); }
 
+static bool is_long_deleted(const File *file, const struct stat *status) {
+  return is_deleted(file, status) && time(NULL) - status->st_ctime > UNNAMED_SECONDS_MAX;
+}
+
+/* For a running node, which may be about to link a file that it opened with O_TMPFILE. */
+void sweep_deleted(Disk *disk) { forget_where(disk, is_long_deleted); }
+
 /* The log outlasts a kill. But hooks may then rewrite files unseen, and the old pages would no longer fit them. */
 void on_down(Disk *disk) {
   if (disk->is_down) return;
   disk->is_down = true;
+  disk->is_ready = false;
   for (int i = 0; i < disk->file_count; i++) {
     struct stat status;
     if (fstat(disk->files[i]->fd, &status) == 0) disk->files[i]->changed = status.st_ctim;

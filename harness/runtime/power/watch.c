@@ -3,11 +3,14 @@
  * line on its standard input with one line. It ends with that input.
  *
  *   sync                     everything so far survives           ok
+ *   ready DISK               the node serves, so its writes count ok
+ *   count DISK               what became of those writes          WATCHED SYNCED UNFOLLOWED [WRITES:IS_READ:HEX_PATH]...
  *   down DISK                the node's processes are gone        ok
  *   lose DISK DAMAGE SEED    they are gone, and the power fails   BYTES FILES seen|shared|hidden
  */
 #include "unplug.h"
 #include <poll.h>
+#include <signal.h>
 #include <sys/resource.h>
 #include <time.h>
 
@@ -92,6 +95,18 @@ static void answer_loss(Disk *disk, const char *damage, unsigned seed) {
   on_down(disk);
 }
 
+/* A path may hold any byte, hence the hex. */
+static void answer_count(const Disk *disk) {
+  notice_reads();
+  printf("%ld %ld %ld", disk->watched, disk->synced, disk->unfollowed);
+  for (const Spared *file = disk->spared; file < disk->spared + disk->spared_count; file++) {
+    printf(" %ld:%d:", file->writes, file->is_read);
+    for (const char *at = file->path; *at != 0; at++) printf("%02x", (unsigned char)*at);
+  }
+  printf("\n");
+  fflush(stdout);
+}
+
 static void on_command(void) {
   char line[128], damage[8];
   int number;
@@ -101,7 +116,13 @@ static void on_command(void) {
     answer_loss(disk_numbered(number), damage, seed);
     return;
   }
-  if (sscanf(line, "down %d", &number) == 1) {
+  if (sscanf(line, "count %d", &number) == 1) {
+    answer_count(disk_numbered(number));
+    return;
+  }
+  if (sscanf(line, "ready %d", &number) == 1) {
+    disk_numbered(number)->is_ready = true;
+  } else if (sscanf(line, "down %d", &number) == 1) {
     await_threads(disk_numbered(number));
     on_down(disk_numbered(number));
   } else {
@@ -130,6 +151,10 @@ static void raise_file_limit(void) {
 }
 
 int watch(const char *name, const char *secret) {
+  /* A batch system signals every process of a job, and the nodes must go on writing while the run winds down. */
+  signal(SIGTERM, SIG_IGN);
+  signal(SIGINT, SIG_IGN);
+  signal(SIGHUP, SIG_IGN);
   raise_file_limit();
   open_sources(name);
   for (time_t swept = 0;;) {
@@ -143,6 +168,9 @@ int watch(const char *name, const char *secret) {
     else if (sources[COMMANDS].revents) on_command();
     if (swept == time(NULL)) continue;
     swept = time(NULL);
-    for (int i = 0; i < disk_count; i++) forget_deleted(&disks[i]);
+    for (int i = 0; i < disk_count; i++) {
+      sweep_deleted(&disks[i]);
+      forget_deleted_strays(&disks[i]);
+    }
   }
 }

@@ -209,6 +209,7 @@ export class ProcessCluster implements DrivenCluster {
   /** Lets everything written so far survive a power loss, as if the cluster had been set up long before. */
   async syncDisks(): Promise<void> {
     await this.disks?.sync();
+    for (const node of this.nodes) await this.disks?.onReady(nodeNumber(node));
   }
 
   /** Runs a one-off command under the supervisor. */
@@ -297,7 +298,7 @@ export class ProcessCluster implements DrivenCluster {
       case 'stop':
         return this.slot(action.node).stop();
       case 'start':
-        return this.slot(action.node).start();
+        return this.restart(action.node);
       case 'pause':
         return this.slot(action.node).pause();
       case 'resume':
@@ -315,6 +316,19 @@ export class ProcessCluster implements DrivenCluster {
   private async losePower(node: NodeId, damage: Damage): Promise<void> {
     const loss = await this.slot(node).losePower(damage, this.diskPrng);
     if (loss !== null) this.watchers.forEach((watcher) => watcher.onDamaged?.(node, loss.what, loss.bytes));
+    await this.reportWrites(node);
+  }
+
+  private async restart(node: NodeId): Promise<void> {
+    await this.slot(node).start();
+    await this.disks?.onReady(nodeNumber(node));
+    // By now, most programs have read their data.
+    await this.reportWrites(node);
+  }
+
+  private async reportWrites(node: NodeId): Promise<void> {
+    const writes = await this.disks?.writes(nodeNumber(node));
+    if (writes !== undefined) this.watchers.forEach((watcher) => watcher.onWrites?.(node, writes));
   }
 
   /** Sends a node the current peer list. A restarted node only has the peers from its command line. */

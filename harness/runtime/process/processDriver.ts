@@ -6,7 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { assertNever } from '../../base/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Op } from '../../contract/event.ts';
-import type { ClusterAction, Command, Held, Report, Run } from '../../contract/runtime.ts';
+import type { ClusterAction, Command, DiskWrites, Held, Report, Run } from '../../contract/runtime.ts';
 import type { ClientCapture } from './capture/clientCapture.ts';
 import { PreciseTimer } from './preciseTimer.ts';
 import { awaitFirstWrite } from './firstWriteWait.ts';
@@ -33,6 +33,7 @@ export interface ClusterWatcher {
   readonly onExited: (node: NodeId, why: string) => void;
   /** Called when a kill has damaged unsynced data. */
   readonly onDamaged?: (node: NodeId, what: string, bytes?: number) => void;
+  readonly onWrites?: (node: NodeId, writes: DiskWrites) => void;
   readonly onHeld?: (held: Held) => void;
   readonly onFailed: (error: Error) => void;
 }
@@ -122,6 +123,7 @@ class ProcessDriver {
     options.cluster.watch({
       onExited: (node, why) => this.report({ kind: 'exited', node, why }),
       onDamaged: (node, what, bytes) => this.report({ kind: 'damaged', node, what, bytes }),
+      onWrites: (node, writes) => this.report({ kind: 'writes', node, writes }),
       onHeld: (held) => this.report({ kind: 'held', ...held }),
       onFailed: (error) => this.fail(error),
     });

@@ -1,14 +1,18 @@
 /**
  * Power loss for real files, with the rules of ../files.ts: each file reverts to its content at its last fsync, and creating,
  * renaming and deleting are durable at once.
- *
- * SQLite syncs in C, unseen. Its files are left as they are, which is exact unless the program turns its syncing off.
  */
-import { linkSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  linkSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
-
-const sqliteHeader = Buffer.from('SQLite format 3\0');
-const sqliteCompanion = /-(wal|shm|journal)$/;
 
 export class DurableFiles {
   private readonly root: string;
@@ -16,10 +20,11 @@ export class DurableFiles {
   private readonly pins: string;
   /** By inode. */
   private readonly synced = new Map<string, Buffer>();
+  private readonly alwaysSynced = new Set<string>();
 
   /** The files under `root` start out durable. */
   constructor(root: string, pins: string) {
-    this.root = root;
+    this.root = realpathSync(root);
     this.pins = pins;
     rmSync(pins, { recursive: true, force: true });
     mkdirSync(pins);
@@ -35,14 +40,17 @@ export class DurableFiles {
     }
   }
 
+  /** Exempts these real paths from power loss. They belong to a database whose syncs cannot be seen on this machine. */
+  keepSynced(paths: readonly string[]): void {
+    for (const path of paths) this.alwaysSynced.add(path);
+  }
+
   /** Returns how many files lost data. */
   losePower(): number {
     let lost = 0;
     for (const [inode, path] of filesUnder(this.root)) {
       const [content, durable] = [readFileSync(path), this.synced.get(inode) ?? Buffer.alloc(0)];
-      const isSqlite =
-        sqliteCompanion.test(path) || content.subarray(0, sqliteHeader.length).equals(sqliteHeader);
-      if (isSqlite || content.equals(durable)) continue;
+      if (this.alwaysSynced.has(path) || content.equals(durable)) continue;
       writeFileSync(path, durable);
       lost++;
     }

@@ -24,7 +24,10 @@ export class NodeFiles {
   /** For `files.start` in ordeal_guest/files.py. */
   readonly settings: { readonly root: string; readonly losesPower: boolean };
   /** For the effects that ordeal_guest/files.py emits. */
-  readonly effects: EffectHandlers = { sync: (inode: string | null) => this.durable?.sync(inode) };
+  readonly effects: EffectHandlers = {
+    sync: (inode: string | null) => this.durable?.sync(inode),
+    keepSynced: (paths: readonly string[]) => this.durable?.keepSynced(paths),
+  };
   private readonly data: string;
   private readonly durable: DurableFiles | undefined;
 

@@ -7,6 +7,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
@@ -119,6 +120,42 @@ describe('the disks of real programs', () => {
     const what = 'cut: 6 unsynced bytes were lost, in 2 files';
     assert.deepEqual(await disks.losePower(disk, 'cut', 1), { bytes: 6, what });
     assert.deepEqual([await losePower(), read('../outside')], [0, 'outside']);
+  });
+
+  it('counts the writes of a ready node, and names the files that it spared and that were read', async () => {
+    shell('printf 1 >pid; sync pid; printf 1 >../pid');
+    await disks.onReady(disk);
+    shell(`printf a >f; printf b >>f; sync f; printf c >>f
+      printf a >"../a log"; printf a >../new; printf b >>../new; mv ../new ../store
+      printf a >../deleted; rm ../deleted; mkdir ../__pycache__; printf a >../__pycache__/c`);
+    await losePower();
+    const store = realpathSync(join(root, 'store'));
+    const spared = [store, realpathSync(join(root, 'a log'))];
+    const counts = { watched: 3, synced: 2, unfollowed: 3, spared };
+    assert.deepEqual(await disks.writes(disk), { ...counts, readBack: [] });
+    shell('cat ../store ../pid ../__pycache__/c; printf b >>"../a log"; printf 2 >pid; sync pid');
+    assert.deepEqual(await disks.writes(disk), { ...counts, readBack: [store] });
+  });
+
+  it('leaves a file elsewhere alone, even if it has a second name in the folder', async () => {
+    await disks.onReady(disk);
+    shell('printf abc >../linked; ln ../linked f');
+    await losePower();
+    assert.equal(read(), 'abc');
+  });
+
+  it('does not let many files elsewhere crowd out those in the folder', async () => {
+    await disks.onReady(disk);
+    shell('printf abc >f; mkdir ../many; for name in $(seq 300); do printf x >../many/$name; done');
+    assert.equal(await losePower(), 3);
+    assert.equal((await disks.writes(disk)).unfollowed, 300);
+  });
+
+  it('outlasts the signal with which a batch system ends a job', async () => {
+    const [watcher] = processesWith(join(root, 'unplug'));
+    process.kill(watcher!.pid, 'SIGTERM');
+    shell('printf abc >f');
+    assert.equal(await losePower(), 3);
   });
 
   it('tears a write into sectors that arrived and sectors that did not', async () => {

@@ -6,8 +6,18 @@ import type { Damage } from '../../../../harness/contract/runtime.ts';
 const names = ['a', 'b', 'c', 'd'];
 const appends = ['write', 'writev', 'pwrite', 'pwritev'];
 const writes = [...appends, 'pwritev-dsync', 'sendfile', 'copy', 'splice'];
-const syncs = ['fsync', 'fdatasync', 'sync-range'];
-const others = ['mmap', 'msync', 'ftruncate', 'truncate', 'fallocate', 'rename', 'link', 'unlink'];
+const syncs = ['fsync', 'fdatasync'];
+const others = [
+  'mmap',
+  'msync',
+  'ftruncate',
+  'truncate',
+  'fallocate',
+  'rename',
+  'link',
+  'unlink',
+  'sync-range',
+];
 
 /** As operations.py reads it. */
 export interface Operation {
@@ -89,6 +99,7 @@ export class Model {
     if (call === 'rename' || call === 'unlink') this.files.delete(name);
     if (['rename', 'link', 'unlink'].includes(call)) return;
     if (flag === 'O_TRUNC') resize(file, 0);
+    if (call === 'sync-range') return;
     if (call.endsWith('truncate')) resize(file, at);
     else if (!syncs.includes(call)) {
       const from = flag === 'O_APPEND' ? file.now.length : at;

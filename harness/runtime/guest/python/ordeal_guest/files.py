@@ -7,7 +7,7 @@ import os
 import sys
 from typing import Any, Callable, TypedDict
 
-from . import host, kernel, program, refusals, sqlite
+from . import kernel, refusals, sqlite, syncs
 from .patching import replace, replace_existing, when_imported
 from .refusals import refuse, refusing
 
@@ -19,21 +19,18 @@ class FileSettings(TypedDict):
 
 
 _WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
-# Their C code syncs files without `os.fsync`, so a power loss would undo what they have made durable.
-_SYNCING_IN_C = "dbm", "duckdb", "leveldb", "lmdb", "mmap", "plyvel", "rocksdb", "rocksdict", "shelve"
 
 LOCK_RETRY_SECONDS = 0.002
 
 # Where the node may write. Each ends with a slash.
 _folders: tuple[str, ...] = ()
-_loses_power = False
 
 
 def install() -> None:
     """In the fork server, before any library is imported."""
     listdir, scandir = os.listdir, os.scandir
     # The copy is thrown away, so nothing waits for the real disk.
-    replace_existing(os, fsync=_sync, fdatasync=_sync, sync=lambda: _sync(None))
+    replace_existing(os, fsync=syncs.sync, fdatasync=syncs.sync, sync=lambda: syncs.sync(None))
     replace(os, listdir=lambda path=None: sorted(listdir(path)))
     replace(os, scandir=lambda path=None: _SortedEntries(scandir(path)))
     replace(fcntl, flock=_waiting(fcntl.flock), lockf=_waiting(fcntl.lockf))
@@ -43,6 +40,7 @@ def install() -> None:
     refusals.watchers["open"] = _on_open
     for event in "os.remove", "os.rmdir", "os.truncate":
         refusals.watchers[event] = lambda path, *_: _on_change(path)
+    refusals.watchers["os.link"] = _on_link
     refusals.watchers["os.mkdir"] = _on_folder
     refusals.watchers["os.rename"] = lambda *details: list(map(_on_change, details[:2]))
     refusals.watchers["sqlite3.connect"] = _on_database
@@ -51,16 +49,15 @@ def install() -> None:
 
 def start(folder: str, settings: FileSettings) -> None:
     """At the start of a life."""
-    global _folders, _loses_power
+    global _folders
     _folders = tuple(os.path.join(os.path.realpath(path), "") for path in (settings["root"], folder))
-    _loses_power = settings["losesPower"]
     os.chdir(folder)
     os.environ.setdefault("TMPDIR", f"{_folders[0]}tmp")
     # A library may have looked it up in the fork server.
     if "tempfile" in sys.modules:
         replace(sys.modules["tempfile"], tempdir=None)
-    if _loses_power:
-        _require_visible_syncs()
+    if settings["losesPower"]:
+        syncs.follow()
 
 
 class _SortedEntries:
@@ -97,28 +94,19 @@ def _waiting(lock: Callable[..., None]) -> Callable[..., None]:
     return call
 
 
-def _require_visible_syncs() -> None:
-    for name in _SYNCING_IN_C:
-        if program.imports(name):
-            refuse(f"the disk fault with {name}")
-    if program.mentions("F_FULLFSYNC"):
-        refuse("the disk fault with F_FULLFSYNC")
-
-
-def _sync(file: Any) -> None:
-    """None stands for all files."""
-    inode = None if file is None else os.fstat(file if isinstance(file, int) else file.fileno()).st_ino
-    if _loses_power:
-        host.ask("sync", inode if inode is None else str(inode))
-
-
 def _on_open(path: Any, _: object, flags: int) -> None:
     if flags & _WRITING:
         _on_change(path)
     elif _folders and str(path) in ("/dev/random", "/dev/urandom"):
         refuse(f"reading {path} (use os.urandom)")
-    if _loses_power and flags & (os.O_SYNC | os.O_DSYNC):
-        refuse("the disk fault with O_SYNC")
+    if flags & (os.O_SYNC | os.O_DSYNC):
+        syncs.cannot_follow("O_SYNC")
+
+
+def _on_link(source: Any, *_: object) -> None:
+    # The simulator finds a synced file by its name, and this one had none.
+    if os.fsdecode(source).startswith("/proc/"):
+        syncs.cannot_follow("O_TMPFILE")
 
 
 def _on_folder(path: Any, *_: object) -> None:

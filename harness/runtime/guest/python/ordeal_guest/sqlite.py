@@ -9,10 +9,12 @@ import re
 import sys
 from typing import Any, Callable, Iterator
 
-from . import kernel
+from . import kernel, syncs
 from .patching import replace
 
 RETRY_SECONDS = 0.002
+# Values of `PRAGMA synchronous`.
+_NORMAL, _FULL = 1, 2
 _BUSY_TIMEOUT = re.compile(r"\s*pragma\s+busy_timeout\s*[=(]\s*(\d+)", re.IGNORECASE)
 _NOW = {"current_timestamp": "%Y-%m-%d %H:%M:%S", "current_date": "%Y-%m-%d", "current_time": "%H:%M:%S"}
 # The functions that take a time, and its position. It defaults to "now".
@@ -48,11 +50,31 @@ def _attempt(connection: Any, call: Callable[[], Any]) -> Any:
     end_us = kernel.now_us + connection._wait_seconds * 1e6
     while True:
         try:
-            return call()
+            result = call()
+            if syncs.are_followed and not syncs.are_trapped:
+                _sync_by_pragmas(connection)
+            return result
         except sqlite3.OperationalError as error:
             if str(error) != "database is locked" or kernel.now_us >= end_us:
                 raise
         kernel.sleep(RETRY_SECONDS)
+
+
+def _sync_by_pragmas(connection: Any) -> None:
+    """Where SQLite's syncs cannot be seen, its settings tell whether every commit is durable."""
+    sqlite3 = sys.modules["sqlite3"]
+    cursor = sqlite3.Cursor.__base__(connection)
+    # The program's `text_factory` may return bytes.
+    for _, schema, path in cursor.execute("PRAGMA database_list").fetchall():
+        if not path:
+            continue
+        path = os.fsdecode(path)
+        syncs.keep_synced([path, f"{path}-wal", f"{path}-journal"])
+        # Another connection may hold the lock; the next statement looks again.
+        with contextlib.suppress(sqlite3.DatabaseError):
+            [(level,)] = cursor.execute(f'PRAGMA "{os.fsdecode(schema)}".synchronous').fetchall()
+            if level < (_FULL if os.path.exists(f"{path}-wal") else _NORMAL):
+                syncs.cannot_follow("SQLite below synchronous=FULL, except on Linux")
 
 
 def _statements_of(script: str) -> Iterator[str]:
@@ -114,6 +136,8 @@ def _waiting_connection(base: Any, cursor_type: Any) -> Any:
         connection._wait_seconds = options.get("timeout", 5.0)
         connection._owner = kernel.current.ident if options.get("check_same_thread", True) else None
         _add_functions(connection, plain)
+        if syncs.are_followed:
+            return
         with contextlib.suppress(connection.DatabaseError):
             # A kill leaves the real files intact, so waiting for the real disk would only cost time.
             cursor_type.__base__(connection).execute("PRAGMA synchronous = OFF")

@@ -5,19 +5,17 @@ and lets the process die. ../death.ts reads the signal and the stacks.
 """
 from __future__ import annotations
 
-import ctypes
+import errno
 import faulthandler
 import os
 import resource
-import struct
-import sys
 from signal import ITIMER_PROF, ITIMER_REAL, SIGALRM, SIGPROF, SIGSYS, SIGUSR1, setitimer
 
+from . import seccomp
 from .settings import Limits
 
 IMPORT_WALL_SECONDS = 300
-# The audit architecture, and the number of the system call `socket`.
-_ARCHITECTURES = {"x86_64": (0xC000003E, 41), "aarch64": (0xC00000B7, 198)}
+_AF_UNIX = 1
 
 _stat = os.stat
 _limits: Limits
@@ -32,8 +30,7 @@ def install(limits: Limits) -> None:
     for number in SIGALRM, SIGPROF, SIGSYS, SIGUSR1:
         faulthandler.register(number, 2, all_threads=True, chain=True)
     setitimer(ITIMER_REAL, IMPORT_WALL_SECONDS)
-    if sys.platform == "linux" and os.uname().machine in _ARCHITECTURES:
-        _forbid_sockets(*_ARCHITECTURES[os.uname().machine])
+    _forbid_sockets()
 
 
 def arm() -> None:
@@ -55,27 +52,7 @@ def count_threads() -> int:
         return 0
 
 
-def _forbid_sockets(architecture: int, socket_call: int) -> None:
-    """Installs a seccomp filter. Unix sockets merely fail, because the C library tries one to find a user."""
-    load, jump_if_equal, finish = 0x20, 0x15, 0x06
-    allow, trap, deny = 0x7FFF0000, 0x00030000, 0x00050000 | 13
-    call_at, architecture_at, family_at, af_unix = 0, 4, 16, 1
-    # Each row: operation, rows to skip if equal, rows to skip otherwise, operand.
-    rows = [
-        (load, 0, 0, architecture_at),
-        (jump_if_equal, 0, 6, architecture),
-        (load, 0, 0, call_at),
-        (jump_if_equal, 0, 4, socket_call),
-        (load, 0, 0, family_at),
-        (jump_if_equal, 0, 1, af_unix),
-        (finish, 0, 0, deny),
-        (finish, 0, 0, trap),
-        (finish, 0, 0, allow),
-    ]
-    code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *row) for row in rows))
-    header = ctypes.create_string_buffer(struct.pack("HP", len(rows), ctypes.addressof(code)))
-    prctl = ctypes.CDLL(None).prctl
-    prctl.argtypes = [ctypes.c_int, *[ctypes.c_ulong] * 4]
-    set_no_new_privileges, set_seccomp, filter_mode = 38, 22, 2
-    prctl(set_no_new_privileges, 1, 0, 0, 0)
-    prctl(set_seccomp, filter_mode, ctypes.addressof(header), 0, 0)
+def _forbid_sockets() -> None:
+    """Unix sockets merely fail, because the C library tries one to find a user."""
+    unix = seccomp.Rule("socket", seccomp.ERRNO | errno.EACCES, (0, seccomp.EQUALS, _AF_UNIX))
+    seccomp.install([unix, seccomp.Rule("socket", seccomp.TRAP)])
