@@ -25,8 +25,8 @@ createServer((request, response) => {
 const definition = `
 const get = async (url) => (await fetch(url)).json();
 export default {
-  options: { mode: ['synced', 'unsynced', 'brittle'] },
-  nodes: { store: { port: 8080, command: (n) => ['node', 'server.mjs', n.address, n.folder + '/log', n.options.mode] } },
+  options: { mode: ['synced', 'unsynced', 'brittle'], file: ['log', '../../elsewhere'] },
+  nodes: { store: { port: 8080, command: (n) => ['node', 'server.mjs', n.address, n.folder + '/' + n.options.file, n.options.mode] } },
   connect: (node) => node.url,
   workload: 'set',
   guarantee: 'no-lost-writes',

@@ -45,6 +45,18 @@ describe('power loss on real processes', () => {
     assert.match(stderr, /start-disk .*\(tear\)/);
   });
 
+  it("cannot pass a store whose file is outside the node's folder, and names that file", async () => {
+    const { code, stdout, stderr } = await runStore(
+      '--set',
+      'mode=unsynced',
+      '--set',
+      'file=../../elsewhere',
+    );
+    assert.equal(code, 2, stdout + stderr);
+    assert.match(stdout, /could not reach \S+\/nodes\/elsewhere: unsynced writes survived there/);
+    assert.equal((await runCommand(['check', join(folder(), 'latest')])).code, 2);
+  });
+
   it('leads with the node that cannot restart, and its error', async () => {
     const { code, stdout, stderr } = await runStore('--set', 'mode=brittle');
     assert.notEqual(code, 0, stdout + stderr);
