@@ -1,6 +1,6 @@
 /** `jepsen --maelstrom`: typical programs written for Maelstrom. */
 import assert from 'node:assert/strict';
-import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import type { Op } from '../../harness/contract/event.ts';
@@ -29,6 +29,34 @@ describe('a program written for Maelstrom', () => {
     const plan = ['--time-limit', '1', '--seed', '1', '--out', join(folder(), 'runs'), '--json'];
     return runCommand(['jepsen', '--maelstrom', file, ...plan, ...args]);
   };
+
+  const submit = (fields: object): Promise<CommandResult> => {
+    const submission = join(folder(), 'submission');
+    const project = join(folder(), 'project');
+    for (const made of [submission, project]) mkdirSync(made, { recursive: true });
+    const manifest = {
+      name: 'echo',
+      transport: 'maelstrom',
+      workload: 'echo',
+      run: ['./echo.js'],
+      ...fields,
+    };
+    writeFileSync(join(submission, 'submission.json'), JSON.stringify(manifest));
+    writeFileSync(join(submission, 'echo.js'), program(`{ type: 'echo_ok', echo: body.echo }`));
+    writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
+    const plan = ['--nodes', '1', '--faults', 'none', '--time-limit', '1', '--seed', '1', '--json'];
+    return runCommand(['jepsen', '--submission', submission, '--out', join(project, 'runs'), ...plan]);
+  };
+
+  it('is installed like any submission: made executable, and kept CommonJS among ES modules', async () => {
+    const { code, stdout, stderr } = await submit({});
+    assert.equal(code, 0, stdout + stderr);
+  });
+
+  it('has a failed build reported as one', async () => {
+    const { code, stdout } = await submit({ build: ['false'] });
+    assert.deepEqual([code, (JSON.parse(stdout) as Results).problem?.kind], [3, 'build']);
+  });
 
   it('passes a shortened challenge, even if it relies on the first node being n0', async () => {
     const echo = program(`{ type: 'echo_ok', echo: me === 'n0' ? body.echo : 'where is n0?' }`);

@@ -126,18 +126,22 @@ async function withNodes<T>(
 ): Promise<T> {
   const dialect = dialects.find(({ name }) => name === workload);
   if (dialect === undefined) throw new HarnessError(`there is no workload ${workload}`);
-  const started = await startMaelstrom({
-    dialect,
-    command: [process.execPath, program],
-    topology: 'grid',
-    config: { nodes, seed: 1, ...(latency !== undefined && { latency }) },
-    folder,
-    signal,
-  });
+  const started = await startMaelstrom(
+    { dialect, command: [process.execPath, program], topology: 'grid' },
+    {
+      nodes,
+      concurrency: 1,
+      network: 'links',
+      faults: [],
+      seed: 1,
+      ...(latency !== undefined && { latency }),
+    },
+    { folder, signal },
+  );
   try {
     return await measure(started);
   } finally {
-    await started.cluster.close();
+    await started.close();
   }
 }
 

@@ -3,10 +3,8 @@
  * so the process inside sends each job to its parent over the IPC channel.
  */
 import type { ChildProcess } from 'node:child_process';
-import { dirname } from 'node:path';
 import { HarnessError } from '../../contract/exit.ts';
-import type { Job, JobEnd } from '../process/job.ts';
-import { ProcessCluster } from '../process/processCluster.ts';
+import { runAlone, type Job, type JobEnd } from '../process/job.ts';
 import { NotStarted } from '../process/readiness.ts';
 
 type Request = { readonly kind: 'job'; readonly job: Omit<Job, 'signal'> } | { readonly kind: 'abort-job' };
@@ -48,20 +46,9 @@ export function serveHostJobs(child: ChildProcess): void {
   child.once('disconnect', () => current.abort());
 }
 
-/** Runs the job in an empty cluster, whose supervisor kills the job if this process dies. */
 async function supervise(job: Job): Promise<Outcome> {
   try {
-    const program = (): never => {
-      throw new HarnessError('a cluster for host jobs has no nodes');
-    };
-    // A job logs to nodes/ in the run folder.
-    const folder = dirname(dirname(job.output));
-    const cluster = await ProcessCluster.open({ nodes: 0, program, folder, seed: 0 });
-    try {
-      return { end: await cluster.runJob(job) };
-    } finally {
-      await cluster.close();
-    }
+    return { end: await runAlone(job) };
   } catch (error) {
     return { failure: (error as Error).message, isProgramFault: error instanceof NotStarted };
   }

@@ -1,13 +1,17 @@
 /**
- * Runs a one-off command, such as a build, under the supervisor. Its output is captured, and its processes
- * die with the cluster.
+ * Runs a one-off command, such as a build, under a supervisor. Its output is captured, and its processes
+ * die with the supervisor.
  */
+import { randomUUID } from 'node:crypto';
+import { dirname, join } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
+import { processProgram } from '../../build/processes.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { NotStarted } from './readiness.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
-import type { SupervisorClient } from './supervisorClient.ts';
+import { markVariable } from './supervisor/marked.ts';
+import { SupervisorClient } from './supervisorClient.ts';
 
 export interface Job {
   /** Must differ from every node id. */
@@ -31,6 +35,28 @@ export type JobEnd =
   | { readonly kind: 'aborted' };
 
 export type RunJob = (job: Job) => Promise<JobEnd>;
+
+/** Runs a job that belongs to no cluster. It gets a supervisor of its own, which kills it if this process dies. */
+export async function runAlone(job: Job): Promise<JobEnd> {
+  const mark = `${process.pid}-${randomUUID()}`;
+  const waiting = new Map<NodeId, (exit: Exit) => void>();
+  const died = new AbortController();
+  const supervisor = await SupervisorClient.start({
+    program: await processProgram('supervisor'),
+    seed: '0',
+    mark,
+    logFile: join(dirname(job.output), 'supervisor.log'),
+    onExit: (exit) => waiting.get(exit.node)?.(exit),
+    // Aborting sends an order, which then rejects with the cause of the death.
+    onDeath: () => died.abort(),
+  });
+  const signal = job.signal === undefined ? died.signal : AbortSignal.any([job.signal, died.signal]);
+  try {
+    return await runJob({ ...job, signal, env: { ...job.env, [markVariable]: mark } }, supervisor, waiting);
+  } finally {
+    await supervisor.close();
+  }
+}
 
 /** Resolves when the job and all of its processes are gone. Rejects when it cannot be started. */
 export async function runJob(

@@ -1,6 +1,7 @@
 /** Gives the nodes of a deployment their addresses on real processes. */
 import { isIPv4 } from 'node:net';
 import { join } from 'node:path';
+import { nodeNumber } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { faultsOf } from '../../faults/index.ts';
 import { uniqueAddress, type FixedAddresses } from '../../runtime/netns/fixedAddresses.ts';
@@ -11,7 +12,7 @@ import { membersOf, type Deployment, type Member } from './deployment.ts';
 import { LoopbackNetwork } from './loopbackNetwork.ts';
 
 export interface Addressing {
-  readonly cluster: Pick<ClusterOptions, 'network' | 'wiring' | 'ports'>;
+  readonly cluster: Pick<ClusterOptions, 'network' | 'wiring' | 'ports' | 'handshake' | 'firstNumber'>;
   /** The addresses that exist only inside the nodes' namespaces. */
   readonly fixed: FixedAddresses;
 }
@@ -25,6 +26,10 @@ export function addressingOf(
 ): Addressing {
   const members = membersOf(deployment);
   const ports = members.flatMap(({ port }) => port ?? []);
+  if (typeof deployment.peering === 'object') {
+    const firstNumber = nodeNumber(members[0]!.node);
+    return { cluster: { ...deployment.peering, firstNumber, ports }, fixed: new Map() };
+  }
   if (deployment.peering === 'direct') {
     if (network !== 'netns')
       return { cluster: { wiring: () => new LoopbackNetwork(), ports }, fixed: new Map() };

@@ -1,15 +1,17 @@
 /**
- * The description of a cluster: its roles, their commands and addresses, and their start order. Submissions, databases
- * and users' tests each produce one. start.ts runs it on real processes, and the simulator in virtual time. Pure.
+ * The description of a cluster: its roles, their commands and addresses, and their start order. Submissions, Maelstrom
+ * programs, databases and users' tests each produce one.
+ * start.ts runs it on real processes, and the simulator in virtual time. Pure.
  */
 import { nodeId, type NodeId } from '../../base/ids.ts';
 import type { Connector } from '../../contract/clientDefinition.ts';
 import type { OptionValues } from '../../contract/system.ts';
+import type { ClusterOptions } from '../../runtime/process/processCluster.ts';
 import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
 import type { Database, DatabaseNode, ServerProgram } from '../database/database.ts';
 
 export interface Deployment {
-  /** Their nodes are named n1, n2 … in this order. */
+  /** Their nodes are numbered in this order: from n1, or for Maelstrom from n0. */
   readonly roles: readonly Role[];
   /** Groups of nodes. Each group starts once the previous one is ready. */
   readonly startOrder: readonly (readonly NodeId[])[];
@@ -19,14 +21,17 @@ export interface Deployment {
   readonly client?: RoleClient | undefined;
   /**
    * How nodes reach each other: through `links`, whose addresses they are given, or `direct`, with an address each that
-   * they may advertise.
+   * they may advertise, or over their standard streams.
    */
-  readonly peering: 'links' | 'direct';
+  readonly peering: 'links' | 'direct' | StreamPeering;
   /** The options of the run. */
   readonly options: OptionValues;
   /** Whether the nodes' data outlasts a run in which they all started. */
   readonly keepsData: boolean;
 }
+
+/** Nodes without sockets. `wiring` routes their lines, and `handshake` tells when one is ready. */
+export type StreamPeering = Required<Pick<ClusterOptions, 'wiring' | 'handshake'>>;
 
 /** A group of nodes that run the same server. */
 export interface Role {
@@ -36,9 +41,9 @@ export interface Role {
   readonly readyMs: number;
   /**
    * A node is ready when its port `accepts` a connection, or when it `listens` according to the socket table. A worker
-   * is ready when it `runs`; its port is 0.
+   * is ready when it `runs`; its port is 0. So is that of a node with `StreamPeering`, which `responds` to a handshake.
    */
-  readonly readyWhen: 'accepts' | 'listens' | 'runs';
+  readonly readyWhen: 'accepts' | 'listens' | 'runs' | 'responds';
   /** If set, the role's own functions get these instead of the run's options. Other functions get both. */
   readonly options?: OptionValues | undefined;
   /** The executables that `RoleNode.program` finds. */

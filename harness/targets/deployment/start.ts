@@ -8,7 +8,6 @@ import { losesPower } from '../../faults/disk.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import type { FixedAddresses } from '../../runtime/netns/fixedAddresses.ts';
 import { prepareFaketime } from '../../runtime/process/faketime.ts';
-import type { RunJob } from '../../runtime/process/job.ts';
 import type { Sandbox } from '../../runtime/process/nodeIsolation.ts';
 import { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
@@ -26,7 +25,7 @@ export type StartConfig = Pick<RunConfig, 'concurrency' | 'network' | 'seed' | '
 export interface Installation {
   readonly sandbox?: Sandbox | undefined;
   /** Runs before any node starts. Throws ProgramError. */
-  install(runJob: RunJob): Promise<void>;
+  install(nodes: readonly NodeId[]): Promise<void>;
   /** What the node's command needs to find its files. */
   filesOf(node: NodeId): Pick<NodeProgram, 'workingDirectory' | 'env' | 'reads' | 'restoreFiles'>;
 }
@@ -65,7 +64,7 @@ export async function startDeployment(
   });
   const lifecycle = new Lifecycle(deployment, processes, config.concurrency, { ...context, folder });
   try {
-    await installation?.install((job) => processes.runJob(job));
+    await installation?.install(membersOf(deployment).map(({ node }) => node));
     await lifecycle.start();
     await processes.syncDisks();
   } catch (error) {

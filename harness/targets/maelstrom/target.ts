@@ -87,17 +87,14 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
         claim: dialect.claim,
       },
     }),
-    async start(config, { folder, signal }) {
-      const options = { dialect, command, topology, config, folder, signal };
-      const { cluster, client } = await startMaelstrom({ ...options, ...(submission && { submission }) });
+    async start(config, context) {
+      const running = await startMaelstrom({ dialect, command, topology, submission }, config, context);
       return {
-        cluster,
-        connect: () => Promise.resolve(client),
+        ...running,
         warnings: async () => [
           ...(isWorkloadChosen ? [] : [`no --workload was given, so ${dialect.name} was used`]),
-          ...(await client.problems()),
+          ...(await running.warnings()),
         ],
-        close: () => cluster.close(),
       };
     },
     virtual: async () =>

@@ -20,13 +20,8 @@ import { MaelstromNodes, problemsIn } from './maelstromNodes.ts';
 import { readyMs, type MaelstromOptions } from './start.ts';
 import { neighboursIn } from './topology.ts';
 import { virtualBuild } from '../submission/virtualBuild.ts';
-import type { MaelstromSubmission } from './submission.ts';
 
-interface VirtualOptions extends Pick<MaelstromOptions, 'dialect' | 'command' | 'topology'> {
-  readonly submission: MaelstromSubmission | undefined;
-}
-
-export function virtualMaelstrom(options: VirtualOptions): VirtualProgram {
+export function virtualMaelstrom(options: MaelstromOptions): VirtualProgram {
   const { command, submission } = options;
   return {
     ...(submission && virtualBuild(submission)),
@@ -48,7 +43,7 @@ class StdioTransport implements GuestTransport {
   private readonly readers = new Map<NodeId, (text: string) => void>();
   private readonly clientPrng: Prng;
 
-  constructor({ dialect, topology }: VirtualOptions, parts: TransportParts) {
+  constructor({ dialect, topology }: MaelstromOptions, parts: TransportParts) {
     const { config, simulation, personality, prng, trace } = parts;
     const { scheduler } = simulation;
     const switchboard = new Switchboard({

@@ -2,15 +2,16 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { Interrupted } from '../../contract/exit.ts';
+import { Interrupted, ProgramError } from '../../contract/exit.ts';
 import type { Submission } from '../../contract/submission.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
-import type { Job, JobEnd, RunJob } from '../../runtime/process/job.ts';
+import { runAlone, type Job, type JobEnd, type RunJob } from '../../runtime/process/job.ts';
 import { describeExit, NotStarted } from '../../runtime/process/readiness.ts';
 import { within } from '../../runtime/process/supervisor/processGroup.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
 import { buildLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
 import { userPackages } from '../../runtime/sandbox/userPackages.ts';
+import { keepPackageScope } from './packageScope.ts';
 import { copyFolder, makeRunnable } from './workingCopies.ts';
 
 export interface BuildOptions {
@@ -23,7 +24,8 @@ export interface BuildOptions {
   readonly isSandboxed?: boolean;
   /** Its sandbox has no network. */
   readonly isOffline?: boolean;
-  readonly runJob: RunJob;
+  /** Set inside namespaces, from which a build could download nothing. */
+  readonly runOnHost?: RunJob | undefined;
   /** Aborts the build. */
   readonly signal?: AbortSignal;
 }
@@ -36,14 +38,25 @@ const tailLines = 20;
 /** How long to wait for remaining output to reach the log file. */
 const lastOutputMs = 500;
 
-/** Returns the folder to copy for the nodes. */
+/** Returns the folder to copy for the nodes. Throws ProgramError if the build fails. */
 export async function build(options: BuildOptions): Promise<string> {
-  const { submission, folder, isSandboxed = false, runJob, signal } = options;
+  const nodesFolder = join(options.folder, 'nodes');
+  mkdirSync(nodesFolder, { recursive: true });
+  keepPackageScope(options.submission.folder, nodesFolder);
+  try {
+    return await buildIn(nodesFolder, options.runOnHost ?? runAlone, options);
+  } catch (error) {
+    if (error instanceof NotStarted) throw new ProgramError({ kind: 'build', explanation: error.message });
+    throw error;
+  }
+}
+
+async function buildIn(nodesFolder: string, runJob: RunJob, options: BuildOptions): Promise<string> {
+  const { submission, folder, isSandboxed = false, signal } = options;
   const { build: command, name } = submission.manifest;
   const cache = process.env[buildCacheVariable];
   if (command === undefined) return submission.folder;
   if (cache !== undefined && existsSync(cache)) return cache;
-  const nodesFolder = join(folder, 'nodes');
   const workingDirectory = join(nodesFolder, 'build');
   copyFolder(submission.folder, workingDirectory, runsOf(folder), undefined, {
     keepsLinks: options.isOffline,
@@ -53,7 +66,7 @@ export async function build(options: BuildOptions): Promise<string> {
   const job = { name: 'build', command, workingDirectory, output, timeoutMs, signal };
   // Toolchains depend on many variables, so an unsandboxed build inherits the environment.
   const end = await (isSandboxed
-    ? runSandboxed(job, options)
+    ? runSandboxed(job, runJob, options)
     : runJob({ ...job, env: defined(process.env) }));
   if (end.kind === 'exited' && end.exit.code === 0) {
     if (cache !== undefined) renameSync(workingDirectory, cache);
@@ -79,7 +92,8 @@ export function runsOf(folder: string): readonly string[] {
 /** Builds in a sandbox, with a temporary home for package manager caches. */
 async function runSandboxed(
   job: Omit<Job, 'env'>,
-  { submission, folder, runJob, isOffline = false }: BuildOptions,
+  runJob: RunJob,
+  { submission, folder, isOffline = false }: BuildOptions,
 ): Promise<JobEnd> {
   const sandbox = sandboxFor(folder, buildLimits, submission.folder);
   const home = join(folder, 'nodes', 'home');

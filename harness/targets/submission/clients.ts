@@ -16,7 +16,7 @@ import { adapterClient, adapterNodes, type AdapterClient } from './adapterClient
 import { proxiesOf } from './asModel.ts';
 import { awaitFirstLeader } from './firstLeader.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
-import { workingCopyOf } from './start.ts';
+import { workingCopyOf } from './installation.ts';
 import { stateSourceOf } from './state.ts';
 import { protoFolder } from './trust.ts';
 

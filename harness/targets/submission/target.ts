@@ -21,7 +21,8 @@ import { submissionDeployment } from './deployment.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf, rejectDerivedPorts } from './network.ts';
 import { leaderNumber } from './placeholders.ts';
-import { startSubmission } from './start.ts';
+import { startDeployment } from '../deployment/start.ts';
+import { installationOf } from './installation.ts';
 import { stateSourceOf } from './state.ts';
 import { adapterFile, requireSandboxable } from './trust.ts';
 import type { Isolation } from '../../runtime/guest/transport.ts';
@@ -111,7 +112,8 @@ async function start(
     );
   const { nodes, options } = config;
   const deployment = submissionDeployment(manifest, nodes, options);
-  const running = await startSubmission(submission, deployment, config, context);
+  const installation = installationOf(submission, context, config.sandbox);
+  const running = await startDeployment(deployment, config, context, installation);
   const cluster = running.processes;
   const clients = {
     ...{ submission, adapter, cluster, options, folder },
