@@ -6,6 +6,7 @@ import type { Command } from 'commander';
 import { CommanderError } from 'commander';
 import { legible } from '../../reports/data/text.ts';
 import { exitCodes, HarnessError, Interrupted, ProgramError, UsageError, stackOf } from '../contract/exit.ts';
+import { noticeRepeats } from './droppedFlags.ts';
 import { correctedLine } from './forgottenDashes.ts';
 import { release } from '../build/release.ts';
 import { hasWatchedHooks } from '../runtime/watch/processWatch.ts';
@@ -48,6 +49,7 @@ function prepare(command: Command): void {
       outputError: (text, write) => write(spelled(withDashes(withExcess(text, command), command))),
     })
     .showHelpAfterError('(--help shows all options, with examples)');
+  noticeRepeats(command);
   // Rewrite descriptions before commander wraps them.
   for (const option of command.options) option.description = spelled(option.description);
   for (const child of command.commands) prepare(child);

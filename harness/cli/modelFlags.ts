@@ -1,6 +1,9 @@
 /** `--model`, `--set` and `--bug`, which mean the same in every command. */
 import { Option, type Command } from 'commander';
 import { models } from '../../nodes/index.ts';
+import { exitCodes } from '../contract/exit.ts';
+import type { ModelSettings } from '../contract/runOptions.ts';
+import { plantedIn } from '../engine/bugNeeds.ts';
 import { namesOf } from '../text/choice.ts';
 import { repeated } from './flagValues.ts';
 
@@ -10,5 +13,14 @@ export function addModelFlags(command: Command): Command {
     .addOption(
       new Option('--set <option=value>', 'set an option; repeatable').argParser(repeated).default([], 'none'),
     )
-    .option('--bug <name>', 'plant a known bug in the model');
+    .option('--bug <name>', 'plant a known bug in the model, and set what it needs');
+}
+
+/** Runs after a test. A bug that could act may still have lacked the right moment, so a pass says what that would be. */
+export function noteUnrevealedBug(command: Command, action: Command): void {
+  const bug = plantedIn(command.opts<ModelSettings>())?.bug;
+  if (bug === undefined || action !== command || process.exitCode !== exitCodes.valid) return;
+  const flags = Object.entries(bug.options ?? {}).map(([name, value]) => `--set ${name}=${value}`);
+  const hint = flags.length === 0 ? '' : `. It shows best with ${flags.join(' ')}`;
+  process.stderr.write(`warning: the planted bug ${bug.name} was not revealed: ${bug.revealedBy}${hint}\n`);
 }

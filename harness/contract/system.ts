@@ -34,10 +34,24 @@ export interface BugSpec {
   readonly mistake: string;
   /** A clause that says which invariants or checkers fail, and under which faults. */
   readonly revealedBy: string;
-  /** Options needed to trigger the bug, if the defaults do not. */
+  readonly needs?: BugNeeds;
+  /** Options under which clients are likely to observe the bug, if the defaults are not. */
   readonly options?: OptionValues;
   /** The cluster size needed to trigger the bug, if it is harmless in larger clusters. */
   readonly nodes?: number;
+}
+
+/** Without these, a planted bug changes nothing that any check could notice. */
+export interface BugNeeds {
+  /** The values of each option under which it acts. The first is set if the default is not among them. */
+  readonly options?: Readonly<Record<string, readonly string[]>>;
+  readonly workload?: string;
+  readonly fault?: 'crashes' | 'members';
+  /** A request that only a person sends. */
+  readonly request?: string;
+  /** Replace defaults under which a run would hardly show the bug, unless the user or a seed chooses one of them. */
+  readonly defaults?: OptionValues;
+  readonly nodesDefault?: number;
 }
 
 /** Membership requests to the leader. They are idempotent, and return 200 once the change is complete. */

@@ -1,5 +1,11 @@
 /** The engine's public entry point. Everything that it imports is loaded with the library, so it must stay small. */
-import { runLimits, type RunProgress, type RunResult, type RunTestOptions } from '../contract/runOptions.ts';
+import {
+  runLimits,
+  type RunProgress,
+  type RunResult,
+  type RunSettings,
+  type RunTestOptions,
+} from '../contract/runOptions.ts';
 import { settingsOf } from './options.ts';
 import { runInWorker } from './worker.ts';
 
@@ -16,7 +22,16 @@ import { runInWorker } from './worker.ts';
  * @throws HarnessError if the harness fails, for example on a full disk.
  */
 export async function runTest(options: RunTestOptions): Promise<RunResult> {
-  const { repeat = 1, ...settings } = settingsOf(options);
+  const settings = settingsOf(options);
+  const { effectiveSettings } = await import('./userSettings.ts');
+  return runRepeatedly(effectiveSettings(settings), options);
+}
+
+/** `runTest`, for settings that have been checked. */
+export async function runRepeatedly(
+  { repeat = 1, ...settings }: RunSettings,
+  options: Pick<RunTestOptions, 'signal' | 'onProgress'>,
+): Promise<RunResult> {
   const { signal } = options;
   let interrupted = false;
   const onProgress = (progress: RunProgress): void => {

@@ -13,6 +13,8 @@ import { faults } from '../faults/index.ts';
 import type { Roles } from '../contract/roster.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
+import type { GivenFaults } from './bugNeeds.ts';
 
 /** The required fields of an entry. The others have defaults. */
 type RawEntry = Pick<ScheduleEntry, 'fault' | 'atMs' | 'durationMs'> & Partial<ScheduleEntry>;
@@ -40,6 +42,17 @@ export function readSchedule(
   ];
   if (entryProblems.length > 0) throw invalidSchedule(file, entryProblems);
   return entries;
+}
+
+/** The faults of `--schedule`, if a planted bug may need them. Undefined for a malformed schedule, which planning rejects. */
+export function scheduledFaults({
+  schedule,
+  bug,
+}: Pick<RunSettings, 'schedule' | 'bug'>): GivenFaults | undefined {
+  if (schedule === undefined || bug === undefined) return undefined;
+  const raw = entriesOf(schedule);
+  if (schemaProblems('schedule', raw).length > 0) return undefined;
+  return { flag: `--schedule ${schedule}`, faults: (raw as readonly RawEntry[]).map(({ fault }) => fault) };
 }
 
 function entriesOf(file: string): unknown {

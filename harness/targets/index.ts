@@ -46,17 +46,22 @@ export async function openTarget(settings: RunSettings): Promise<SystemUnderTest
   const target = await kind.open(value, settings);
   // A Maelstrom target removes these flags and the program arguments from its settings, so any that remain are
   // errors.
-  const [ignored] = flagArgs(target.settings, ['challenge', 'topology', 'failIf', 'latencyDist']);
+  rejectMaelstromSettings(target.settings);
+  return target;
+}
+
+/** For any other target. Throws UsageError. */
+export function rejectMaelstromSettings(settings: RunSettings): void {
+  const [ignored] = flagArgs(settings, ['challenge', 'topology', 'failIf', 'latencyDist']);
   if (ignored !== undefined)
     throw new UsageError(
       `${ignored} applies only to Maelstrom programs: omit it, or add --maelstrom PROGRAM`,
     );
-  const [extra] = target.settings.args ?? [];
+  const [extra] = settings.args ?? [];
   if (extra !== undefined)
     throw new UsageError(
       `too many arguments: '${extra}' is not the value of any flag. Only Maelstrom programs take arguments`,
     );
-  return target;
 }
 
 /**
@@ -82,8 +87,9 @@ function select(settings: RunSettings): { readonly kind: TargetKind; readonly va
   for (const kind of kinds) {
     const value = settings[kind.flag];
     if (value === undefined) continue;
-    if (settings.manifest !== undefined && kind.flag !== 'submission')
-      throw new UsageError(`--manifest describes a submission, and cannot be used with --${kind.flag}`);
+    const [describing] = flagArgs(settings, ['manifest', 'rules']);
+    if (describing !== undefined && kind.flag !== 'submission')
+      throw new UsageError(`${describing} describes a submission, and cannot be used with --${kind.flag}`);
     return { kind, value };
   }
   const submission = settings.manifest === undefined ? findSubmissionAbove(process.cwd()) : '.';

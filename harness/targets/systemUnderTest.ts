@@ -48,6 +48,8 @@ export interface SystemUnderTest<Model extends System = System> {
   readonly startupMs?: number;
   /** The optional operations that the system is known to implement. Default: every operation in its profile. */
   readonly offered?: readonly ActionKind[];
+  /** What a verdict takes on trust from the user's settings, one sentence each. */
+  readonly assumptions?: readonly string[];
   /** Set if its nodes serve their state. */
   readonly state?: StateSource | undefined;
 

@@ -30,6 +30,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a node responds before it has applied what the session has seen',
     revealedBy: 'the ccv check fails when a session moves to a lagging node (sessions=roaming)',
     options: { sessions: 'roaming' },
+    needs: { options: { sessions: ['roaming'] } },
     rules: { mayServe: () => true },
   },
   {
@@ -45,6 +46,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the vector-forward and numbered-once checks fail when a restarted node reuses sequence numbers',
     options: { keptWrites: 1 },
+    needs: { fault: 'crashes', defaults: { keptWrites: 1 } },
     rules: { vectorToJournal: () => ({}) },
   },
   {
@@ -69,6 +71,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a state transfer overwrites newer local versions',
     revealedBy: 'the versions-forward and ccv checks fail when a partitioned node has accepted writes',
     options: { keptWrites: 1 },
+    needs: { defaults: { keptWrites: 1 } },
     rules: { winsOfState: () => true },
   },
 ];

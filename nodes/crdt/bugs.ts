@@ -99,6 +99,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'merging counters sums their entries instead of taking the maximum',
     revealedBy:
       'the merges-invent-nothing and replica-counter-bounds checks fail as soon as a state is merged twice',
+    needs: { options: { type: ['g-counter', 'pn-counter', 'bounded-counter'] } },
     rules: { merge: mergedByAdding },
   },
   {
@@ -107,6 +108,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the states-inflate and no-lost-writes checks fail when a merge undoes a decrement (type=pn-counter)',
     options: { type: 'pn-counter' },
+    needs: { options: { type: ['pn-counter'] } },
     rules: {
       apply: (type, state, self, operation) =>
         appliedInOneMap(type, state, self, operation) ?? correctRules.apply(type, state, self, operation),
@@ -116,6 +118,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'counter-not-durable',
     mistake: 'a replica journals what it receives, but not its own updates',
     revealedBy: 'the states-inflate and no-lost-writes checks fail when nodes are killed',
+    needs: { options: { durable: ['on'] }, fault: 'crashes' },
     rules: { deltasToJournal: () => [] },
   },
   {
@@ -124,6 +127,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the states-inflate and set-full checks fail when peers bring a removed element back (type=or-set)',
     options: { type: 'or-set' },
+    needs: { options: { type: ['or-set'] } },
     rules: {
       apply: (type, state, self, operation) =>
         removedWithoutDots(type, state, operation) ?? correctRules.apply(type, state, self, operation),
@@ -135,6 +139,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the states-inflate, stamps-are-unique and set-full checks fail when nodes are killed (type=or-set)',
     options: { type: 'or-set' },
+    needs: { options: { type: ['or-set', 'mv-register'], durable: ['on'] }, fault: 'crashes' },
     rules: { recovered: withOwnDotsForgotten },
   },
   {
@@ -142,6 +147,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'an incoming value replaces the local one regardless of timestamps',
     revealedBy: 'the states-inflate and convergence checks fail (type=lww-register)',
     options: { type: 'lww-register' },
+    needs: { options: { type: ['lww-register'] } },
     rules: {
       merge: (type, local, remote) =>
         type.name === 'lww-register' ? remote : correctRules.merge(type, local, remote),
@@ -152,6 +158,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a merge keeps values that one side has already overwritten',
     revealedBy: 'the states-inflate and only-concurrent checks fail (type=mv-register)',
     options: { type: 'mv-register' },
+    needs: { options: { type: ['mv-register'] } },
     rules: { merge: mergedKeepingAll },
   },
   {
@@ -160,6 +167,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the never-below-zero, merges-invent-nothing and never-oversold checks fail (type=bounded-counter)',
     options: { type: 'bounded-counter' },
+    needs: { options: { type: ['bounded-counter'] } },
     rules: { recordsTransfers: false },
   },
   {
@@ -167,6 +175,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a delta is discarded once it is sent, without waiting for an acknowledgement',
     revealedBy: 'the kept-is-there and convergence checks fail when messages are lost (sync=delta)',
     options: { sync: 'delta' },
+    needs: { options: { sync: ['delta'] } },
     rules: { ackedAfter: (kept, { through }) => Math.max(kept ?? 0, through) },
   },
 ];

@@ -83,6 +83,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a node keeps its own vector clock entries in memory only',
     revealedBy:
       'the nothing-forgotten and counters-grow checks fail when nodes crash (their new writes look old and are lost)',
+    needs: { fault: 'crashes' },
     rules: { journal: (versions, self) => versions.map((version) => withoutOwnEntry(version, self)) },
   },
   {
@@ -90,6 +91,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a delete removes the key without leaving a tombstone',
     revealedBy:
       'the nothing-forgotten and no-lost-writes checks fail when other nodes bring deleted keys back',
+    needs: { workload: 'deletion' },
     rules: { keep: (versions) => versions.filter(({ value }) => value !== null) },
   },
   {

@@ -12,6 +12,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the one-leader-per-epoch, leader-terms and linearizable checks fail when a leader is partitioned (failover=highest-log)',
     options: { failover: 'highest-log' },
+    needs: { options: { failover: ['highest-log'] } },
     rules: {
       nextEpoch: (epoch) => epoch,
       mayPromise: (requested, epoch) => requested >= epoch,
@@ -24,6 +25,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the epochs-never-decrease check fails when nodes restart during a failover (failover=highest-log)',
     options: { failover: 'highest-log' },
+    needs: { options: { failover: ['highest-log'] }, fault: 'crashes' },
     rules: { epochRecord: () => null },
   },
   {
@@ -31,6 +33,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'the leader acknowledges a write as soon as it has appended it, ignoring the ack option',
     revealedBy: 'the linearizable check fails when a leader is partitioned or killed (failover=highest-log)',
     options: { failover: 'highest-log' },
+    needs: { options: { failover: ['highest-log'], ack: ['majority', 'all', '1', '2', '3', '4', '5', '6'] } },
     rules: { copies: (copies) => ({ ...copies, toAck: 1, toBeVisible: 1 }) },
   },
   {
@@ -39,6 +42,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the safe-entries-survive and linearizable checks fail when a leader can reach only one of four followers (failover=highest-log)',
     options: { failover: 'highest-log' },
+    needs: { options: { failover: ['highest-log'] }, nodesDefault: 5 },
     rules: { copiesThatCount: (own, matches) => [own, ...matches, ...matches] },
   },
   {
@@ -47,6 +51,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the durable-log and safe-entries-stay checks fail when followers are killed (a follower may also fail to recover from its journal)',
     options: { failover: 'highest-log' },
+    needs: { fault: 'crashes' },
     rules: {
       entriesRecord: (entries, role) => (role === 'leader' ? { type: 'entries', entries } : null),
     },
@@ -57,6 +62,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the log-matching and safe-entries-agree checks fail when an isolated leader rejoins (failover=highest-log)',
     options: { failover: 'highest-log' },
+    needs: { options: { failover: ['highest-log'] } },
     rules: {
       newEntries: (log, { previousIndex, entries }) =>
         previousIndex > log.lastIndex ? null : entries.filter(({ index }) => index > log.lastIndex),
@@ -68,6 +74,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the safe-entries-survive and linearizable checks fail when a lagging follower takes over (failover=highest-log)',
     options: { failover: 'highest-log' },
+    needs: { options: { failover: ['highest-log'] } },
     rules: { mostAdvanced: (_ends, self) => self },
   },
   {
@@ -88,6 +95,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the linearizable check fails when a request is retried after a restart or snapshot transfer (append workload)',
     options: { snapshotEntries: 4 },
+    needs: { defaults: { snapshotEntries: 4 } },
     rules: { snapshotSessions: () => [] },
   },
   {
@@ -95,6 +103,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'each statement of a request runs in its own transaction (machine=sql)',
     revealedBy: 'the snapshot-isolation check fails as soon as a transfer fails halfway (bank workload)',
     options: { machine: 'sql' },
+    needs: { options: { machine: ['sql'] }, workload: 'bank' },
     rules: { appliesAtomically: false },
   },
   {
@@ -102,6 +111,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a leader serves reads without confirming that it is still the leader',
     revealedBy: 'the linearizable check fails when a leader is partitioned or paused (failover=highest-log)',
     options: { failover: 'highest-log' },
+    needs: { options: { failover: ['highest-log'], reads: ['leader'] } },
     rules: { confirmsReads: false },
   },
   {
@@ -110,6 +120,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the monotonic-reads and writes-follow-reads checks fail when a leader is partitioned (failover=highest-log, reads=any)',
     options: { failover: 'highest-log', reads: 'any' },
+    needs: { options: { failover: ['highest-log'] } },
     rules: { copies: (copies) => ({ ...copies, toBeVisible: 1 }) },
   },
   {
@@ -117,6 +128,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a follower serves a read without getting a read index from the leader (proxy=on)',
     revealedBy: 'the linearizable check fails as soon as a follower lags',
     options: { proxy: 'on' },
+    needs: { options: { proxy: ['on'], proxyReads: ['follower'], reads: ['leader'] } },
     rules: { followersNeedReadIndex: false },
   },
 ];

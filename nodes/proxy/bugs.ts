@@ -14,6 +14,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the linearizable check fails when a response is lost and the write is applied twice (append workload)',
     options: { proxy: 'on' },
+    needs: { options: { proxy: ['on'] } },
     rules: { toForward: withoutId, mayResend: () => true },
   },
   {
@@ -21,6 +22,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a proxy reports a write that timed out as failed, although it may take effect (proxy=on)',
     revealedBy: 'the linearizable check fails when a leader is partitioned or dies with the write in its log',
     options: { proxy: 'on' },
+    needs: { options: { proxy: ['on'] } },
     rules: { mayResend: () => false, errorOfWrite: () => 'temporarily-unavailable' },
   },
   {
@@ -28,6 +30,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a proxy keeps using the old leader after a new one is elected (proxy=on)',
     revealedBy: 'the latest-leader check fails when leaders change',
     options: { proxy: 'on' },
+    needs: { options: { proxy: ['on'], failover: ['highest-log'] } },
     rules: { supersedes: (_reported, known) => known === null },
   },
 ];

@@ -11,6 +11,7 @@ const bugs: readonly Bug<Rules>[] = [
     name: 'ack-before-write',
     mistake: 'a replica acknowledges writes without journaling them',
     revealedBy: 'the replica-forward and linearizable checks fail when replicas crash',
+    needs: { fault: 'crashes' },
     rules: { versionRecord: () => null },
   },
   {
@@ -18,6 +19,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'hints are kept in memory only',
     revealedBy: 'the hints-durable check fails when a coordinator crashes while another node is down',
     options: { level: 'ONE', readRepair: 'off', antiEntropyInterval: 0 },
+    needs: { options: { handoff: ['on'] }, fault: 'crashes' },
     rules: { journalsHints: false },
   },
   {
@@ -27,6 +29,7 @@ const bugs: readonly Bug<Rules>[] = [
       'the replica-forward and linearizable checks fail when a node is down or partitioned for a while',
     options: { antiEntropyInterval: 0 },
     nodes: 3,
+    needs: { options: { handoff: ['on'] } },
     rules: {
       replaces: (offered, held, isHandoff) => isHandoff || correctRules.replaces(offered, held, false),
     },
@@ -37,6 +40,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy: 'the promise-kept and linearizable checks fail when a coordinator is partitioned',
     options: { r: 1, w: 3 },
     nodes: 3,
+    needs: { options: { handoff: ['on'] } },
     rules: {
       count: (reached) => correctRules.count(reached) + (reached.areHinted ? reached.silent : 0),
     },
@@ -48,6 +52,7 @@ const bugs: readonly Bug<Rules>[] = [
       'the promise-kept and linearizable checks fail when links are slow (one read sees a write, the next does not)',
     options: { r: 1, w: 3 },
     nodes: 3,
+    needs: { options: { readRepair: ['sync'] } },
     rules: { awaitsRepair: false },
   },
   {
@@ -55,6 +60,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: "a coordinator picks a write's timestamp from local state, without querying a quorum",
     revealedBy:
       'the linearizable check fails when a coordinator that was partitioned or down acknowledges a write that no later read sees',
+    needs: { options: { timestamps: ['logical'] } },
     rules: { queriesHighest: false },
   },
   {
@@ -86,6 +92,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'anti-entropy skips the last key range in which two replicas differ',
     revealedBy: 'the convergence check fails after a partition (handoff=off, readRepair=off, r=1, w=1)',
     options: { level: 'ONE', readRepair: 'off', handoff: 'off' },
+    needs: { defaults: { level: 'ONE', readRepair: 'off', handoff: 'off' } },
     rules: { differing: (positions) => positions.slice(0, -1) },
   },
 ];

@@ -11,18 +11,21 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'the vote is kept in memory only',
     revealedBy:
       'the one-vote-per-term and election-safety checks fail when voters crash and restart during an election',
+    needs: { fault: 'crashes' },
     rules: { hardStateRecord: (term) => ({ type: 'hard-state', term, votedFor: null }) },
   },
   {
     name: 'term-not-persisted',
     mistake: 'the term and the vote are kept in memory only',
     revealedBy: 'the one-vote-per-term and election-safety checks fail when nodes crash and restart',
+    needs: { fault: 'crashes' },
     rules: { hardStateRecord: () => null },
   },
   {
     name: 'log-not-persisted',
     mistake: 'entries are acknowledged but never written to the journal',
     revealedBy: 'the durable-log, leader-completeness and linearizable checks fail when a majority crashes',
+    needs: { fault: 'crashes' },
     rules: { entriesRecord: () => null },
   },
   {
@@ -117,6 +120,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'each statement of a request runs in its own transaction (machine=sql)',
     revealedBy: 'the snapshot-isolation check fails as soon as a transfer fails halfway (bank workload)',
     options: { machine: 'sql' },
+    needs: { options: { machine: ['sql'] }, workload: 'bank' },
     rules: { appliesAtomically: false },
   },
   {
@@ -131,12 +135,14 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the linearizable check fails when a request is retried after a restart or snapshot transfer (append workload)',
     options: { snapshotEntries: 4 },
+    needs: { defaults: { snapshotEntries: 4 } },
     rules: { snapshotSessions: () => [] },
   },
   {
     name: 'installs-older-snapshot',
     mistake: 'a follower installs a snapshot that is older than its own state',
     revealedBy: 'the monotonic-commit check fails when snapshot chunks arrive late or twice',
+    needs: { defaults: { snapshotEntries: 4 } },
     rules: { installsSnapshot: () => true },
   },
   {
@@ -144,6 +150,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a leader serves reads without confirming that it is still the leader',
     revealedBy: 'the linearizable check fails when a leader is partitioned or paused',
     options: { checkQuorum: 'off' },
+    needs: { options: { reads: ['read-index', 'lease'] } },
     rules: { confirmsReads: false },
   },
   {
@@ -152,6 +159,7 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the linearizable check fails when a leader is partitioned and old acknowledgements arrive late',
     options: { checkQuorum: 'off' },
+    needs: { options: { reads: ['read-index', 'lease'] } },
     rules: { roundOfRead: (_latestRound, confirmedRound) => confirmedRound + 1 },
   },
   {
@@ -165,6 +173,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a follower serves a read without getting a read index from the leader (proxy=on)',
     revealedBy: 'the linearizable check fails as soon as a follower lags',
     options: { proxy: 'on' },
+    needs: { options: { proxy: ['on'], proxyReads: ['follower'], reads: ['read-index', 'lease', 'leader'] } },
     rules: { followersNeedReadIndex: false },
   },
   {
@@ -172,6 +181,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a quorum read collects commit indexes instead of last log indexes (proxyReads=quorum)',
     revealedBy: 'the linearizable check fails when followers learn of a commit after the client does',
     options: { proxy: 'on', proxyReads: 'quorum' },
+    needs: { options: { proxy: ['on'], proxyReads: ['quorum'] } },
     rules: { endForReads: (_lastIndex, commitIndex) => commitIndex },
   },
   {
@@ -179,6 +189,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a lease starts when the acknowledgement arrives, not when the heartbeat was sent (reads=lease)',
     revealedBy: 'the linearizable check fails when acknowledgements are slow and the leader is partitioned',
     options: { reads: 'lease' },
+    needs: { options: { reads: ['lease'] } },
     rules: { leaseStartMs: (_sentAtMs, acknowledgedAtMs) => acknowledgedAtMs },
   },
   {
@@ -186,6 +197,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a lease lasts as long as the longest election timeout (reads=lease)',
     revealedBy: 'the linearizable check fails when a leader is partitioned',
     options: { reads: 'lease' },
+    needs: { options: { reads: ['lease'] } },
     rules: { leaseDurationMs: (electionTimeoutMs) => 2 * electionTimeoutMs },
   },
   {
@@ -193,6 +205,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a leader keeps its lease during a leadership transfer (reads=lease)',
     revealedBy: 'the linearizable check fails when leadership is transferred',
     options: { reads: 'lease' },
+    needs: { options: { reads: ['lease'] }, request: 'POST /transfer' },
     rules: { transferEndsLease: false },
   },
   {
@@ -201,6 +214,7 @@ const bugs: readonly Bug<Rules>[] = [
       "a restarted node votes immediately, although the leader's lease may still be valid (reads=lease)",
     revealedBy: 'the linearizable check fails when followers restart and the leader is partitioned',
     options: { reads: 'lease' },
+    needs: { options: { reads: ['lease'] }, fault: 'crashes' },
     rules: { restartWithholdsVotes: false },
   },
   {
@@ -209,6 +223,7 @@ const bugs: readonly Bug<Rules>[] = [
       'a leader changes the membership before committing an entry of its own term (a flaw that Ongaro fixed in 2015)',
     revealedBy:
       'the election-safety and state-machine-safety checks fail when leaders change during membership changes',
+    needs: { fault: 'members' },
     rules: { mayChangeMembers: ({ isChanging }) => !isChanging },
   },
   {
@@ -216,6 +231,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'a membership change starts before the previous one is committed',
     revealedBy:
       'the leader-completeness and election-safety checks fail when partitions overlap membership changes (sim --profile members)',
+    needs: { fault: 'members' },
     rules: { mayChangeMembers: ({ term, committedTerm }) => committedTerm === term },
   },
   {
@@ -223,6 +239,7 @@ const bugs: readonly Bug<Rules>[] = [
     mistake: 'the commit index is lost on restart (reads=follower)',
     revealedBy: 'the monotonic-reads check fails when followers restart',
     options: { reads: 'follower' },
+    needs: { options: { reads: ['follower'] }, fault: 'crashes' },
     rules: { journalsCommit: false },
   },
 ];

@@ -81,6 +81,8 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .option('--list', 'list the specs, formats and guarantees, and exit')
     .addHelpText('after', `\n${sampleHistoriesText()}\n\n${epilogue}`)
     .action(async (files: readonly string[], { list, report, ...flags }: Flags, command: Command) => {
+      if (list && files.length > 0)
+        throw new UsageError(`--list checks nothing: omit it to check ${files[0]}`);
       if (list) streams.stdout.write(`${operationsTable()}\n\n${formatsTable()}\n\n${guaranteesTable()}\n`);
       else if (files.length === 0) command.error("error: missing required argument 'files'");
       else

@@ -19,6 +19,7 @@ import { addModelFlags } from '../modelFlags.ts';
 import { spelled } from '../spelling.ts';
 import { untilSignal } from './untilSignal.ts';
 import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
+import { withBugOptions } from '../../engine/bugNeeds.ts';
 import type { ModelSettings } from '../../contract/runOptions.ts';
 import { requirePosix } from '../../runtime/platform.ts';
 
@@ -48,7 +49,7 @@ export function clusterCommand(): Command {
 
 async function runCluster(flags: Flags): Promise<void> {
   requirePosix('running a cluster');
-  const { model, options, bug } = chosenModel(flags);
+  const { model, options, bug } = chosenModel(withBugOptions(flags));
   const { nodes = model.nodesDefault, basePort, latency } = flags;
   const settings = { model, nodes, options: sizedFor(model, options, nodes), bug, basePort, latency };
   await untilSignal((stopped) =>

@@ -13,6 +13,7 @@ import { addModelFlags } from '../modelFlags.ts';
 import { spelled } from '../spelling.ts';
 import { untilSignal } from './untilSignal.ts';
 import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
+import { withBugOptions } from '../../engine/bugNeeds.ts';
 import { requirePosix } from '../../runtime/platform.ts';
 
 interface NodeFlags extends PlacementOptions {
@@ -65,7 +66,10 @@ async function runForeground(flags: NodeFlags): Promise<void> {
   requirePosix('running a node');
   const placement = await placeAmongPeers(flags, process.env);
   const { id, givenId, port, peers, data, set } = placement;
-  const { model, bug, ...chosen } = chosenModel({ ...flags, set }, [...models, ...frontModels]);
+  const { model, bug, ...chosen } = chosenModel(withBugOptions({ ...flags, set }), [
+    ...models,
+    ...frontModels,
+  ]);
   const options = sizedFor(model, chosen.options, Object.keys(peers).length + 1);
   const self = nodeId(id);
   const onStarted = (node: RunningNode<Protocol>, folder: string): void => {

@@ -13,6 +13,7 @@ import { writeHandout, type HandoutOptions } from '../../grading/handout/writeHa
 import { defaultJobs } from '../../grading/jobs.ts';
 import { mergeGrades } from '../../grading/merge.ts';
 import { rubrics } from '../../grading/rubrics/builtin/index.ts';
+import { forwardingFlags } from '../droppedFlags.ts';
 import { wholeNumber } from '../flagValues.ts';
 import { reporterOption } from '../reporters.ts';
 import { shardOption } from '../shard.ts';
@@ -35,7 +36,7 @@ Exit codes: 0 all graded, 2 some items need manual review, 130 interrupted,
 Manual: harness/docs/grading.md`;
 
 export function gradeCommand(): Command {
-  return new Command('grade')
+  return forwardingFlags(new Command('grade'))
     .description('Grade submissions against a rubric and explain every lost point')
     .argument(
       '[submissions...]',

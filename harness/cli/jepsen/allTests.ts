@@ -4,14 +4,18 @@ import { jsonLine, legible } from '../../../reports/data/text.ts';
 import type { Checked, RunSettings } from '../../contract/runOptions.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { applicableTests } from '../../engine/applicableTests.ts';
-import { runTest } from '../../engine/runTest.ts';
+import { settingsOf } from '../../engine/options.ts';
+import { runRepeatedly } from '../../engine/runTest.ts';
+import { effectiveSettings } from '../../engine/userSettings.ts';
 import { reportTo } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { marked } from '../summary.ts';
 import { rejectUntested, verdictText, type OutputFlags } from './output.ts';
 import { testsVerdict } from './testsVerdict.ts';
 
-export async function runAllTests(settings: RunSettings, { json, reporter }: OutputFlags): Promise<void> {
+export async function runAllTests(given: RunSettings, { json, reporter }: OutputFlags): Promise<void> {
+  // Checked once: a planted bug need not be able to act in every test.
+  const settings = effectiveSettings(settingsOf(given));
   const tests = await applicableTests(settings);
   const verdicts = new Map<string, Validity>();
   const suites: Suite[] = [];
@@ -20,12 +24,15 @@ export async function runAllTests(settings: RunSettings, { json, reporter }: Out
     for (const [at, test] of tests.entries()) {
       const startedMs = performance.now();
       const runs: Checked[] = [];
-      const result = await runTest({
-        ...{ ...settings, test, signal: stop.signal },
-        onProgress: (progress) => {
-          if (progress.kind === 'checked') runs.push(progress);
+      const result = await runRepeatedly(
+        { ...settings, test },
+        {
+          signal: stop.signal,
+          onProgress: (progress) => {
+            if (progress.kind === 'checked') runs.push(progress);
+          },
         },
-      });
+      );
       const checked = runs.find((run) => run.result.folder === result.folder);
       if (stop.signal.aborted || checked === undefined || checked.interrupted) break;
       const seconds = (performance.now() - startedMs) / 1000;

@@ -11,6 +11,7 @@ import { faultsDefault } from '../../faults/index.ts';
 import { runDefaults } from '../../results/repro.ts';
 import { repeated, seconds, wholeNumber } from '../flagValues.ts';
 import { addModelFlags } from '../modelFlags.ts';
+import { argumentSettings } from '../pathArgument.ts';
 
 /** Maelstrom's flags, and their Ordeal equivalents. */
 const maelstromAliases: Readonly<Record<string, string>> = {
@@ -98,7 +99,7 @@ export function settingsIn(command: Command): RunSettings {
     ([name]) =>
       command.getOptionValueSource(name) === 'cli' && !otherFlags.has(name) && !aliases.includes(name),
   );
-  return { ...Object.fromEntries(typed), ...(command.args.length > 0 && { args: command.args }) };
+  return { ...Object.fromEntries(typed), ...argumentSettings(command) };
 }
 
 /** Lets the command lines of Maelstrom's documentation run unchanged. */

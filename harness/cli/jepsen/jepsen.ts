@@ -1,11 +1,12 @@
 /** The `jepsen` command: parses flags, calls `runTest`, and prints the verdict. */
 import { Command } from 'commander';
 import { jsonLine } from '../../../reports/data/text.ts';
-import { closest } from '../../base/closest.ts';
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
-import { exitCodes, UsageError } from '../../contract/exit.ts';
-import type { Checked, RunProgress, RunResult } from '../../contract/runOptions.ts';
+import { exitCodes } from '../../contract/exit.ts';
+import type { Checked, RunProgress, RunResult, RunSettings } from '../../contract/runOptions.ts';
 import { runTest } from '../../engine/runTest.ts';
+import { flagArgs } from '../../text/flags.ts';
+import { noteUnrevealedBug } from '../modelFlags.ts';
 import { reporterOption, reportTo } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { marked } from '../summary.ts';
@@ -31,15 +32,17 @@ export function jepsenCommand(): Command {
     .addOption(reporterOption())
     .option('--json', "print results.json, with the run folder's path added")
     .addHelpText('after', examples)
+    .argument('[path]', "your program's folder, or a file with your own test")
     .allowExcessArguments(true)
     .action(jepsen)
+    .hook('postAction', noteUnrevealedBug)
     .addCommand(listCommand())
     .addCommand(doctorCommand());
 }
 
-async function jepsen(flags: OutputFlags, command: Command): Promise<void> {
+async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Promise<void> {
   const settings = settingsIn(command);
-  if ((settings.maelstrom ?? settings.bin ?? settings.submission) === undefined) rejectArguments(command);
+  warnOfUnusedLoad(settings);
   if (settings.test === 'all') return (await import('./allTests.ts')).runAllTests(settings, flags);
   const { repeat = 1 } = settings;
   let startedMs = performance.now();
@@ -101,14 +104,9 @@ function exitCodeOf({ valid, traffic }: RunResult): number {
   return traffic?.missed === undefined ? exitCodes.valid : exitCodes.threshold;
 }
 
-/** A bare word is a misspelled subcommand, or a value whose flag is missing. */
-function rejectArguments({ args: [word], commands }: Command): void {
-  if (word === undefined) return;
-  const names = commands.map((command) => command.name());
-  const nearest = closest(word, names);
-  const hint = nearest === null ? '' : ` Did you mean '${nearest}'?`;
-  throw new UsageError(
-    `too many arguments: '${word}' is not the value of any flag.${hint} ` +
-      `The subcommands are ${names.join(' and ')}; values follow their flags, as in --model raft`,
-  );
+/** A directed test is the same test with or without these flags, so scripts may keep passing them. */
+function warnOfUnusedLoad(settings: RunSettings): void {
+  const unused = flagArgs(settings, ['rate', 'concurrency', 'timeLimit', 'faultInterval']).join(' ');
+  if (settings.test !== undefined && unused !== '')
+    process.stderr.write(`warning: --test defines its own operations and faults, and ignores ${unused}\n`);
 }

@@ -1,13 +1,16 @@
 /** `ordeal sim`: the flags of a simulation campaign, and `sim merge`. */
 import { Command } from 'commander';
 import { namesOf } from '../../text/choice.ts';
-import { exitCodes } from '../../contract/exit.ts';
+import { exitCodes, UsageError } from '../../contract/exit.ts';
 import { simDefaults } from '../../engine/sim/campaign.ts';
 import { mergeShards, readShard } from '../../engine/sim/shards.ts';
 import { simBounds, simSecondsMax, simulate, type SimOptions } from '../../engine/sim/simulate.ts';
 import { simProfiles } from '../../engine/sim/trials/profiles.ts';
+import { effectiveOptions } from '../../engine/sim/userOptions.ts';
+import { forwardingFlags } from '../droppedFlags.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
-import { addModelFlags } from '../modelFlags.ts';
+import { addModelFlags, noteUnrevealedBug } from '../modelFlags.ts';
+import { argumentSettings } from '../pathArgument.ts';
 import { shardOption } from '../shard.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
@@ -33,7 +36,8 @@ export function simCommand(): Command {
       '--maelstrom <program>',
       "a Python, JavaScript or TypeScript Maelstrom program; put its arguments after '--'",
     )
-    .argument('[args...]', 'after --: the arguments of a Maelstrom program')
+    .argument('[path]', "your program's folder")
+    .allowExcessArguments(true)
     .option('--nodes <n>', 'cluster size (default: random)', wholeNumber(...simBounds.nodes))
     .option('--guarantee <level>', 'the guarantee to check (default: all that the system claims)')
     .optionsGroup('Seeds:')
@@ -84,9 +88,10 @@ export function simCommand(): Command {
     .option('--no-shrink', 'do not shrink or store the first failure')
     .option('--json', 'print the summary as JSON')
     .addHelpText('after', `\n${examples}`)
-    .action(simulateCampaign);
+    .action(simulateCampaign)
+    .hook('postAction', noteUnrevealedBug);
   // Flags after `merge` belong to that subcommand.
-  return command.enablePositionalOptions().addCommand(mergeCommand());
+  return forwardingFlags(command).enablePositionalOptions().addCommand(mergeCommand());
 }
 
 const examples = `Examples:
@@ -103,13 +108,14 @@ Exit codes: 0 no violation, 1 violation, 2 unknown, 3 the program does not start
 Models, options and bugs: npm run jepsen -- list
 Manual: harness/docs/simulation.md`;
 
-async function simulateCampaign(args: readonly string[], given: Flags): Promise<void> {
+async function simulateCampaign(_path: unknown, given: Flags, command: Command): Promise<void> {
   const { json = false, sandbox = false, ...flags } = given;
-  const options = {
-    ...flags,
-    ...(args.length > 0 && { args }),
-    ...(sandbox && { isolation: 'sandbox' as const }),
-  };
+  const { system, ...selected } = argumentSettings(command);
+  if (system !== undefined)
+    throw new UsageError(
+      `sim cannot run your own test. Run it on real processes: npm run jepsen -- ${system}`,
+    );
+  const options = effectiveOptions({ ...flags, ...selected, ...(sandbox && { isolation: 'sandbox' }) });
   const stop = stopOnSignals(clearProgress);
   const { signal } = stop;
   const running = { ...options, ...progressPrinter(options), signal, spell: spelled };

@@ -46,7 +46,7 @@ export interface SimOptions extends Partial<CampaignOptions> {
   readonly onProgress?: (progress: SimProgress) => void;
   readonly onTestProgress?: (done: number, count: number) => void;
   readonly onShrink?: (seed: number) => void;
-  /** Called if the first failure could not be shrunk or stored. The result is still valid. */
+  /** Called with each assumption, and if the first failure could not be shrunk or stored. The result is still valid. */
   readonly onWarning?: (warning: string) => void;
 }
 
@@ -93,6 +93,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
 
 async function runCampaign(workers: Workers, options: SimOptions): Promise<SimResult> {
   const { seeds = simDefaults.seeds, seed, jobs, shard, onProgress } = options;
+  for (const assumption of workers.campaign.target.assumptions ?? []) options.onWarning?.(assumption);
   const flags = workers.options;
   const all = { first: seed ?? randomInt(1_000_000), count: seeds };
   const range = shard === undefined ? all : seedsOfShard(all, shard);

@@ -146,7 +146,7 @@ function withDropMode(entry: ScheduleEntry): ScheduleEntry {
 }
 
 function rejectConflicts(flag: 'maelstrom' | 'bin' | 'submission', settings: RunSettings): void {
-  const conflicts = (['bin', 'submission', 'model', 'system', 'test', 'bug', 'sandbox'] as const)
+  const conflicts = (['bin', 'submission', 'model', 'system', 'test', 'bug', 'sandbox', 'rules'] as const)
     .filter((other) => other !== flag && (settings[other] ?? false) !== false)
     .map((other) => `--${other}`);
   if (conflicts.length > 0)

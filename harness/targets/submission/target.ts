@@ -12,7 +12,8 @@ import type { Manifest, Submission } from '../../contract/submission.ts';
 import { clientTimings, timingsDefault } from '../../run/runnerOptions.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
-import { asProgramError } from '../deployment/start.ts';
+import { asProgramError, startDeployment } from '../deployment/start.ts';
+import { optionName } from '../modelOptions.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { adapterProfile, loadAdapter } from './adapter.ts';
 import { isPartitionable, modelOf, offeredBy, accessOf, profileOf, submissionWarnings } from './asModel.ts';
@@ -21,7 +22,6 @@ import { submissionDeployment } from './deployment.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf, rejectDerivedPorts } from './network.ts';
 import { leaderNumber } from './placeholders.ts';
-import { startDeployment } from '../deployment/start.ts';
 import { installationOf } from './installation.ts';
 import { stateSourceOf } from './state.ts';
 import { adapterFile, requireSandboxable } from './trust.ts';
@@ -50,6 +50,7 @@ export function submissionTarget(
   if (settings.bug !== undefined)
     throw new UsageError('--bug applies only to reference models, not to a submission');
   const { manifest } = submission;
+  const assumptions = assumedOptions(manifest, settings);
   const network = networkOf(manifest, settings);
   const baseModel = baseModelOf(manifest);
   const model = modelOf(manifest, baseModel);
@@ -88,8 +89,20 @@ export function submissionTarget(
       ...(model.firstLeads && { leader: nodeId(leaderNumber) }),
     }),
     preflight: (run, plan, paths) => submissionPreflight(submission, run, plan, paths),
-    warnings: ({ faults }) => submissionWarnings(manifest, faults, network),
+    assumptions,
+    warnings: ({ faults }) => [...assumptions, ...submissionWarnings(manifest, faults, network)],
   };
+}
+
+/** An option without a placeholder changes what is checked, but not what the program does. */
+function assumedOptions(manifest: Manifest, { set = [] }: RunSettings): readonly string[] {
+  const text = JSON.stringify(manifest);
+  return set.flatMap((pair) => {
+    const name = optionName(pair);
+    const isDeclared = pair === `${name}=${manifest.options?.[name]}`;
+    if (isDeclared || text.includes(`{option.${name}}`)) return [];
+    return `--set ${pair} is not passed to ${manifest.name}, whose manifest has no {option.${name}}. The verdict assumes that it already works that way`;
+  });
 }
 
 interface Program {

@@ -1,0 +1,52 @@
+/** Flags that commander would drop without a word: those before a subcommand, and all but the last of a repeated one. */
+import type { Command } from 'commander';
+import { legible } from '../../reports/data/text.ts';
+import { UsageError } from '../contract/exit.ts';
+
+/** They change nothing about what is tested or graded. */
+const harmless = ['jobs', 'json', 'out', 'shrink', 'language', 'sandbox', 'unsafeNoSandbox'];
+/** A user may expect their values to add up. */
+const seeminglyRepeatable = [
+  'bug',
+  'faults',
+  'test',
+  'workload',
+  'guarantee',
+  'model',
+  'submission',
+  'system',
+  'profile',
+  'schedule',
+  'rules',
+  'compare',
+  'only',
+];
+
+/** Gives a subcommand the flags that precede its name. Parsing throws UsageError if it has no use for one that matters. */
+export function forwardingFlags(parent: Command): Command {
+  return parent.hook('preAction', (_, action) => {
+    for (const option of parent.options) {
+      const name = option.attributeName();
+      if (parent.getOptionValueSource(name) !== 'cli' || action.getOptionValueSource(name) === 'cli')
+        continue;
+      if (action.options.some(({ long }) => long === option.long))
+        action.setOptionValueWithSource(name, parent.getOptionValue(name), 'cli');
+      else if (!harmless.includes(name))
+        throw new UsageError(`${option.long} does not apply to ${action.name()}: omit it`);
+    }
+  });
+}
+
+/** The last value wins, since scripts override flags that way. A second bug is an error, because the first is then inactive. */
+export function noticeRepeats(command: Command): void {
+  for (const name of seeminglyRepeatable) {
+    let previous: string | undefined;
+    command.on(`option:${name}`, (value: string) => {
+      if (previous !== undefined && previous !== value) {
+        if (name === 'bug') throw new UsageError(`a run has one planted bug: choose ${previous} or ${value}`);
+        process.stderr.write(legible(`warning: --${name} ${value} replaces --${name} ${previous}\n`));
+      }
+      previous = value;
+    });
+  }
+}

@@ -1,0 +1,60 @@
+/** `jepsen PATH` and `sim PATH`: a bare path stands for the flag that selects such a program or test. */
+import { readFileSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import type { Command } from 'commander';
+import { closest } from '../base/closest.ts';
+import { orElse } from '../base/orElse.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { RunSettings } from '../contract/runOptions.ts';
+import { manifestName } from '../targets/submission/manifestFile.ts';
+import { flagArgs } from '../text/flags.ts';
+
+type Selection = Pick<
+  RunSettings,
+  'model' | 'submission' | 'system' | 'maelstrom' | 'bin' | 'challenge' | 'args'
+>;
+
+/** The settings that the command's bare arguments stand for. Throws UsageError if they stand for nothing. */
+export function argumentSettings(
+  command: Command,
+): Pick<Selection, 'submission' | 'system' | 'maelstrom' | 'args'> {
+  const flags = command.opts<Selection>();
+  const [path, ...args] = command.args;
+  if (path === undefined) return {};
+  // The target rejects arguments unless it is a Maelstrom program.
+  if ((flags.maelstrom ?? flags.bin ?? flags.submission) !== undefined) return { args: command.args };
+  const found = orElse(() => statSync(path), undefined);
+  if (found === undefined) throw strayWord(path, command);
+  const other = flagArgs(flags, ['model', 'system']).join(' ');
+  if (other !== '')
+    throw new UsageError(
+      `both ${path} and ${other} say what to test: omit one. A program names its model in ${manifestName}`,
+    );
+  const selected = { [found.isDirectory() ? 'submission' : kindOfFile(path, flags)]: path };
+  return args.length === 0 ? selected : { ...selected, args };
+}
+
+function kindOfFile(path: string, { challenge }: Selection): 'submission' | 'system' | 'maelstrom' {
+  if (basename(path).toLowerCase() === manifestName) return 'submission';
+  if (challenge !== undefined) return 'maelstrom';
+  // Loading a test runs its file, which must not happen to a server's.
+  if (
+    /\.[cm]?[jt]s$/.test(path) &&
+    /\bexport\b[^;]*\bdefault\b|\bmodule\.exports\b/.test(readFileSync(path, 'utf8'))
+  )
+    return 'system';
+  throw new UsageError(
+    `${path} is neither a folder with a ${manifestName} nor a file that exports a test. For a server, give its folder (npm run init writes the ${manifestName}). For a Maelstrom program, use --maelstrom ${path}`,
+  );
+}
+
+/** A bare word is a misspelled path or subcommand, or a value whose flag is missing. */
+function strayWord(word: string, { commands }: Command): UsageError {
+  const names = commands.map((command) => command.name());
+  const nearest = closest(word, names);
+  const hint = nearest === null ? '' : ` Did you mean '${nearest}'?`;
+  return new UsageError(
+    `too many arguments: '${word}' is not the value of any flag, and no such file or folder exists.${hint} ` +
+      `Subcommands: ${names.join(', ')}. Values follow their flags, as in --model raft`,
+  );
+}

@@ -1,0 +1,90 @@
+/** A planted bug gets what it needs, and no setting under which it is known to act is changed or rejected. */
+import assert from 'node:assert/strict';
+import type { RunSettings } from '../../../harness/contract/runOptions.ts';
+import { planRun } from '../../../harness/engine/plan.ts';
+import { campaignOf, withDefaults } from '../../../harness/engine/sim/campaign.ts';
+import { runTrial } from '../../../harness/engine/sim/trials/trial.ts';
+import { effectiveOptions } from '../../../harness/engine/sim/userOptions.ts';
+import { effectiveSettings } from '../../../harness/engine/userSettings.ts';
+import { withBugOptions } from '../../../harness/engine/bugNeeds.ts';
+import { referenceTarget } from '../../../harness/targets/reference/target.ts';
+import { models } from '../../../nodes/index.ts';
+import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
+import { pins } from '../../nodes/pinnedBugs.ts';
+
+const raft = (bug: string, more: RunSettings = {}): RunSettings => ({ model: 'raft', bug, ...more });
+
+describe("a planted bug's needs", () => {
+  const added: readonly (readonly [RunSettings, RunSettings])[] = [
+    [raft('ack-before-commit', { faults: 'none' }), {}],
+    [raft('follower-read-without-index'), { set: ['proxy=on'] }],
+    [raft('lease-too-long', { set: ['checkQuorum=off'] }), { set: ['checkQuorum=off', 'reads=lease'] }],
+    [raft('statements-split'), { set: ['machine=sql'], workload: 'bank' }],
+    [raft('statements-split', { test: 'all' }), { set: ['machine=sql'] }],
+    [raft('two-changes-at-once'), { faults: 'partition,kill,pause,membership' }],
+    [raft('log-not-persisted', { faults: 'all' }), {}],
+    [raft('log-not-persisted', { faults: 'slow, disk' }), {}],
+    [raft('log-not-persisted', { test: 'forgets-after-kill' }), {}],
+    [raft('sessions-not-in-snapshot'), { set: ['snapshotEntries=4'] }],
+    [raft('sessions-not-in-snapshot', { set: ['snapshotEntries=50'] }), {}],
+    [{ model: 'crdt', bug: 'remove-unseen', workload: 'set' }, {}],
+    [
+      { model: 'leader-follower', bug: 'counts-same-follower-twice' },
+      { set: ['failover=highest-log'], nodes: 5 },
+    ],
+  ];
+  for (const [given, more] of added)
+    it(`add ${JSON.stringify(more)} to ${JSON.stringify(given)}`, () => {
+      assert.deepEqual(effectiveSettings(given), { set: [], ...given, ...more });
+    });
+
+  const rejected: readonly (readonly [RunSettings, RegExp])[] = [
+    [raft('lease-too-long', { set: ['reads=leader'] }), /with --set reads=leader: it needs reads=lease$/],
+    [
+      raft('statements-split', { workload: 'register' }),
+      /with --workload register: it needs the workload bank$/,
+    ],
+    [raft('statements-split', { test: 'stale-read' }), /with --test stale-read: it needs the workload bank$/],
+    [raft('log-not-persisted', { faults: 'none' }), /with --faults none: it needs one of the faults kill, /],
+    [raft('log-not-persisted', { test: 'stale-read' }), /with --test stale-read: it needs one of the faults/],
+    [raft('log-not-persisted', { schedule: 'test/samples/short-cuts.json' }), /cannot act with --schedule/],
+    [raft('lease-survives-transfer'), /only after POST \/transfer/],
+  ];
+  for (const [given, message] of rejected)
+    it(`rule out ${JSON.stringify(given)}`, () => {
+      assert.throws(() => effectiveSettings(given), { name: 'UsageError', message });
+    });
+
+  it('rule out a profile without the fault, except to repeat one seed', () => {
+    const options = { model: 'raft', bug: 'two-changes-at-once', profile: 'crash', set: [] };
+    assert.throws(() => effectiveOptions(options), /cannot act with --profile crash/);
+    for (const allowed of [
+      { ...options, seeds: 1 },
+      { ...options, profile: 'members' },
+    ])
+      assert.deepEqual(effectiveOptions(allowed), allowed);
+  });
+
+  it('are only options for a cluster that is driven by hand', () => {
+    assert.deepEqual(withBugOptions(raft('lease-survives-transfer')).set, ['reads=lease']);
+  });
+
+  it('can be planned for every bug that a run can reach', () => {
+    for (const model of models)
+      for (const { name: bug, needs = {} } of plantableBugs(model)) {
+        if (needs.request !== undefined) continue;
+        const { config } = planRun(referenceTarget(effectiveSettings({ model: model.name, bug })));
+        for (const [name, value] of Object.entries(config.options))
+          assert.notEqual(needs.options?.[name]?.includes(String(value)), false, `${bug}: ${name}`);
+      }
+  });
+
+  it('leave the seeds that reveal bugs as they are', () => {
+    for (const { bug, options, seed } of pins) {
+      const given = withDefaults({ ...options, bug });
+      const effective = withDefaults(effectiveOptions(given));
+      if (JSON.stringify(effective) === JSON.stringify(given)) continue;
+      assert.equal(runTrial(campaignOf(effective), seed).hash, runTrial(campaignOf(given), seed).hash, bug);
+    }
+  });
+});
