@@ -39,8 +39,10 @@ void on_stray_write(Disk *disk, Reach reach, const char *link, const char *path,
       remove_stray(disk, &disk->strays[0]);
     }
     stray = &disk->strays[disk->stray_count++];
-    *stray = (Stray){status->st_dev, status->st_ino, open(link, O_PATH), .path = strdup(path), .reach = reach};
+    *stray = (Stray){status->st_dev, status->st_ino, open(link, O_PATH), .path = strdup(path)};
   }
+  /* The latest way counts: InnoDB tries to map its log, and then writes it directly. */
+  stray->reach = reach;
   stray->writes++;
 }
 

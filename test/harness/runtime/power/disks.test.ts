@@ -198,6 +198,17 @@ os.write(os.open("f", os.O_WRONLY | os.O_CREAT | os.O_DIRECT), block)`);
     assert.equal(read(), 'd'.repeat(4096));
   });
 
+  it('follows a direct write once it is synced, even if its file was mapped before', async () => {
+    await disks.onReady(disk);
+    python(`import mmap
+for name in "fg":
+    f = os.open(name, os.O_RDWR | os.O_CREAT | os.O_DIRECT); os.ftruncate(f, 4096)
+    mmap.mmap(f, 4096).close(); os.write(f, mmap.mmap(-1, 4096))
+os.fsync(f)`);
+    await losePower();
+    assert.deepEqual((await disks.writes(disk)).spared, [realpathSync(join(folderOf(), 'f'))]);
+  });
+
   it('refuses io_uring and kernel AIO, which could hide a sync', () => {
     const ioSetup = process.arch === 'x64' ? 206 : 0;
     python(
