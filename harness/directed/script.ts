@@ -69,6 +69,8 @@ export class Script {
   private sweptKeys = 0;
   /** The node that served the last successful operation. */
   private lastServedBy: NodeId | null = null;
+  /** The number of reported elections when the test moved on to another leader. Until the next, the report is stale. */
+  private outdatedElections: number | null = null;
   /** Whether the next successful operation identifies the leader. */
   private isRenumbering = false;
   private untilNs = 0;
@@ -169,12 +171,15 @@ export class Script {
 
   /** Node 1 may have been deposed without knowing it yet. */
   private get likelyLeader(): NodeId | null {
-    const leader = this.run.faults.leaderWatch.reported;
+    const { reported: leader, elections } = this.run.faults.leaderWatch;
+    if (elections === this.outdatedElections) return this.lastServedBy;
     return leader === null || leader === this.numbered[0] ? this.lastServedBy : leader;
   }
 
   private followLeader(): void {
     const { likelyLeader: leader, numbered } = this;
+    const { reported, elections } = this.run.faults.leaderWatch;
+    if (leader !== reported) this.outdatedElections = elections;
     if (leader !== null && numbered.includes(leader))
       this.numbered = [leader, ...numbered.filter((node) => node !== leader)];
   }

@@ -48,6 +48,16 @@ async function play(test: string, edits: readonly Edit[], fields: object = {}): 
   return results[0] ?? assert.fail();
 }
 
+describe('a directed test', () => {
+  it('does not go back to a deposed leader because the last poll still names it', async () => {
+    const verdicts: unknown[] = [];
+    await simulateTests({ model: 'raft', test: 'shorter-log-campaigns', jobs: 1 }, ({ valid }) =>
+      verdicts.push(valid),
+    );
+    assert.deepEqual(verdicts, [true]);
+  });
+});
+
 describe('the attempts of a directed test', () => {
   beforeEach(function () {
     needs(this, missingPython());
