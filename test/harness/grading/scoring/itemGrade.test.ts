@@ -121,6 +121,12 @@ describe('an item with prerequisites', () => {
     assert.deepEqual([blocking(10, 'held'), blocking(0, 'held')], [undefined, undefined]);
   });
 
+  it('is not blocked by a prerequisite with some points, nor by an item that it does not require', () => {
+    const partly = gradeOfItem(item('proportional'), trialsOf('held', 'violated'), 2);
+    assert.equal(failedPrerequisite({ ...item(), requires: ['a'] }, [partly]), undefined);
+    assert.equal(failedPrerequisite({ ...item(), requires: ['b'] }, [brokenItem(item(), 'x')]), undefined);
+  });
+
   it('is not blocked by a withheld prerequisite', () => {
     assert.equal(blocking(10, 'disturbed'), undefined);
   });

@@ -20,5 +20,10 @@ describe('stored grades', () => {
     retainedGrades(earlier, now, { keepOthers }).map(({ name }) => name);
 
   it('are kept if the files and the rubric are unchanged', () => assert.deepEqual(names(false), ['same']));
+  it('are dropped if the rubric has changed', () => {
+    const heavier = { ...rubric, items: rubric.items.map((item) => ({ ...item, points: 20 })) };
+    const pending = [{ name: 'same', hash: 'h', rubric: heavier }];
+    assert.deepEqual(retainedGrades(earlier, pending, { keepOthers: false }), []);
+  });
   it('are kept for the others with keepOthers', () => assert.deepEqual(names(true), ['same', 'other']));
 });
