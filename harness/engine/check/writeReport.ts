@@ -32,7 +32,8 @@ export function reportWriter(target: string, repro: string): (checked: CheckedFi
       model: recording.source.run?.model,
       ...(recording.source.config && recordsIn(dirname(recording.source.file))),
       problem: row.problem,
-      failure: row.internalFailure,
+      // A violation in the history stays the subject of the report.
+      failure: outcome.valid === false ? undefined : row.internalFailure,
       warnings: [...row.warnings, ...ignoredColumnsOf(row)],
       repro,
       budget: deadlineBudget(() => performance.now(), linearizeBudgetMs),
