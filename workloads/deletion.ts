@@ -60,14 +60,14 @@ interface State {
 
 function onManyKeys(): Generator {
   return fromState<State>(
-    { slots: initialSlots(activeKeys), written: 0 },
+    { slots: initialSlots('k', activeKeys), written: 0 },
     {
       next: (state, context) => {
         const { prng, free } = context;
         const { key, rest } = pickKey(state.slots, context, { operationsMax });
         const f = randomKind(prng);
         const written = f === 'put' ? state.written + 1 : state.written;
-        const op = { f, key: `k${key}`, value: f === 'put' ? written : null, thread: prng.pick(free) };
+        const op = { f, key, value: f === 'put' ? written : null, thread: prng.pick(free) };
         return { op, state: { slots: rest, written } };
       },
     },

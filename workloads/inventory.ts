@@ -43,6 +43,8 @@ export const inventory: Workload = {
       generator: (key) => oneProduct(key),
       operationsMax,
       crashesMax,
+      // Atomic sales add up instead of covering each other, and overselling needs a product to sell out.
+      retiresSpared: !isAtomic(options.service),
     }),
   // A product is stocked once, before anything else.
   precondition: ({ f, key }, acknowledged) => (f !== 'restock') === acknowledged.some((op) => op.key === key),

@@ -1,5 +1,6 @@
 /**
- * A fixed number of active keys, chosen at random. A key that has been used often enough is replaced by a fresh one.
+ * A fixed number of active keys, chosen at random. A key that has been used often enough, or that the run has spared,
+ * is replaced by a fresh one.
  */
 import type { GeneratorContext } from '../harness/generator/index.ts';
 
@@ -11,16 +12,23 @@ interface Slot {
 }
 
 export interface KeySlots {
+  /** A key's name is this, followed by its number. */
+  readonly prefix: string;
   readonly slots: readonly Slot[];
   /** The keys 0 … keys − 1 have been assigned a slot. */
   readonly keys: number;
 }
 
-export function initialSlots(count: number): KeySlots {
+export function initialSlots(prefix: string, count: number): KeySlots {
   return {
-    slots: Array.from({ length: count }, (_, key) => ({ key, sinceNs: null, operations: 0 })),
+    prefix,
+    slots: Array.from({ length: count }, (_, key) => freshSlot(key)),
     keys: count,
   };
+}
+
+function freshSlot(key: number): Slot {
+  return { key, sinceNs: null, operations: 0 };
 }
 
 /** When a key is replaced by a fresh one. */
@@ -32,16 +40,19 @@ export interface Retirement {
 
 /** Picks a key for one operation, and returns it with the updated slots. */
 export function pickKey(
-  { slots, keys }: KeySlots,
-  { prng, timeNs }: Pick<GeneratorContext, 'prng' | 'timeNs'>,
+  { prefix, slots, keys: keysBefore }: KeySlots,
+  { prng, timeNs, spared }: Pick<GeneratorContext, 'prng' | 'timeNs' | 'spared'>,
   { operationsMax, lifetimeMinMs = 0 }: Retirement,
-): { readonly key: number; readonly rest: KeySlots } {
+): { readonly key: string; readonly rest: KeySlots } {
   const at = prng.int(0, slots.length);
-  const { key, operations, sinceNs } = slots[at] ?? { key: 0, operations: 0, sinceNs: null };
+  const isSpared = spared.has(`${prefix}${slots[at]!.key}`);
+  const { key, operations, sinceNs } = isSpared ? freshSlot(keysBefore) : slots[at]!;
+  const keys = isSpared ? keysBefore + 1 : keysBefore;
   const firstNs = sinceNs ?? timeNs;
   const isSpent = operations + 1 >= operationsMax && timeNs - firstNs >= lifetimeMinMs * 1e6;
-  const slot = isSpent
-    ? { key: keys, sinceNs: null, operations: 0 }
-    : { key, sinceNs: firstNs, operations: operations + 1 };
-  return { key, rest: { slots: slots.with(at, slot), keys: isSpent ? keys + 1 : keys } };
+  const slot = isSpent ? freshSlot(keys) : { key, sinceNs: firstNs, operations: operations + 1 };
+  return {
+    key: `${prefix}${key}`,
+    rest: { prefix, slots: slots.with(at, slot), keys: isSpent ? keys + 1 : keys },
+  };
 }

@@ -57,7 +57,7 @@ function roaming(options: WorkloadOptions): Generator {
   const { nodes, sessions = 'roaming' } = options;
   const lifetimeMinMs = syncsMin * (slowSyncMs(options) ?? 0);
   return fromState<State>(
-    { slots: initialSlots(activeKeys), written: 0 },
+    { slots: initialSlots('x', activeKeys), written: 0 },
     {
       next: (state, context) => {
         const { prng, free } = context;
@@ -66,7 +66,7 @@ function roaming(options: WorkloadOptions): Generator {
         const written = isRead ? state.written : state.written + 1;
         const op = {
           f: isRead ? 'read' : 'write',
-          key: `x${key}`,
+          key,
           value: isRead ? null : written,
           thread: prng.pick(free),
           // Only the entry node is chosen: a system with a leader may redirect the client from there.

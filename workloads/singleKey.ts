@@ -68,6 +68,7 @@ export function onKeys(work: KeyedWork, options: WorkloadOptions): Generator {
       exchangeMs === null ? generator(readersOf(index), name) : visited(name, exchangeMs),
     operationsMax,
     crashesMax,
+    retiresSpared: true,
     suspendsKeys: exchangeMs !== null,
   });
 }
@@ -98,7 +99,7 @@ function readersOf(index: number): OnlyReads {
   };
 }
 
-/** Maximum number of keys that get a final read. */
+/** Maximum number of keys that get a final read, and of spared keys in addition. */
 const finalKeysMax = 400;
 /** The most recent keys are always included, since they would reveal writes lost during the last faults. */
 const finalLastKeys = 100;
@@ -130,9 +131,11 @@ export function finalReads(
   });
 }
 
-/** The keys to read at the end, in order of use. */
-export function finalKeys<Key>(keys: readonly Key[]): readonly Key[] {
-  return sampled(keys, finalKeysMax, finalLastKeys);
+/** The keys to read at the end, in order of use: a sample, and those that were spared for this purpose. */
+export function finalKeys(keys: readonly UsedKey[]): readonly UsedKey[] {
+  const spared = keys.filter(({ isSpared }) => isSpared === true);
+  const chosen = new Set([keys, spared].flatMap((some) => sampled(some, finalKeysMax, finalLastKeys)));
+  return keys.filter((key) => chosen.has(key));
 }
 
 /** At most `max` keys, in their original order: the `last` most recent ones and an even sample of the rest. */

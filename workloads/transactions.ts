@@ -45,6 +45,8 @@ export function transactionWorkload(
     finalGenerator: readAllKeys,
     mayWrite: ({ value }) => (value as readonly Micro[]).some(([f]) => f !== 'r'),
     keysOf: ({ value }) => [...new Set((value as readonly Micro[]).map(([, key]) => key))],
+    writtenKeysOf: ({ value }) =>
+      (value as readonly Micro[]).filter(([f]) => f !== 'r').map(([, key]) => key),
     action: ({ value }) => ({ kind: 'txn', txn: value as readonly Json[] }),
     completed: (_invocation, result) => result,
     checker: (level) => checkerOf(level, { spec }),
@@ -69,11 +71,12 @@ function transactions(step: Step, { keyCount, maxTxnLength, maxWritesPerKey }: S
     keys: keyCount,
   };
   return fromState(initialState, {
-    next: (state, { prng }) => {
+    next: (state, { prng, spared }) => {
       const txn: Micro[] = [];
       let after = state;
       for (let left = prng.int(1, maxTxnLength + 1); left > 0; left--) {
         const at = prng.int(0, keyCount);
+        if (spared.has(`t${after.slots[at]!.key}`)) after = withFreshKey(after, at);
         const { key, written } = after.slots[at] ?? { key: 0, written: 0 };
         const micros = step(`t${key}`, written + 1, prng);
         txn.push(...micros);
@@ -87,6 +90,10 @@ function transactions(step: Step, { keyCount, maxTxnLength, maxWritesPerKey }: S
 
 function afterWrite({ slots, keys }: State, at: number, slot: Slot, writesMax: number): State {
   if (slot.written < writesMax) return { slots: slots.with(at, slot), keys };
+  return withFreshKey({ slots, keys }, at);
+}
+
+function withFreshKey({ slots, keys }: State, at: number): State {
   return { slots: slots.with(at, { key: keys, written: 0 }), keys: keys + 1 };
 }
 

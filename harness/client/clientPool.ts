@@ -12,6 +12,7 @@ import { Client, routeName, type ClientPort, type ClientResult } from './client.
 import type { RunConfig } from '../contract/config.ts';
 import { exhausted, stagger, type Generator } from '../generator/index.ts';
 import { Interpreter, type Completion, type Dispatch } from '../generator/interpreter.ts';
+import { SparedKeys } from '../generator/sparedKeys.ts';
 import { LatencyWindow } from './latencyWindow.ts';
 import { serviceOf } from './profile.ts';
 import type { RunView } from '../contract/runView.ts';
@@ -30,6 +31,8 @@ export interface ClientPoolOptions {
   readonly sessions: Sessions;
   /** The system's convergence claim, if any. */
   readonly converges?: ConvergenceTiming | undefined;
+  /** Whether some keys that are written during each fault are then left alone until the final reads. */
+  readonly sparesKeys?: boolean;
   readonly attemptTimeoutMs: number;
   readonly operationTimeoutMs: number;
   readonly prng: Prng;
@@ -71,6 +74,7 @@ export class ClientPool {
   replayableRequest: WireRequest | undefined;
   private readonly options: ClientPoolOptions;
   private readonly interpreter: Interpreter;
+  private readonly spared: SparedKeys | undefined;
   private readonly threads: readonly Thread[];
   /** The thread that awaits each request, by send id. */
   private readonly senders = new Map<number, number>();
@@ -98,10 +102,16 @@ export class ClientPool {
     this.observers = specOfWorkload(workload)?.observers ?? [];
     this.service = serviceOf(options.profile);
     const generator = workload.generator(this.workloadOptions);
+    const keepsKeys = workload.keepsKeys === true || workload.isAdaptive === true;
+    this.spared =
+      options.sparesKeys === true && !keepsKeys
+        ? new SparedKeys(workload, options.converges !== undefined)
+        : undefined;
     this.interpreter = new Interpreter({
       generator: config.rate === null ? generator : stagger(1000 / config.rate, generator),
       concurrency: config.concurrency,
       prng: prng.fork('interpreter'),
+      spared: this.spared?.keys,
     });
     this.threads = Array.from({ length: config.concurrency }, (_, thread) => ({
       client: this.createClient(thread),
@@ -192,6 +202,7 @@ export class ClientPool {
     const keys = [...interpreter.keys, ...this.extraKeys].map((key) => ({
       key,
       crashes: interpreter.crashes(key),
+      isSpared: this.spared?.keys.has(key) === true,
     }));
     this.play(adapt(workload.finalGenerator({ ...this.workloadOptions, members }, keys)));
     if (converges === undefined || sessions === 'roaming') return;
@@ -202,6 +213,7 @@ export class ClientPool {
 
   recordNemesis(event: NemesisEvent, nowNs: number): void {
     const op = this.interpreter.nemesis(event, nowNs);
+    this.spared?.observe(op);
     this.options.record({ ...op, index: op.index - this.diverted });
   }
 
@@ -257,6 +269,7 @@ export class ClientPool {
     thread.results = [];
     thread.hasChanged = false;
     for (const key of this.options.workload.keysOf?.(invocation) ?? []) this.extraKeys.add(key);
+    this.spared?.observe(op);
     const { index, timeNs, process, type, f, key, value } = op;
     this.record(
       key === undefined
@@ -329,7 +342,9 @@ export class ClientPool {
       this.counts[type]++;
       if (type === 'ok') this.latencies.add((nowNs - thread.sinceNs) / 1e6, nowNs);
     }
-    this.record(this.interpreter.complete(dispatch.thread, completion, nowNs));
+    const op = this.interpreter.complete(dispatch.thread, completion, nowNs);
+    this.spared?.observe(op);
+    this.record(op);
     if (invocation.endsSession === true || mustEndSession || type === 'info') thread.client.endSession();
   }
 

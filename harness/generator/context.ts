@@ -53,6 +53,10 @@ class RestrictedContext implements GeneratorContext {
     return (this.freeThreads ??= this.outer.free.filter(this.set.includes));
   }
 
+  get spared(): ReadonlySet<string> {
+    return this.outer.spared;
+  }
+
   processOf(thread: number): number {
     return this.outer.processOf(thread);
   }

@@ -18,6 +18,8 @@ export interface GeneratorContext {
   /** The thread of a client process, retired ones included. */
   threadOf(process: number): number;
   readonly prng: Prng;
+  /** The keys that a workload must leave alone until its final reads (sparedKeys.ts). */
+  readonly spared: ReadonlySet<string>;
 }
 
 /** An operation to be invoked. */

@@ -20,6 +20,8 @@ export interface InterpreterOptions {
   /** Number of client threads. */
   readonly concurrency: number;
   readonly prng: Prng;
+  /** Shown to generators. It may grow during the run. */
+  readonly spared?: ReadonlySet<string> | undefined;
 }
 
 /** An operation to be sent by a thread. `op` is its recorded invocation. */
@@ -61,6 +63,7 @@ export class Interpreter {
   private generator: Generator;
   private readonly prng: Prng;
   private readonly threadPrng: Prng;
+  private readonly spared: ReadonlySet<string>;
   private readonly threads: readonly number[];
   /** Ascending. Never mutated, because contexts share it. */
   private free: readonly number[];
@@ -91,6 +94,7 @@ export class Interpreter {
     this.generator = options.generator;
     this.prng = options.prng.fork('generator');
     this.threadPrng = options.prng.fork('threads');
+    this.spared = options.spared ?? new Set();
     this.threads = Array.from({ length: options.concurrency }, (_, thread) => thread);
     this.free = this.threads;
     this.processes = [...this.threads];
@@ -247,6 +251,7 @@ export class Interpreter {
       processOf: this.processOf,
       threadOf: this.threadOf,
       prng: this.prng,
+      spared: this.spared,
     };
   }
 

@@ -28,6 +28,8 @@ export interface KeyGroups {
   readonly operationsMax?: number;
   /** Retires a key after this many `info` completions. Operations still in flight may exceed the limit. */
   readonly crashesMax?: number;
+  /** Retires a key once the run has spared it (sparedKeys.ts). */
+  readonly retiresSpared?: boolean;
   /** Whether a group switches to other keys while its own is waiting for a time. */
   readonly suspendsKeys?: boolean;
 }
@@ -145,7 +147,8 @@ function pollGroup(
       if (work === null || work === undefined || work === 'idle') continue;
     }
     const { key } = work;
-    const step = work.generator.next(context);
+    const isSpared = options.retiresSpared === true && context.spared.has(key);
+    const step = (isSpared ? exhausted : work.generator).next(context);
     switch (step.kind) {
       case 'exhausted':
         current = withWork(current, group, 'idle');

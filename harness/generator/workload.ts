@@ -40,6 +40,8 @@ export interface UsedKey {
   readonly key: string;
   /** How many operations on it ended in `info`: any of them may still take effect. */
   readonly crashes: number;
+  /** The workload left it alone after a fault, so the final reads must include it (sparedKeys.ts). */
+  readonly isSpared?: boolean;
 }
 
 export interface Workload {
@@ -50,6 +52,8 @@ export interface Workload {
   readonly precondition?: (invocation: Invocation, acknowledged: readonly Op[]) => boolean;
   /** Its operations are valid only in response to earlier outcomes, so a recorded list of them cannot be replayed. */
   readonly isAdaptive?: true;
+  /** True if faults must not take keys out of use (sparedKeys.ts). Adaptive workloads always keep theirs. */
+  readonly keepsKeys?: boolean;
   /** Alternative sets of required actions. The service must support every action in at least one set. */
   readonly needs: readonly (readonly ActionKind[])[];
   /**
@@ -79,6 +83,8 @@ export interface Workload {
   readonly mayWrite?: (invocation: Invocation) => boolean;
   /** The keys of an operation that has no single `key`, such as a transaction. */
   keysOf?(invocation: Invocation): readonly string[];
+  /** Those of `keysOf` that the operation writes. */
+  writtenKeysOf?(invocation: Invocation): readonly string[];
   /** The checker for a level, or null if this workload cannot check it. */
   checker(level: Guarantee): Checker | null;
   /** The levels to check instead of a claim that this workload cannot check (default: the strongest that it can). */

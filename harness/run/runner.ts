@@ -33,7 +33,7 @@ import { FollowUps, followUpsMs } from './followUps.ts';
 import { Overtime } from './overtime.ts';
 import { probeOf, Recovery } from './recovery.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
-import { sessionsFor, settlingFor } from './sessions.ts';
+import { checksFinalState, sessionsFor, settlingFor } from './sessions.ts';
 import { StatePolls } from './state/statePolls.ts';
 import { StateWatch } from './state/stateWatch.ts';
 import { type TimerName, RuntimePort } from './runtimePort.ts';
@@ -96,6 +96,7 @@ export class Runner implements Run {
         typeof model.deduplicates === 'function' ? model.deduplicates(config.options) : model.deduplicates,
       sessions: sessionsFor(claim, config.guarantee),
       converges: this.settling,
+      sparesKeys: options.lead === undefined && checksFinalState(claim, config.guarantee),
       attemptTimeoutMs,
       operationTimeoutMs,
       prng: createPrng(config.seed).fork('run'),

@@ -29,6 +29,16 @@ export function settlingFor(
   return claim?.converges ?? (requested === 'convergence' ? settlingDefault : undefined);
 }
 
+/** Whether the verdict depends on the final reads: replicas must converge, or acknowledged writes must survive. */
+export function checksFinalState(
+  claim: Pick<Claim, 'guarantees'> | undefined,
+  requested: Guarantee | null,
+): boolean {
+  const levels = requested === null ? (claim?.guarantees ?? []) : [requested];
+  const finalLevels = ['convergence', 'no-lost-writes', 'strong-snapshot-isolation'] as const;
+  return levels.some((level) => finalLevels.some((final) => implies(level, final)));
+}
+
 /** Warns if the claim requires clients to stay on one node but they moved, so the run says nothing about it. */
 export function roamingWarnings(
   claim: Pick<Claim, 'guarantees' | 'sessions'>,

@@ -51,7 +51,7 @@ const leaderFollower = pinsOf({ model: 'leader-follower', timeLimit: 5 }, [
     seed(1, 'snapshot-isolation'),
   ],
   ['stale-leader-read', { set: [failover], profile: 'partition' }, seed(1, 'linearizable')],
-  ['shows-unconfirmed', { set: [failover, 'reads=any'], profile: 'swarm' }, seed(10, 'writes-follow-reads')],
+  ['shows-unconfirmed', { set: [failover, 'reads=any'], profile: 'swarm' }, seed(69, 'writes-follow-reads')],
   ['follower-read-without-index', { set: ['proxy=on'] }, seed(1, 'linearizable')],
 ]);
 
@@ -87,8 +87,8 @@ const quorum = pinsOf({ model: 'quorum', timeLimit: 8 }, [
   ['hints-count-as-writes', { profile: 'slow' }, seed(1, 'promise-kept')],
   ['no-write-back', { profile: 'slow' }, seed(10, 'promise-kept')],
   ['no-timestamp-query', { profile: 'partition' }, seed(6, 'linearizable')],
-  ['quorum-of-live-nodes', { profile: 'partition' }, seed(1, 'promise-kept')],
-  ['definite-error-after-write', { profile: 'partition' }, seed(7, 'linearizable')],
+  ['quorum-of-live-nodes', { profile: 'partition' }, seed(2, 'promise-kept')],
+  ['definite-error-after-write', { profile: 'partition' }, seed(16, 'linearizable')],
   ['counts-same-replica-twice', { profile: 'slow' }, seed(2, 'promise-kept')],
   [
     'last-range-skipped',
@@ -131,7 +131,7 @@ const crdt = pinsOf({ model: 'crdt', timeLimit: 8, profile: 'partition' }, [
     'dot-reused-after-restart',
     { set: ['type=or-set'], workload: 'set', profile: 'crash' },
     seed(1, 'states-inflate'),
-    clients(10, 'no-lost-writes'),
+    clients(17, 'no-lost-writes'),
   ],
   [
     'lww-by-arrival',

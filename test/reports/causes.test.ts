@@ -45,7 +45,9 @@ describe('the cause of a planted bug under random faults', () => {
       const campaign = campaignOf({ model, bug, profile, set: [], timeLimit: 3 });
       for (const seed of seeds) {
         const [plan, trace] = [planTrial(campaign, seed), new Trace()];
-        const { history } = simulatePlan({ ...plan, model: withoutInvariants(plan.model) }, trace);
+        // The seeds were picked for where their faults fall among these operations.
+        const workload = { ...plan.workload, keepsKeys: true };
+        const { history } = simulatePlan({ ...plan, workload, model: withoutInvariants(plan.model) }, trace);
         const results = judgeTrial(plan, { history, failure: null });
         assert.equal(results.valid, false, `seed ${seed}`);
         assertNoFalseCause(`${model} ${bug}`, { history, results, trace: trace.recorded() });

@@ -242,14 +242,20 @@ describe('single-key workloads', () => {
   });
 
   it('limit the final reads to the most recent keys and a sample of the others', () => {
-    const keys = Array.from({ length: 5000 }, (_, index) => `k${index}`);
+    const keys = Array.from({ length: 5000 }, (_, index) => ({ key: `k${index}`, crashes: 0 }));
     const chosen = finalKeys(keys);
     assert.equal(chosen.length, 400);
     assert.equal(new Set(chosen).size, 400);
     assert.deepEqual(chosen.slice(-100), keys.slice(-100));
-    const sample = chosen.slice(0, 300).map((key) => Number(key.slice(1)));
+    const sample = chosen.slice(0, 300).map(({ key }) => Number(key.slice(1)));
     for (const [at, index] of sample.entries()) assert.equal(index, Math.floor((at * 4900) / 300));
     assert.deepEqual(finalKeys(keys.slice(0, 7)), keys.slice(0, 7));
+  });
+
+  it('add the spared keys to that sample', () => {
+    const keys = Array.from({ length: 5000 }, (_, at) => ({ key: `k${at}`, crashes: 0, isSpared: at === 3 }));
+    const chosen = finalKeys(keys).map(({ key }) => key);
+    assert.deepEqual([chosen.length, ...chosen.slice(0, 3)], [401, 'k0', 'k3', 'k16']);
   });
 
   it('retry a final read until it succeeds', () => {

@@ -47,6 +47,8 @@ export function customWorkload(test: CustomTest, name: string): Workload {
       generate: (prng, index, key) => next(prng, index, new Clients().at(0, key)),
     },
     ...('generate' in test && test.generate.length > 2 && { isAdaptive: true }),
+    // Without a final read, nothing would look at a spared key.
+    keepsKeys: !final,
     generator: (options) => mainGenerator(next, spec?.byKey === false, options),
     finalGenerator: (options, keys) => {
       if (nextFinal) return drains(keys, options.concurrency, nextFinal);

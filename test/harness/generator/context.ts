@@ -19,6 +19,7 @@ export function contextOf(
     threads: all,
     free: given.free ?? all,
     processOf: (thread) => thread,
+    spared: new Set(),
     threadOf: (process) => process % threads,
     prng: createPrng(seed),
   };

@@ -32,6 +32,8 @@ export interface Scenario {
   readonly observesNodes?: boolean;
   /** If true, only faults lose, duplicate or reorder messages. */
   readonly hasQuietNetwork: boolean;
+  /** Whether faults take keys out of use (generator/sparedKeys.ts). Absent in scenarios from before they did. */
+  readonly sparesKeys?: boolean;
   /** What a person did in the playground. They replace the schedule and the operations. */
   readonly moves?: readonly TimedMove[];
 }
@@ -69,6 +71,7 @@ export function recordSeed<Model extends System>(
       hasFinalReads: true,
       observesNodes: true,
       hasQuietNetwork: false,
+      sparesKeys: true,
     }),
   };
 }
@@ -98,6 +101,7 @@ export function planScenario<Model extends System>(
     ...plan,
     workload: {
       ...workload,
+      keepsKeys: workload.keepsKeys === true || scenario.sparesKeys !== true,
       ...(operations !== null && { generator: () => scripted(operations, workload.precondition) }),
       ...(!scenario.hasFinalReads && { finalGenerator: () => exhausted }),
     },

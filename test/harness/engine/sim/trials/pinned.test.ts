@@ -8,12 +8,12 @@ import { Tally } from '../../../../../harness/engine/sim/trials/tally.ts';
 import { runTrial } from '../../../../../harness/engine/sim/trials/trial.ts';
 
 const pinned = {
-  raft: 'eb9d80c716f244a2',
-  'leader-follower': '25e8f89262427327',
-  quorum: 'd198f6a81f1a1613',
-  eventual: '7c484a0f3c9f728b',
+  raft: '5e374a738dad20de',
+  'leader-follower': '1ae4968b5e34cd44',
+  quorum: 'ab92aeb9f31d63fa',
+  eventual: 'd1086588a95524b9',
   crdt: '54f6cb2e1da84310',
-  causal: '6b8a5749d21ade49',
+  causal: '2383f3742985cecb',
 };
 const firstSeed = 100;
 const seeds = 12;
