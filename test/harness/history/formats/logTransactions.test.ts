@@ -56,6 +56,24 @@ describe('kafka transactions', () => {
     assert.deepEqual(kindsIn(invoke(0, slow), later, fast, event(0, 'ok', slow)), []);
   });
 
+  it('precede later ones in real time only if they committed', () => {
+    const slow = '[:send :a [0 1]] [:poll {:b [[0 2]]}]';
+    const kindsIf = (type: string): string[] =>
+      kindsIn(
+        invoke(0, slow),
+        ran(1, '[:poll {:a [[0 1]]}]', type),
+        ran(2, '[:send :b [0 2]]'),
+        event(0, 'ok', slow),
+      );
+    assert.deepEqual(['ok', 'info', 'fail'].map(kindsIf), [['G1c-realtime'], [], []]);
+  });
+
+  it('make an aborted read only if they committed', () => {
+    const kindsIf = (type: string): string[] =>
+      kindsIn(sent, ran(0, '[:send :b 1]', 'fail'), ran(1, '[:poll {:b [[0 1]]}]', type));
+    assert.deepEqual(['ok', 'info', 'fail'].map(kindsIf), [['aborted-read'], [], []]);
+  });
+
   it('are not called strict-serializable just because their parts are linearizable', () => {
     const validOf = (lines: readonly string[]): unknown =>
       checkFile(fileIn(folder(), 'kafka.edn', lines.join('')), { guarantee: 'strict-serializable' }).row
