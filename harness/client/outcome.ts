@@ -10,13 +10,15 @@
  *   `status` other than success, or a missing result, the outcome is indeterminate. No body is needed if no result is
  *   expected. A profile may define the meaning of body fields (responses.ts). A third-party program may also respond
  *   in plain text (plainResponses.ts).
+ * - A lookup whose result lies inside a null or an empty list found nothing. Users are warned about every other
+ *   success that yields no result (discarded.ts).
  * - Any other outcome is indeterminate if the request may have been sent.
  */
 import { errorKinds, isDefinite } from '../contract/errors.ts';
 import { encodeError } from '../contract/operationError.ts';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
-import { lookupKinds, meaningOf } from './responses.ts';
+import { isEmptyAboveResult, lookupKinds, meaningOf } from './responses.ts';
 import { doneStatus } from './foreignResponses.ts';
 import { meaningOfText, plainTextOf } from './plainResponses.ts';
 import { malformed, resultOf } from './profile.ts';
@@ -51,6 +53,7 @@ export function attemptOutcome(
     case 'refused':
       return noEffect(encodeError({ code: 'refused', why: outcome.why }));
     case 'broken':
+      if (outcome.isSuccess) return indeterminate(encodeError({ code: 'unusable', why: outcome.why }));
       return indeterminate(
         encodeError({ code: profile.name === 'operations' ? 'thrown' : 'broken', why: outcome.why }),
       );
@@ -135,6 +138,9 @@ function successOutcome(
       : indeterminate(
           `${statusCode} with a number that overflows, or nesting deeper than ${nestingMax} levels`,
         );
+  if (isEmptyAboveResult(profile, action.kind, body)) return { kind: 'ok', result: null };
+  if (profile.isForeign === true && profile.isTranslated !== true)
+    return indeterminate(`${statusCode} without the result: ${textOf(body)}`);
   // A translating client moves the result to another field, so include the original value in the error.
   const original = profile.isTranslated === true ? body['result'] : undefined;
   return indeterminate(

@@ -46,6 +46,19 @@ export function meaningOf(
     : meaningOfUpdate(body);
 }
 
+/** Whether the path to a lookup's result ends early at null or an empty list, like `versions.0.value` in `{"versions": []}`. */
+export function isEmptyAboveResult({ operations }: ApiProfile, kind: ActionKind, body: Json): boolean {
+  const { result = '', path } = operations[kind] ?? {};
+  // A transaction returns all its steps, also those that found nothing.
+  if (!lookupKinds.has(kind) || (path === operations.txn?.path && result.startsWith('txn.'))) return false;
+  if (flagsFailure(body) || defersToLeader(body)) return false;
+  const steps = result.split('.');
+  return steps.some((step, depth) => {
+    const outer = at(body, steps.slice(0, depth).join('.'));
+    return outer === null || (step === '0' && Array.isArray(outer) && outer.length === 0);
+  });
+}
+
 function matches(body: Json, fields: Readonly<Record<string, Json>> | undefined): boolean {
   if (fields === undefined) return false;
   return Object.entries(fields).every(([path, value]) => at(body, path) === value);

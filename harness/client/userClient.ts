@@ -146,7 +146,13 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     )[kind];
     if (operation === undefined) throw new Error(`the client has no operation ${kind}`);
     const returned = await operation(connection, { kind, ...fieldsOf(body) }, node);
-    return { kind: 'answer', status: 200, body: { result: resultOfOperation(kind, returned) } };
+    try {
+      return { kind: 'answer', status: 200, body: { result: resultOfOperation(kind, returned) } };
+    } catch (error) {
+      if (!(error instanceof TypeError)) throw error;
+      this.errors.set(node, `${kind}: ${error.message}`);
+      return { kind: 'broken', why: error.message, isSuccess: true };
+    }
   }
 
   private async statusOf(connection: Connection, path: string, node: Node): Promise<WireOutcome> {

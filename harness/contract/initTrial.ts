@@ -34,6 +34,8 @@ export interface Mapped {
   /** Empty if the program has the API that the manifest describes. */
   readonly api: ApiOverrides;
   readonly slowestMs: number;
+  /** The exchange, if clients cannot use the response to a read of a missing key. */
+  readonly unclearMissing?: string | undefined;
   /** The numbers of the processes that accepted a write, among those that clients talk to. */
   readonly writers: readonly number[];
   /** The others all responded that the write had no effect. */

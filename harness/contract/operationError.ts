@@ -4,13 +4,15 @@
  * decision depends on it.
  */
 
-/** The errors that the client reports when it has no response. */
+/** The errors that the client reports when it has no response to interpret. */
 export type ClientError =
   | { readonly code: 'timeout' }
   /** The request was not sent. */
   | { readonly code: 'refused'; readonly why?: string | undefined }
   /** The connection ended after the request may have been sent. */
   | { readonly code: 'broken'; readonly why: string }
+  /** The call succeeded, but its result could not be decoded or recorded. */
+  | { readonly code: 'unusable'; readonly why: string }
   /** A user's operation threw. `why` is in the words of its library. */
   | { readonly code: 'thrown'; readonly why: string };
 
@@ -22,7 +24,12 @@ export type OperationError =
 
 const timeoutTag = 'timeout';
 const refusedTag = 'connection refused';
-const prefixes = { refused: 'cannot connect: ', broken: 'connection broken: ', thrown: 'client error: ' };
+const prefixes = {
+  refused: 'cannot connect: ',
+  broken: 'connection broken: ',
+  thrown: 'client error: ',
+  unusable: 'unusable response: ',
+};
 
 export function encodeError(error: ClientError): string {
   if (error.code === 'timeout') return timeoutTag;
@@ -32,7 +39,7 @@ export function encodeError(error: ClientError): string {
 export function decodeError(stored: string = ''): OperationError {
   if (stored === timeoutTag) return { code: 'timeout' };
   if (stored.toLowerCase().startsWith(refusedTag)) return { code: 'refused' };
-  for (const code of ['refused', 'broken', 'thrown'] as const)
+  for (const code of ['refused', 'broken', 'thrown', 'unusable'] as const)
     if (stored.startsWith(prefixes[code])) return { code, why: stored.slice(prefixes[code].length) };
   if (/^\d{3}\b/.test(stored)) return { code: 'status', status: Number(stored.slice(0, 3)) };
   return { code: 'other' };

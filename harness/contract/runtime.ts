@@ -124,7 +124,12 @@ export type WireOutcome =
   /** A new connection was refused, so the request was never sent. */
   | { readonly kind: 'refused'; readonly why?: string }
   /** The connection broke, or the response was truncated or malformed. The request may have been delivered. */
-  | { readonly kind: 'broken'; readonly why: string }
+  | {
+      readonly kind: 'broken';
+      readonly why: string;
+      /** The call succeeded, and it is its result that is broken. */
+      readonly isSuccess?: true;
+    }
   /** No response arrived in time. */
   | { readonly kind: 'timeout' };
 

@@ -51,6 +51,7 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
         ? []
         : [`${kind}: ${method} ${path}${body ? ` ${JSON.stringify(body)}` : ''}${accepted}`];
     }),
+    ...missingKeyNotes(findings),
     ...metadataOf(api).map(
       (name) =>
         `clients always send "${name}": null. To test causal consistency, send it back with "contexts"`,
@@ -77,6 +78,15 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
     failure: `${apart}. The nodes may need a request that joins them`,
     gap: 'setup',
   };
+}
+
+/** The same response may also report a failure, so only the user can say that it means a missing key. */
+function missingKeyNotes({ unclearMissing }: Mapped): readonly string[] {
+  if (unclearMissing === undefined) return [];
+  return [
+    `a read of a missing key counts as failed, so a lost write may go unnoticed: ${unclearMissing}. ` +
+      'Respond with 404 or a null value, or describe this response in the read\'s "answers": {"nothing": …}',
+  ];
 }
 
 function metadataOf({ operations }: ApiOverrides): readonly string[] {

@@ -20,6 +20,8 @@ export interface Mapping {
   /** A node that accepts writes. */
   readonly node: NodeId;
   readonly slowestMs: number;
+  /** The exchange, if clients cannot use the response to a read of a missing key. */
+  readonly unclearMissing: string | undefined;
 }
 
 interface Pair {
@@ -128,8 +130,11 @@ export class MappingSearch {
         const read = isSame ? request : { ...request, result };
         const pair = await this.withMissingKeys({ ...half, read }, node, key);
         const slowestMs = pair && (await this.readsBack(this.profileOf(pair), node));
-        if (pair !== undefined && slowestMs !== undefined)
-          return { api: this.overridesFor(pair), profile: this.profileOf(pair), node, slowestMs };
+        if (pair === undefined || slowestMs === undefined) continue;
+        const profile = this.profileOf(pair);
+        const missing = await this.prober.read(profile, node, this.prober.newKey());
+        const unclearMissing = missing.outcome.kind === 'ok' ? undefined : describe(missing);
+        return { api: this.overridesFor(pair), profile, node, slowestMs, unclearMissing };
       }
     }
     return undefined;

@@ -49,6 +49,7 @@ export async function tryProgram(
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
     return {
       ...{ kind: 'mapped', api: mapping.api, ...spread },
+      unclearMissing: mapping.unclearMissing,
       slowestMs: Math.max(
         mapping.slowestMs,
         ...writes.map(({ outcome, tookMs }) => (outcome.kind === 'ok' ? tookMs : 0)),

@@ -144,6 +144,7 @@ const responses: Catalog = [
   ['client error: <a>', 'error del cliente: <a>'],
   ['cannot connect: <a>', 'no se puede conectar: <a>'],
   ['connection broken: <a>', 'conexión interrumpida: <a>'],
+  ['unusable response: <a>', 'respuesta inutilizable: <a>'],
   ['connection refused', 'conexión rechazada'],
   [
     'the connection closed before a complete response',

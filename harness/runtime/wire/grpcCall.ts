@@ -61,10 +61,12 @@ function success(method: GrpcMethod, bytes: Buffer): WireOutcome {
   try {
     const body = method.decodeResponse(unframed(bytes));
     const reason = boundsProblem(body);
-    return reason === null ? { kind: 'answer', status: 200, body } : { kind: 'broken', why: reason };
+    return reason === null
+      ? { kind: 'answer', status: 200, body }
+      : { kind: 'broken', why: reason, isSuccess: true };
   } catch (error) {
     const why = error instanceof NotJson || error instanceof BadFrame ? error.message : 'a malformed message';
-    return { kind: 'broken', why };
+    return { kind: 'broken', why, isSuccess: true };
   }
 }
 

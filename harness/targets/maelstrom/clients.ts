@@ -103,11 +103,11 @@ function resultIn(
   const found = response[result];
   const parsed = parse === undefined ? found : parse(found, action);
   if (parsed !== undefined) return { kind: 'answer', status: 200, body: { result: parsed } };
-  return indefiniteOutcome(
+  const error =
     found === undefined
       ? `${expectedType} has no "${result}" field`
-      : `${expectedType} has an invalid "${result}": ${exactText(found)}`,
-  );
+      : `${expectedType} has an invalid "${result}": ${exactText(found)}`;
+  return { kind: 'answer', status: 200, body: { error } };
 }
 
 /** Ordeal uses the same error codes as Maelstrom. An unrecognized code means that the outcome is unknown. */

@@ -62,6 +62,9 @@ describe('the mapping that init keeps', () => {
     get(key: string): unknown;
   }
 
+  /** What the latest search said about missing keys. */
+  let unclearMissing: string | undefined;
+
   /** The `api` found for a program that serves `PUT` and `GET /kv/KEY` from this store. */
   async function apiOf(store: Store, reply = (data: unknown): unknown => ({ data })): Promise<unknown> {
     const respond = ({ method, path, body }: WireRequest): readonly [number, string] => {
@@ -89,6 +92,7 @@ describe('the mapping that init keeps', () => {
       { writes: writes.slice(0, 1), reads },
     );
     const found = await search.find(1000);
+    unclearMissing = 'api' in found ? found.unclearMissing : undefined;
     return 'api' in found ? found.api.operations?.['read'] : null;
   }
 
@@ -103,6 +107,13 @@ describe('the mapping that init keeps', () => {
         answers: { ok: { status: 'found' }, nothing: { status: 'missing' } },
       },
     );
+  });
+
+  it('comes with the response to a missing key, if clients cannot use it', async () => {
+    assert(await apiOf(new Map(), (value) => ({ versions: value === null ? [] : [{ value }] })));
+    assert.equal(unclearMissing, undefined);
+    await apiOf(new Map(), (value) => (value === null ? { hits: 0 } : { value }));
+    assert.match(unclearMissing ?? '', /^GET \/kv\/\w+ → 200 \{"hits":0\}$/);
   });
 
   it('is none for a constant, a single register, a store that ignores overwrites, or one that invents values', async () => {

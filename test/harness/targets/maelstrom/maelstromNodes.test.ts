@@ -29,8 +29,8 @@ describe('the response of a Maelstrom node', () => {
 
   for (const [response, error] of [
     [{ type: 'ok' }, '500 expected a response of type "read_ok", got "ok"'],
-    [{ type: 'read_ok', value: [1] }, '500 read_ok has no "messages" field'],
-    [{ type: 'read_ok', messages: 7 }, '500 read_ok has an invalid "messages": 7'],
+    [{ type: 'read_ok', value: [1] }, '200 with error: read_ok has no "messages" field'],
+    [{ type: 'read_ok', messages: 7 }, '200 with error: read_ok has an invalid "messages": 7'],
     [{ type: 'error', text: 'oh' }, '500 error with code null: oh'],
     [{ type: 'error', code: 1001 }, '500 error with code 1001'],
     [null, 'timeout'],

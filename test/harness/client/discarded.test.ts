@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict';
+import type { Json } from '../../../harness/base/json.ts';
+import { discardCaveats, discardWarnings } from '../../../harness/client/discarded.ts';
+import { attemptOutcome, failureType } from '../../../harness/client/outcome.ts';
+import { keyValueProfile } from '../../../harness/client/profiles/keyValue.ts';
+import type { Action } from '../../../harness/contract/action.ts';
+import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
+import type { Op } from '../../../harness/contract/event.ts';
+import type { WireOutcome } from '../../../harness/contract/runtime.ts';
+
+const profile: ApiProfile = {
+  name: 'nested',
+  isForeign: true,
+  operations: {
+    ...keyValueProfile.operations,
+    read: { method: 'GET', path: '/{key}', result: 'versions.0.value' },
+  },
+};
+const read: Action = { kind: 'read', key: 'k' };
+const write: Action = { kind: 'write', key: 'k', value: 1 };
+const answer = (body: Json, status = 200): WireOutcome => ({ kind: 'answer', status, body });
+
+/** The completion of an operation whose only attempt did not succeed. */
+function completionOf(action: Action, outcome: WireOutcome): Op {
+  const attempt = attemptOutcome(profile, action, outcome);
+  assert(attempt.kind !== 'ok', JSON.stringify(outcome));
+  const type = failureType({ isObserver: action === read }, attempt.kind === 'unclear');
+  return { index: 7, timeNs: 0, process: 0, type, f: action.kind, value: null, error: attempt.error };
+}
+
+describe('a successful response', () => {
+  it('means a missing key if null or an empty list is on the way to its result', () => {
+    for (const isOwnProto of [false, true])
+      for (const versions of [[], null, [null]])
+        assert.deepEqual(attemptOutcome({ ...profile, isOwnProto }, read, answer({ versions })), {
+          kind: 'ok',
+          result: null,
+        });
+  });
+
+  it('is reported if clients cannot use it', () => {
+    for (const [action, outcome] of [
+      [read, answer({})],
+      [read, answer({ versions: [{}] })],
+      [read, answer({ versions: [], error: 'no quorum' })],
+      [read, answer({ versions: [], success: false })],
+      [read, answer({ versions: null, wrongLeader: true })],
+      [read, { kind: 'broken', why: 'a malformed message', isSuccess: true }],
+      [{ kind: 'dequeue', key: 'k' }, answer({ txn: [] })],
+      [write, answer({ status: 'maybe' })],
+      [write, answer({}, 202)],
+    ] as const) {
+      const history = [completionOf(action, outcome)];
+      assert.equal(discardWarnings(history, ['read']).length, 1, JSON.stringify(outcome));
+      assert.equal(discardCaveats(history, ['read']).length, 1);
+    }
+  });
+
+  it('is counted and quoted', () => {
+    const history = [completionOf(read, answer({ hits: 0 })), completionOf(read, answer({}))];
+    assert.match(
+      discardWarnings(history, ['read']).join(),
+      /^2 of the responses to read .* op 7: .*\{"hits":0\}$/,
+    );
+  });
+
+  it('is not confused with an error or a rejection', () => {
+    const history = [
+      completionOf(read, answer({}, 503)),
+      completionOf(write, { kind: 'broken', why: 'ECONNRESET' }),
+      completionOf({ kind: 'cas', key: 'k', from: 1, to: 2 }, answer({ swapped: false })),
+    ];
+    assert.deepEqual(discardWarnings(history, ['read']), []);
+  });
+});
