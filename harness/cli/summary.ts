@@ -1,4 +1,5 @@
 /** The verdict of a run as printed in the terminal. It explains one violation; the report and `--json` have the rest. */
+import { lostConflictsIn } from '../checkers/objects/writeConflicts.ts';
 import { styleText } from 'node:util';
 import { guarantees } from '../contract/guarantee.ts';
 import { summarizeStaleness } from '../checkers/staleness/staleness.ts';
@@ -146,7 +147,9 @@ function lostLine({ figures, checkers }: Results, lost: number): string {
   const what = figures?.isLostOrRepeated
     ? 'final totals with lost or repeated updates'
     : 'acknowledged writes lost';
-  return `  ${what}: ${lost === 0 ? 'none' : count(lost)}${unreadNote(checkers)}`;
+  const conflicts = lostConflictsIn(checkers['no-lost-writes']);
+  const conflictNote = conflicts === 0 ? '' : `; ${count(conflicts)} lost a conflict to an older write`;
+  return `  ${what}: ${lost === 0 ? 'none' : count(lost)}${unreadNote(checkers)}${conflictNote}`;
 }
 
 /** The metrics of Maelstrom runs, and whether a challenge is solved. */

@@ -17,7 +17,15 @@ export interface Claim {
    * the context that the client passes back.
    */
   readonly siblings?: true;
+  /** Decides which writes `no-lost-writes` counts as lost. If absent, `merged` is assumed, and a pass that needs it says so. */
+  readonly writeOrder?: WriteOrder;
 }
+
+/**
+ * `log`: all writes pass through one leader or log, so a write replaces every write that ended before it started.
+ * `merged`: any replica accepts writes, and either of two writes may win unless one causally follows the other.
+ */
+export type WriteOrder = 'log' | 'merged';
 
 /**
  * At the end of a run, all nodes are read repeatedly until they agree. Responses that differ and stay unchanged for

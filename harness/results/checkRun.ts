@@ -2,7 +2,9 @@
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { Claim } from '../contract/claim.ts';
 import type { Budget } from '../checkers/checker.ts';
+import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf } from '../checkers/stats.ts';
+import { discardWarnings } from '../client/discarded.ts';
 import type { Op } from '../contract/event.ts';
 import type { FaultReport, Results } from '../contract/results.ts';
 import { describeTarget } from '../contract/target.ts';
@@ -88,6 +90,8 @@ export function checkRun(input: CheckRunInput): Results {
       ...new Set([
         ...(input.warnings ?? []),
         ...claimScopeWarnings(claim, config.guarantee, levels),
+        ...conflictWarnings(checkers.get('no-lost-writes'), claim.writeOrder),
+        ...discardWarnings(input.history, plan.observers),
         ...silenceWarnings(history),
         ...unclaimedFaultWarnings(input),
         ...faultWarnings(input.history, input.faults, input.model?.leaderless),

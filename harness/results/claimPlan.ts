@@ -5,6 +5,7 @@ import { guarantees } from '../contract/guarantee.ts';
 import { expectations } from '../checkers/expectations.ts';
 import { forSingleCopy } from '../checkers/objects/index.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
+import { lossCheckerOf } from '../run/lossChecker.ts';
 import { implies, measuresOf } from '../verdict/levels.ts';
 import type { CheckPlan } from '../verdict/checkPlan.ts';
 import { claimCheckers } from './claimCheckers.ts';
@@ -29,8 +30,9 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
   return {
     levels,
     checkerOf: (level) => {
-      const checker = isUncheckable(level) ? null : workload.checker(level);
-      return checker && level === 'no-lost-writes' && isLossExtra ? forSingleCopy(checker) : checker;
+      if (level !== 'no-lost-writes') return isUncheckable(level) ? null : workload.checker(level);
+      const checker = lossCheckerOf(workload, claim.writeOrder);
+      return checker && isLossExtra ? forSingleCopy(checker) : checker;
     },
     whyNot: () => whyNot(workload),
     always: [stats, ...workload.always, ...entailed],

@@ -2,7 +2,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
-import type { ConvergenceTiming } from '../contract/claim.ts';
+import type { ConvergenceTiming, WriteOrder } from '../contract/claim.ts';
 import type { Op } from '../contract/event.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import type { Roster } from '../contract/roster.ts';
@@ -23,6 +23,7 @@ export interface FinishedRun {
   /** The guarantees that will be checked. */
   readonly levels: readonly Guarantee[];
   readonly settling: ConvergenceTiming | undefined;
+  readonly writeOrder: WriteOrder | undefined;
   readonly timings: RunTimings;
   /** Grows as events are recorded. */
   readonly history: readonly Op[];

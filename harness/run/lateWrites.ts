@@ -10,6 +10,7 @@ import { mapOperations, type Generator } from '../generator/index.ts';
 import { History } from '../history/columns/history.ts';
 import { implies } from '../verdict/levels.ts';
 import { pauseUntil, type FinishedRun, type Step } from './followUp.ts';
+import { lossCheckerOf } from './lossChecker.ts';
 
 /** The pause before each repetition, as a share of the timeout for final reads: 0.25 s to 4 s by default. */
 const pauses = [0.025, 0.05, 0.1, 0.2, 0.4];
@@ -19,7 +20,7 @@ const budgetPerEvent = 1000;
 
 export function* lateWrites(run: FinishedRun): Iterable<Step> {
   const { history, workload, levels, clients, port, timings, hasFinalReads } = run;
-  const checker = workload.checker('no-lost-writes');
+  const checker = lossCheckerOf(workload, run.writeOrder);
   if (!hasFinalReads || checker === null || !levels.some((level) => implies(level, 'no-lost-writes'))) return;
   const endNs = port.inMs(timings.finalReadsTimeoutMs);
   for (const pause of pauses) {

@@ -178,6 +178,11 @@ export class Runner implements Run {
     return commands;
   }
 
+  /** Whether the first pass of the final reads is over. */
+  get isFollowingUp(): boolean {
+    return this.followUps !== undefined;
+  }
+
   get isProbing(): boolean {
     return this.followUps?.isProbing === true;
   }
@@ -360,6 +365,7 @@ export class Runner implements Run {
       ...{ port, clients, requests, workload, profile, roster, settling, timings, history, hasFinalReads },
       levels:
         config.guarantee === null ? (model.claim?.(config.options).guarantees ?? []) : [config.guarantee],
+      writeOrder: model.claim?.(config.options).writeOrder,
       isAllDown: faults.nodes.every((node) => faults.down.includes(node)),
       fixedLeader: leader ?? (config.submission?.manifest.leader && roster.nodes[0]),
       isPartlyReplicated: Number(config.options['n']) < config.nodes,

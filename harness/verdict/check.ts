@@ -7,6 +7,7 @@ import type { Budget, Checker } from '../checkers/checker.ts';
 import type { Effort, CheckOutcome } from './runChecks.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
 import { recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
+import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
 import type { LevelsFound } from './strongest.ts';
 import { validateCompletions } from '../history/columns/completions.ts';
@@ -57,6 +58,8 @@ export interface CheckResult {
   readonly checkers: Readonly<Record<string, Verdict>>;
   /** The anomalies of all checkers. */
   readonly anomalies: readonly FoundAnomaly[];
+  /** What the verdict assumes, such as an initial value. Absent if there is nothing to say. */
+  readonly warnings?: readonly string[];
 }
 
 /** Thrown for invalid options. */
@@ -98,7 +101,11 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
   };
 }
 
-export function resultOf(outcome: CheckOutcome, spec: SequentialSpec): CheckResult {
+export function resultOf(
+  outcome: CheckOutcome,
+  spec: SequentialSpec,
+  warnings: readonly string[] = conflictWarnings(outcome.checkers.get('no-lost-writes'), undefined),
+): CheckResult {
   const { valid, checkers, history } = outcome;
   const { held, violated, undecided, strongestHeld } = outcome.levels;
   const result = {
@@ -109,6 +116,7 @@ export function resultOf(outcome: CheckOutcome, spec: SequentialSpec): CheckResu
     anomalies: [...checkers].flatMap(([checker, { anomalies }]) =>
       anomalies.map((anomaly) => ({ checker, ...anomaly })),
     ),
+    ...(warnings.length > 0 && { warnings }),
   };
   evidence.set(result, { outcome, spec });
   return result;

@@ -2,6 +2,7 @@
 import type { Json } from '../base/json.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { isEmptyStart, needsEmptyStart } from '../checkers/emptyStart.ts';
+import type { WriteOrder } from '../contract/claim.ts';
 import { unknownVerdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import { preexistingBankOf } from '../specs/index.ts';
@@ -12,6 +13,8 @@ export interface Subject {
   readonly spec: SequentialSpec;
   /** The initial state of every key, in the form that the spec's `init` accepts. */
   readonly initial?: Json;
+  /** How the system orders writes, if that is known. */
+  readonly writeOrder?: WriteOrder;
 }
 
 /** If a bank history opens no accounts and no initial state is given, its initial balances are treated as unknown. */

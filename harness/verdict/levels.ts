@@ -97,7 +97,7 @@ const levels: Readonly<Record<Guarantee, Level>> = {
   },
   'no-lost-writes': {
     implies: [],
-    checker: singleObjectLevel((subject) => objects.noLostWrites(subject.spec, initialOption(subject))),
+    checker: singleObjectLevel((subject) => objects.noLostWrites(subject.spec, subject)),
   },
   'read-your-writes': { implies: [], checker: sessionLevel('read-your-writes') },
   'monotonic-reads': { implies: [], checker: sessionLevel('monotonic-reads') },

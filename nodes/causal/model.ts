@@ -47,7 +47,7 @@ export const causal: NodeModel<CausalProtocol> = {
   display,
   routes,
   messageSchemas,
-  claim,
+  claim: (options) => ({ ...claim(options), writeOrder: 'merged' }),
   redundancy: (_, nodes) => [localRedundancy(nodes)],
   stores: ({ type }) => type === 'writes' || type === 'state',
   toWireResponse,

@@ -75,7 +75,7 @@ export const crdt: NodeModel<CrdtProtocol> = {
     const type = typeByWorkload[workload];
     return type === undefined ? {} : { type };
   },
-  claim,
+  claim: (options) => ({ ...claim(options), writeOrder: 'merged' }),
   redundancy,
   carried,
   onResponse,

@@ -45,7 +45,7 @@ export const eventual: NodeModel<EventualProtocol> = {
   display,
   routes,
   messageSchemas,
-  claim,
+  claim: (options) => ({ ...claim(options), writeOrder: 'merged' }),
   redundancy: (_, nodes) => [localRedundancy(nodes)],
   carried,
   onResponse,

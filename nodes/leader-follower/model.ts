@@ -101,7 +101,7 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   routes,
   messageSchemas,
   servedRoutes: (options) => servedRoutes(parseOptions(options).machine),
-  claim,
+  claim: (options) => ({ ...claim(options), writeOrder: 'log' }),
   redundancy,
   failoverTimeoutMs: (values) => {
     const { failover, heartbeatTimeout } = parseOptions(values);

@@ -110,7 +110,7 @@ export const quorum: NodeModel<QuorumProtocol> = {
   display,
   routes,
   messageSchemas,
-  claim,
+  claim: (options) => ({ ...claim(options), writeOrder: 'merged' }),
   redundancy,
   sized: sizedOptions,
   stores: ({ type }) => type === 'write' || type === 'versions',

@@ -100,7 +100,7 @@ export const raft: NodeModel<RaftProtocol> = {
   messageSchemas,
   servedRoutes: (options) => servedRoutes(parseOptions(options).machine),
   membership,
-  claim,
+  claim: (options) => ({ ...claim(options), writeOrder: 'log' }),
   redundancy,
   failoverTimeoutMs: (options) => parseOptions(options).electionTimeoutMs,
   stores: (message) =>

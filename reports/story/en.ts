@@ -392,7 +392,8 @@ export const en: Sentences = {
     'monotonic-writes': "a client's writes take effect in the order in which it made them",
     'writes-follow-reads': 'a client that sees a write also sees what its writer had read',
     convergence: 'once writes stop, all nodes return the same value',
-    'no-lost-writes': 'every acknowledged write is reflected in the final state',
+    'no-lost-writes':
+      'every acknowledged write is reflected in the final state, unless it was overwritten or lost a conflict in a leaderless store',
     'never-oversold': 'sales never exceed the stock',
     'mutual-exclusion': 'a lock has at most one holder at a time',
   },

@@ -440,7 +440,8 @@ export const es: Sentences = {
     'monotonic-writes': 'las escrituras de un cliente tienen efecto en el orden en que las hizo',
     'writes-follow-reads': 'un cliente que ve una escritura ve también lo que había leído su autor',
     convergence: 'cuando cesan las escrituras, todos los nodos devuelven el mismo valor',
-    'no-lost-writes': 'toda escritura confirmada se refleja en el estado final',
+    'no-lost-writes':
+      'toda escritura confirmada se refleja en el estado final, salvo que se sobrescriba o pierda un conflicto en un almacén sin líder',
     'never-oversold': 'las ventas nunca superan el inventario',
     'mutual-exclusion': 'un lock tiene como máximo un dueño a la vez',
   },

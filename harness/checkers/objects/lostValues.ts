@@ -3,9 +3,9 @@
  *
  * - a value that was never written, or the initial value after an acknowledged write;
  * - a value that was *certainly overwritten*: an acknowledged write started after all writes of the value had
- *   completed, and causally follows each of them. Causality passes from an operation to later operations of its
- *   process at the same node, and from a write to the reads of its value. A replicated store may order causally
- *   unrelated writes arbitrarily.
+ *   completed. Unless the system has one log, that write must also causally follow each of them; otherwise it only
+ *   lost a conflict. Causality passes from an operation to later operations of its process at the same node, and
+ *   from a write to the reads of its value.
  *
  * If the overwrite was a deletion, the anomaly is `resurrected`. A response with siblings (`{values}`) has lost a
  * write if none of them is allowed.
@@ -15,6 +15,7 @@
 import { garbageRead } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
+import type { WriteOrder } from '../../contract/claim.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { never } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
@@ -36,6 +37,8 @@ export interface Caveats {
   stillServed?: number;
   /** Not lost, but only because a write that ended before an acknowledged one started was ordered after it. */
   reordered?: number;
+  /** The number of such acknowledged writes, over all those keys. */
+  lostConflicts?: number;
 }
 
 /** Checks every key against the last read at each node. O(n), plus O(n) for each suspicious key. */
@@ -43,7 +46,7 @@ export function findLostValues(
   history: History,
   budget: Budget,
   spec: SequentialSpec,
-  initial: Json | undefined,
+  { initial, writeOrder }: { readonly initial: Json | undefined; readonly writeOrder: WriteOrder },
   findings: Findings,
   caveats: Caveats,
 ): KeysChecked {
@@ -53,7 +56,7 @@ export function findLostValues(
   const finder = new LostWriteFinder(
     history,
     accesses,
-    initialId(history, spec, initial),
+    { initial: initialId(history, spec, initial), writeOrder },
     budget,
     findings,
     silence,
@@ -80,6 +83,7 @@ class LostWriteFinder {
   private readonly history: History;
   private readonly accesses: Accesses;
   private readonly initial: number;
+  private readonly writeOrder: WriteOrder;
   private readonly budget: Budget;
   private readonly findings: Findings;
   private readonly silence: Silence;
@@ -88,7 +92,7 @@ class LostWriteFinder {
   constructor(
     history: History,
     accesses: Accesses,
-    initial: number,
+    { initial, writeOrder }: { readonly initial: number; readonly writeOrder: WriteOrder },
     budget: Budget,
     findings: Findings,
     silence: Silence,
@@ -96,6 +100,7 @@ class LostWriteFinder {
     this.history = history;
     this.accesses = accesses;
     this.initial = initial;
+    this.writeOrder = writeOrder;
     this.budget = budget;
     this.findings = findings;
     this.silence = silence;
@@ -124,12 +129,19 @@ class LostWriteFinder {
     if (lost !== -1 && violation && violations.every((other) => other !== undefined)) {
       this.reportLost(last[lost] ?? 0, violation);
       if (this.isStillServed(violation.replacing ?? 0, keyAccesses, last)) this.note('stillServed');
-    } else if (last.every((read) => this.isSuperseded(read, updates))) this.note('reordered');
+    } else this.noteConflicts(last, updates);
     return true;
   }
 
-  private note(caveat: keyof Caveats): void {
-    this.caveats[caveat] = (this.caveats[caveat] ?? 0) + 1;
+  private noteConflicts(last: readonly number[], updates: readonly number[]): void {
+    const losers = last.reduce((fewest, read) => Math.min(fewest, this.laterWrites(read, updates)), Infinity);
+    if (losers === 0) return;
+    this.note('reordered');
+    this.note('lostConflicts', losers);
+  }
+
+  private note(caveat: keyof Caveats, count = 1): void {
+    this.caveats[caveat] = (this.caveats[caveat] ?? 0) + count;
   }
 
   private isStillServed(write: number, keyAccesses: readonly number[], final: readonly number[]): boolean {
@@ -142,12 +154,13 @@ class LostWriteFinder {
     return [...lastReads.values()].some((read) => seen[read] === left[write]);
   }
 
-  /** Whether an acknowledged write started after every write of the value that this read returned had ended. */
-  private isSuperseded(read: number, updates: readonly number[]): boolean {
+  /** How many acknowledged writes started after every write of the value that this read returned had ended. */
+  private laterWrites(read: number, updates: readonly number[]): number {
     const { seen, left, start, end } = this.accesses;
     const writers = updates.filter((at) => left[at] === seen[read]);
     const settled = writers.reduce((latest, at) => Math.max(latest, end[at] ?? never), -1);
-    return writers.length > 0 && updates.some((at) => end[at] !== never && (start[at] ?? 0) > settled);
+    if (writers.length === 0) return 0;
+    return updates.filter((at) => end[at] !== never && start[at]! > settled).length;
   }
 
   /** The last final read at each node. */
@@ -189,7 +202,8 @@ class LostWriteFinder {
     const settled = writers.reduce((latest, at) => Math.max(latest, end[at] ?? never), -1);
     const later = acknowledged.filter((at) => left[at] !== value && (start[at] ?? 0) > settled);
     if (later.length === 0) return undefined;
-    if (writers.length === 0) return { kind: 'lost-write', writers, replacing: later.at(-1) ?? 0 };
+    if (writers.length === 0 || this.writeOrder === 'log')
+      return { kind: 'lost-write', writers, replacing: later.at(-1) ?? 0 };
     const successor = this.causalSuccessor(writers, later);
     return successor === undefined ? undefined : { kind: 'lost-write', writers, replacing: successor };
   }

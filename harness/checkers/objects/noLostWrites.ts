@@ -11,6 +11,7 @@
  */
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
+import type { WriteOrder } from '../../contract/claim.ts';
 import { log as logSpec } from '../../specs/log.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
@@ -29,6 +30,8 @@ import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 export interface LostOptions {
   /** The state of every key before the first operation. */
   readonly initial?: Json;
+  /** Default: `merged`, which allows more. */
+  readonly writeOrder?: WriteOrder;
 }
 
 /**
@@ -89,14 +92,14 @@ function find(
   history: History,
   budget: Budget,
   spec: SequentialSpec,
-  { initial }: LostOptions,
+  { initial, writeOrder = 'merged' }: LostOptions,
   findings: Findings,
   caveats: Caveats,
 ): KeysChecked {
   if (hasStocks(spec)) return findLostAmounts(history, spec, initial, findings);
   if (spec.name === logSpec.name) return findLostMessages(history, budget, spec, findings);
   if (holdsMembers(spec)) return findLostMembers(history, budget, spec, findings);
-  return findLostValues(history, budget, spec, initial, findings, caveats);
+  return findLostValues(history, budget, spec, { initial, writeOrder }, findings, caveats);
 }
 
 /** A queue element is lost if it was acknowledged, never dequeued, and absent when the queue was found empty. */

@@ -16,6 +16,7 @@ import {
 } from '../../../runtime/sim/simulation.ts';
 import type { Trace } from '../../../runtime/sim/trace.ts';
 import { simulatedReference } from '../../../targets/reference/simulated.ts';
+import type { Runner } from '../../../run/runner.ts';
 import { runnerOf } from '../../planned.ts';
 import type { TrialPlan } from '../trials/trialPlan.ts';
 import { Cuts } from './cuts.ts';
@@ -43,6 +44,7 @@ export class SessionRun {
   readonly flights: Flights;
   readonly cuts: Cuts;
   readonly director: SessionDirector;
+  readonly runner: Runner;
   private readonly killed = new Set<NodeId>();
   private readonly paused = new Set<NodeId>();
 
@@ -60,6 +62,7 @@ export class SessionRun {
     );
     assert(director !== undefined, 'a runner creates its director at once');
     this.plan = plan;
+    this.runner = run;
     this.director = director;
     this.roster = rosterOf(model, options, config.nodes);
     this.cuts = new Cuts(this.roster.all);
@@ -212,5 +215,7 @@ export function replaySession(session: Session, trace?: Trace): Simulated {
     run.make(move);
   }
   run.runUntil(session.endUs);
+  // The release that saved a finished session may have needed fewer follow-ups.
+  if (run.runner.isFollowingUp) run.runUntil(sessionLimits.timeUs);
   return { ...run.simulation.result(), history: run.history };
 }

@@ -1,6 +1,9 @@
 /** A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. */
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../../checkers/budget.ts';
+import { conflictWarnings } from '../../../checkers/objects/writeConflicts.ts';
+import { discardCaveats } from '../../../client/discarded.ts';
+import { specOfWorkload } from '../../../generator/workload.ts';
 import { apiProfileOf } from '../../../client/profiles/index.ts';
 import { faultEventsIn } from '../../../contract/faultEvent.ts';
 import type { Results } from '../../../contract/results.ts';
@@ -99,6 +102,8 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   const caveats = [
     ...events.flatMap(hiddenReplicaWarnings),
     ...unknownLeaderWarnings(aims),
+    ...discardCaveats(history, specOfWorkload(plan.workload)?.observers),
+    ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),
     ...(sampled?.warnings ?? []),
   ];
   return {

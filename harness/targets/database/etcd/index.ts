@@ -33,17 +33,20 @@ export const etcd: Database<Connection> = {
     if (workload === 'lock')
       return {
         guarantees: [],
+        writeOrder: 'log',
         because:
           'its documentation says that “the lock APIs cannot be used as mutual exclusion mechanism by themselves”',
       };
     return reads === 'linearizable'
       ? {
           guarantees: ['linearizable', 'strict-serializable'],
+          writeOrder: 'log',
           because:
             'its documentation says that it “ensures durability and strict serializability for all KV api calls”',
         }
       : {
           guarantees: ['sequential', 'ccv', 'strong-session-serializable', 'no-lost-writes'],
+          writeOrder: 'log',
           because:
             'its documentation says that serializable reads “may access stale data with respect to quorum”, and that “a client reads the same events in the same order”',
           sessions: 'one-node',

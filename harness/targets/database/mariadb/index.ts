@@ -56,11 +56,12 @@ export const mariadb: Database<Connection> = {
     if (detectsConflicts(options))
       return {
         guarantees: ['snapshot-isolation'],
+        writeOrder: 'log',
         because:
           'innodb_snapshot_isolation is documented to “use snapshot isolation (write-write conflict detection)”',
       };
     const [level, because] = levels[options['isolation'] as keyof typeof levels];
-    return { guarantees: [level], because };
+    return { guarantees: [level], writeOrder: 'log', because };
   },
   // Applications that choose repeatable read expect read-modify-write to be safe.
   judged: (workload, { isolation }) =>

@@ -60,11 +60,12 @@ export const postgresql: Database<Connection> = {
     if (options['standby'] === 'asynchronous')
       return {
         guarantees: [],
+        writeOrder: 'log',
         because:
           '“some transactions that were committed may not have been replicated to the standby server, causing data loss”',
       };
     const [level, because] = levelOf(options);
-    return { guarantees: [level], because };
+    return { guarantees: [level], writeOrder: 'log', because };
   },
   judged: (workload, options) => {
     const level = expectedGuarantees[workload];

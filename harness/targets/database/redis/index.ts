@@ -48,6 +48,7 @@ export const redis: Database<Connection> = {
   workloads: ['register', 'set', 'counter', 'queue', 'lock'],
   claim: () => ({
     guarantees: [],
+    writeOrder: 'log',
     because: 'its documentation says that “there is always a window for losing acknowledged writes”',
   }),
   judged: (workload) => (workload === 'lock' ? 'mutual-exclusion' : 'no-lost-writes'),

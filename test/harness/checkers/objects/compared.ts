@@ -14,6 +14,7 @@ export function agreesWithReference(
   menu: Menu,
   checker: Checker,
   compare: (verdict: Verdict, sample: Sample) => void,
+  runs = 250,
 ): void {
   agreesOn(
     title,
@@ -23,7 +24,7 @@ export function agreesWithReference(
       const history = History.of(ops);
       compare(checker.check(history, unlimited), { ops, history, menu, ...recordsOf(ops) });
     },
-    250,
+    runs,
   );
 }
 

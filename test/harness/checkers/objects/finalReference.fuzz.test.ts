@@ -82,6 +82,35 @@ describe('final-state checkers agree with their definitions', () => {
     );
   }
 
+  let lostOnlyInLog = 0;
+  for (const name of ['register', 'cas-register', 'kv'])
+    for (const writeOrder of ['log', 'merged'] as const) {
+      const menu = menuOf(name);
+      agreesWithReference(
+        `lost writes and lost conflicts of ${name}, in ${writeOrder} order`,
+        menu,
+        noLostWrites(menu.spec, { writeOrder }),
+        ({ stats }, { records, failed }) => {
+          const faultsIf = (hasOneLog: boolean): ReturnType<typeof lostValueRef>[] =>
+            keysOf(records).map((key) =>
+              lostValueRef(onKey(records, key), records, onKey(failed, key), menu.spec, hasOneLog),
+            );
+          const faults = faultsIf(writeOrder === 'log');
+          const lostKeys = faults.filter(({ lost }) => lost).length;
+          assert.equal(stats['lost'], lostKeys);
+          assert.equal(
+            stats['lostConflicts'] ?? 0,
+            faults.reduce((sum, { lostConflicts }) => sum + lostConflicts, 0),
+          );
+          lostOnlyInLog += lostKeys - faultsIf(false).filter(({ lost }) => lost).length;
+        },
+        2500,
+      );
+    }
+  it('the generated histories tell the two orders apart', () => {
+    assert.ok(lostOnlyInLog > 5, `${lostOnlyInLog}`);
+  });
+
   agreesWithReference(
     'no lost writes of registers with siblings',
     fewSiblingsMenu,

@@ -86,7 +86,8 @@ export function lostValueRef(
   all: readonly OpRecord[],
   failed: readonly OpRecord[],
   spec: SequentialSpec,
-): { never: boolean; lost: boolean } {
+  hasOneLog = false,
+): { never: boolean; lost: boolean; lostConflicts: number } {
   const updates = records.filter((record) => valuesOf(record).left !== undefined);
   const lastChange = Math.max(-1, ...updates.map(({ last }) => last));
   const isRead = (record: OpRecord): boolean =>
@@ -109,12 +110,18 @@ export function lostValueRef(
       (update) =>
         update.isOk &&
         !same(valuesOf(update).left, value) &&
-        writers.every((writer) => writer.end < update.start && follows(update, writer)),
+        writers.every((writer) => writer.end < update.start && (hasOneLog || follows(update, writer))),
     );
     return isReplaced ? 'lost' : null;
   };
   const faults = last.map(fault);
+  const isNewerThan = (update: OpRecord, read: OpRecord): boolean => {
+    const writers = writersOf(valuesOf(read).saw);
+    return writers.length > 0 && writers.every((writer) => writer.end < update.start);
+  };
+  const losers = updates.filter((update) => update.isOk && last.every((read) => isNewerThan(update, read)));
   return {
+    lostConflicts: faults.includes(null) ? losers.length : 0,
     never: faults.includes('never'),
     lost:
       faults.includes('lost') &&

@@ -32,6 +32,11 @@ describe('the replay of a playground scenario', () => {
     runCommand(['sim', '--replay', path, '--out', folder(), ...flags]);
   const saved = (json: object): string => fileIn(folder(), 'my session (1).txt', JSON.stringify(json));
 
+  it('finds a write that a second failover lost, although the session ends before the final reads are repeated', async () => {
+    const { stdout } = await replay('test/harness/cli/sim/second-failover.json');
+    assert.match(stdout, /✗.*lost/);
+  });
+
   async function assertAgrees(page: Playground): Promise<string> {
     const { stdout, stderr } = await replay(saved(scenarioFileOf(page)), '--json');
     assert.notEqual(stdout, '', stderr);

@@ -1,0 +1,59 @@
+/** One history, in which an older write wins, judged for each kind of system. */
+import assert from 'node:assert/strict';
+import { nodeId } from '../../../harness/base/ids.ts';
+import { unlimited } from '../../../harness/checkers/budget.ts';
+import type { Claim } from '../../../harness/contract/claim.ts';
+import type { Results } from '../../../harness/contract/results.ts';
+import { check } from '../../../harness/engine/check/library.ts';
+import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
+import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { checkRun } from '../../../harness/results/checkRun.ts';
+import { parseDrawing } from '../checkers/notation.ts';
+
+const history = parseDrawing(
+  [
+    'p0  |- write 1 -|',
+    'p1                 |- write 2 -|  |- write 3 -|',
+    'p2                                               |- read -> 1 -|',
+  ].join('\n'),
+).history.map((op) => ({ ...op, node: nodeId(1) }));
+
+function resultsOf(name: string, claim?: Claim): Results {
+  const { config, model, workload } = planTrial(
+    campaignOf({ model: name, set: [], workload: 'register', timeLimit: 1 }),
+    1,
+  );
+  return checkRun({
+    history,
+    workload,
+    config: { ...config, guarantee: 'no-lost-writes' },
+    claim: claim ?? model.claim(config.options),
+    budget: unlimited,
+    faults: {},
+  });
+}
+
+const assumption = /assumes a leaderless system/;
+
+describe('a write that an older one replaces', () => {
+  for (const model of ['raft', 'leader-follower'])
+    it(`is lost in ${model}`, () => {
+      const { valid, checkers } = resultsOf(model);
+      assert.deepEqual([valid, checkers['no-lost-writes']?.anomalies[0]?.kind], [false, 'lost-write']);
+    });
+
+  for (const model of ['eventual', 'causal', 'quorum'])
+    it(`is counted as the loser of a conflict in ${model}`, () => {
+      const { checkers, warnings } = resultsOf(model);
+      const { valid, stats } = checkers['no-lost-writes']!;
+      assert.deepEqual([valid, stats['lostConflicts']], [true, 2]);
+      assert.doesNotMatch(warnings.join(), assumption);
+    });
+
+  it('passes with the assumption stated if the kind of system is not known', () => {
+    assert.match(resultsOf('raft', { guarantees: [], because: '' }).warnings.join(), assumption);
+    const { valid, warnings = [] } = check(history, { spec: 'register', guarantee: 'no-lost-writes' });
+    assert.equal(valid, true);
+    assert.match(warnings.join(), assumption);
+  });
+});
