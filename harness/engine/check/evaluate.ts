@@ -1,6 +1,7 @@
 /** Runs the checkers on one input, and describes the result. */
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { atMost, shareOf } from '../../checkers/budget.ts';
+import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
 import type { Gap, InternalFailure, Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
@@ -9,7 +10,7 @@ import { ignoredColumns, type Mapping } from '../../history/tables/mapping.ts';
 import { specNameOf } from '../../history/operationNames.ts';
 import { requiringEvidence } from '../../results/evidence/index.ts';
 import { rwRegister } from '../../specs/txn.ts';
-import type { CheckPlan } from '../../verdict/checkPlan.ts';
+import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { comparesTimes } from '../../verdict/levels.ts';
 import { runChecks, unknownReasons, type CheckOutcome } from '../../verdict/runChecks.ts';
 import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
@@ -17,6 +18,7 @@ import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts'
 import type { Effort } from './options.ts';
 import { runFactsOf } from './storedRun.ts';
 import { isKeyValue, observes, valueFlow } from './valueFlow.ts';
+import { zeroStartOf } from './zeroStart.ts';
 
 /** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */
 export interface CheckRow {
@@ -90,9 +92,13 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
     failure &&
     input.options.guarantee !== undefined &&
     `this run failed inside the cluster (${failure.kind}: ${failure.explanation}); the verdict covers only the history`;
-  const hints = [...(simulatorNote ? [simulatorNote] : []), ...hintsFor(input, outcome.valid, effort)].map(
-    (hint) => `${input.recording.source.path}: ${hint}`,
-  );
+  const writeOrder = input.recording.source.run?.claim.writeOrder;
+  const assumptions = conflictWarnings(outcome.checkers.get('no-lost-writes'), writeOrder);
+  const hints = [
+    ...(simulatorNote ? [simulatorNote] : []),
+    ...assumptions,
+    ...hintsFor(input, outcome.valid, effort),
+  ].map((hint) => `${input.recording.source.path}: ${hint}`);
   const result = checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
   if (problem === undefined) return result;
   const reasons = problem.explanation.split('\n', 1);
@@ -130,9 +136,14 @@ const zeroStartWarnings = new Map<Validity, string>([
   [false, 'these results assume that'],
 ]);
 
+const unclearStart =
+  'the history is valid only if registers start at 0, but each read of 0 may have seen a write; pass --initial 0 or --initial nil';
+const nilStartWarning =
+  'these results assume that registers start at nil, since every read of 0 follows a write of 0; if they start at 0, pass --initial 0';
+
 /**
- * Jepsen and Knossos tests start registers at nil or 0 without recording which, so their histories are invalid only
- * if both initial values fail. The explanation then uses the initial value with fewer violations.
+ * Checks from nil, and if that fails, from 0. The second result counts only as far as the history supports that start
+ * (zeroStart.ts). If both fail, the explanation uses the initial value with fewer violations.
  */
 function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf): Evaluation {
   const { recording, options, spec, history } = input;
@@ -150,7 +161,15 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
     ...options,
     mapping: { ...options.mapping, spec: spec.name, initial: 0 },
   });
+  const zeroStart = zeroStartOf(history, spec);
   const fromZero = runChecks(history, planOf({ ...input, plan }), { ...effort, budget });
+  if (zeroStart !== 'shown' && fromZero.valid === false) return { input, outcome };
+  if (zeroStart === 'unsupported')
+    return { input: { ...input, warnings: [...input.warnings, `${path}: ${nilStartWarning}`] }, outcome };
+  if (zeroStart === 'possible') {
+    const unclear = { ...input, plan: inconclusive(plan, unclearStart) };
+    return { input: unclear, outcome: runChecks(history, planOf(unclear), { ...effort, budget }) };
+  }
   const [violated, anomalies] = [
     fromZero.levels.violated.length - outcome.levels.violated.length,
     anomalyCount(fromZero) - anomalyCount(outcome),
@@ -189,8 +208,12 @@ function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): 
   if (valid !== true || spec.accesses === undefined) return [];
   if (options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown') return [];
   const strict = { ...input, history: history.readAs({ ...history.reading, nilRead: 'value' }) };
-  if (verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) }) !== false)
-    return [];
+  const ifStrict = verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) });
+  if (ifStrict === true || !observes(strict.history, spec, null)) return [];
+  if (ifStrict === 'unknown')
+    return [
+      'the check ignored reads that returned nil; if nil means that the key was empty, pass --nil-read value',
+    ];
   return [
     'some reads returned nil after a write, and the check ignored them; if nil means that the key was empty, the history is ' +
       'invalid. To check it that way, pass --nil-read value',

@@ -74,9 +74,11 @@ export function check(input: HistoryInput, given: CheckOptions): CheckResult {
   };
   const recorded = origin.recording.history;
   const recording = { ...origin.recording, history: recorded.readAs({ ...recorded.reading, ...reading }) };
-  const { outcome } = decide(checkInputOf(recording, options), {
+  const { outcome, row } = decide(checkInputOf(recording, options), {
     ...effort,
     startBudget: () => effort.budget,
   });
-  return resultOf(outcome, subject.spec);
+  // `readHistory` has returned the warnings about the file itself.
+  const warnings = row.warnings.filter((warning) => !recording.warnings.includes(warning));
+  return resultOf(outcome, subject.spec, warnings);
 }

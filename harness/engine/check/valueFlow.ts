@@ -22,10 +22,11 @@ export function kindsOf({ events: { fNames } }: History, { observers, accesses }
   });
 }
 
-type Visit = (row: number, value: number) => void;
+/** `microKey` is the key within a transaction. */
+export type Visit = (row: number, value: number, microKey?: Json) => void;
 
 /** Visits the id of every value that was written, whatever the outcome, and of every value that was observed. */
-function visitValues(
+export function visitValues(
   history: History,
   spec: SequentialSpec,
   onWrite: Visit,
@@ -47,9 +48,9 @@ function visitValues(
       if (isOk && returned !== falseId) onRead(row, values.idOf(from));
     } else if (kind === 'txn') {
       const transaction = values.get(isOk ? returned : given);
-      for (const [micro, , value] of isTransaction(transaction) ? transaction : [])
-        if (micro !== 'r') onWrite(row, values.idOf(value));
-        else if (isOk && !Array.isArray(value)) onRead(row, values.idOf(value));
+      for (const [micro, key, value] of isTransaction(transaction) ? transaction : [])
+        if (micro !== 'r') onWrite(row, values.idOf(value), key);
+        else if (isOk && !Array.isArray(value)) onRead(row, values.idOf(value), key);
     }
   }
 }
