@@ -66,6 +66,8 @@ export type FaultEvent = Details &
   Pick<Op, 'index' | 'timeNs'> & {
     /** A message for each action that failed while the event took effect. */
     readonly problems: readonly string[];
+    /** The nodes whose start was among those actions. Undefined in the events of earlier releases. */
+    readonly notStarted: readonly string[] | undefined;
   };
 
 /** The nemesis events among these. O(events). */
@@ -77,7 +79,8 @@ export function faultEventsIn(history: readonly Op[]): readonly FaultEvent[] {
 export function decodeFaultEvent({ index, timeNs, f, value }: Op): FaultEvent {
   const fields = fieldsOf(value);
   const details = entryDetails(f, fields) ?? namedDetails(f, fields);
-  return { ...details, index, timeNs, problems: stringsIn(fields['problems']) };
+  const notStarted = 'notStarted' in fields ? stringsIn(fields['notStarted']) : undefined;
+  return { ...details, index, timeNs, problems: stringsIn(fields['problems']), notStarted };
 }
 
 /** Decodes `start-FAULT`, `stop-FAULT` and `unavailable-FAULT`. */

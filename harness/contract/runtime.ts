@@ -207,6 +207,7 @@ export type Report =
 export interface Held {
   readonly node: NodeId;
   readonly fault: string;
+  readonly hasFailedToStart?: boolean;
   readonly isDown: boolean;
 }
 

@@ -93,6 +93,8 @@ export class Nemesis {
   /** The events of the batch in flight, recorded when it completes. */
   private pending: PendingEvent[] = [];
   private problems: string[] = [];
+  /** The nodes whose start has failed, until an event records that. */
+  private readonly notStarted = new Set<NodeId>();
   private actionCount = 0;
   private unscheduledCount = 0;
   private sawProblems = false;
@@ -221,6 +223,11 @@ export class Nemesis {
     return this.reconcile();
   }
 
+  /** Reports that a node's start has failed, before `performed` or `restarted` gives the message. */
+  startFailed(node: NodeId): void {
+    this.notStarted.add(node);
+  }
+
   /** Reports the end of a restart that outlasted its batch. */
   restarted(node: NodeId, problems: readonly string[], isDown: boolean): NemesisStep {
     this.starting.delete(node);
@@ -229,7 +236,8 @@ export class Nemesis {
     this.triedMs = -1;
     this.sawProblems ||= problems.length > 0;
     const f = isDown || problems.length > 0 ? 'node-not-ready' : 'node-ready';
-    const event = { f, value: problems.length > 0 ? { node, problems } : { node } };
+    const notStarted = this.notStarted.delete(node) ? [node] : [];
+    const event = { f, value: problems.length > 0 ? { node, problems, notStarted } : { node } };
     if (this.performing) return { actions: [], events: [event] };
     const { actions, events } = this.reconcile();
     return { actions, events: [event, ...events] };
@@ -280,7 +288,8 @@ export class Nemesis {
   }
 
   /** Reports what a user's own fault did to its node. That fault, and not the nemesis, starts the node again. */
-  held({ node, fault, isDown }: Held): NemesisEvent {
+  held({ node, fault, isDown, hasFailedToStart }: Held): NemesisEvent {
+    if (hasFailedToStart === true) this.startFailed(node);
     // The fault has had an effect, even if the node then fails to start.
     this.actionCount++;
     return { f: isDown ? 'node-stopped' : 'node-released', value: { node, fault } };
@@ -408,9 +417,13 @@ export class Nemesis {
 
   private flushEvents(): NemesisEvent[] {
     const { pending, problems, actionCount } = this;
+    const notStarted = [...this.notStarted].filter((node) => !this.starting.has(node));
     // The cluster has not healed until every node is back.
     this.pending = pending.filter(({ f }) => f === 'heal' && this.starting.size > 0);
-    if (this.pending.length === 0 || this.pending.length < pending.length) this.problems = [];
+    if (this.pending.length === 0 || this.pending.length < pending.length) {
+      this.problems = [];
+      for (const node of notStarted) this.notStarted.delete(node);
+    }
     this.actionCount = 0;
     const due = pending.filter((event) => !this.pending.includes(event));
     return due.map(({ f, value, isReportedLater = false }) => ({
@@ -418,7 +431,7 @@ export class Nemesis {
       value: {
         ...value,
         ...(f.startsWith('start-') && { changed: actionCount > problems.length && !isReportedLater }),
-        ...(problems.length > 0 && { problems }),
+        ...(problems.length > 0 && { problems, notStarted }),
       },
     }));
   }

@@ -21,6 +21,8 @@ export interface BatchesOptions {
   readonly awaitsRestarts: boolean;
   /** The batch has taken effect, except on the nodes that are still `starting`. */
   readonly onBatch: (performed: Performed, starting: readonly NodeId[]) => void;
+  /** A node did not start. Precedes `onBatch` or `onRestart`. */
+  readonly onStartFailed: (node: NodeId) => void;
   /** A restart that outlasted its batch has succeeded or failed. */
   readonly onRestart: (node: NodeId, performed: Performed) => void;
 }
@@ -43,8 +45,8 @@ interface Batch {
 /** A restart that has outlasted its batch. */
 interface Restart {
   readonly sinceNs: number;
-  /** The ids of the commands that wait for the node. */
-  readonly open: Set<number>;
+  /** The parts that wait for the node, by the id of their command. */
+  readonly open: Map<number, Part>;
   readonly problems: string[];
   readonly down: NodeId[];
 }
@@ -114,7 +116,10 @@ export class Batches {
   /** Commands that have already timed out are ignored. */
   onPerformed(id: number, { problems, down }: Performed): void {
     for (const waiting of [this.batch, ...this.restarts.values()]) {
-      if (waiting?.open.delete(id) !== true) continue;
+      const part = waiting?.open.get(id);
+      if (waiting === null || part === undefined) continue;
+      waiting.open.delete(id);
+      if (problems.length > 0) for (const node of notStartedBy(part, down)) this.options.onStartFailed(node);
       waiting.problems.push(...problems);
       waiting.down.push(...down);
     }
@@ -133,6 +138,7 @@ export class Batches {
         } else {
           restart.problems.push(`start: node ${node} was not ready within ${timeoutMs} ms`);
           restart.down.push(node);
+          this.options.onStartFailed(node);
         }
       }
       this.restarts.delete(node);
@@ -148,8 +154,13 @@ export class Batches {
     const starting: NodeId[] = [];
     for (const [id, part] of open) {
       if (!this.isRestart(part)) continue;
-      const restart = this.restarts.get(part.node) ?? { sinceNs, open: new Set(), problems: [], down: [] };
-      restart.open.add(id);
+      const restart = this.restarts.get(part.node) ?? {
+        sinceNs,
+        open: new Map<number, Part>(),
+        problems: [],
+        down: [],
+      };
+      restart.open.set(id, part);
       this.restarts.set(part.node, restart);
       starting.push(part.node);
     }
@@ -185,6 +196,15 @@ export class Batches {
     for (const restart of this.restarts.values()) nextNs = Math.min(nextNs, this.restartEndNs(restart));
     this.options.port.timers.set('perform', nextNs === Infinity ? null : nextNs);
   }
+}
+
+/**
+ * The nodes that a failed part did not start. `down` is empty if a start-up hook failed, and in the simulator, where
+ * only starts can fail.
+ */
+function notStartedBy({ actions }: Part, down: readonly NodeId[]): readonly NodeId[] {
+  if (down.length > 0) return down;
+  return actions.flatMap((action) => (action.kind === 'start' ? [action.node] : []));
 }
 
 /** The actions that cannot restart a node come first. A node's actions keep their order. */

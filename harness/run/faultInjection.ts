@@ -89,6 +89,7 @@ export class FaultInjection implements DirectedFaults {
       timeoutMs: timings.performTimeoutMs,
       awaitsRestarts: options.awaitsRestarts,
       onBatch: (performed, starting) => this.completeBatch(performed, starting),
+      onStartFailed: (node) => this.nemesis.startFailed(node),
       onRestart: (node, performed) => this.completeRestart(node, performed),
     });
     const follow = this.follow.bind(this);

@@ -4,9 +4,9 @@ import { downNodes } from '../../checkers/objects/silence.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Gap } from '../../contract/results.ts';
+import { startFailureIn } from '../../faults/failedStarts.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { History } from '../../history/columns/history.ts';
-import { errorLineIn } from '../../text/errorLine.ts';
 import { oneLine } from './errors.ts';
 
 /** A node may listen before it loads its data. If it exits this soon after a restart, the restart failed. */
@@ -36,8 +36,7 @@ function restartError(events: readonly FaultEvent[], node: string): string | und
     }
     if (event.kind === 'node-exited' && event.node === node)
       error = event.timeNs - restartedNs < startupMs * nsPerMs ? event.why : undefined;
-    const problem = event.problems.findLast((one) => isFailedStart(one, event, node));
-    if (problem !== undefined) error = ownError(problem);
+    error = startFailureIn(event, node, restarts(event, node)) ?? error;
   }
   return error;
 }
@@ -49,20 +48,4 @@ function restarts(event: FaultEvent, node: string): boolean {
   if (event.kind !== 'stop') return false;
   const kind = faultNamed(event.fault)?.kind;
   return (kind === 'crashes' || kind === 'disks') && (event.nodes?.includes(node) ?? true);
-}
-
-/** Real processes prefix a problem with its action. The simulator does not, but only its starts can fail. */
-function isFailedStart(problem: string, event: FaultEvent, node: string): boolean {
-  const [headline = ''] = problem.split('\n', 1);
-  const isStart = headline.startsWith('start: ') || restarts(event, node);
-  return isStart && headline.split(/\W+/).includes(node);
-}
-
-/** The line of the node's output that says what went wrong, or else Ordeal's description of the failure. */
-function ownError(problem: string): string {
-  // The hint comes last, and its continuation lines are indented like the output.
-  const [beforeHint = ''] = problem.split('\n  hint: ', 1);
-  const [headline = '', ...details] = beforeHint.split('\n');
-  const printed = details.filter((line) => line.startsWith('    ') && line !== '    (nothing)');
-  return errorLineIn(printed.map((line) => line.slice(4)).join('\n')) || headline.replace(/^start: /, '');
 }

@@ -61,7 +61,8 @@ export class HeldNodes {
       if (holders?.delete(fault) !== true) return [];
       if (holders.size === 0) this.holders.delete(node);
       const problems = holders.size > 0 || this.wanted.get(node) === 'down' ? [] : await this.bringUp(node);
-      for (const watcher of this.watchers) watcher.onHeld?.({ node, fault, isDown: false });
+      for (const watcher of this.watchers)
+        watcher.onHeld?.({ node, fault, isDown: false, hasFailedToStart: problems.length > 0 });
       return problems;
     });
   }

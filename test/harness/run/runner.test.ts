@@ -1,5 +1,6 @@
 import { History } from '../../../harness/history/columns/history.ts';
 import assert from 'node:assert/strict';
+import { faultEventsIn } from '../../../harness/contract/faultEvent.ts';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import { faultReports, faultWarnings } from '../../../harness/faults/faultReports.ts';
@@ -370,6 +371,15 @@ describe('a slow restart', () => {
       eventsOf({ isReady: ({ nowNs }) => nowNs > 13.1e9 }),
       'stop-kill 1, stop-pause 8, node-not-ready 13, heal 13',
     );
+  });
+
+  it('is recorded by node when it fails, whether by its own report or by a timeout', () => {
+    const failuresOf = (toy: Partial<ToyOptions>) =>
+      faultEventsIn(drive(configOf({ system, rate: 20, schedule }), toy).history)
+        .filter(({ problems }) => problems.length > 0)
+        .map(({ kind, notStarted }) => [kind, notStarted]);
+    assert.deepEqual(failuresOf({ isReady: ({ nowNs }) => nowNs > 13.1e9 }), [['node-not-ready', ['n2']]]);
+    assert.deepEqual(failuresOf({ isReady: () => true, startProblems: ['no'] })[0], ['stop', ['n2']]);
   });
 
   it('does not keep an interrupted run from ending', () => {

@@ -19,6 +19,8 @@ import { errorResponse, type WireResponse, type WireRequest } from '../../../har
 import type { Json } from '../../../harness/base/json.ts';
 
 export interface ToyOptions {
+  /** What every restart reports. */
+  readonly startProblems?: readonly string[];
   readonly nodes: number;
   readonly seed?: number;
   /** The runtime accepts requests and actions, but never reports their outcomes. */
@@ -122,9 +124,10 @@ export class ToyRuntime {
   }
 
   private complete(command: Extract<Command, { kind: 'perform' }>): void {
-    if (command.actions.some(({ kind }) => kind === 'start') && this.options.isReady?.(this) === false)
-      this.after(10, () => this.complete(command));
-    else this.deliver({ kind: 'performed', id: command.id, problems: [] });
+    const starts = command.actions.some(({ kind }) => kind === 'start');
+    const problems = starts ? (this.options.startProblems ?? []) : [];
+    if (starts && this.options.isReady?.(this) === false) this.after(10, () => this.complete(command));
+    else this.deliver({ kind: 'performed', id: command.id, problems });
   }
 
   private send({ id, node, request, timeoutMs }: Extract<Command, { kind: 'send' }>): void {

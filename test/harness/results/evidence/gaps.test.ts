@@ -304,6 +304,19 @@ describe('the gap in restarts', () => {
     [
       ['follows an exit within five seconds', gap, heal, fault('kill'), wait(4800), exit('n1')],
       ['follows no later exit', undefined, fault('kill'), wait(4900), exit('n1')],
+      [
+        'follows a failed start, however it is worded',
+        { ...gap, text: 'n1 could not restart: no', error: 'no' },
+        fault('kill', { problems: ['no'], notStarted: ['n1'] }),
+        unrecovered('n1'),
+      ],
+      [
+        'follows no other failed action',
+        undefined,
+        fault('kill', { problems: ['start: n1'], notStarted: [] }),
+        unrecovered('n1'),
+      ],
+      ['follows a slow restart', gap, event('node-ready', { node: 'n1' }), exit('n1')],
       ['follows a power loss', gap, fault('disk'), exit('n1')],
       ['follows no pause', undefined, fault('pause'), exit('n1')],
       ['follows no kill that is still active', undefined, fault('kill').slice(0, 1), exit('n1')],
