@@ -9,9 +9,29 @@ export interface Area {
 
 export const areas: readonly Area[] = [
   {
+    name: 'judge',
+    sources: [
+      'harness/results/{judge,checkRun,standing,internalFailure}.ts',
+      'harness/faults/survival.ts',
+      'harness/engine/sim/trials/tally.ts',
+    ],
+    tests: [
+      'test/harness/results/{judge,tally,checkRun}.test.ts',
+      'test/harness/grading/trials/outcome.test.ts',
+    ],
+  },
+  {
     name: 'evidence',
     sources: ['harness/results/evidence/*.ts'],
-    tests: ['test/harness/results/**/*.test.ts'],
+    tests: [
+      'test/harness/results/{judge,tally}.test.ts',
+      'test/harness/results/evidence/!(campaign).test.ts',
+    ],
+  },
+  {
+    name: 'scoring',
+    sources: ['harness/grading/scoring/*.ts', 'harness/grading/trials/outcome.ts'],
+    tests: ['test/harness/grading/scoring/*.test.ts', 'test/harness/grading/trials/outcome.test.ts'],
   },
   {
     name: 'state checks',
