@@ -125,6 +125,8 @@ static bool starts_with(const char *text, const char *start) { return strncmp(te
 /* Where a file is, for the node of `disk`. If it is in the folder of another node, that disk is marked as shared. */
 static Reach locate(const Disk *disk, const char *path) {
   if (starts_with(path, "/proc/") || starts_with(path, "/sys/") || strstr(path, "/__pycache__/")) return IGNORED;
+  /* Every JVM maps a file of performance counters. */
+  if (strstr(path, "/hsperfdata_")) return IGNORED;
   for (Disk *owner = disks; owner < disks + disk_count; owner++) {
     if (owner->folder == NULL || !starts_with(path, owner->folder)) continue;
     if (strstr(path + strlen(owner->folder) - 1, "/.cache/")) return CACHE;

@@ -86,8 +86,8 @@ export class Disks {
       watched: Number(watched),
       synced: Number(synced),
       unfollowed: Number(unfollowed),
-      spared: spared.slice(0, namedMax).map(({ path }) => path),
-      readBack: read.slice(0, namedMax).map(({ path }) => path),
+      spared: pathsOf(spared),
+      readBack: pathsOf(read),
     };
   }
 
@@ -119,6 +119,10 @@ export class Disks {
     if (value === undefined) throw await this.ended;
     return value;
   }
+}
+
+function pathsOf(files: readonly { readonly path: string }[]): readonly string[] {
+  return [...new Set(files.map(({ path }) => path))].slice(0, namedMax);
 }
 
 function sparedFileOf(word: string): { writes: number; isRead: boolean; path: string } {

@@ -106,13 +106,24 @@ static void spare(Disk *disk, const Stray *stray) {
   disk->unfollowed += stray->writes;
 }
 
+/* One file that was read stays listed: a program may read its data only when asked for it, long after it was last counted. */
+static void forget_spared(Disk *disk) {
+  notice_reads();
+  int kept = 0;
+  for (int i = 0; i < disk->spared_count; i++) {
+    if (kept == 0 && disk->spared[i].is_read) disk->spared[kept++] = disk->spared[i];
+    else free(disk->spared[i].path);
+  }
+  disk->spared_count = kept;
+}
+
 /* Before a power loss: leaves in the undo log only what is in the node's folder, and notes the rest as spared. */
 void spare_strays(Disk *disk) {
   forget_deleted_strays(disk);
   adopt_moved(disk);
   for (int i = disk->file_count - 1; i >= 0; i--)
     if (disk->files[i]->is_outside) forget_file(disk, disk->files[i]);
-  while (disk->spared_count > 0) free(disk->spared[--disk->spared_count].path);
+  forget_spared(disk);
   for (int i = 0; i < disk->stray_count; i++) spare(disk, &disk->strays[i]);
   while (disk->stray_count > 0) remove_stray(disk, &disk->strays[disk->stray_count - 1]);
 }

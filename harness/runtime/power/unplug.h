@@ -114,7 +114,8 @@ typedef struct {
   long watched, synced, unfollowed;
   /* Oldest first. */
   Stray strays[FILES_MAX];
-  Spared spared[FILES_MAX];
+  /* Those of the last power loss, after at most one earlier file that was read. */
+  Spared spared[FILES_MAX + 1];
   int stray_count, spared_count;
 } Disk;
 

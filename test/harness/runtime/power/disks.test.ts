@@ -209,6 +209,27 @@ os.fsync(f)`);
     assert.deepEqual((await disks.writes(disk)).spared, [realpathSync(join(folderOf(), 'f'))]);
   });
 
+  it('still knows at the next power loss that a spared file was read', async () => {
+    await disks.onReady(disk);
+    shell('printf a >../lazy');
+    await losePower();
+    await disks.onReady(disk);
+    assert.deepEqual((await disks.writes(disk)).readBack, []);
+    shell('read line <../lazy; printf b >>../lazy');
+    await losePower();
+    const { spared, readBack } = await disks.writes(disk);
+    assert.deepEqual(readBack, [realpathSync(join(root, 'lazy'))]);
+    assert.deepEqual(spared, readBack);
+  });
+
+  it("does not take a JVM's performance counters for data", async () => {
+    python(`import mmap
+os.mkdir("../hsperfdata_user"); f = os.open("../hsperfdata_user/7", os.O_RDWR | os.O_CREAT)
+os.ftruncate(f, 4096); mmap.mmap(f, 4096)`);
+    await losePower();
+    assert.deepEqual((await disks.writes(disk)).spared, []);
+  });
+
   it('refuses io_uring and kernel AIO, which could hide a sync', () => {
     const ioSetup = process.arch === 'x64' ? 206 : 0;
     python(
