@@ -77,6 +77,23 @@ export function defersToLeader(body: Json): boolean {
   );
 }
 
+/** Names of fields in which an envelope may say why it is empty. */
+const envelopeField = /code|c[oó]digo|status|^err|error|exception|leader|l[ií]der|redirect|retry/i;
+const allIsWellText = /^(|0|2\d\d|ok|success|[eé]xito)$/i;
+
+/**
+ * Whether an object says anything about the outcome but that all is well, like `{"code": 503, "data": null}`. Programs have
+ * too many ways to word a failure to list them.
+ */
+export function mayReportFailure(body: Json): boolean {
+  return Object.entries(fieldsOf(body)).some(([name, value]) => {
+    if (typeof value === 'boolean')
+      return isFailureFlag(name) ? value : !value && (successFlag.test(name) || envelopeField.test(name));
+    if (value === null || !(envelopeField.test(name) || messageField.test(name))) return false;
+    return typeof value === 'object' ? Object.keys(value).length > 0 : !allIsWellText.test(String(value));
+  });
+}
+
 function reportsFailure(body: Json): boolean {
   return Object.entries(fieldsOf(body)).some(([name, value]) => {
     if (typeof value !== 'string' || value === '') return value === true && isFailureFlag(name);

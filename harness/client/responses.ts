@@ -1,11 +1,12 @@
 /** Interprets the body of a successful response: by the API profile's rules, or else by common naming conventions. */
-import type { Json } from '../base/json.ts';
+import { fieldsOf, type Json } from '../base/json.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ResponseMeaning, ApiProfile } from '../contract/apiProfile.ts';
 import {
   defersToLeader,
   flagsFailure,
   isFailureFlag,
+  mayReportFailure,
   meaningOfUpdate,
   meaningOfLookup,
   noValueText,
@@ -46,17 +47,21 @@ export function meaningOf(
     : meaningOfUpdate(body);
 }
 
-/** Whether the path to a lookup's result ends early at null or an empty list, like `versions.0.value` in `{"versions": []}`. */
+/**
+ * Whether the path to a lookup's result ends early at null or an empty list, like `versions.0.value` in `{"versions": []}`.
+ * A failed request leaves its result empty too, so no field beside the path may hint at one.
+ */
 export function isEmptyAboveResult({ operations }: ApiProfile, kind: ActionKind, body: Json): boolean {
   const { result = '', path } = operations[kind] ?? {};
   // A transaction returns all its steps, also those that found nothing.
   if (!lookupKinds.has(kind) || (path === operations.txn?.path && result.startsWith('txn.'))) return false;
-  if (flagsFailure(body) || defersToLeader(body)) return false;
   const steps = result.split('.');
-  return steps.some((step, depth) => {
+  for (const [depth, step] of steps.entries()) {
     const outer = at(body, steps.slice(0, depth).join('.'));
-    return outer === null || (step === '0' && Array.isArray(outer) && outer.length === 0);
-  });
+    if (outer === null || (step === '0' && Array.isArray(outer) && outer.length === 0)) return true;
+    if (mayReportFailure({ ...fieldsOf(outer), [step]: null })) return false;
+  }
+  return false;
 }
 
 function matches(body: Json, fields: Readonly<Record<string, Json>> | undefined): boolean {

@@ -38,6 +38,29 @@ describe('a successful response', () => {
         });
   });
 
+  it('means a missing key only if its envelope reports no failure', () => {
+    const operations = { read: { method: 'GET', path: '/{key}', result: 'result.entry.value' } } as const;
+    for (const isOwnProto of [false, true]) {
+      const kindOf = (body: Json): string =>
+        attemptOutcome({ ...profile, operations, isOwnProto }, read, answer(body)).kind;
+      for (const body of [
+        { result: null, code: 503 },
+        { result: null, msg: 'server busy' },
+        { result: null, errors: [{ message: 'no quorum' }] },
+        { result: null, success: false },
+        { result: null, isLeader: false },
+        { result: null, leaderHint: 'n2' },
+        { result: { entry: null, err: 'ErrWrongLeader' } },
+      ])
+        assert.equal(kindOf(body), 'unclear', JSON.stringify(body));
+      for (const body of [
+        { result: null, code: 200, msg: 'OK', errors: [], success: true, wrongLeader: false },
+        { result: { entry: null, found: false }, key: 'k', node: 'n2' },
+      ])
+        assert.equal(kindOf(body), 'ok', JSON.stringify(body));
+    }
+  });
+
   it('is reported if clients cannot use it', () => {
     for (const [action, outcome] of [
       [read, answer({})],
