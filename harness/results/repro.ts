@@ -27,7 +27,8 @@ export type ModelDefaults = Pick<
   | 'leaderless'
   | 'customFaults'
   | 'faultsDefault'
->;
+> &
+  Partial<Pick<System, 'bugs'>>;
 
 /** Such as `npm run jepsen -- --model raft --seed 42`. Without `defaults`, every model-dependent flag is included. */
 export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
@@ -38,11 +39,15 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
   const namesWorkload = target.flags.some(([name]) => name === 'workload');
   const flagOrDefault: typeof flag = (name, value, defaultValue) =>
     flag(name, value, target.hasOwnDefaults ? null : defaultValue);
+  // A planted bug may have defaults of its own, which would replace a value that the command leaves out.
+  const needs = defaults?.bugs?.find(({ name }) => name === config.bug)?.needs;
+  const tuned = Object.keys(needs?.defaults ?? {}).map((name) => `${name}=${config.options[name]}`);
+  const options = new Set([...changedOptions(config, defaults), ...tuned]);
   const flags = [
     ...target.flags.map(([name, value]) => flag(name, value)),
     flag('test', config.test ?? null),
     ...unlessDirected(namesWorkload ? '' : flag('workload', config.workload, defaults?.workloads[0])),
-    flagOrDefault('nodes', config.nodes, defaults?.nodesDefault),
+    flagOrDefault('nodes', config.nodes, needs?.nodesDefault === undefined ? defaults?.nodesDefault : null),
     ...unlessDirected(
       flagOrDefault('concurrency', config.concurrency, runDefaults.concurrency),
       flagOrDefault('rate', config.rate ?? 0, runDefaults.rate),
@@ -52,7 +57,7 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
     config.sandbox === true ? '--sandbox' : '',
     flag('latency', config.latency ?? null),
     ...unlessDirected(...faultFlags(config, defaults, flagOrDefault)),
-    ...changedOptions(config, defaults).map((option) => `--set ${shellQuote(option)}`),
+    ...[...options].map((option) => `--set ${shellQuote(option)}`),
     flag('guarantee', config.guarantee),
     flag('bug', config.bug),
     ...unlessDirected(flag('seed', config.seed)),

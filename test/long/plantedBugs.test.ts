@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { Command } from 'commander';
 import { addRunFlags, settingsIn } from '../../harness/cli/jepsen/flags.ts';
 import { planRun } from '../../harness/engine/plan.ts';
+import { effectiveSettings } from '../../harness/engine/userSettings.ts';
 import { models } from '../../nodes/index.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { plantedBugs } from './plantedBugs.ts';
@@ -31,7 +32,10 @@ describe('the planted bugs on real processes', () => {
       for (const [bug, detection] of Object.entries(bugs)) {
         if ('unseen' in detection) continue;
         const words = ['--model', model, ...detection.flags.split(' ')];
-        assert.equal(planRun(referenceTarget(flagsOf([...words, '--bug', bug]))).config.bug, bug);
+        const planted = flagsOf([...words, '--bug', bug]);
+        assert.equal(planRun(referenceTarget(planted)).config.bug, bug);
+        // The run without the bug is a control only if the bug adds no settings.
+        assert.deepEqual(effectiveSettings(planted), { set: [], ...planted });
         assert.equal(planRun(referenceTarget(flagsOf(words))).config.bug, null);
       }
     }

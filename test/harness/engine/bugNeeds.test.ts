@@ -1,5 +1,7 @@
 /** A planted bug gets what it needs, and no setting under which it is known to act is changed or rejected. */
 import assert from 'node:assert/strict';
+import { Command } from 'commander';
+import { addRunFlags, settingsIn } from '../../../harness/cli/jepsen/flags.ts';
 import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import { planRun } from '../../../harness/engine/plan.ts';
 import { campaignOf, withDefaults } from '../../../harness/engine/sim/campaign.ts';
@@ -7,6 +9,7 @@ import { runTrial } from '../../../harness/engine/sim/trials/trial.ts';
 import { effectiveOptions } from '../../../harness/engine/sim/userOptions.ts';
 import { effectiveSettings } from '../../../harness/engine/userSettings.ts';
 import { withBugOptions } from '../../../harness/engine/bugNeeds.ts';
+import { reproLine } from '../../../harness/results/repro.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 import { models } from '../../../nodes/index.ts';
 import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
@@ -77,6 +80,19 @@ describe("a planted bug's needs", () => {
         for (const [name, value] of Object.entries(config.options))
           assert.notEqual(needs.options?.[name]?.includes(String(value)), false, `${bug}: ${name}`);
       }
+  });
+
+  it('do not change a run when its command is repeated', () => {
+    for (const given of [
+      { model: 'leader-follower', bug: 'counts-same-follower-twice', nodes: 3 },
+      { model: 'leader-follower', bug: 'counts-same-follower-twice' },
+      { model: 'quorum', bug: 'last-range-skipped', set: ['handoff=on'] },
+    ]) {
+      const { config, model } = planRun(referenceTarget(effectiveSettings({ ...given, seed: 1 })));
+      const words = reproLine(config, model).split(' -- ')[1]!.split(' ');
+      const repeated = settingsIn(addRunFlags(new Command()).parse(words, { from: 'user' }));
+      assert.deepEqual(planRun(referenceTarget(effectiveSettings(repeated))).config, config);
+    }
   });
 
   it('leave the seeds that reveal bugs as they are', () => {
