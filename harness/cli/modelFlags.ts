@@ -18,9 +18,13 @@ export function addModelFlags(command: Command): Command {
 
 /** Runs after a test. A bug that could act may still have lacked the right moment, so a pass says what that would be. */
 export function noteUnrevealedBug(command: Command, action: Command): void {
-  const bug = plantedIn(command.opts<ModelSettings>())?.bug;
+  const settings = command.opts<ModelSettings>();
+  const bug = plantedIn(settings)?.bug;
   if (bug === undefined || action !== command || process.exitCode !== exitCodes.valid) return;
-  const flags = Object.entries(bug.options ?? {}).map(([name, value]) => `--set ${name}=${value}`);
+  const flags = Object.entries(bug.options ?? {})
+    // The run already had the options that the bug needs.
+    .filter(([name, value]) => !bug.needs?.options?.[name] && !settings.set?.includes(`${name}=${value}`))
+    .map(([name, value]) => `--set ${name}=${value}`);
   const hint = flags.length === 0 ? '' : `. It shows best with ${flags.join(' ')}`;
   process.stderr.write(`warning: the planted bug ${bug.name} was not revealed: ${bug.revealedBy}${hint}\n`);
 }

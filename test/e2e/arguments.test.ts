@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jepsenCommand } from '../../harness/cli/jepsen/jepsen.ts';
 import { settingsIn } from '../../harness/cli/jepsen/flags.ts';
+import { openTarget } from '../../harness/targets/index.ts';
 import { runCommand, type CommandResult } from '../command.ts';
 import { temporaryFolder } from './folder.ts';
 
@@ -76,6 +77,20 @@ describe("a command's arguments", () => {
       stderr,
       /--faults none replaces --faults kill\n[^]*stale-leader-read was not revealed: .*partitioned/,
     );
+  });
+
+  it('are not advised if the run had them', async () => {
+    const { stderr } = await run(`sim --model raft ${oneSeed} --bug lease-too-long --faults none`);
+    assert.match(stderr, /was not revealed: .*partitioned\n/);
+  });
+
+  it('are no assumption if clients act on them', async () => {
+    const set = ['level=ALL', 'handoff=on'];
+    const { assumptions = [] } = await openTarget({
+      submission: 'test/submissions/quorum-node-forgets',
+      set,
+    });
+    assert.deepEqual(assumptions.join().match(/--set \S+/g), ['--set handoff=on']);
   });
 
   it('cannot change a replay, which adds nothing to what is stored', async () => {

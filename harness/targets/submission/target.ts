@@ -9,6 +9,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
+import { defaultOptions } from '../../contract/options.ts';
 import { clientTimings, timingsDefault } from '../../run/runnerOptions.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
@@ -96,7 +97,11 @@ export function submissionTarget(
 
 /** An option without a placeholder changes what is checked, but not what the program does. */
 function assumedOptions(manifest: Manifest, { set = [] }: RunSettings): readonly string[] {
-  const text = JSON.stringify(manifest);
+  if (set.length === 0) return [];
+  const base = baseModelOf(manifest);
+  // The model's own requests carry some options, such as a quorum's level.
+  const { operations } = profileOf(manifest, base, defaultOptions(modelOf(manifest, base)));
+  const text = JSON.stringify([manifest, operations]);
   return set.flatMap((pair) => {
     const name = optionName(pair);
     const isDeclared = pair === `${name}=${manifest.options?.[name]}`;
