@@ -10,7 +10,8 @@ import type { Command } from 'commander';
 import { commandNamed } from '../harness/cli/commands.ts';
 import { settingsIn } from '../harness/cli/jepsen/flags.ts';
 import { planTest } from '../harness/engine/planTest.ts';
-import type { CampaignOptions } from '../harness/engine/sim/campaign.ts';
+import type { SimOptions } from '../harness/engine/sim/simulate.ts';
+import { effectiveOptions } from '../harness/engine/sim/userOptions.ts';
 import { Workers } from '../harness/engine/sim/workers.ts';
 import { cliReference, referencePage } from './cliReference.ts';
 import { runCommand, startCommand, type CommandResult } from './command.ts';
@@ -162,7 +163,7 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
         await planTest({ ...settingsIn(command), ...(system !== undefined && { network: 'netns' }) });
     }
     if (name === 'sim' && !args.includes('--replay') && (submission === undefined || existsSync(submission)))
-      await Workers.use(command.opts<CampaignOptions>(), undefined, () => Promise.resolve());
+      await Workers.use(effectiveOptions(command.opts<SimOptions>()), undefined, () => Promise.resolve());
     return null;
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
