@@ -27,8 +27,10 @@ export function gradeOfItem(item: RubricItem, trials: readonly GradedTrial[], pl
   const held = count(trials, 'held');
   const setAside = setAsideIn(trials, planned);
   const inconclusive = count(trials, 'undecided') + count(trials, 'disturbed') - setAside;
-  const share = shareFor(policy, held, planned, setAside);
-  const isWithheld = share !== shareFor(policy, held + inconclusive, planned, setAside);
+  const share = shareFor(policy, held, planned - setAside);
+  const bestShare = shareFor(policy, held + inconclusive, planned - setAside);
+  const isWithheld =
+    share !== bestShare || (share === 0 && mightReach(policy, held + inconclusive, setAside));
   const points = isWithheld ? 0 : roundedDown(max * share);
   const reason = share === 1 ? undefined : decidingTrial(trials, isWithheld);
   return {
@@ -98,10 +100,15 @@ function commonFields({ id, title, points: max, visibility = 'visible', hints }:
 }
 
 /** Returns a fraction rather than points, because an item worth 0 points can still be a prerequisite. */
-function shareFor(policy: Policy, held: number, planned: number, setAside: number): number {
-  if (policy === 'proportional') return held / (planned - setAside);
-  const needed = Math.max(1, (policy === 'all' ? planned : policy.atLeast) - setAside);
-  return held >= needed ? 1 : 0;
+function shareFor(policy: Policy, held: number, counted: number): number {
+  if (policy === 'proportional') return held / counted;
+  const needed = policy === 'all' ? counted : Math.min(policy.atLeast, counted);
+  return held >= Math.max(1, needed) ? 1 : 0;
+}
+
+/** Whether the tests that were set aside are all that keeps some passes from being enough. They count neither way. */
+function mightReach(policy: Policy, passes: number, setAside: number): boolean {
+  return typeof policy === 'object' && passes > 0 && passes + setAside >= policy.atLeast;
 }
 
 /** If no test's situation arose, the trials stay inconclusive, so that no program earns points by avoiding them all. */

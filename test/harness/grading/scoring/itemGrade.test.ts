@@ -72,6 +72,9 @@ describe('the points of an item', () => {
       ['proportional', [], '0 withheld'],
       [{ atLeast: 2 }, ['held'], '10 passed'],
       [{ atLeast: 1 }, ['violated'], '0 failed'],
+      [{ atLeast: 2 }, ['held', 'violated'], '0 withheld'],
+      [{ atLeast: 2 }, ['held', 'held', 'violated'], '10 passed'],
+      [{ atLeast: 3 }, ['held', 'violated', 'violated'], '0 failed'],
     ];
     for (const [policy, others, expected] of cases) {
       const { points, status } = gradeOfItem(
