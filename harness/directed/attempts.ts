@@ -103,6 +103,12 @@ export class Attempts implements Director {
     return turnsMax * this.run.members.length;
   }
 
+  /** Reads went on without each node in all its turns. So followers serve them, and they do not show a missed leader. */
+  private get readsNeedNoLeader(): boolean {
+    const { ends } = this;
+    return ends.length >= this.attemptsMax && ends.every((end) => end.kind === 'missed' && end.isRead);
+  }
+
   private count(kind: AttemptEnd['kind']): number {
     return this.ends.filter((end) => end.kind === kind).length;
   }
@@ -181,7 +187,7 @@ export class Attempts implements Director {
     this.isMisled ||= isKnown && end.kind === 'missed';
     if (isKnown && !this.isMisled) return end.kind === 'played';
     if (run.members.some((node) => !tried.has(node))) return false;
-    if (this.count('played') === 0) return false;
+    if (this.count('played') === 0 && !this.readsNeedNoLeader) return false;
     run.clients.recordNemesis(
       { f: 'each-node-tried', value: { attempts: this.ends.length } },
       run.port.nowNs,

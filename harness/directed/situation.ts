@@ -22,14 +22,14 @@ export type AttemptEnd =
   | { readonly kind: 'played' }
   /** An operation did not end as expected. The history says so. */
   | { readonly kind: 'unmet' }
-  /** The others went on without node 1, and without an election. So it was not the leader. */
-  | { readonly kind: 'missed' }
+  /** The others went on without node 1, and without an election. So it seems not to have led. `isRead`: they only read. */
+  | { readonly kind: 'missed'; readonly isRead: boolean }
   /** Node 1 did not serve an operation, perhaps because another node led. The history does not say so yet. */
   | { readonly kind: 'refused'; readonly expected: Expected }
   /** An operation that the remaining steps need did not succeed. `isFailover`: the very first leader was never replaced. */
   | { readonly kind: 'stalled'; readonly isFailover: boolean };
 
-/** No cluster notices the loss of its leader and elects another in less. */
+/** No cluster that waits for a timeout replaces its leader in less. */
 const failoverMinMs = 100;
 
 export class Situation {
@@ -42,6 +42,7 @@ export class Situation {
   private removed: { readonly atNs: number; readonly elections: number } | null = null;
   private hasFailedOver = false;
   private wasUninterrupted = false;
+  private wasRead = false;
 
   /** `mayRetry`: if node 1 refuses, another attempt will follow. */
   constructor(run: DirectedRun, mayRetry: boolean) {
@@ -52,7 +53,7 @@ export class Situation {
   get end(): AttemptEnd {
     const isMissed =
       this.wasUninterrupted && this.removed?.elections === this.run.faults.leaderWatch.elections;
-    return this.early ?? { kind: isMissed ? 'missed' : 'played' };
+    return this.early ?? (isMissed ? { kind: 'missed', isRead: this.wasRead } : { kind: 'played' });
   }
 
   /** Call it before the fault starts. */
@@ -66,6 +67,7 @@ export class Situation {
     const { removed, run } = this;
     if (step.at !== 'others' || removed === null || this.hasFailedOver) return;
     this.hasFailedOver = true;
+    this.wasRead = !isWrite;
     // A follower may serve reads by itself, which is too little to doubt a known leader.
     const isTelling = isWrite || this.aimed?.isKnown === false;
     this.wasUninterrupted =

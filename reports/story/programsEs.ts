@@ -4,7 +4,10 @@ import type { Catalog } from './catalog.ts';
 /** Build and start-up failures. */
 const starting: Catalog = [
   ['node {a} listens on port {b} instead of {c}', 'el nodo {a} escucha en el puerto {b} en lugar de {c}'],
-  ['no attempt hit the leader', 'ningún intento alcanzó al líder'],
+  [
+    'no attempt is known to have hit the leader, since the other nodes went on at once',
+    'no consta que algún intento alcanzara al líder, pues los demás nodos siguieron de inmediato',
+  ],
   [
     'an operation that prepares it did not succeed in time',
     'una operación que la prepara no tuvo éxito a tiempo',

@@ -4,7 +4,7 @@ import type { Gap } from '../../contract/results.ts';
 
 /** The causes that are no fault of the program. */
 export const situationCauses: Readonly<Record<Exclude<SituationCause, 'no-failover'>, string>> = {
-  missed: 'no attempt hit the leader',
+  missed: 'no attempt is known to have hit the leader, since the other nodes went on at once',
   stalled: 'an operation that prepares it did not succeed in time',
   unfinished: 'the run ended before the test did',
 };

@@ -102,6 +102,19 @@ describe('the attempts of a directed test', () => {
     assert.equal((await play('one-node-away', edits, { model: 'leader-follower' })).valid, true);
   });
 
+  it('pass followers that forward writes but serve reads themselves, unless they lack the last write', async () => {
+    const readsFrom = (entries: string): Edit => [
+      'def submit(command):\n',
+      `$&    if command["op"] == "get":
+        return 200, {"value": {c["key"]: c["value"] for _, c in ${entries} if c}.get(command["key"])}\n`,
+    ];
+    const synchronous: readonly Edit[] = [...forwards, ['[(len(PEERS) + 1) // 2]', '[0]']];
+    const { valid, firstUnknown } = await play('leader-lost', [...synchronous, readsFrom('log')]);
+    assert.equal(valid, true, firstUnknown?.reason);
+    const lagging = readsFrom('(log if role == "leader" else log[:-1])');
+    assert.equal((await play('leader-lost', [...synchronous, lagging])).valid, false);
+  });
+
   it('still blame a program that needs every node', async () => {
     const { failures } = await play('one-node-away', [...forwards, ['[(len(PEERS) + 1) // 2]', '[0]']]);
     assert.equal(failures[0]?.kind, 'expectations');
@@ -118,6 +131,6 @@ describe('the attempts of a directed test', () => {
       '    return 200, {"value": {"another": 71, "x": 2}.get(command["key"].split("-")[0])}\n',
     ];
     const { firstUnknown } = await play('old-leader-reads', [alone]);
-    assert.match(firstUnknown?.reason ?? '', /no evidence: no attempt hit the leader/);
+    assert.match(firstUnknown?.reason ?? '', /no evidence: no attempt is known to have hit the leader/);
   });
 });
