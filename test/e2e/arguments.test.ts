@@ -101,7 +101,7 @@ describe("a command's arguments", () => {
     const replay = (flags: string): Promise<CommandResult> =>
       run(`sim ${flags} --replay`, file, '--out', folder());
     writeFileSync(file, stored);
-    assert.equal((await replay(`${planted} --seed 1 --jobs 1 --no-shrink`)).code, 1);
+    assert.equal((await replay(`${planted} --workload counter --seed 1 --jobs 1 --no-shrink`)).code, 1);
     const changed = await replay(`${program} --seeds 9 --set sync=delta`);
     assert.equal(changed.code, 254);
     assert.match(changed.stderr, /omit --submission \S+ --seeds 9 --set sync=delta,/);

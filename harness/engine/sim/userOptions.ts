@@ -7,10 +7,11 @@ import { rejectMaelstromSettings } from '../../targets/index.ts';
 import { withBugNeeds, type GivenFaults } from '../bugNeeds.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { scheduledFaults } from '../scheduleFile.ts';
-import { selectsProgram } from './campaign.ts';
+import { campaignOf, selectsProgram } from './campaign.ts';
 import { readScenario } from './failureFolder.ts';
 import type { SimOptions } from './simulate.ts';
 import { simProfiles } from './trials/profiles.ts';
+import { planScenario } from './trials/scenario.ts';
 
 /** Enough for a profile that picks its faults at random to have picked each. */
 const profileDraws = 100;
@@ -66,7 +67,10 @@ function profileFaults({ profile: name, seeds }: SimOptions): GivenFaults | unde
 function rejectChanges(path: string, given: SimOptions): void {
   const { options: stored, scenario } = readScenario(path);
   const { seed, profile, nodes, concurrency } = scenario;
-  const replayed: SimOptions = { ...stored, seeds: 1, seed, profile, nodes, concurrency };
+  let replayed: SimOptions = { ...stored, seeds: 1, seed, profile, nodes, concurrency };
+  // A model's default workload is not stored.
+  if (given.workload !== undefined && stored.workload === undefined && !selectsProgram(stored))
+    replayed = { ...replayed, workload: planScenario(campaignOf(stored), scenario).config.workload };
   const otherPaths = pathOptions.filter(
     (name) => ![given[name], resolve(given[name] ?? '')].includes(stored[name]),
   );
