@@ -1,4 +1,5 @@
 /** Starts a deployment on real processes, and waits until its roles have formed. */
+import { mkdirSync } from 'node:fs';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -49,6 +50,7 @@ export async function startDeployment(
 ): Promise<RunningDeployment> {
   const folder = resolve(context.folder);
   const nodesFolder = join(folder, 'nodes');
+  mkdirSync(nodesFolder, { recursive: true });
   const preload = movesClocks(config.faults) ? await prepareFaketime(nodesFolder) : null;
   const { cluster: addresses, fixed } = addressingOf(deployment, config, nodesFolder);
   const processes: ProcessCluster = await ProcessCluster.open({
