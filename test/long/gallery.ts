@@ -37,4 +37,6 @@ const entries = [...page.matchAll(entry)];
 if (entries.length !== page.split('\n## ').length - 1)
   throw new Error('each section of the gallery needs a command, followed by "Fix: `--set …`"');
 
-export const galleryUnits: readonly Unit[] = await Promise.all(entries.map(galleryUnit));
+// One at a time: side by side, each file would compile the library and start a loader, within the others' deadlines.
+export const galleryUnits: Unit[] = [];
+for (const one of entries) galleryUnits.push(await galleryUnit(one));
