@@ -299,7 +299,7 @@ function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly str
 
 /** The code that may use files, sockets, processes and clocks. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/(?:trials|session))|init|store|bench|playground\/browser|build|cli))\/|^harness\/(workerMain|runtime\/platform|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/contentHash|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
+  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/(?:trials|session))|init|store|bench|playground\/browser|build|cli))\/|^harness\/(workerMain|runtime\/platform|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/(contentHash|missingPackages)|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {
