@@ -161,8 +161,10 @@ export interface ItemGrade {
 export interface SubmissionGrade {
   /** The name of its folder or archive, without the extension. */
   readonly name: string;
-  /** The student's name in the roster. */
+  /** The student's name in the roster or, without one, in Gradescope's export. */
   readonly student?: string;
+  /** Who handed it in, according to Gradescope's export. */
+  readonly submitters?: readonly Submitter[];
   /** SHA-256 of its files. */
   readonly hash: string;
   readonly rubric: RubricName;
@@ -175,6 +177,14 @@ export interface SubmissionGrade {
   /** Why no item could be run, such as a missing submission.json or a failed build. */
   readonly problem?: Problem;
   readonly seconds: number;
+}
+
+/** A student as a platform knows them. What it does not know is empty. */
+export interface Submitter {
+  readonly name: string;
+  /** The student number. */
+  readonly id: string;
+  readonly email: string;
 }
 
 /** The directed tests of an item that do not apply to a submission. */
@@ -234,7 +244,28 @@ export interface Reconciliation {
     readonly missing: readonly string[];
     readonly unmatched: readonly string[];
     readonly notEntered: readonly NotEntered[];
+    /** Absent in the gradebooks of earlier releases, as is `contradictions`. */
+    readonly scale?: RosterScale;
+    readonly contradictions?: readonly Contradiction[];
   };
+}
+
+/** The roster's column that receives the grades, and what full marks are in it. */
+export interface RosterScale {
+  readonly column: string;
+  /** Where the maximum comes from. With `rubric`, points are entered as they are. With `unknown`, none are entered. */
+  readonly source: 'roster' | 'out-of' | 'rubric' | 'unknown';
+  /** The maxima that the roster or `--out-of` states. There are several if the rows differ. */
+  readonly maxima: readonly number[];
+}
+
+/** A submission whose id and name do not point to the same student. None of these students gets a grade. */
+export interface Contradiction {
+  readonly submission: string;
+  /** The students who have its id. Empty if the roster has nobody with it. */
+  readonly byId: readonly string[];
+  /** The students who have its name. */
+  readonly byName: readonly string[];
 }
 
 /** A file or folder that was not graded. */

@@ -24,9 +24,9 @@ import { reconcile, shareOf } from './scoring/reconcile.ts';
 import { assignRubrics, workOf, type GradableSubmission } from './submissions/assignRubrics.ts';
 import { findSubmissions } from './submissions/classDownload.ts';
 import { requirePaths, selectByName } from './submissions/discover.ts';
-import { layoutOf } from './submissions/layout.ts';
 import { prepareSubmission, type PreparedSubmission } from './submissions/prepare.ts';
-import { programFiles } from './submissions/program.ts';
+import { withSubmitters } from './submissions/gradescopeExport.ts';
+import { layoutFor } from './submissions/program.ts';
 import { Journal } from './trials/journal.ts';
 import type { TrialContext } from './trials/runTrial.ts';
 import { networkOf, type TrialOptions } from './trials/trialOptions.ts';
@@ -73,7 +73,7 @@ async function gradeInto(
   const { only, shard, forGradescope = false, language = 'en', onProgress } = options;
   const deadline =
     options.deadline === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * options.deadline));
-  const layout = layoutOf(Object.keys(rubric?.programs ?? {}), rubric && programFiles(rubric));
+  const layout = layoutFor(rubric);
   const found = await findSubmissions(options.submissions, { layout, out, single: forGradescope });
   const { submissions } = found;
   const named = only === undefined ? submissions : selectByName(only, submissions);
@@ -82,9 +82,9 @@ async function gradeInto(
 
   // Reject a bad roster or reporter now, not after hours of grading.
   const names = submissions.map(({ name }) => name);
-  const kept = only === undefined ? [] : (stored?.submissions ?? []).map(({ name }) => name);
-  const earlier = kept.filter((name) => !names.includes(name));
-  const roster = loadRoster(options, names, earlier);
+  const kept = only === undefined ? [] : (stored?.submissions ?? []);
+  const earlier = kept.filter(({ name }) => !names.includes(name));
+  const roster = loadRoster(options, submissions, earlier);
   if (roster !== undefined)
     onProgress?.({ kind: 'roster', missing: roster.matched.missing, unmatched: roster.matched.unmatched });
   const count = only === undefined ? selected.length : names.length + earlier.length;
@@ -113,7 +113,7 @@ async function gradeInto(
   const retained = retainedGrades(upgraded, pending, { keepOthers: only !== undefined }).filter(
     (old) => !grades.some(({ name }) => name === old.name),
   );
-  const graded = sortedByName([...retained, ...grades]);
+  const graded = sortedByName([...retained, ...grades]).map((one) => withSubmitters(one, submissions));
   const book: Gradebook = {
     version: 1,
     release: codeIdentity(),

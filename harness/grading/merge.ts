@@ -33,11 +33,8 @@ export async function mergeGrades(options: MergeOptions): Promise<Gradebook> {
       merged.submissions,
       orElse(() => readGradebook(out), undefined),
     );
-    const names = [
-      ...merged.submissions.map(({ name }) => name),
-      ...(accounts.reconciliation?.ungraded ?? []),
-    ];
-    const roster = loadRoster(options, names);
+    const ungraded = (accounts.reconciliation?.ungraded ?? []).map((name) => ({ name }));
+    const roster = loadRoster(options, [...merged.submissions, ...ungraded]);
     for (const grade of merged.submissions) {
       const shard = folders.find((folder) => shards.get(folder)?.submissions.includes(grade)) ?? out;
       replaceFolder(resolve(shard, 'submissions', grade.name), join(out, 'submissions', grade.name));

@@ -2,6 +2,7 @@
 import type { Gradebook, NotEntered } from '../../harness/contract/grading.ts';
 import { plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
+import { contradictionText, scaleText } from './rosterWords.ts';
 
 export interface Account {
   readonly title: string;
@@ -10,7 +11,15 @@ export interface Account {
   readonly lists: readonly { readonly label: string; readonly names: readonly string[] }[];
 }
 
-type List = 'skipped' | 'beside' | 'ungraded' | 'dropped' | 'unmatched' | 'missing' | NotEntered['why'];
+type List =
+  | 'skipped'
+  | 'beside'
+  | 'ungraded'
+  | 'dropped'
+  | 'unmatched'
+  | 'missing'
+  | 'contradictions'
+  | NotEntered['why'];
 
 interface Words {
   readonly title: string;
@@ -36,6 +45,7 @@ const english: Words = {
     dropped: 'Earlier grades removed, because their submissions were not in this grading',
     unmatched: 'No unique match in the roster for',
     missing: 'No submission from',
+    contradictions: 'No grade entered, because the id and the name contradict each other',
     withheld: 'No grade entered, because items need a rerun or manual review',
     several: 'No grade entered, because the student has submissions with different scores',
     scale: "No grade entered, because the column's maximum is unknown (give it with --out-of)",
@@ -59,6 +69,7 @@ const spanish: Words = {
     dropped: 'Notas anteriores eliminadas, porque sus entregas no estaban en esta evaluación',
     unmatched: 'Sin coincidencia única en la lista',
     missing: 'Sin entrega',
+    contradictions: 'Nota no registrada, porque el identificador y el nombre se contradicen',
     withheld: 'Nota no registrada, porque hay criterios por repetir o revisar',
     several: 'Nota no registrada, porque hay varias entregas con notas distintas',
     scale: 'Nota no registrada, porque se desconoce el máximo de la columna (indícalo con --out-of)',
@@ -82,6 +93,7 @@ export function accountOf(
     ungraded,
     unmatched: roster?.unmatched ?? [],
     missing,
+    contradictions: (roster?.contradictions ?? []).map((one) => contradictionText(one, language)),
     withheld: notEntered('withheld'),
     several: notEntered('several'),
     scale: notEntered('scale'),
@@ -100,6 +112,7 @@ export function accountOf(
       ...(files === undefined ? [] : [words.files(files, leftOver.length)]),
       words.submissions(found, submissions.length) + (shard ? words.shard(shard.number, shard.of) : ''),
       ...(roster === undefined ? [] : [words.students(roster.students, roster.matched, roster.entered)]),
+      ...(roster?.scale === undefined ? [] : [scaleText(roster.scale, language)]),
     ],
     lists: Object.entries(lists)
       .filter(([, names]) => names.length > 0)

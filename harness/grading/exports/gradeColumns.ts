@@ -1,5 +1,7 @@
 /** Finds the columns of a roster that receive the grades. */
 import { UsageError } from '../../contract/exit.ts';
+import type { RosterScale } from '../../contract/grading.ts';
+import { isMaximumName, maximumColumn, maximumInHeading } from './columnMaximum.ts';
 import {
   assignmentId,
   commonCell,
@@ -19,7 +21,13 @@ export interface GradeColumns {
    * of the `rubric`, and a column with their maximum.
    */
   readonly maximum: (row: Row) => number | 'rubric' | undefined;
+  readonly scale: RosterScale;
 }
+
+type Found = Omit<GradeColumns, 'scale'>;
+
+/** The heading of the grade column that is appended to a roster without one. */
+export const addedColumn = 'score';
 
 /** The flags that describe the grade column. */
 export interface ColumnChoice {
@@ -29,7 +37,6 @@ export interface ColumnChoice {
 
 /** Column names, in English and Spanish. */
 const gradeName = /^(grade|score|mark|nota|calificaci[oó]n|puntuaci[oó]n)$/i;
-const maxName = /^(max(imum)?( grade| score| points)?|(calificaci[oó]n|nota) m[aá]xima)$/i;
 const feedbackName =
   /^(feedback( comments)?|retroalimentaci[oó]n|comentarios( de (la )?retroalimentaci[oó]n)?)$/i;
 /** Most translations of Moodle's "Feedback comments" have one of these. */
@@ -41,34 +48,49 @@ const displayType = /\((real|percentage|letter|porcentaje|letra)\)$/i;
 export function gradeColumns(roster: ClassRoster, { column, outOf }: ColumnChoice = {}): GradeColumns {
   const names = roster.columns.map((name) => name.trim());
   const found = (roster.platform === 'canvas' ? canvasColumns : listColumns)(roster, names, column);
-  return outOf === undefined ? found : { ...found, maximum: () => outOf };
+  const maximum = outOf === undefined ? found.maximum : (): number => outOf;
+  const all = new Set(roster.rows.map(maximum));
+  const maxima = [...all].filter((one) => typeof one === 'number').sort((one, other) => one - other);
+  const stated = outOf === undefined ? 'roster' : 'out-of';
+  const source = maxima.length > 0 ? stated : all.has('rubric') ? 'rubric' : 'unknown';
+  return { ...found, maximum, scale: { column: names[found.grade] ?? addedColumn, source, maxima } };
 }
 
-function canvasColumns({ below }: ClassRoster, names: Row, chosen: string | undefined): GradeColumns {
+function canvasColumns({ below }: ClassRoster, names: Row, chosen: string | undefined): Found {
   const assignments = names.filter((name) => assignmentId.test(name));
   const grade = chooseColumn(names, assignments, chosen);
   return { grade, feedback: -1, maximum: () => positive(below.find(isPointsPossibleRow)?.[grade]) };
 }
 
-function listColumns({ rows, platform }: ClassRoster, names: Row, chosen: string | undefined): GradeColumns {
+function listColumns({ rows, platform }: ClassRoster, names: Row, chosen: string | undefined): Found {
   const find = (pattern: RegExp): number => names.findIndex((name) => pattern.test(name));
   const isMoodle = platform === 'moodle';
-  const named = find(maxName);
   const scale = isMoodle ? moodleScaleColumn(names, rows) : -1;
   const usual = find(gradeName) < 0 && scale >= 0 ? scale - 1 : find(gradeName);
   const grade = chosen === undefined ? usual : chooseColumn(names, names, chosen);
   const next = grade < 0 ? undefined : numberIn(commonCell(rows, grade + 1) ?? '');
+  const named = maximumColumn(names, rows, grade);
   const max = named < 0 && isMoodle && next !== undefined ? grade + 1 : named;
   const feedback = isMoodle
     ? names.findIndex((name, at) => feedbackName.test(name) || (at > grade && moodleFeedbackName.test(name)))
-    : find(feedbackName);
+    : feedbackColumn(names, grade);
   // The same number after every grade may be a maximum, under a name in another language.
-  const hasScale = (isMoodle && grade >= 0) || next !== undefined || displayType.test(names[grade] ?? '');
+  const hasScale =
+    (grade >= 0 && (isMoodle || names.some(isMaximumName))) ||
+    next !== undefined ||
+    displayType.test(names[grade] ?? '');
+  const inHeading = maximumInHeading(names[grade] ?? '');
   return {
     grade,
     feedback,
-    maximum: (row) => (max >= 0 ? positive(row[max]) : hasScale ? undefined : 'rubric'),
+    maximum: (row) => inHeading ?? (max >= 0 ? positive(row[max]) : hasScale ? undefined : 'rubric'),
   };
+}
+
+/** If each assignment has its own feedback, that follows its grades. */
+function feedbackColumn(names: Row, grade: number): number {
+  const all = [...names.keys()].filter((at) => feedbackName.test(names[at]!));
+  return all.find((at) => at > grade) ?? all.at(-1) ?? -1;
 }
 
 function positive(cell = ''): number | undefined {

@@ -3,12 +3,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import type { Gradebook } from '../../contract/grading.ts';
+import type { Gradebook, Reconciliation, SubmissionGrade } from '../../contract/grading.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { makeFolder } from '../../store/makeFolder.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
 import { withFolderLock } from '../../runtime/process/folderLock.ts';
 import type { JobOptions } from '../jobs.ts';
+import type { NamedSubmission } from './clues.ts';
 import { entryFor, type MatchedRoster } from './entries.ts';
 import { gradeColumns, type ColumnChoice } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
@@ -47,7 +48,8 @@ export function writeGrades(
   { language, roster: given, onProgress }: Output,
 ): Gradebook {
   const roster = given && { ...given, entered: book.entered };
-  const gradebook = roster === undefined ? book : withStudents(book, roster, language);
+  const named = { ...book, submissions: book.submissions.map((grade) => withStudent(grade, roster)) };
+  const gradebook = roster === undefined ? named : withEntries(named, roster, language);
   const maxima = [...new Set(book.submissions.map(({ max }) => max))].sort((one, other) => one - other);
   if (maxima.length > 1) onProgress?.({ kind: 'maxima', maxima });
   writeGradebook(out, gradebook);
@@ -60,30 +62,57 @@ export function writeGradebook(out: string, book: Gradebook): void {
   writeAtomically(join(out, gradebookName), `${JSON.stringify(book, null, 2)}\n`);
 }
 
-function withStudents(book: Gradebook, matchedRoster: MatchedRoster, language: string): Gradebook {
+function withStudent(grade: SubmissionGrade, roster: MatchedRoster | undefined): SubmissionGrade {
+  if (roster === undefined && grade.submitters === undefined) return grade;
+  const { student: _, ...rest } = grade;
+  const student = studentsOf(grade, roster).join('; ');
+  return student === '' ? rest : { ...rest, student };
+}
+
+/** Whose submission it is: according to the roster or, without one, to its platform. */
+export function studentsOf(
+  { name, submitters = [] }: NamedSubmission,
+  matchedRoster: MatchedRoster | undefined,
+): readonly string[] {
+  if (matchedRoster === undefined) return submitters.map((one) => one.name || one.email || one.id);
   const { roster, matched } = matchedRoster;
-  const submissions = book.submissions.map(({ student: _, ...grade }) => {
-    const rows = roster.rows.filter((row) => matched.submissionsOf.get(row)?.includes(grade.name));
-    const student = rows.map((row) => labelOf(roster, row)).join('; ');
-    return student === '' ? grade : { ...grade, student };
-  });
-  const entries = roster.rows.map((row) => ({
-    student: labelOf(roster, row),
-    ...entryFor(row, submissions, language, matchedRoster),
-  }));
-  const { missing, unmatched } = matched;
-  const students = {
+  const rows = roster.rows.filter((row) => matched.submissionsOf.get(row)?.includes(name));
+  return rows.map((row) => labelOf(roster, row));
+}
+
+/** The roster's part of the reconciliation, as far as it is known before anything is graded. */
+export function rosterAccount({
+  roster,
+  matched,
+  columns,
+}: MatchedRoster): NonNullable<Reconciliation['roster']> {
+  const { submissionsOf, missing, unmatched, contradictions } = matched;
+  return {
     students: roster.rows.length,
-    matched: matched.submissionsOf.size,
-    entered: entries.filter(({ score }) => score !== undefined).length,
+    matched: submissionsOf.size,
+    entered: 0,
     missing,
     unmatched,
+    notEntered: [],
+    scale: columns.scale,
+    contradictions,
+  };
+}
+
+function withEntries(book: Gradebook, matchedRoster: MatchedRoster, language: string): Gradebook {
+  const { roster, matched } = matchedRoster;
+  const entries = roster.rows.map((row) => ({
+    student: labelOf(roster, row),
+    ...entryFor(row, book.submissions, language, matchedRoster),
+  }));
+  const students = {
+    ...rosterAccount(matchedRoster),
+    entered: entries.filter(({ score }) => score !== undefined).length,
     notEntered: entries.flatMap(({ student, notEntered }) => notEntered.map((why) => ({ student, why }))),
   };
   return {
     ...book,
-    submissions,
-    missing,
+    missing: matched.missing,
     entered: [...new Set([...(book.entered ?? []), ...entries.flatMap(({ fingerprints }) => fingerprints)])],
     ...(book.reconciliation && { reconciliation: { ...book.reconciliation, roster: students } }),
   };
@@ -112,13 +141,13 @@ export interface RosterOptions extends ColumnChoice {
 }
 
 /**
- * Reads the roster, if one was given, and matches it against the names of the submissions, and then of the `earlier`
+ * Reads the roster, if one was given, and matches it against the submissions, and then of the `earlier`
  * ones. Throws UsageError.
  */
 export function loadRoster(
   { roster: file, column, outOf, replaceGrades }: RosterOptions,
-  submissions: readonly string[],
-  earlier: readonly string[] = [],
+  submissions: readonly NamedSubmission[],
+  earlier: readonly NamedSubmission[] = [],
 ): MatchedRoster | undefined {
   const flags = { '--column': column, '--out-of': outOf, '--replace-grades': replaceGrades };
   const [flag] = Object.entries(flags).find(([, value]) => value !== undefined) ?? [];

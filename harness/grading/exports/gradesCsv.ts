@@ -8,6 +8,7 @@ import { legible } from '../../../reports/data/text.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { entryFor, type MatchedRoster } from './entries.ts';
 import { feedbackOf } from './feedback.ts';
+import { addedColumn } from './gradeColumns.ts';
 import type { ClassRoster, Row } from './roster.ts';
 
 /** Spreadsheets need this to detect UTF-8. */
@@ -28,8 +29,10 @@ export function gradesCsv(
 
 function plainLines(submissions: readonly SubmissionGrade[], language: string): readonly string[] {
   const ids = itemIds(submissions);
+  // Gradescope names a submission by a number.
+  const hasSubmitters = submissions.some(({ submitters }) => submitters !== undefined);
   return [
-    csvLine(['submission', 'score', 'max', ...ids, 'feedback']),
+    csvLine(['submission', 'score', 'max', ...ids, 'feedback', ...(hasSubmitters ? ['student'] : [])]),
     ...submissions.map((grade) =>
       csvLine([
         plainText(legible(grade.name)),
@@ -37,6 +40,7 @@ function plainLines(submissions: readonly SubmissionGrade[], language: string): 
         String(grade.max),
         ...pointsIn(grade, ids),
         feedbackCell(grade, language),
+        ...(hasSubmitters ? [plainText(legible(grade.student ?? ''))] : []),
       ]),
     ),
   ];
@@ -68,7 +72,8 @@ function rosterLines(
     const cells = original(columns.map((_, at) => row[at] ?? ''));
     const { grade: found, score, comment } = entryFor(row, submissions, language, matchedRoster);
     if (found === undefined) {
-      const note = matched.submissionsOf.has(row) ? '' : gradeWords(language).noSubmission;
+      const hasWork = matched.submissionsOf.has(row) || matched.disputed.has(row);
+      const note = hasWork ? '' : gradeWords(language).noSubmission;
       return [...cells, ...extraCells('', ['', ...ids.map(() => '')], note)];
     }
     if (grade >= 0 && score !== undefined) cells[grade] = number(score);
@@ -78,7 +83,7 @@ function rosterLines(
   };
   return [
     ...above.map(original),
-    [...columns, ...extraCells('score', ['max', ...ids], 'feedback')],
+    [...columns, ...extraCells(addedColumn, ['max', ...ids], 'feedback')],
     ...below.map(original),
     ...rows.map(cellsOf),
   ].map((cells) => csvLine(cells, separator));

@@ -1,107 +1,124 @@
 /**
- * Matches submissions to the students of a roster by the name of their folder or archive. An id outranks a name, and a
- * doubtful submission stays unmatched. O(submissions × rows).
+ * Matches submissions to the students of a roster, by id and by name. A doubtful submission stays unmatched, and where
+ * the two contradict each other, so do the students concerned. O(submissions × rows).
  */
-import { platformName, prefixName, type PlatformName } from '../submissions/platformNames.ts';
+import type { Contradiction } from '../../contract/grading.ts';
+import type { PlatformName } from '../submissions/platformNames.ts';
+import { ClueReader, idOf, type Clues, type NamedSubmission } from './clues.ts';
 import { labelOf, participantOf, type ClassRoster, type Row } from './roster.ts';
+import { RowIndex, squashed, wordsOf } from './rowIndex.ts';
 
 export interface RosterMatch {
   /** The submissions of each row that has any. If there are several, none has a better claim than the others. */
   readonly submissionsOf: ReadonlyMap<Row, readonly string[]>;
-  /** Submissions that match no student, or several, or a student who has a better match. */
+  /**
+   * Submissions that match no student, or several, or a student who has a better match. A group of which only some
+   * members match is listed once for each of the others, as `submission (member)`.
+   */
   readonly unmatched: readonly string[];
   /** The names of students without a submission. */
   readonly missing: readonly string[];
-}
-
-interface Clues {
-  readonly submission: string;
-  readonly parsed: PlatformName | undefined;
-  readonly numbers: readonly string[];
-  /** The rows that have each name that it may contain, the likeliest name first. */
-  readonly named: readonly (readonly Row[])[];
+  readonly contradictions: readonly Contradiction[];
+  /** The rows of the students in `contradictions`. They are neither matched nor missing. */
+  readonly disputed: ReadonlySet<Row>;
 }
 
 interface Claim {
   readonly rows: readonly Row[];
   readonly isByName?: boolean;
+  /** The students that the id and the name point to, if those differ. */
+  readonly conflict?: { readonly byId: readonly Row[]; readonly byName: readonly Row[] };
 }
 
-const groupName =
-  /^(group|team|grupo|equipo|gruppe|groupe|gruppo|groep|grupp?|grupa|skupina|ryhmä|группа)$/iu;
-const idName = /\bid\b|_id\b|number|matr[ií]|n[uú]mero/i;
+const idName = /\bs?id\b|_id\b|number|matr[ií]|n[uú]mero|mail|correo/i;
 
 /** `earlier` are graded submissions that are no longer in the class. They get only the rows that remain. */
 export function matchRoster(
   roster: ClassRoster,
-  submissions: readonly string[],
-  earlier: readonly string[] = [],
+  submissions: readonly NamedSubmission[],
+  earlier: readonly NamedSubmission[] = [],
 ): RosterMatch {
-  const matcher = new Matcher(roster, [...submissions, ...earlier]);
+  const all = [...submissions, ...earlier];
+  const matcher = new Matcher(roster, all);
   const claims = matcher.clues.map((clues) => {
-    const { rows, isByName = false } = matcher.claimOf(clues);
-    const rank = 2 * Number(earlier.includes(clues.submission)) + Number(isByName);
-    return { submission: clues.submission, rows, rank };
+    const claim = matcher.claimOf(clues);
+    const isEarlier = earlier.some(({ name }) => name === clues.submission);
+    return { ...clues, ...claim, rank: 2 * Number(isEarlier) + Number(claim.isByName === true) };
   });
+  const claimed = new Set(claims.flatMap(({ rows }) => rows));
+  // A submission with an id that nobody has is a namesake's, if the student in the roster has one of their own.
+  const conflicts = claims
+    .flatMap(({ submission, conflict }) => (conflict === undefined ? [] : [{ submission, ...conflict }]))
+    .filter(({ byId, byName }) => byId.length > 0 || !byName.some((row) => claimed.has(row)));
+  const disputed = new Set(conflicts.flatMap(({ byId, byName }) => [...byId, ...byName]));
+
   const submissionsOf = new Map<Row, readonly string[]>();
-  for (const row of new Set(claims.flatMap(({ rows }) => rows))) {
+  for (const row of claimed) {
+    if (disputed.has(row)) continue;
     const own = claims.filter(({ rows }) => rows.includes(row));
     const best = own.filter(({ rank }) => own.every((other) => rank <= other.rank));
-    if (best.length > 0) submissionsOf.set(row, best.map(({ submission }) => submission).sort());
+    submissionsOf.set(row, [...new Set(best.map(({ submission }) => submission))].sort());
   }
   const matched = new Set([...submissionsOf.values()].flat());
+  const strangers = claims.flatMap(({ submission, submitter, rows, conflict }) =>
+    submitter !== undefined && matched.has(submission) && rows.length === 0 && conflict === undefined
+      ? [`${submission} (${submitter.name || submitter.email || submitter.id})`]
+      : [],
+  );
+  const labelsOf = (rows: readonly Row[]): readonly string[] => rows.map((row) => labelOf(roster, row));
   return {
     submissionsOf,
-    unmatched: [...submissions, ...earlier].filter((name) => !matched.has(name)).sort(),
-    missing: roster.rows.filter((row) => !submissionsOf.has(row)).map((row) => labelOf(roster, row)),
+    unmatched: [...all.map(({ name }) => name).filter((name) => !matched.has(name)), ...strangers].sort(),
+    missing: labelsOf(roster.rows.filter((row) => !submissionsOf.has(row) && !disputed.has(row))),
+    contradictions: conflicts.map(({ submission, byId, byName }) => ({
+      submission,
+      byId: labelsOf(byId),
+      byName: labelsOf(byName),
+    })),
+    disputed,
   };
 }
 
 class Matcher {
   readonly clues: readonly Clues[];
   private readonly roster: ClassRoster;
-  private readonly rowsByName = new Map<string, Row[]>();
-  private readonly group: number;
-  /** Columns in which some submission's number identifies a student. */
+  private readonly reader: ClueReader;
+  /** Columns in which some submission's id belongs to the student that it names. */
   private readonly proven: readonly number[];
   /** Whether a Moodle download may be by group. Its numbers are then those of groups, not of participants. */
   private readonly mayBeTeams: boolean;
 
-  constructor(roster: ClassRoster, submissions: readonly string[]) {
+  constructor(roster: ClassRoster, submissions: readonly NamedSubmission[]) {
     const { columns, rows } = roster;
     this.roster = roster;
-    for (const row of rows)
-      for (const name of new Set(namesIn(row)))
-        this.rowsByName.set(name, [...(this.rowsByName.get(name) ?? []), row]);
-    this.group = columns.findIndex((column) => groupName.test(column.trim()));
-    this.clues = submissions.map((submission) => this.cluesOf(submission));
+    this.reader = new ClueReader(roster, submissions);
+    this.clues = this.reader.all();
     this.proven = [...columns.keys()].filter((at) =>
-      this.clues.some(({ numbers, named }) => named.flat().some((row) => hasNumber(row, at, numbers))),
+      this.clues.some(({ ids, named }) => named.flat().some((row) => hasId(row, at, ids))),
     );
-    const details = new Set(rows.flatMap((row) => row.slice(2).map(normalizeName)));
+    const details = new RowIndex(rows, (row) => row.slice(2));
     this.mayBeTeams =
-      this.group >= 0 || this.clues.some(({ parsed }) => parsed && details.has(normalizeName(parsed.person)));
+      this.reader.group >= 0 ||
+      this.clues.some(({ parsed }) => parsed && details.find(parsed.person).length > 0);
   }
 
   claimOf(clues: Clues): Claim {
-    const { submission, parsed, named } = clues;
+    const { parsed, members } = clues;
     const { rows, platform } = this.roster;
-    const group = squashed(parsed?.person ?? submission);
-    const members = rows.filter((row) => {
-      const own = squashed(row[this.group] ?? '');
-      return own !== '' && (own === group || own === squashed(submission));
-    });
     if (members.length > 0) return { rows: members };
     if (parsed === undefined || platform === undefined || (parsed.platform ?? platform) !== platform)
-      return this.byNumberOrName(clues);
+      return this.byIdOrName(clues);
     const found = rows.filter((row) => this.hasPlatformId(row, parsed));
-    // The number in a bare prefix need not be an id, so it cannot overrule a name.
-    const namesakes = parsed.platform === undefined ? named.flat() : [];
+    const byName = this.studentsNamed(clues);
+    if (byName.length > 0 && !found.some((row) => fitsName(row, clues)))
+      return { rows: [], conflict: { byId: found, byName } };
+    // The number in a bare prefix need not be an id, so it does not overrule even a vague name.
+    const namesakes = parsed.platform === undefined ? clues.named.flat() : [];
     return { rows: found.filter((row) => namesakes.length === 0 || namesakes.includes(row)) };
   }
 
   private hasPlatformId(row: Row, { platform, person, id }: PlatformName): boolean {
-    const { roster, group } = this;
+    const { roster, reader } = this;
     if (roster.platform === 'canvas')
       return row[roster.columns.findIndex((name) => name.trim() === 'ID')]?.trim() === id;
     const participant = participantOf(row);
@@ -110,86 +127,73 @@ class Matcher {
     // Before Moodle 4.1, a download by group has `Group-Full name` and the participant's number.
     const words = wordsOf(person);
     const isMentioned = (cell: string, at: number): boolean =>
-      at !== group && /\p{L}/u.test(cell) && wordsOf(cell).every((word) => words.includes(word));
+      at !== reader.group && /\p{L}/u.test(cell) && wordsOf(cell).every((word) => words.includes(word));
     return row.some(isMentioned) || squashed(person).includes(squashed(participant.label));
   }
 
   /** For a roster that does not come from the submission's platform, so that its numbers may be of another kind. */
-  private byNumberOrName({ parsed, numbers, named }: Clues): Claim {
+  private byIdOrName(clues: Clues): Claim {
+    const { parsed, ids, named } = clues;
+    const byId = this.studentsIdentified(clues);
+    const byName = this.studentsNamed(clues);
+    if (byId.length > 0 && byName.length > 0 && !byId.some((row) => fitsName(row, clues)))
+      return { rows: [], conflict: { byId, byName } };
+    if (byId.length === 1 && (byName.length > 0 || !this.areOtherNumbers(clues))) return { rows: byId };
+
+    const elsewhere =
+      parsed?.platform === 'moodle'
+        ? []
+        : ids.filter(({ length }) => length >= 3).map((id) => this.reader.students.find(id));
+    const candidates = byId.length === 1 ? named : [...named, ...elsewhere];
+    const found = candidates.find(({ length }) => length === 1) ?? [];
+    if (found.some((row) => this.proven.some((at) => hasOtherId(row, at, clues))))
+      return { rows: [], conflict: { byId: byId.filter((row) => !found.includes(row)), byName: found } };
+    return { rows: found, isByName: true };
+  }
+
+  /** A proven column outranks one that only has the heading of an id. */
+  private studentsIdentified({ parsed, ids }: Clues): readonly Row[] {
     const { columns, rows } = this.roster;
+    const rowsWith = (chosen: readonly number[]): readonly Row[] =>
+      rows.filter((row) => chosen.some((at) => hasId(row, at, ids)));
+    const inProven = rowsWith(this.proven);
     // Moodle's participant numbers differ for each assignment, so few other lists have them.
-    const isMoodle = parsed?.platform === 'moodle';
-    const idColumns = [...columns.keys()].filter(
-      (at) => this.proven.includes(at) || (!isMoodle && idName.test(columns[at] ?? '')),
+    if (inProven.length > 0 || parsed?.platform === 'moodle') return inProven;
+    return rowsWith([...columns.keys()].filter((at) => idName.test(columns[at]!)));
+  }
+
+  /** The one student, or the namesakes, that it names. Empty for a name that different people share, such as a section's. */
+  private studentsNamed({ named }: Clues): readonly Row[] {
+    const isOneName = (rows: readonly Row[]): boolean =>
+      new Set(rows.map((row) => labelOf(this.roster, row))).size === 1;
+    return named.find(isOneName) ?? [];
+  }
+
+  /** Whether the roster's numbers are not Canvas's: some files name a student, but none has that student's number. */
+  private areOtherNumbers({ parsed }: Clues): boolean {
+    if (parsed?.platform !== 'canvas' || this.proven.length > 0) return false;
+    return this.clues.some(
+      (other) => other.parsed?.platform === 'canvas' && this.studentsNamed(other).length > 0,
     );
-    const identified = rows.filter((row) => idColumns.some((at) => hasNumber(row, at, numbers)));
-    if (identified.length === 1) return { rows: identified };
-    const contradicts = (row: Row): boolean =>
-      this.proven.some((at) => {
-        const cell = row[at]?.trim() ?? '';
-        const isComparable = (number: string): boolean =>
-          parsed?.platform !== undefined || number.length === cell.length;
-        return /^\d+$/.test(cell) && !numbers.includes(cell) && numbers.some(isComparable);
-      });
-    const elsewhere = isMoodle
-      ? []
-      : numbers.filter(({ length }) => length >= 3).map((one) => this.named(one));
-    const found = [...named, ...elsewhere].find(({ length }) => length === 1) ?? [];
-    return { rows: found.filter((row) => !contradicts(row)), isByName: true };
-  }
-
-  private cluesOf(submission: string): Clues {
-    const parsed = platformName(submission) ?? prefixName(submission);
-    const parts = submission.split('_');
-    // In Canvas file names, the second number is a file id, which may equal another student's id.
-    const numbers =
-      parsed?.platform === undefined
-        ? parts.filter((part) => /^\d{3,}$/.test(part))
-        : [parsed.id].filter((id) => id !== '');
-    const first = parts.length > 2 || numbers.length > 0 ? parts.slice(0, 1) : [];
-    const names = [submission, ...(parsed === undefined ? [] : [parsed.person]), ...first];
-    return {
-      submission,
-      parsed,
-      numbers,
-      named: names
-        .filter((name) => /\p{L}/u.test(name) || name === submission)
-        .map((name) => this.named(name)),
-    };
-  }
-
-  private named(name: string): readonly Row[] {
-    return this.rowsByName.get(normalizeName(name)) ?? [];
   }
 }
 
-function hasNumber(row: Row, column: number, numbers: readonly string[]): boolean {
-  return numbers.includes(row[column]?.trim() ?? '');
+/** A part of a student's name fits them, although it may be all of another's first name. */
+function fitsName(row: Row, { names, named }: Clues): boolean {
+  if (named.flat().includes(row)) return true;
+  const own = row.flatMap(wordsOf);
+  return names.map(wordsOf).some((words) => words.length > 0 && words.every((word) => own.includes(word)));
 }
 
-/** Without case, accents and punctuation. */
-function wordsOf(text: string): readonly string[] {
-  const plain = text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
-  return plain.match(/[\p{L}\d]+/gu) ?? [];
+function hasId(row: Row, column: number, ids: readonly string[]): boolean {
+  return ids.includes(idOf(row[column] ?? ''));
 }
 
-/** Also ignores word order: "García, Ana" equals "ana_garcia". */
-function normalizeName(text: string): string {
-  return wordsOf(text).toSorted().join(' ');
-}
-
-/** As Canvas writes a name: "García, Ana" becomes "garciaana". */
-function squashed(text: string): string {
-  return wordsOf(text).join('');
-}
-
-/**
- * Strings that may identify a row: any cell, two adjacent cells (first and last name), or the local part of an email
- * address.
- */
-function namesIn(row: Row): readonly string[] {
-  const cells = row.filter((cell) => /[\p{L}\d]{2}/u.test(cell));
-  const pairs = cells.slice(1).map((cell, at) => `${cells[at]} ${cell}`);
-  const addresses = cells.flatMap((cell) => /^([^@\s]+)@/.exec(cell.trim())?.[1] ?? []);
-  return [...[...cells, ...pairs, ...addresses].map(normalizeName), ...[...cells, ...pairs].map(squashed)];
+/** Whether the cell has an id of the same kind as one of the submission's, but not the same. */
+function hasOtherId(row: Row, column: number, { parsed, submitter, ids }: Clues): boolean {
+  const cell = idOf(row[column] ?? '');
+  if (!/^\d+$/.test(cell) || ids.includes(cell)) return false;
+  // A number in a name that a student chose may be a year or a course, unless it is as long as an id.
+  const isCertain = parsed?.platform !== undefined || submitter !== undefined;
+  return ids.some((id) => /^\d+$/.test(id) && (isCertain || id.length === cell.length));
 }

@@ -26,7 +26,10 @@ export const assignmentId: RegExp = /\s*\(\d+\)$/;
 
 /** `file` is used only in error messages. Throws UsageError. */
 export function readRoster(text: string, file: string): ClassRoster {
-  const { data, errors, meta } = Papa.parse<string[]>(text.replace(/^sep=.\r?\n/i, ''), {
+  const [hint = '', delimiter = ''] = /^"?sep=(.)"?(?:\r\n?|\n)/i.exec(text) ?? [];
+  const { data, errors, meta } = Papa.parse<string[]>(withLineFeeds(text.slice(hint.length)), {
+    delimiter,
+    newline: '\n',
     skipEmptyLines: 'greedy',
   });
   const quoteError = errors.find(({ type }) => type === 'Quotes');
@@ -56,6 +59,12 @@ export function readRoster(text: string, file: string): ClassRoster {
     separator: meta.delimiter || ',',
     platform: isCanvas(columns, below) ? 'canvas' : isMoodle(columns, rows) ? 'moodle' : undefined,
   };
+}
+
+/** Rows that were appended with another editor end differently. Line ends inside quoted cells stay as they are. */
+function withLineFeeds(text: string): string {
+  const quotedCellOrLineEnd = /((?<=^|[,;\t|\r\n])"[^"]*(?:""[^"]*)*")|\r\n?/g;
+  return text.replace(quotedCellOrLineEnd, (_, quoted?: string) => quoted ?? '\n');
 }
 
 /** Canvas does not translate these. The row of points may have been deleted. */
@@ -120,7 +129,19 @@ export function isPointsPossibleRow([first = '']: readonly string[]): boolean {
   return first.includes('Points Possible');
 }
 
-export function labelOf({ columns }: ClassRoster, row: Row): string {
+/** The column of GitHub logins, such as Classroom's `github_username`, or -1. */
+export function githubColumn({ columns }: ClassRoster): number {
+  return columns.findIndex((name) =>
+    /^((usuario|cuenta) (de )?)?github([ _]?(user ?name|user|login|handle|account))?$/i.test(name.trim()),
+  );
+}
+
+export function labelOf(roster: ClassRoster, row: Row): string {
+  const { columns } = roster;
+  // In Classroom's files, the identifier is what the teacher calls the student. `name` is from their GitHub profile.
+  const identifier = columns.findIndex((name) => /^(roster_)?identifier$/.test(name.trim()));
+  const login = githubColumn(roster);
+  if (identifier >= 0 && login >= 0) return (row[identifier] || row[login] || '').trim();
   const named = row.filter((_, at) =>
     /name|nombre|apellido|student|alumn|estudiante|^nome?\b|naam/i.test(columns[at] ?? ''),
   );

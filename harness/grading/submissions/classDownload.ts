@@ -1,6 +1,6 @@
 /**
- * Finds the submissions of a class, opening downloads from Moodle and Canvas whether they are packed or not. Every
- * file that it meets is either part of a submission or left over. Only `out` is written to.
+ * Finds the submissions of a class, opening downloads from Moodle, Canvas and Gradescope, packed or not. Every
+ * file that it meets is either used or left over.
  */
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
@@ -8,8 +8,10 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../../contract/exit.ts';
 import type { LeftOver } from '../../contract/grading.ts';
 import { isMachineError } from '../machineFailure.ts';
+import { stemOf } from './archives.ts';
 import { discoverSubmissions, isClass, withUniqueNames, type SubmissionSource } from './discover.ts';
 import { archiveExtension, isFolder, withoutWrappers } from './folders.ts';
+import { isExport, metadataName, submittersByPath } from './gradescopeExport.ts';
 import { entriesIn, isDownload, isEntry, type Layout } from './layout.ts';
 import { platformName } from './platformNames.ts';
 import { BadArchive, pathsInArchive, unpack } from './unpack.ts';
@@ -26,6 +28,8 @@ export interface Search {
   readonly layout: Layout;
   /** The absolute path of the grading output folder. */
   readonly out: string;
+  /** The only folder that is written to. Default: `out`. */
+  readonly scratch?: string;
   /** Every path is one submission, regardless of its contents. */
   readonly single?: boolean;
 }
@@ -47,22 +51,45 @@ export async function findSubmissions(paths: readonly string[], search: Search):
 
 async function findAmong(paths: readonly string[], search: Search, isOnlyPath: boolean): Promise<Found[]> {
   const { layout, out, single = false } = search;
-  const uploads = !single && isDownload(paths, layout) ? paths.filter(isUpload) : [];
-  const others = paths.filter((path) => !uploads.includes(path));
+  const named = !single && isDownload(paths, layout) ? paths.filter(isUpload) : [];
+  const uploads = isCourseNumbering(named) ? [] : named;
+  const metadata = isExport(paths) ? paths.filter((path) => basename(path) === metadataName) : [];
+  const others = paths.filter((path) => !uploads.includes(path) && !metadata.includes(path));
   const { submissions, skipped } = discoverSubmissions(others, layout, { single, isOnlyPath, out });
   const all = [
     ...(await findByStudent(uploads, layout)),
-    { submissions: [], leftOver: skipped.map((path) => ({ name: basename(path) })), used: 0 },
+    { submissions: [], leftOver: skipped.map((path) => ({ name: basename(path) })), used: metadata.length },
   ];
+  const exported = submittersByPath(submissions.map(({ path }) => path));
   for (const source of submissions) {
-    const download = single ? undefined : await downloadAt(source, search);
-    if (download !== undefined) all.push(...(await findAmong(entriesIn(download), search, false)));
-    else
-      all.push(
-        single ? firstOf(await programsInFolder(source, layout)) : await programsInFolder(source, layout),
-      );
+    const submitters = exported.get(source.path);
+    const download = single || submitters !== undefined ? undefined : await downloadAt(source, search);
+    if (download !== undefined) {
+      all.push(...(await findAmong(entriesIn(download), search, false)));
+      continue;
+    }
+    const found = await programsInFolder(
+      submitters === undefined ? source : { ...source, submitters },
+      layout,
+    );
+    all.push(single ? firstOf(found) : found);
   }
   return all;
+}
+
+/**
+ * Whether the names only look like Canvas's, as `cs_425_1001_lab.zip` and `cs_425_1002_lab.zip` do. A download has each
+ * student's latest attempt, so it is rare for one student to have two archives of the same name.
+ */
+function isCourseNumbering(uploads: readonly string[]): boolean {
+  const archives = uploads
+    .flatMap((path) => platformName(basename(path)) ?? [])
+    .filter(({ platform, upload }) => platform === 'canvas' && archiveExtension.test(upload));
+  const keys = archives.map(({ prefix, upload }) => `${prefix}/${stemOf(upload)}`.toLowerCase());
+  const repeating = new Set(
+    archives.filter((_, at) => keys.indexOf(keys[at]!) < at).map(({ prefix }) => prefix),
+  );
+  return 2 * archives.filter(({ prefix }) => repeating.has(prefix)).length > archives.length;
 }
 
 function firstOf({ submissions, leftOver, used }: Found): Found {
@@ -106,34 +133,34 @@ async function downloadAt(
   { name, path, isArchive }: SubmissionSource,
   search: Search,
 ): Promise<string | undefined> {
-  const { layout, out } = search;
+  const { layout, out, scratch = out } = search;
   if (platformName(name) !== undefined) return undefined;
   if (!isArchive) return isDownload(entriesIn(path), layout) ? path : undefined;
   // Bounds the nesting of archives.
-  if (path.startsWith(join(out, 'downloads'))) return undefined;
+  if (path.startsWith(join(scratch, 'downloads'))) return undefined;
   // An unreadable archive is reported later, as a problem with that submission.
-  const inside = await pathsInArchive(path).catch(() => []);
+  const inside = await pathsInArchive(path).catch((): readonly string[] => []);
   const top = new Set(inside.map((inner) => /^(?:\.\/)?([^/]*\/?)/.exec(inner)?.[1] ?? ''));
   const entries = [...top].filter((entry) => entry !== '' && isEntry(basename(entry)));
-  if (
-    !isDownload(
-      entries.map((entry) => join(path, entry)),
-      layout,
-    )
-  )
-    return undefined;
-  return unpackClass(path, out).catch((error: unknown) => {
+  const paths = entries.map((entry) => join(path, entry));
+  // Gradescope's archive has one folder around everything.
+  const isWrappedExport = entries.length === 1 && inside.includes(`${entries[0]}${metadataName}`);
+  if (!isWrappedExport && !isDownload(paths, layout)) return undefined;
+  return unpackClass(path, scratch).catch((error: unknown) => {
     if (!(error instanceof BadArchive)) throw error;
     throw new UsageError(`${path}: ${error.message}. Unpack it yourself and pass its folder`);
   });
 }
 
 /** An archive that is the only path may be a compressed folder of submissions. Returns that folder. */
-async function openIfClass(path: string, { layout, out }: Search): Promise<string | undefined> {
+async function openIfClass(
+  path: string,
+  { layout, out, scratch = out }: Search,
+): Promise<string | undefined> {
   if (!archiveExtension.test(path) || isFolder(path) || platformName(basename(path)) !== undefined)
     return undefined;
   try {
-    const folder = await unpackClass(path, out);
+    const folder = await unpackClass(path, scratch);
     const inner = withoutWrappers(folder);
     const found = [folder, inner].find((candidate) => isDownload(entriesIn(candidate), layout));
     if (found !== undefined || isClass(inner, layout)) return found ?? inner;
@@ -141,13 +168,13 @@ async function openIfClass(path: string, { layout, out }: Search): Promise<strin
     // A single program is withheld if unpacking fails again. A class must not be mistaken for one.
     if (!(error instanceof BadArchive) && !(await holdsOneProgram(path, layout))) throw error;
   }
-  rmSync(folderFor(path, out), { recursive: true, force: true });
+  rmSync(folderFor(path, scratch), { recursive: true, force: true });
   return undefined;
 }
 
 /** Throws BadArchive or HarnessError. */
-async function unpackClass(path: string, out: string): Promise<string> {
-  const folder = folderFor(path, out);
+async function unpackClass(path: string, scratch: string): Promise<string> {
+  const folder = folderFor(path, scratch);
   rmSync(folder, { recursive: true, force: true });
   await unpack(path, folder).catch((error: unknown) => {
     rmSync(folder, { recursive: true, force: true });
@@ -156,6 +183,6 @@ async function unpackClass(path: string, out: string): Promise<string> {
   return folder;
 }
 
-function folderFor(archive: string, out: string): string {
-  return join(out, 'downloads', createHash('sha256').update(archive).digest('hex').slice(0, 8));
+function folderFor(archive: string, scratch: string): string {
+  return join(scratch, 'downloads', createHash('sha256').update(archive).digest('hex').slice(0, 8));
 }

@@ -5,8 +5,18 @@
 import { lstatSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
+import type { Submitter } from '../../contract/grading.ts';
 import { archiveExtension, archivesIn, foldersIn, isFolder, namesIn } from './folders.ts';
-import { containsProgram, entriesIn, isDownload, isProgram, layoutOf, type Layout } from './layout.ts';
+import { isExported } from './gradescopeExport.ts';
+import {
+  entriesIn,
+  holdsWork,
+  isDownload,
+  isNearProgram,
+  isProgram,
+  layoutOf,
+  type Layout,
+} from './layout.ts';
 import { platformName } from './platformNames.ts';
 
 export interface SubmissionSource {
@@ -16,6 +26,8 @@ export interface SubmissionSource {
   readonly isArchive: boolean;
   /** If present, the submission is a folder that must be assembled from these, and `path` need not exist. */
   readonly parts?: readonly Part[];
+  /** Who handed it in, if its platform says so. */
+  readonly submitters?: readonly Submitter[];
 }
 
 export interface Part {
@@ -51,9 +63,11 @@ export function discoverSubmissions(
   requirePaths(paths);
   // A class may be graded into its own folder.
   const own = isOnlyPath && resolve(paths[0] ?? '') === out ? undefined : out;
-  const candidates = paths.flatMap((given) => {
-    const path = resolve(given);
-    const isSingle = single || platformName(basename(path)) !== undefined || isOutputFolder(path, own);
+  const given = paths.map((path) => resolve(path));
+  const areSingle = single || areStudents(given, layout, own);
+  const candidates = given.flatMap((path) => {
+    const isFromPlatform = platformName(basename(path)) !== undefined || isExported(path);
+    const isSingle = areSingle || isFromPlatform || isOutputFolder(path, own);
     return !isSingle && isClassFolder(path, layout, isOnlyPath) ? entriesIn(path) : [path];
   });
   const found = candidates.map((path) => submissionAt(path, own));
@@ -68,9 +82,22 @@ export function isClass(folder: string, layout: Layout): boolean {
   if (!isClassFolder(folder, layout, true)) return false;
   const entries = entriesIn(folder);
   if (entries.some((path) => isDownload(entriesIn(path), layout))) return true;
-  const holdsWork = (path: string): boolean =>
-    archiveExtension.test(path) || containsProgram(path, layout) || archivesIn(path).length === 1;
-  return entries.filter(holdsWork).length > 1;
+  return entries.filter((path) => archiveExtension.test(path) || holdsWork(path, layout)).length > 1;
+}
+
+/**
+ * Whether the paths are all the work in one folder, as in `class/*`, and at least half of them are single submissions.
+ * A folder among them with two programs is then a student's, not another class.
+ */
+function areStudents(paths: readonly string[], layout: Layout, out: string | undefined): boolean {
+  const [parent, other] = new Set(paths.map((path) => dirname(path)));
+  if (parent === undefined || other !== undefined) return false;
+  const work = entriesIn(parent).filter((path) => submissionAt(path, out)?.path === path);
+  if (work.length < 2 || !work.every((path) => paths.includes(path))) return false;
+  const classes = work.filter((path) => isClassFolder(path, layout, false));
+  // A folder with more submissions than there are beside it, such as a class next to a late archive, is a class.
+  const sizeOf = (folder: string): number => submissionsIn(folder, layout, false).length;
+  return 2 * classes.length <= work.length && classes.every((folder) => sizeOf(folder) <= work.length);
 }
 
 function submissionAt(path: string, out: string | undefined): SubmissionSource | null {
@@ -87,7 +114,7 @@ function isOutputFolder(folder: string, out: string | undefined): boolean {
   const names = namesIn(folder);
   const containsRuns = names.includes('latest') && names.some((name) => /^\d{4}-\d\d-\d\dT/.test(name));
   return containsRuns || names.includes('gradebook.json')
-    ? !containsProgram(folder, layoutOf())
+    ? !isNearProgram(folder, layoutOf())
     : folder === out;
 }
 
@@ -99,16 +126,20 @@ function isClassFolder(folder: string, layout: Layout, isOnlyPath: boolean): boo
   if (isProgram(folder, layout) || isDownload(entriesIn(folder), layout)) return false;
   const folders = foldersIn(folder);
   if (folders.some((name) => layout.programs.includes(name.toLowerCase()))) return false;
-  const submissions = folders.filter((name) => isSubmission(join(folder, name), layout, isOnlyPath));
-  return submissions.length + archivesIn(folder).length >= (isOnlyPath ? 1 : 2);
+  if (submissionsIn(folder, layout, isOnlyPath).length >= (isOnlyPath ? 1 : 2)) return true;
+  // Every student may have put their program further down.
+  return isOnlyPath && folders.filter((name) => holdsWork(join(folder, name), layout)).length > 1;
+}
+
+function submissionsIn(folder: string, layout: Layout, isOnlyPath: boolean): readonly string[] {
+  const folders = foldersIn(folder).filter((name) => isSubmission(join(folder, name), layout, isOnlyPath));
+  return [...folders, ...archivesIn(folder)];
 }
 
 /** In a submission with several programs, the manifests are one level down. */
 function isSubmission(folder: string, layout: Layout, isOnlyPath: boolean): boolean {
   if (isOnlyPath && (archivesIn(folder).length === 1 || isDownload(entriesIn(folder), layout))) return true;
-  return layout.programs.length > 0 || isOnlyPath
-    ? containsProgram(folder, layout)
-    : isProgram(folder, layout);
+  return layout.programs.length > 0 || isOnlyPath ? isNearProgram(folder, layout) : isProgram(folder, layout);
 }
 
 function distinct(found: readonly SubmissionSource[]): readonly SubmissionSource[] {

@@ -2,24 +2,14 @@
 import { lstatSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
+import { ignoredName, listed } from '../../targets/submission/programSearch.ts';
 
 /** Includes formats that cannot be unpacked, so that the student gets an error instead of being left out. */
 export const archiveExtension = /\.(zip|tgz|tar(\.(gz|bz2|xz|zst))?|rar|7z)$/i;
 
-/** macOS adds `__MACOSX` to its archives. */
-export const ignoredName = /^(\..*|__MACOSX|__pycache__|node_modules)$/;
-
-/** A submission that may not be read is withheld when it is hashed, so it need not stop the search for the others. */
-const unlistable: readonly string[] = ['ENOENT', 'ENOTDIR', 'ELOOP', 'EACCES', 'EPERM'];
-
-/** Returns an empty list for a file or a forbidden folder. Other failures must not pass for an empty submission. */
+/** Returns an empty list for a file or a forbidden folder. */
 export function allNamesIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch (error) {
-    if (unlistable.includes((error as NodeJS.ErrnoException).code ?? '')) return [];
-    throw error;
-  }
+  return listed(() => readdirSync(folder));
 }
 
 export function namesIn(folder: string): readonly string[] {

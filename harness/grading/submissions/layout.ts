@@ -1,6 +1,8 @@
 /** Recognises programs and class downloads by the names of their files. */
 import { basename, join } from 'node:path';
-import { allNamesIn, archiveExtension, ignoredName, isFolder, namesIn } from './folders.ts';
+import { ignoredName, searchFolder } from '../../targets/submission/programSearch.ts';
+import { allNamesIn, archiveExtension, isFolder, namesIn } from './folders.ts';
+import { isExport } from './gradescopeExport.ts';
 import { platformName, withoutVersion } from './platformNames.ts';
 
 /** The submission layout that a rubric expects. */
@@ -13,8 +15,12 @@ export interface Layout {
 
 /** `files` identify a program that has no submission.json. */
 export function layoutOf(programs: readonly string[] = [], files: readonly string[] = []): Layout {
-  const names = files.map((path) => path.toLowerCase().split('/', 1)[0] ?? '');
-  return { programs, markers: ['submission.json', ...names] };
+  return { programs, markers: ['submission.json', ...markersOf(files)] };
+}
+
+/** The names by which a folder is known to have these relative paths. */
+export function markersOf(paths: readonly string[]): readonly string[] {
+  return paths.map((path) => path.toLowerCase().split('/', 1)[0]!);
 }
 
 export function isMarker(name: string, { markers }: Layout): boolean {
@@ -25,10 +31,15 @@ export function isProgram(folder: string, layout: Layout): boolean {
   return namesIn(folder).some((name) => isMarker(name, layout));
 }
 
-/** Whether the folder, or one at most `depth` levels below it, is a program. */
-export function containsProgram(folder: string, layout: Layout, depth: number = 1): boolean {
-  if (isProgram(folder, layout)) return true;
-  return depth > 0 && namesIn(folder).some((name) => containsProgram(join(folder, name), layout, depth - 1));
+/** Whether the folder has a program at any depth, or an archive that may hold one. */
+export function holdsWork(folder: string, { markers }: Layout): boolean {
+  const { programs, otherFiles } = searchFolder(folder, markers);
+  return programs.length > 0 || otherFiles.some((file) => archiveExtension.test(file));
+}
+
+/** Whether the folder, or one right below it, is a program. */
+export function isNearProgram(folder: string, layout: Layout): boolean {
+  return isProgram(folder, layout) || namesIn(folder).some((name) => isProgram(join(folder, name), layout));
 }
 
 /** Unlike `ignoredName`, keeps the files of a group such as ".NET fans". */
@@ -43,10 +54,11 @@ export function entriesIn(folder: string): readonly string[] {
 }
 
 /**
- * Whether these paths come from Moodle or Canvas. One odd name must not hide a download, and a name such as
+ * Whether these paths come from Moodle, Canvas or Gradescope. One odd name must not hide a download, and a name such as
  * `shot_2024_01_a.png` must not make one of a student's project, so the programs on either side are counted.
  */
 export function isDownload(paths: readonly string[], layout: Layout): boolean {
+  if (isExport(paths)) return true;
   const others = paths.filter((path) => platformName(basename(path)) === undefined);
   const named = paths.flatMap((path) => platformName(basename(path)) ?? []);
   if (others.length === 0) return named.length > 0;

@@ -7,14 +7,16 @@ import type { NetworkKind } from '../../contract/config.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Omission, Rubric, Text } from '../../contract/grading.ts';
 import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
+import { innerArchives, openInnerArchives } from './archives.ts';
 import { hashFolder } from './contentHash.ts';
 import type { Part, SubmissionSource } from './discover.ts';
 import { isMachineError, machineFailed } from '../machineFailure.ts';
 import { defaultRubric } from '../rubrics/select.ts';
-import { withoutWrappers } from './folders.ts';
+import { programsOf } from '../trials/plan.ts';
+import { namesIn, withoutWrappers } from './folders.ts';
 import { linkMisspelledFiles } from './misspelledFiles.ts';
-import { programFiles } from './program.ts';
-import { BadArchive, unpack } from './unpack.ts';
+import { layoutFor, programFiles, programFolder, SeveralPrograms } from './program.ts';
+import { BadArchive, Limits, unpack } from './unpack.ts';
 
 export interface PreparedSubmission {
   readonly name: string;
@@ -43,15 +45,28 @@ export async function prepareSubmission(
   let folder = source.path;
   let hash = '';
   try {
-    folder = await folderOf(source, out, given === undefined ? [] : programFiles(given));
+    folder = await folderOf(source, out, given);
     hash = hashFolder(folder);
-    if (given !== undefined) return { name, folder, hash, rubric: given };
-    return { name, folder, hash, ...defaultRubric(withoutWrappers(folder), network) };
+    if (given === undefined) return { name, folder, hash, ...defaultRubric(programFolder(folder), network) };
+    requireNoRivals(folder, given);
+    return { name, folder, hash, rubric: given };
   } catch (error) {
+    if (error instanceof SeveralPrograms) return { name, folder, hash, rubric: given, withheld: error.why };
     const why = studentMessage(error, source.name, folder);
     const isMistake = (error instanceof BadArchive || error instanceof UsageError) && !isMachineError(error);
     const failure = isMistake ? { problem: why } : { withheld: machineFailed(why) };
     return { name, folder, hash, rubric: given, ...failure, ...guessModel(folder) };
+  }
+}
+
+/** Throws SeveralPrograms. A program that is missing costs only its own items, so it is reported with them. */
+function requireNoRivals(folder: string, rubric: Rubric): void {
+  for (const program of programsOf(rubric).keys()) {
+    try {
+      programFolder(folder, rubric, program);
+    } catch (error) {
+      if (error instanceof SeveralPrograms || !(error instanceof UsageError)) throw error;
+    }
   }
 }
 
@@ -67,9 +82,11 @@ export function studentMessage(error: unknown, name: string, folder: string): st
 async function folderOf(
   { name, path, isArchive, parts }: SubmissionSource,
   out: string,
-  files: readonly string[],
+  rubric: Rubric | undefined,
 ): Promise<string> {
-  if (!isArchive && parts === undefined) return path;
+  const layout = layoutFor(rubric);
+  const isPlainFolder = !isArchive && parts === undefined;
+  if (isPlainFolder && (await innerArchives(path, layout)).length === 0) return path;
   const parent = join(out, 'submissions', name, 'files');
   const folder = join(parent, name);
   const scratch = join(parent, `${name}.part`);
@@ -78,18 +95,30 @@ async function folderOf(
   };
   clear();
   try {
-    await (parts === undefined ? unpack(path, folder) : assemble(parts, folder, scratch));
+    const limits = new Limits();
+    if (isArchive) await unpack(path, folder, limits);
+    else await assemble(parts ?? partsOf(path), folder, scratch, limits);
+    await openInnerArchives(folder, layout, limits);
   } catch (error) {
     // What filled the disk must not stay there, or the rest of the class cannot be graded.
     clear();
     throw error;
   }
-  linkMisspelledFiles(folder, files);
+  linkMisspelledFiles(folder, rubric === undefined ? [] : programFiles(rubric));
   return folder;
 }
 
+function partsOf(folder: string): readonly Part[] {
+  return namesIn(folder).map((name) => ({ path: join(folder, name), name }));
+}
+
 /** The first part with a name keeps it. Nothing is written through a link. */
-async function assemble(parts: readonly Part[], folder: string, scratch: string): Promise<void> {
+async function assemble(
+  parts: readonly Part[],
+  folder: string,
+  scratch: string,
+  limits: Limits,
+): Promise<void> {
   const isFree = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) === undefined;
   mkdirSync(folder, { recursive: true });
   for (const { path, name, isUnpacked = false, kept = [] } of parts) {
@@ -99,7 +128,7 @@ async function assemble(parts: readonly Part[], folder: string, scratch: string)
       cpSync(path, target, { recursive: true, verbatimSymlinks: true });
       continue;
     }
-    await unpack(path, scratch);
+    await unpack(path, scratch, limits);
     mkdirSync(target, { recursive: true });
     const contents = withoutWrappers(scratch, kept);
     for (const inner of readdirSync(contents))
@@ -112,7 +141,7 @@ async function assemble(parts: readonly Part[], folder: string, scratch: string)
 function guessModel(folder: string): Pick<PreparedSubmission, 'model'> {
   try {
     const [, name = ''] =
-      /\bmodel\W{1,9}([\w-]+)/.exec(readManifest(findManifest(withoutWrappers(folder)))) ?? [];
+      /\bmodel\W{1,9}([\w-]+)/.exec(readManifest(findManifest(programFolder(folder)))) ?? [];
     const names = models.map((model) => model.name);
     const model = names.includes(name) ? name : closest(name, names);
     return model === null ? {} : { model };

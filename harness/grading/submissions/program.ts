@@ -1,39 +1,118 @@
 /** Finds the program within a submission that a rubric item tests. */
 import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join, relative } from 'node:path';
 import { models } from '../../../nodes/index.ts';
+import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
+import {
+  textIn,
+  type ProgramRules,
+  type Rubric,
+  type RubricItem,
+  type Text,
+} from '../../contract/grading.ts';
 import type { Submission } from '../../contract/submission.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
+import { manifestName } from '../../targets/submission/manifestFile.ts';
+import { searchFolder } from '../../targets/submission/programSearch.ts';
 import { manifestFileName } from '../rubrics/teacherFiles.ts';
 import { programsOf, rulesFor } from '../trials/plan.ts';
-import { foldersIn, namesIn, withoutWrappers } from './folders.ts';
+import { hashFolder } from './contentHash.ts';
+import { foldersIn, withoutWrappers } from './folders.ts';
+import { layoutOf, markersOf, type Layout } from './layout.ts';
+
+const listedMax = 5;
+
+/** A submission has several different programs in the place of one. Only a person can say which of them counts. */
+export class SeveralPrograms extends UsageError {
+  readonly why: Text;
+
+  /** `folders` are relative to the submission. */
+  constructor(folders: readonly string[]) {
+    const list = [...folders.slice(0, listedMax), ...(folders.length > listedMax ? ['…'] : [])].join(', ');
+    const why = {
+      en: `the submission has ${folders.length} different programs (${list}). Keep only the one that counts, and grade it again`,
+      es: `la entrega tiene ${folders.length} programas distintos (${list}). Deja solo el que cuenta y vuelve a calificarla`,
+    };
+    super(textIn(why, 'en'));
+    this.why = why;
+  }
+}
 
 /**
  * `manifests` is the folder of manifests supplied by the rubric. Throws UsageError if the program is missing or
  * invalid.
  */
 export function programOf(root: string, rubric: Rubric, item: RubricItem, manifests = ''): Submission {
-  const { program } = item;
-  const rules = rulesFor(rubric, item);
-  const read = (folder: string): Submission =>
-    rules.run === undefined
-      ? readSubmission(withoutWrappers(folder), models)
-      : readSubmission(codeFolder(folder, rules), models, join(manifests, manifestFileName(program)));
-  if (program === undefined) return read(root);
-  const folder = withoutWrappers(root, Object.keys(rubric.programs ?? {}));
-  const folders = foldersIn(folder).map((name) => join(folder, name));
-  const named = folders.find((path) => basename(path).toLowerCase() === program.toLowerCase());
-  if (named !== undefined) return read(named);
-  const wanted = rubric.programs?.[program]?.model ?? program;
-  const found = [folder, ...folders]
-    .filter((candidate) => existsSync(join(candidate, 'submission.json')))
-    .find((candidate) => readSubmission(candidate, models).manifest.model === wanted);
-  if (found !== undefined) return read(found);
+  const folder = programFolder(root, rubric, item.program);
+  return rulesFor(rubric, item).run === undefined
+    ? readSubmission(folder, models)
+    : readSubmission(folder, models, join(manifests, manifestFileName(item.program)));
+}
+
+/**
+ * The folder of the submission's only program, or of one of the rubric's `programs`. If that has no code, the folder in
+ * which it was expected. Throws SeveralPrograms, or UsageError if there is no such folder.
+ */
+export function programFolder(root: string, rubric?: Rubric, program?: string): string {
+  const rules = rubric === undefined ? {} : rulesFor(rubric, program === undefined ? {} : { program });
+  if (program === undefined) return onlyOne(candidatesIn(root, rules), root) ?? withoutWrappers(root);
+  const named = foldersNamed(root, program);
+  const inNamed = onlyOne(
+    named.flatMap((folder) => candidatesIn(folder, rules)),
+    root,
+  );
+  if (inNamed !== undefined) return inNamed;
+  const wanted = rubric?.programs?.[program]?.model ?? program;
+  const all = withNested(candidatesIn(root, {}));
+  const modelOf = (folder: string): string | undefined =>
+    orElse(() => readSubmission(folder, models).manifest.model, undefined);
+  // An invalid submission.json may be the wanted one, and reading it says what is wrong with it.
+  const found =
+    onlyOne(
+      all.filter((folder) => modelOf(folder) === wanted),
+      root,
+    ) ??
+    named[0] ??
+    all.find((folder) => modelOf(folder) === undefined);
+  if (found !== undefined) return withoutWrappers(found);
   throw new UsageError(
     `the ${program} program is missing: expected a folder named ${program}, or a submission.json with "model": "${wanted}"`,
   );
+}
+
+/** The folders with a submission.json or, if the rubric supplies that, with most of the files that it names. */
+function candidatesIn(root: string, rules: ProgramRules): readonly string[] {
+  if (rules.run === undefined) return searchFolder(root, [manifestName]).programs;
+  const files = filesOf(rules);
+  const { programs } = searchFolder(root, markersOf(files));
+  const counts = programs.map((folder) => files.filter((file) => existsSync(join(folder, file))).length);
+  const most = Math.max(...counts);
+  return programs.filter((_, at) => counts[at] === most);
+}
+
+/** One of several programs may be at the top of a submission, with the others in its subfolders. */
+function withNested(programs: readonly string[]): readonly string[] {
+  const [top, other] = programs;
+  if (top === undefined || other !== undefined) return programs;
+  return [top, ...foldersIn(top).flatMap((name) => candidatesIn(join(top, name), {}))];
+}
+
+function foldersNamed(root: string, program: string): readonly string[] {
+  const wanted = program.toLowerCase();
+  return searchFolder(root, [wanted]).programs.flatMap((parent) =>
+    foldersIn(parent)
+      .filter((name) => name.toLowerCase() === wanted)
+      .map((name) => join(parent, name)),
+  );
+}
+
+/** Copies with the same files count as one. Throws SeveralPrograms. */
+function onlyOne(folders: readonly string[], root: string): string | undefined {
+  if (folders.length < 2) return folders[0];
+  const hashes = new Set(folders.map((folder) => orElse(() => hashFolder(folder), folder)));
+  if (hashes.size === 1) return folders[0];
+  throw new SeveralPrograms(folders.map((folder) => relative(root, folder) || '.'));
 }
 
 /** The command arguments that may be paths inside the program's folder. */
@@ -56,17 +135,6 @@ export function programFiles(rubric: Rubric): readonly string[] {
   return [...programsOf(rubric).values()].flatMap(filesOf);
 }
 
-/** Maximum depth at which to search a submission for the code. */
-const depthMax = 3;
-
-/** The outermost folder that contains a file referenced by the commands. */
-function codeFolder(root: string, rules: ProgramRules): string {
-  const names = filesOf(rules).map((path) => path.split('/', 1)[0]);
-  let level = [root];
-  for (let depth = 0; depth <= depthMax; depth++) {
-    const found = level.find((folder) => namesIn(folder).some((name) => names.includes(name)));
-    if (found !== undefined) return found;
-    level = level.flatMap((folder) => foldersIn(folder).map((name) => join(folder, name)));
-  }
-  return withoutWrappers(root);
+export function layoutFor(rubric: Rubric | undefined): Layout {
+  return layoutOf(Object.keys(rubric?.programs ?? {}), rubric && programFiles(rubric));
 }

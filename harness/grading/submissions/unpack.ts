@@ -18,7 +18,7 @@ export class BadArchive extends Error {
 }
 
 /** Enforces the limits on the declared sizes, before each entry is written. */
-class Limits {
+export class Limits {
   private files = 0;
   private bytes = 0;
 
@@ -37,13 +37,13 @@ interface Link {
   readonly target: string;
 }
 
-/** Throws BadArchive, or the system's error if the machine is at fault. */
-export async function unpack(archive: string, into: string): Promise<void> {
+/** Archives that share `limits` count as one. Throws BadArchive, or the system's error if the machine is at fault. */
+export async function unpack(archive: string, into: string, limits: Limits = new Limits()): Promise<void> {
   if (!/\.(zip|tar|tar\.gz|tgz)$/i.test(archive))
     throw new BadArchive('unsupported archive format. Submit a .zip, .tar or .tar.gz file');
   mkdirSync(into, { recursive: true });
   try {
-    makeLinks(into, await (/\.zip$/i.test(archive) ? unpackZip : unpackTar)(archive, into));
+    makeLinks(into, await (/\.zip$/i.test(archive) ? unpackZip : unpackTar)(archive, into, limits));
   } catch (error) {
     throw error instanceof BadArchive || isMachineError(error)
       ? error
@@ -52,8 +52,7 @@ export async function unpack(archive: string, into: string): Promise<void> {
 }
 
 /** Returns the symbolic links, which are created after all files are written. */
-async function unpackTar(archive: string, into: string): Promise<readonly Link[]> {
-  const limits = new Limits();
+async function unpackTar(archive: string, into: string, limits: Limits): Promise<readonly Link[]> {
   const links: Link[] = [];
   const sizes = new Map<string, number>();
   const failures: unknown[] = [];
@@ -126,8 +125,7 @@ export async function pathsInArchive(archive: string): Promise<readonly string[]
   return paths;
 }
 
-async function unpackZip(archive: string, into: string): Promise<readonly Link[]> {
-  const limits = new Limits();
+async function unpackZip(archive: string, into: string, limits: Limits): Promise<readonly Link[]> {
   const links: Link[] = [];
   const zip = await openPromise(archive, zipOptions);
   try {

@@ -2,18 +2,19 @@
  * Finds the program among everything that one student handed in: archives, loose files, or both. If there are several
  * programs, each becomes a submission, because only the teacher can say which one counts.
  */
+import { lstatSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import type { LeftOver, ProgramRules } from '../../contract/grading.ts';
 import { parseHandwritten } from '../../targets/submission/handwrittenJson.ts';
 import { manifestName, readManifest } from '../../targets/submission/manifestFile.ts';
-import { isMachineError } from '../machineFailure.ts';
+import { searchFolder } from '../../targets/submission/programSearch.ts';
+import { listingOf, stemOf, type Listing } from './archives.ts';
 import type { Part, SubmissionSource } from './discover.ts';
-import { archiveExtension, archivesIn, ignoredName, isFolder, namesIn } from './folders.ts';
-import { containsProgram, isMarker, type Layout } from './layout.ts';
+import { archiveExtension, archivesIn, isFolder, namesIn } from './folders.ts';
+import { isMarker, markersOf, type Layout } from './layout.ts';
 import { platformName, withoutVersion } from './platformNames.ts';
 import { pathsIn } from './program.ts';
-import { pathsInArchive } from './unpack.ts';
 
 export interface Found {
   readonly submissions: readonly SubmissionSource[];
@@ -22,25 +23,20 @@ export interface Found {
   readonly used: number;
 }
 
-interface Archive extends Part {
-  /** The number of folders in it that are programs. */
-  readonly programs: number;
-  /** The lower-case names of its files and folders, at any depth. */
-  readonly names: ReadonlySet<string>;
-}
+type Archive = Part & Listing;
 
 /** Each choice is an archive alone, or the parts of one folder. */
 type Choice = { readonly archive: Part } | { readonly parts: readonly Part[] };
 
-const depthMax = 3;
-
-/** A folder that has no archive is the submission as it stands. */
+/** A folder that has no archive is the submission as it stands. So is one that links to an archive. */
 export async function programsInFolder(source: SubmissionSource, layout: Layout): Promise<Found> {
-  if (source.isArchive || archivesIn(source.path).length === 0)
+  const archives = source.isArchive ? [] : archivesIn(source.path);
+  // The link may lead to a classmate's work, which is found out when the folder is hashed.
+  if (archives.length === 0 || archives.some((name) => lstatSync(join(source.path, name)).isSymbolicLink()))
     return { submissions: [source], leftOver: [], used: 1 };
   const uploads = namesIn(source.path).map((name) => ({ path: join(source.path, name), name }));
   const all = await choose(uploads, layout);
-  // In a student's own project folder, an archive beside the program is a backup.
+  // In a student's own project folder, an archive beside the program is no submission of its own.
   const own = all.filter((choice) => 'parts' in choice);
   const choices = own.length > 0 && platformName(source.name) === undefined ? own : all;
   const submissions = choices.map((choice) => {
@@ -48,6 +44,7 @@ export async function programsInFolder(source: SubmissionSource, layout: Layout)
       return choice.parts.some(({ isUnpacked }) => isUnpacked) ? { ...source, ...choice } : source;
     const { path, name } = choice.archive;
     return {
+      ...source,
       name: choices.length === 1 ? source.name : `${source.name}_${stemOf(name)}`,
       path,
       isArchive: true,
@@ -93,15 +90,18 @@ function withOriginalNames(uploads: readonly Part[]): readonly Part[] {
 async function choose(uploads: readonly Part[], layout: Layout): Promise<readonly Choice[]> {
   const packed = uploads.filter(isArchive);
   const loose = uploads.filter((upload) => !isArchive(upload));
-  const isLooseProgram = loose.some(
-    ({ path, name }) => isMarker(name, layout) || containsProgram(path, layout, depthMax - 1),
+  const below = loose.map(({ path }) => searchFolder(path, layout.markers));
+  const isLooseProgram =
+    loose.some(({ name }) => isMarker(name, layout)) || below.some(({ programs }) => programs.length > 0);
+  const hasDeeperArchives = below.some(({ otherFiles }) =>
+    otherFiles.some((file) => archiveExtension.test(file)),
   );
   const [only, other] = packed;
   if (only === undefined) return [{ parts: uploads }];
-  if (other === undefined && !isLooseProgram) return [{ archive: only }];
+  if (other === undefined && !isLooseProgram && !hasDeeperArchives) return [{ archive: only }];
 
   const archives: Archive[] = [];
-  for (const upload of packed) archives.push(await inspect(upload, layout));
+  for (const upload of packed) archives.push({ ...upload, ...(await listingOf(upload.path, layout)) });
   const programs = archives.filter((archive) => archive.programs > 0);
   const unpacked = (
     chosen: readonly Part[],
@@ -124,6 +124,10 @@ async function choose(uploads: readonly Part[], layout: Layout): Promise<readonl
   const isComplete = isLooseProgram && code.length === 0;
   if (code.length === 1 && code[0]?.names.has(manifestName) === false)
     return [unpacked(code, () => '.', lacking)];
+  // What archives in archives hold is only known once they are unpacked, so they all go into one folder.
+  const promising = archives.filter((archive) => archive.programs > 0 || archive.hasArchives);
+  if (!isLooseProgram && (hasDeeperArchives || promising.length > programs.length))
+    return [unpacked(promising, (name) => name)];
   return [
     ...(isComplete || programs.length === 0 ? [{ parts: uploads }] : []),
     ...programs.map((archive) => ({ archive })),
@@ -132,25 +136,8 @@ async function choose(uploads: readonly Part[], layout: Layout): Promise<readonl
 
 /** Whether the archive is certainly one student's, judging by its list of files. */
 export async function holdsOneProgram(path: string, layout: Layout): Promise<boolean> {
-  const { programs, names } = await inspect({ path, name: basename(path) }, layout);
+  const { programs, names } = await listingOf(path, layout);
   return programs === 1 && ![...names].some((name) => archiveExtension.test(name) || platformName(name));
-}
-
-async function inspect(upload: Part, layout: Layout): Promise<Archive> {
-  try {
-    const paths = (await pathsInArchive(upload.path))
-      .map((path) => path.split('/').filter((name) => name !== '' && name !== '.'))
-      .filter((names) => !names.some((name) => ignoredName.test(name)));
-    const folders = paths.flatMap((names) => {
-      const at = names.findIndex((name) => isMarker(name, layout));
-      return at < 0 ? [] : [names.slice(0, at).join('/')];
-    });
-    const names = new Set(paths.flat().map((name) => name.toLowerCase()));
-    return { ...upload, programs: new Set(folders).size, names };
-  } catch (error) {
-    // What the machine cannot read may be the program. It is withheld when it is unpacked.
-    return { ...upload, programs: Number(isMachineError(error)), names: new Set() };
-  }
 }
 
 /** The lower-case names in the commands of a loose submission.json. */
@@ -161,7 +148,7 @@ function filesNamedBy(loose: readonly Part[]): readonly string[] {
     () => pathsIn(parseHandwritten(readManifest(manifest.path)).value as ProgramRules),
     [],
   );
-  return paths.map((path) => path.toLowerCase().split('/', 1)[0] ?? '');
+  return markersOf(paths);
 }
 
 /** An archive that stays packed is left over, although the program's folder has a copy for its build. */
@@ -182,10 +169,4 @@ function account(
 
 function isArchive({ path, name }: Part): boolean {
   return archiveExtension.test(name) && !isFolder(path);
-}
-
-/** Never a path component with a meaning of its own. */
-function stemOf(name: string): string {
-  const stem = name.replace(archiveExtension, '');
-  return /^\.*$/.test(stem) ? name : stem;
 }

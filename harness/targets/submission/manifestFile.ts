@@ -1,11 +1,11 @@
-/** Finds submission.json, even if its name has different capitalization or it is one folder down. */
+/** Finds submission.json, even if its name has different capitalization or it is in a subfolder. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { closest } from '../../base/closest.ts';
 import { isObject, type Json } from '../../base/json.ts';
 import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import { orElse } from '../../base/orElse.ts';
+import { searchFolder } from './programSearch.ts';
 
 export const manifestName = 'submission.json';
 
@@ -23,14 +23,11 @@ export function findManifest(given: string): string {
   if (isManifest(basename(root)) && isFile(root)) return root;
   if (!isFolder(root))
     throw new UsageError(`${root} is not a folder; --submission expects a folder with a ${manifestName}`);
-  const names = readdirSync(root).sort();
-  const here = manifestIn(root, names);
-  if (here !== undefined) return here;
-  const folders = names.map((name) => join(root, name)).filter(isFolder);
-  // Unreadable folders are skipped.
-  const deeper = folders.flatMap((folder) => orElse(() => manifestIn(folder, readdirSync(folder)) ?? [], []));
-  const [only, other] = deeper;
-  if (only === undefined) throw missingManifest(root, names);
+  const all = searchFolder(root, [manifestName]).programs.flatMap((folder) => manifestIn(folder) ?? []);
+  // Whoever names the folder right above a program means that one.
+  const near = all.filter((file) => dirname(dirname(file)) === root);
+  const [only, other] = near.length > 0 ? near : all;
+  if (only === undefined) throw missingManifest(root, readdirSync(root).sort());
   if (other === undefined) return only;
   throw new UsageError(
     `${root} has no ${manifestName}, but several of its subfolders do. Choose one, such as --submission ${dirname(only)}`,
@@ -72,7 +69,8 @@ export function isForMaelstrom(manifest: Json | undefined): boolean {
   return typeof transport === 'string' && transport.toLowerCase() === 'maelstrom';
 }
 
-function manifestIn(folder: string, names: readonly string[]): string | undefined {
+function manifestIn(folder: string): string | undefined {
+  const names = readdirSync(folder).sort();
   const name = names.includes(manifestName) ? manifestName : names.find(isManifest);
   return name === undefined || !isFile(join(folder, name)) ? undefined : join(folder, name);
 }

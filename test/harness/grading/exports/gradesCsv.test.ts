@@ -17,9 +17,11 @@ const bo = submissionGrade('Bo Lee_4711_assignsubmission_file_', [
   itemGrade('writes', 10),
 ]);
 
+const named = (names: readonly string[]): readonly { name: string }[] => names.map((name) => ({ name }));
+
 function rosterOf(text: string, names: readonly string[], choice: ColumnChoice = {}): MatchedRoster {
   const roster = readRoster(text, 'roster.csv');
-  return { roster, matched: matchRoster(roster, names), columns: gradeColumns(roster, choice) };
+  return { roster, matched: matchRoster(roster, named(names)), columns: gradeColumns(roster, choice) };
 }
 
 function graded(roster: string, language = 'en', column?: string): string {
@@ -115,7 +117,7 @@ describe('a Canvas gradebook', () => {
 
   it('is matched by user id, never by file id, and its special rows are not students', () => {
     const names = ['garciaana_LATE_501_502_lab', 'nobody_999_502_lab'];
-    const { unmatched, missing } = matchRoster(readRoster(text, 'r'), names);
+    const { unmatched, missing } = matchRoster(readRoster(text, 'r'), named(names));
     assert.deepEqual([unmatched, missing], [['nobody_999_502_lab'], ['Ruiz, Eva']]);
   });
 });
@@ -161,7 +163,7 @@ describe('a roster', () => {
 
   it('reports students without a submission, and submissions without a student', () => {
     const roster = readRoster('name,login\nAna García,ag1\nBo Lee,bl2\nEva Ruiz,er3\n', 'r');
-    const { submissionsOf, unmatched, missing } = matchRoster(roster, ['bl2', 'GARCIA Ana', 'ghost']);
+    const { submissionsOf, unmatched, missing } = matchRoster(roster, named(['bl2', 'GARCIA Ana', 'ghost']));
     assert.deepEqual([...submissionsOf.values()].flat(), ['bl2', 'GARCIA Ana']);
     assert.deepEqual([unmatched, missing], [['ghost'], ['Eva Ruiz']]);
   });
@@ -191,7 +193,12 @@ describe('an id', () => {
       upload('Ana Soto_102'),
       undefined,
     ]);
-    assert.deepEqual(matches('name,id\nAna,102\nBo,103\n', ['Ana_103']), [undefined, 'Ana_103']);
+    assert.deepEqual(matches('name,id\nAna,102\nBo,103\n', ['Bob_103']), [undefined, 'Bob_103']);
+  });
+
+  it("of one student beside another's name gives neither a grade", () => {
+    assert.deepEqual(matches('name,id\nAna,102\nBo,103\n', ['Ana_103']), [undefined, undefined]);
+    assert.deepEqual(matches(worksheet, [upload('Ana Ruiz_103')]), [undefined, undefined]);
   });
 
   it('is not compared with numbers of another kind', () => {

@@ -1,0 +1,59 @@
+/** Finds the maximum of one grade column in a list that may have several, each with its own. */
+import { numberIn, type Row } from './roster.ts';
+import { wordsOf } from './rowIndex.ts';
+
+/** The words of a maximum's heading, in English and Spanish, as `wordsOf` writes them. */
+const maximumWord = /^(max|maximum|maxim[ao]|possible|available)$/;
+const unitWord = /^(grade|score|mark|marks|points|pts|nota|calificacion|puntuacion|puntos)$/;
+/** Headings of columns that may hold numbers or nothing, but no grades. */
+const otherName =
+  /\bs?id\b|_id\b|number|matr[ií]|n[uú]mero|group|grupo|team|equipo|section|feedback|retroali|comment|comentario|notes|observaci/i;
+/** `Lab 2 /50`, `Lab 2 (out of 50)`, `Lab 2 (max 50)`, `Lab 2 [Total Pts: 50]` or `Lab 2 (50 points)`. */
+const statedInHeading =
+  /(?:[\s(]\/|\b(?:out of|sobre|max\.?|m[aá]ximo|total pts|maxpoints):?\s*)(\d+(?:[.,]\d+)?)(?<!^max\.?\s*\d+)|[([](\d+(?:[.,]\d+)?)\s*(?:pts?|points|puntos)\b/i;
+
+export function maximumInHeading(name: string): number | undefined {
+  const [, before, after] = statedInHeading.exec(name) ?? [];
+  return numberIn(before ?? after ?? '') || undefined;
+}
+
+/** Whether the heading is that of some column's maximum: `Max`, `Points possible`, `Lab 2 - Max Points`. */
+export function isMaximumName(name: string): boolean {
+  const hasWord = wordsOf(name).some((word) => maximumWord.test(word)) || /^out of$/i.test(name);
+  return hasWord && maximumInHeading(name) === undefined;
+}
+
+/** The index of the column with the maximum of column `grade`, or -1. `grade` is -1 for a column that will be appended. */
+export function maximumColumn(names: Row, rows: readonly Row[], grade: number): number {
+  const maxima = [...names.keys()].filter((at) => at !== grade && isMaximumName(names[at]!));
+  const subjects = names.map(subjectOf);
+  const own = maxima.filter((at) => subjects[at] !== '' && subjects[at] === subjects[grade]);
+  if (own.length === 1) return own[0]!;
+
+  const mayHoldGrades = (at: number): boolean =>
+    at === grade ||
+    (!maxima.includes(at) && !otherName.test(names[at]!) && mostlyNumbers(rows.map((row) => row[at] ?? '')));
+  const graded = [...names.keys()].filter(mayHoldGrades);
+  // `Max 2` and `Max.1` are how programs tell equal headings apart.
+  const bare = maxima.filter((at) => /^(\d*|out of)$/.test(subjects[at]!));
+  // Each maximum follows its grades, unless the first stands before all of them.
+  const leads = bare.length > 0 && graded.every((at) => at > bare[0]!);
+  const ownerOf = (maximum: number): number =>
+    (leads ? graded.find((at) => at > maximum) : graded.findLast((at) => at < maximum)) ?? -1;
+  return bare.find((at) => ownerOf(at) === grade) ?? -1;
+}
+
+/** What a heading is about: `lab 2` for both `Lab 2` and `Lab 2 - Max Points`. */
+function subjectOf(name: string): string {
+  return wordsOf(name)
+    .filter((word) => !maximumWord.test(word) && !unitWord.test(word))
+    .join(' ');
+}
+
+/** Grades may be missing, and a few may be words such as "excused". */
+function mostlyNumbers(cells: readonly string[]): boolean {
+  const words = cells.filter(
+    (cell) => /\p{L}{2}/u.test(cell) && !/^\s*(ex|np|n\/?a|excused|absent)\s*$/i.test(cell),
+  );
+  return 2 * words.length < cells.length;
+}
