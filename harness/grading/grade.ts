@@ -5,6 +5,7 @@ import { UsageError } from '../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';
+import type { MatchedRoster } from './exports/entries.ts';
 import {
   loadRoster,
   readGradebook,
@@ -18,12 +19,12 @@ import { defaultJobs, runJobs, simulationWorkers, type JobOptions } from './jobs
 import { runsWithin, estimatedWallSeconds, withRuns } from './rubrics/budget.ts';
 import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric } from './rubrics/select.ts';
-import { stageTeacherFiles } from './rubrics/teacherFiles.ts';
+import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
 import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
 import { reconcile, shareOf } from './scoring/reconcile.ts';
 import { assignRubrics, workOf, type GradableSubmission } from './submissions/assignRubrics.ts';
-import { findSubmissions } from './submissions/classDownload.ts';
-import { requirePaths, selectByName } from './submissions/discover.ts';
+import { findSubmissions, type FoundClass } from './submissions/classDownload.ts';
+import { requirePaths, selectByName, type SubmissionSource } from './submissions/discover.ts';
 import { prepareSubmission, type PreparedSubmission } from './submissions/prepare.ts';
 import { withSubmitters } from './submissions/gradescopeExport.ts';
 import { layoutFor } from './submissions/program.ts';
@@ -55,26 +56,42 @@ export interface GradeOptions extends JobOptions, RosterOptions {
 
 /** If `signal` aborts, the gradebook holds only the completed submissions. Throws UsageError. */
 export async function grade(options: GradeOptions): Promise<Gradebook> {
+  const { rubric, sandbox } = setUp(options);
+  return withGradeFolder(options, (out) => gradeInto(out, rubric, sandbox, options));
+}
+
+/** The first step of a grading and of its dry run, before any file is written. Throws UsageError. */
+export function setUp(options: GradeOptions): {
+  readonly rubric: Rubric | undefined;
+  readonly sandbox: Sandbox;
+} {
   requirePosix('grading');
   if (options.submissions.length === 0)
     throw new UsageError('no submissions given. Example: npm run grade -- submissions/*');
   const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   requirePaths(options.submissions);
-  const sandbox = chooseSandbox(options);
-  return withGradeFolder(options, (out) => gradeInto(out, rubric, sandbox, options));
+  return { rubric, sandbox: chooseSandbox(options) };
 }
 
-async function gradeInto(
-  out: string,
+/** Who is in the class, and which of them a grading is about. */
+export interface Survey {
+  readonly found: FoundClass;
+  readonly selected: readonly SubmissionSource[];
+  /** The gradebook in the output folder. */
+  readonly stored: Gradebook | undefined;
+  readonly roster: MatchedRoster | undefined;
+  readonly teacher: TeacherFiles | undefined;
+}
+
+/** The second step. Reads `out`, and writes only to `scratch`. Throws UsageError. */
+export async function surveyClass(
+  { out, scratch }: { readonly out: string; readonly scratch: string },
   rubric: Rubric | undefined,
-  sandbox: Sandbox,
   options: GradeOptions,
-): Promise<Gradebook> {
-  const { only, shard, forGradescope = false, language = 'en', onProgress } = options;
-  const deadline =
-    options.deadline === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * options.deadline));
+): Promise<Survey> {
+  const { only, shard, forGradescope = false, onProgress } = options;
   const layout = layoutFor(rubric);
-  const found = await findSubmissions(options.submissions, { layout, out, single: forGradescope });
+  const found = await findSubmissions(options.submissions, { layout, out, scratch, single: forGradescope });
   const { submissions } = found;
   const named = only === undefined ? submissions : selectByName(only, submissions);
   const selected = shareOf(submissions, shard).filter((source) => named.includes(source));
@@ -91,29 +108,54 @@ async function gradeInto(
   if (forGradescope && count !== 1)
     throw new UsageError(`--reporter gradescope needs exactly one submission, but got ${count}`);
 
-  const teacher = rubric && (await stageTeacherFiles(rubric, dirname(options.rubric ?? ''), out));
+  const teacher = rubric && (await stageTeacherFiles(rubric, dirname(options.rubric ?? ''), scratch));
   for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });
+  return { found, selected, stored, roster, teacher };
+}
 
-  // If this process is killed, the stored grades must not pass for its result.
-  const unfinished = [...new Set([...(stored?.unfinished ?? []), ...selected.map(({ name }) => name)])];
-  if (stored !== undefined) writeGradebook(out, { ...stored, unfinished });
-
+/** The last step before the trials: unpacks submissions into `scratch`. `pending` are the selected ones among `all`. */
+export async function prepareClass(
+  { found: { submissions }, selected, teacher }: Survey,
+  scratch: string,
+  rubric: Rubric | undefined,
+  isolation: TrialOptions,
+  options: GradeOptions,
+): Promise<Record<'all' | 'pending', readonly GradableSubmission[]>> {
   // Default rubrics and the budget are computed from the whole class, so that all shards agree on them.
   const sources = rubric === undefined || options.budget !== undefined ? submissions : selected;
   const prepared: PreparedSubmission[] = [];
   // One at a time: a large class would otherwise run out of file descriptors.
   for (const source of sources)
-    prepared.push(await prepareSubmission(source, rubric, out, networkOf(sandbox.options)));
+    prepared.push(await prepareSubmission(source, rubric, scratch, networkOf(isolation)));
   const all = applyBudget(assignRubrics(prepared), options).map((one) => ({ ...one, teacher }));
   const pending = all.filter(({ name }) => selected.some((source) => source.name === name));
+  return { all, pending };
+}
 
+async function gradeInto(
+  out: string,
+  rubric: Rubric | undefined,
+  sandbox: Sandbox,
+  options: GradeOptions,
+): Promise<Gradebook> {
+  const { only, shard, language = 'en', onProgress } = options;
+  const deadline =
+    options.deadline === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * options.deadline));
+  const survey = await surveyClass({ out, scratch: out }, rubric, options);
+  const { found, selected, stored, roster } = survey;
+
+  // If this process is killed, the stored grades must not pass for its result.
+  const unfinished = [...new Set([...(stored?.unfinished ?? []), ...selected.map(({ name }) => name)])];
+  if (stored !== undefined) writeGradebook(out, { ...stored, unfinished });
+
+  const { all, pending } = await prepareClass(survey, out, rubric, sandbox.options, options);
   const grades = await gradeAll(pending, { out, deadline }, sandbox.options, options);
   const rubrics = all.map((submission) => submission.rubric);
   const upgraded = (stored?.submissions ?? []).map((old) => upgradeHash(old, rubrics));
   const retained = retainedGrades(upgraded, pending, { keepOthers: only !== undefined }).filter(
     (old) => !grades.some(({ name }) => name === old.name),
   );
-  const graded = sortedByName([...retained, ...grades]).map((one) => withSubmitters(one, submissions));
+  const graded = sortedByName([...retained, ...grades]).map((one) => withSubmitters(one, found.submissions));
   const book: Gradebook = {
     version: 1,
     release: codeIdentity(),
@@ -153,6 +195,12 @@ function applyBudget(
   return runsMax === null ? all : all.map((one) => ({ ...one, rubric: withRuns(one.rubric, runsMax) }));
 }
 
+/** Wall time in seconds. */
+export function estimateFor(submissions: readonly GradableSubmission[], jobs: number): number {
+  const workers = simulationWorkers(Math.max(1, Math.min(jobs, submissions.length)));
+  return estimatedWallSeconds(workOf(submissions, workers), jobs);
+}
+
 async function gradeAll(
   submissions: readonly GradableSubmission[],
   { out, deadline }: Pick<TrialContext, 'out' | 'deadline'>,
@@ -162,7 +210,7 @@ async function gradeAll(
   const total = submissions.length;
   const parallel = Math.max(1, Math.min(jobs, total));
   const workers = simulationWorkers(parallel);
-  onProgress?.({ kind: 'grading', total, seconds: estimatedWallSeconds(workOf(submissions, workers), jobs) });
+  onProgress?.({ kind: 'grading', total, seconds: estimateFor(submissions, jobs) });
   const journal = new Journal(join(out, 'journal.jsonl'), { rerunFailed });
   const grades: SubmissionGrade[] = [];
   try {

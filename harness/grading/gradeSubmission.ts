@@ -3,7 +3,13 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
-import { sumOf, type ItemGrade, type Omission, type SubmissionGrade } from '../contract/grading.ts';
+import {
+  sumOf,
+  type ItemGrade,
+  type Omission,
+  type RubricItem,
+  type SubmissionGrade,
+} from '../contract/grading.ts';
 import type { Problem } from '../contract/results.ts';
 import { isMachineError, machineFailed } from './machineFailure.ts';
 import { rubricName } from './rubrics/identity.ts';
@@ -35,19 +41,8 @@ export async function gradeSubmission(
   const omissions = new Map<string, Omission>();
 
   const planOf: ItemsContext['plan'] = (item, crashes) => {
-    if (submission.withheld !== undefined) return withheldItem(item, submission.withheld);
-    if (problem !== undefined) return brokenItem(item, problem);
-    let plan: ItemPlan;
-    try {
-      plan = planItem(submission, item, networkOf(isolation), crashes);
-    } catch (error) {
-      if (isMachineError(error))
-        return withheldItem(item, machineFailed(studentMessage(error, name, folder)));
-      if (!(error instanceof UsageError)) throw error;
-      return brokenItem(item, studentMessage(error, name, folder));
-    }
-    if (plan.withheld !== undefined) return withheldItem(item, plan.withheld);
-    if (plan.unimplemented !== undefined) return unimplementedItem(item, plan.unimplemented);
+    const plan = planOrSettle(submission, item, isolation, crashes);
+    if ('status' in plan) return plan;
     if (plan.omission !== undefined) omissions.set(item.id, plan.omission);
     mkdirSync(runs, { recursive: true });
     // The journal identifies a program by its content, so that results stay valid if the class folder is moved.
@@ -82,6 +77,29 @@ export async function gradeSubmission(
     ...(cause && { problem: cause }),
     seconds: secondsSince(startedMs),
   };
+}
+
+/** The item's plan, or its grade if that is certain without a trial. Runs no code and writes nothing. */
+export function planOrSettle(
+  submission: GradableSubmission,
+  item: RubricItem,
+  isolation: TrialOptions,
+  crashes = true,
+): ItemPlan | ItemGrade {
+  const { name, folder, problem } = submission;
+  if (submission.withheld !== undefined) return withheldItem(item, submission.withheld);
+  if (problem !== undefined) return brokenItem(item, problem);
+  let plan: ItemPlan;
+  try {
+    plan = planItem(submission, item, networkOf(isolation), crashes);
+  } catch (error) {
+    if (isMachineError(error)) return withheldItem(item, machineFailed(studentMessage(error, name, folder)));
+    if (!(error instanceof UsageError)) throw error;
+    return brokenItem(item, studentMessage(error, name, folder));
+  }
+  if (plan.withheld !== undefined) return withheldItem(item, plan.withheld);
+  if (plan.unimplemented !== undefined) return unimplementedItem(item, plan.unimplemented);
+  return plan;
 }
 
 /** The problem shared by all items, if any. A program that does not start fails every item for the same reason. */

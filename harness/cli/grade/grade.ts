@@ -3,14 +3,16 @@ import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
 import { languages } from '../../../reports/story/languages.ts';
+import { jsonLine } from '../../../reports/data/text.ts';
 import { namesOf } from '../../text/choice.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { calibrate, type CalibrateOptions } from '../../grading/calibration/calibrate.ts';
+import { dryRun } from '../../grading/dryRun.ts';
 import { exportAutograder, type AutograderOptions } from '../../grading/exports/autograderZip.ts';
 import { grade, type GradeOptions } from '../../grading/grade.ts';
 import { templateNames } from '../../grading/handout/handout.ts';
 import { writeHandout, type HandoutOptions } from '../../grading/handout/writeHandout.ts';
-import { defaultJobs } from '../../grading/jobs.ts';
+import { defaultJobs, type GradingProgress } from '../../grading/jobs.ts';
 import { mergeGrades } from '../../grading/merge.ts';
 import { rubrics } from '../../grading/rubrics/builtin/index.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
@@ -20,13 +22,15 @@ import { shardOption } from '../shard.ts';
 import { spelled } from '../spelling.ts';
 import { formatSeconds } from '../workProgress.ts';
 import { calibrationJson, calibrationTables } from './calibrationTables.ts';
-import { printNotice, withProgress } from './progress.ts';
+import { dryRunSummary, wrapped } from './dryRunSummary.ts';
+import { noticeOf, printNotice, withProgress } from './progress.ts';
 import { printGrades, type OutputFlags } from './summary.ts';
 
 const examples = `
 Examples:
   npm run grade -- submissions/*
   npm run grade -- submissions/* --rubric rubric.yaml --roster class.csv
+  npm run grade -- submissions.zip --roster class.csv --dry-run
   npm run grade -- submissions/* --shard 1/3 --out shards/1
 
 Grading into the same folder again runs only what has changed.
@@ -40,7 +44,7 @@ export function gradeCommand(): Command {
     .description('Grade submissions against a rubric and explain every lost point')
     .argument(
       '[submissions...]',
-      'folders or archives (.zip, .tar, .tar.gz), a folder of them, or a Moodle or Canvas download',
+      'folders or archives (.zip, .tar, .tar.gz), a folder of them, or a download from Moodle, Canvas or Gradescope',
     )
     .optionsGroup('What to grade:')
     .option(
@@ -54,6 +58,10 @@ export function gradeCommand(): Command {
     )
     .addOption(shardOption('grade part i of n; combine the parts with merge'))
     .optionsGroup('Execution:')
+    .option(
+      '--dry-run',
+      'only show whose each file is, the grade column, missing packages and the estimated time',
+    )
     .addOption(jobsOption('submissions to grade in parallel'))
     .option(
       '--budget <time>',
@@ -80,11 +88,29 @@ export function gradeCommand(): Command {
     .addCommand(exportCommand());
 }
 
-async function runGrade(submissions: readonly string[], flags: GradeOptions & OutputFlags): Promise<void> {
+async function runGrade(
+  submissions: readonly string[],
+  flags: GradeOptions & OutputFlags & { readonly dryRun?: boolean },
+): Promise<void> {
   const forGradescope = flags.reporter.some(({ kind }) => kind === 'gradescope');
+  if (flags.dryRun === true) return runDry({ ...flags, submissions, forGradescope });
   await withProgress(
     (control) => grade({ ...flags, ...control, submissions, forGradescope }),
     (book) => printGrades(book, flags),
+  );
+}
+
+async function runDry(options: GradeOptions & OutputFlags): Promise<void> {
+  const onProgress = (event: GradingProgress): void => {
+    // The summary has the roster's matches.
+    if (event.kind === 'roster') return;
+    for (const line of noticeOf(event).flatMap((notice) => wrapped(notice)))
+      process.stderr.write(`${line}\n`);
+  };
+  await withProgress(
+    ({ signal }) => dryRun({ ...options, signal, onProgress }),
+    (run) =>
+      process.stdout.write(options.json === true ? jsonLine(run) : dryRunSummary(run, options.language)),
   );
 }
 

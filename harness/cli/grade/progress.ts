@@ -36,7 +36,7 @@ export function printNotice(event: GradingProgress): void {
   for (const line of noticeOf(event)) process.stderr.write(`${truncated(line, Infinity)}\n`);
 }
 
-function noticeOf(event: GradingProgress): readonly string[] {
+export function noticeOf(event: GradingProgress): readonly string[] {
   const list = (label: string, names: readonly string[]): readonly string[] =>
     names.length === 0 ? [] : [`${label}: ${names.join(', ')}`];
   switch (event.kind) {

@@ -35,8 +35,9 @@ export function entryFor(
   row: Row,
   grades: readonly SubmissionGrade[],
   language: string,
-  { roster, matched, columns, replaceGrades = false, entered = [] }: MatchedRoster,
+  matchedRoster: MatchedRoster,
 ): Entry {
+  const { roster, matched, columns } = matchedRoster;
   const own = (matched.submissionsOf.get(row) ?? []).map((one) => grades.find(({ name }) => name === one));
   const [grade] = own;
   if (grade === undefined || own.includes(undefined)) return { notEntered: [], fingerprints: [] };
@@ -48,28 +49,20 @@ export function entryFor(
   )
     return { notEntered: ['several'], fingerprints: [] };
 
-  // Moodle's second column may be the status, which an import changes.
-  const student = row.slice(0, roster.platform === 'moodle' || columns.grade === 1 ? 1 : 2);
-  const fingerprint = (cell: string): string =>
-    createHash('sha256')
-      .update(JSON.stringify([student, numberIn(cell) ?? cell.trim()]))
-      .digest('hex')
-      .slice(0, 16);
-  const isFree = (column: number, text: string): boolean => {
-    const cell = row[column]?.trim() ?? '';
-    return /^-?$/.test(cell) || [fingerprint(text), ...entered].includes(fingerprint(cell));
-  };
+  const fingerprint = (cell: string): string => fingerprintOf(row, cell, matchedRoster);
+  const isSame = (column: number, text: string): boolean =>
+    fingerprint(row[column] ?? '') === fingerprint(text);
   const score = scaled(grade, columns.maximum(row));
   const obstacle = grade.needsPerson
     ? 'withheld'
     : score === undefined
       ? 'scale'
-      : replaceGrades || isFree(columns.grade, score)
+      : !holdsTeachersGrade(row, matchedRoster) || isSame(columns.grade, score)
         ? undefined
         : 'grade-kept';
   const feedback = legible(feedbackOf(grade, language));
   const comment = plainText(roster.platform === 'moodle' ? asHtml(feedback) : feedback);
-  const isCommentFree = isFree(columns.feedback, comment);
+  const isCommentFree = isFree(row, columns.feedback, matchedRoster) || isSame(columns.feedback, comment);
   const cells = {
     ...(obstacle === undefined && score !== undefined && { score }),
     ...(isCommentFree && { comment }),
@@ -85,6 +78,25 @@ export function entryFor(
       .filter((cell) => cell !== '')
       .map(fingerprint),
   };
+}
+
+/** Whether the row's grade is one that a grading may not replace. */
+export function holdsTeachersGrade(row: Row, matchedRoster: MatchedRoster): boolean {
+  return matchedRoster.replaceGrades !== true && !isFree(row, matchedRoster.columns.grade, matchedRoster);
+}
+
+function isFree(row: Row, column: number, matchedRoster: MatchedRoster): boolean {
+  const cell = row[column]?.trim() ?? '';
+  return /^-?$/.test(cell) || (matchedRoster.entered ?? []).includes(fingerprintOf(row, cell, matchedRoster));
+}
+
+function fingerprintOf(row: Row, cell: string, { roster, columns }: MatchedRoster): string {
+  // Moodle's second column may be the status, which an import changes.
+  const student = row.slice(0, roster.platform === 'moodle' || columns.grade === 1 ? 1 : 2);
+  return createHash('sha256')
+    .update(JSON.stringify([student, numberIn(cell) ?? cell.trim()]))
+    .digest('hex')
+    .slice(0, 16);
 }
 
 /** The score on the roster's scale, if that is known. */

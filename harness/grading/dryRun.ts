@@ -1,0 +1,171 @@
+/**
+ * Says what a grading would do, by taking its steps up to the first trial. Runs no student's code, and leaves the
+ * output folder as it is.
+ */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { orElse } from '../base/orElse.ts';
+import { messageOf, UsageError } from '../contract/exit.ts';
+import { textIn, type Reconciliation } from '../contract/grading.ts';
+import { holdsTeachersGrade } from './exports/entries.ts';
+import { rosterAccount, studentsOf } from './exports/gradeFolder.ts';
+import { labelOf } from './exports/roster.ts';
+import { estimateFor, prepareClass, setUp, surveyClass, type GradeOptions, type Survey } from './grade.ts';
+import { planOrSettle } from './gradeSubmission.ts';
+import { defaultJobs } from './jobs.ts';
+import { reconcile } from './scoring/reconcile.ts';
+import type { GradableSubmission } from './submissions/assignRubrics.ts';
+import type { SubmissionSource } from './submissions/discover.ts';
+import { missingPackages, type MissingPackage } from './submissions/missingPackages.ts';
+import { programOf } from './submissions/program.ts';
+import { rulesFor } from './trials/plan.ts';
+import type { TrialOptions } from './trials/trialOptions.ts';
+
+/** What `grade --dry-run --json` prints. */
+export interface DryRun {
+  readonly dryRun: true;
+  readonly submissions: readonly SubmissionPreview[];
+  /** As the grading would end, except that no grade is entered. */
+  readonly reconciliation: Reconciliation | undefined;
+  /** The matched students whose cell holds a grade of the teacher's, which would be kept. */
+  readonly alreadyGraded: readonly string[];
+  readonly jobs: number;
+  /** Wall time, if no trial can be reused from the journal. */
+  readonly estimatedSeconds: number;
+}
+
+export interface SubmissionPreview {
+  readonly name: string;
+  /** The folder, archive or loose files that it is made of. */
+  readonly files: readonly string[];
+  /** Empty if it matches nobody, or if neither a roster nor its platform says whose it is. */
+  readonly students: readonly string[];
+  /** The folders of its programs, relative to the submission. */
+  readonly programs: readonly string[];
+  readonly max: number;
+  /** The items whose result is certain without a trial, grouped by its reason. */
+  readonly problems: readonly Obstacle[];
+  readonly missingPackages: readonly MissingPackage[];
+}
+
+export interface Obstacle {
+  /** Whether the items would be withheld. Otherwise they would earn nothing. */
+  readonly isWithheld: boolean;
+  readonly why: string;
+  readonly items: readonly string[];
+}
+
+/** Throws UsageError where the grading would. */
+export async function dryRun(options: GradeOptions): Promise<DryRun> {
+  const { only, shard, jobs = defaultJobs(), language = 'en' } = options;
+  const { rubric, sandbox } = setUp(options);
+  const out = resolve(options.out ?? 'grades');
+  const scratch = scratchNear(out);
+  try {
+    const survey = await surveyClass({ out, scratch }, rubric, options);
+    const { pending } = await prepareClass(survey, scratch, rubric, sandbox.options, options);
+    const { found, selected, stored, roster } = survey;
+    const keepsOthers = only !== undefined;
+    const kept = keepsOthers ? (stored?.submissions ?? []) : [];
+    const { reconciliation } = reconcile({
+      found,
+      selected,
+      graded: [...kept, ...selected],
+      stored,
+      shard,
+      keepsOthers,
+    });
+    return {
+      dryRun: true,
+      submissions: pending.map((one) => previewOf(one, survey, sandbox.options, language)),
+      reconciliation: reconciliation && {
+        ...reconciliation,
+        ...(roster && { roster: rosterAccount(roster) }),
+      },
+      alreadyGraded: alreadyGraded(survey),
+      jobs,
+      estimatedSeconds: Math.round(estimateFor(pending, jobs)),
+    };
+  } finally {
+    rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
+
+/**
+ * A new hidden folder in `out`, or in the nearest folder above it that exists. Programs that are unpacked there have
+ * the same disk and the same `node_modules` above them as in a grading.
+ */
+function scratchNear(out: string): string {
+  let parent = out;
+  while (!existsSync(parent)) parent = dirname(parent);
+  try {
+    return mkdtempSync(join(parent, '.ordeal-dry-run-'));
+  } catch (error) {
+    throw new UsageError(`cannot write to ${parent}: ${messageOf(error)}. Choose another folder with --out`);
+  }
+}
+
+function previewOf(
+  submission: GradableSubmission,
+  { selected, roster }: Survey,
+  isolation: TrialOptions,
+  language: string,
+): SubmissionPreview {
+  const { name, folder, rubric, teacher, problem, withheld } = submission;
+  const source = selected.find((one) => one.name === name)!;
+  // A submission that was rejected is not read any further.
+  const items = (problem ?? withheld) === undefined ? rubric.items : [];
+  const programs = [...new Map(items.map((item) => [item.program, item])).values()].flatMap((item) => {
+    const program = orElse(() => programOf(folder, rubric, item, teacher?.folder), undefined);
+    return program === undefined
+      ? []
+      : [{ ...program, manifest: { ...program.manifest, ...rulesFor(rubric, item) } }];
+  });
+  return {
+    name,
+    files: filesOf(source),
+    students: studentsOf(source, roster),
+    programs: programs.map((program) => relative(folder, program.folder) || '.'),
+    max: rubric.items.reduce((sum, { points }) => sum + 100 * points, 0) / 100,
+    problems: obstaclesOf(submission, isolation, language),
+    missingPackages: programs.flatMap((program) => missingPackages(program.folder, program.manifest)),
+  };
+}
+
+/** An archive in a student's own folder is named with that folder. */
+function filesOf({ name, path, isArchive, parts }: SubmissionSource): readonly string[] {
+  const folder = basename(dirname(path));
+  if (isArchive)
+    return [
+      name.startsWith(folder) && !basename(path).startsWith(name)
+        ? join(folder, basename(path))
+        : basename(path),
+    ];
+  if (parts === undefined || existsSync(path)) return [basename(path)];
+  return [...new Set(parts.map((part) => basename(part.path)))];
+}
+
+function obstaclesOf(
+  submission: GradableSubmission,
+  isolation: TrialOptions,
+  language: string,
+): readonly Obstacle[] {
+  const byReason = new Map<string, Obstacle>();
+  for (const item of submission.rubric.items) {
+    const settled = planOrSettle(submission, item, isolation);
+    if (!('status' in settled)) continue;
+    const why = textIn(settled.why ?? '', language);
+    const items = [...(byReason.get(why)?.items ?? []), item.id];
+    byReason.set(why, { isWithheld: settled.status === 'withheld', why, items });
+  }
+  return [...byReason.values()];
+}
+
+function alreadyGraded({ roster: matchedRoster, stored }: Survey): readonly string[] {
+  if (matchedRoster === undefined) return [];
+  const { roster, matched } = matchedRoster;
+  return roster.rows
+    .filter((row) => matched.submissionsOf.has(row))
+    .filter((row) => holdsTeachersGrade(row, { ...matchedRoster, entered: stored?.entered }))
+    .map((row) => labelOf(roster, row));
+}
