@@ -46,6 +46,8 @@ export interface RaftReading {
   readonly raft: RaftState;
   /** The log started with a placeholder, which `raft` omits and `commit` may or may not count. */
   readonly hasPlaceholder?: boolean;
+  /** The program's own index for the first entry of `raft.log`, if `raft.logFrom` differs from it. */
+  readonly givenFrom?: number;
   /** The fields that were left out because they are malformed, one clause each. */
   readonly problems?: readonly string[];
 }

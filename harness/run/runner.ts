@@ -148,6 +148,7 @@ export class Runner implements Run {
   private recordOperation(op: Op): void {
     this.port.record(op);
     this.history.push(op);
+    this.states?.onOperation(op, this.port.nowNs);
     if (this.director === undefined) this.faults.observe(op);
     else this.director.handle(op);
   }

@@ -30,8 +30,8 @@ const english: Readonly<Record<string, Advice>> = {
     'Commit only what a majority has stored. A follower commits no further than the last entry that its leader has matched.',
   ],
   'monotonic-commit': [
-    "A node's commit index never decreases while it runs.",
-    'Raise the commit index only. A late message may carry a lower one.',
+    'A node has every entry that it has committed.',
+    'A follower commits no further than the last entry that its leader has matched, and truncates its log only at a conflict.',
   ],
   'durable-log': [
     'A node never loses a committed entry, nor a stored one by restarting.',
@@ -65,8 +65,8 @@ const spanish: Readonly<Record<string, Advice>> = {
     'Confirma solo lo que una mayoría ha guardado. Un seguidor no confirma más allá de la última entrada que coincide con su líder.',
   ],
   'monotonic-commit': [
-    'El índice de confirmación de un nodo nunca disminuye mientras se ejecuta.',
-    'Solo aumenta el índice de confirmación. Un mensaje tardío puede traer uno menor.',
+    'Un nodo tiene todas las entradas que ha confirmado.',
+    'Un seguidor no confirma más allá de la última entrada que coincide con su líder, y trunca su registro solo ante un conflicto.',
   ],
   'durable-log': [
     'Un nodo nunca pierde una entrada confirmada, ni una guardada al reiniciarse.',

@@ -1,5 +1,5 @@
 /**
- * Raft's invariants on terms, votes, leaders and the commit index, as far as samples prove them.
+ * Raft's invariants on terms, votes and leaders, as far as samples prove them.
  *
  * Correct programs change `votedFor` within a term: some clear it once there is a leader, and some set it to the leader.
  * So a second vote counts only if both went to candidates, and the second of them had not won. Programs name nodes in
@@ -32,10 +32,8 @@ export class ElectionCheck implements Check {
   private readonly names = new Map<NodeId, Set<string>>();
   private readonly lastWithTerm = new Map<NodeId, Fact>();
   private readonly lastWithVote = new Map<NodeId, Fact>();
-  private readonly highestCommit = new Map<NodeId, Fact>();
 
   add(fact: Fact, stored: Fact | undefined): void {
-    this.checkCommit(fact);
     const { term, role, vote } = fact;
     if (term === undefined) return;
     const election: Election = this.elections.get(term) ?? { candidates: new Map(), votes: new Map() };
@@ -50,21 +48,6 @@ export class ElectionCheck implements Check {
     for (const election of this.elections.values())
       for (const votes of election.votes.values()) this.checkVotes(votes, election, second);
     return [...this.found.all, ...second.all, ...(this.clearsVotes ? [] : this.forgotten.all)];
-  }
-
-  private checkCommit(fact: Fact): void {
-    const { node, life, commit } = fact;
-    if (commit === undefined) return;
-    this.checked.add('monotonic-commit');
-    const before = this.highestCommit.get(node);
-    const highest = before?.life === life ? before.commit?.min : undefined;
-    if (highest === undefined || commit.min >= highest) this.highestCommit.set(node, fact);
-    else if (commit.max < highest)
-      this.found.add(
-        'monotonic-commit',
-        [fact],
-        `the commit index of ${node} went back from ${highest} to ${commit.max}`,
-      );
   }
 
   private checkTerm(fact: Fact, term: number, stored: Fact | undefined): void {
@@ -112,9 +95,10 @@ export class ElectionCheck implements Check {
     if (vote === null) return;
     const votes = election.votes.get(node) ?? [];
     if (votes.length < votesMax && votes.at(-1)?.vote !== vote) election.votes.set(node, [...votes, fact]);
-    if (role === 'candidate') election.candidates.set(node, fact);
+    // A leader that has stepped down may call itself a candidate during a pre-vote.
+    if (role === 'candidate' && election.leader?.node !== node) election.candidates.set(node, fact);
     // A later vote in the term may be the second one.
-    if (before?.term !== term && (role === 'candidate' || (role === 'leader' && isVote(vote))))
+    if (before?.term !== term && (role === 'candidate' || role === 'leader'))
       this.names.set(node, (this.names.get(node) ?? new Set<string>()).add(vote));
   }
 
@@ -147,7 +131,6 @@ export class ElectionCheck implements Check {
   }
 }
 
-/** 0 is a node in some programs, and nobody in others. */
 function isVote(vote: Fact['vote']): boolean {
-  return typeof vote === 'string' && vote !== '0';
+  return typeof vote === 'string';
 }

@@ -3,20 +3,13 @@
  *
  * - A route without a lock may return fields from before and after an update. Unless the runtime rules that out, a fact
  *   is what two samples, some time apart, agree on.
+ * - A commit index may decrease, but what a node has once considered committed stays so.
  * - A node may show a change before it has stored it. Only what it has shown for a while must survive a restart.
  */
 import type { NodeId } from '../../base/ids.ts';
-import type { RaftReading } from '../../contract/state.ts';
 import type { RaftState } from '../../contract/trace.ts';
-import { Terms } from './terms.ts';
-
-export interface RaftSample extends RaftReading {
-  readonly node: NodeId;
-  readonly life: number;
-  readonly askedNs: number;
-  readonly timeNs: number;
-  readonly isAtomic: boolean;
-}
+import type { Read } from './readings.ts';
+import type { Terms } from './terms.ts';
 
 export interface Fact {
   readonly node: NodeId;
@@ -28,8 +21,6 @@ export interface Fact {
   /** These two are known only with the term. */
   readonly role: RaftState['role'];
   readonly vote: string | null | undefined;
-  /** Bounds on the commit index, as the node counts it. */
-  readonly commit: { readonly min: number; readonly max: number } | undefined;
   readonly log: LogFact | undefined;
 }
 
@@ -38,7 +29,7 @@ export interface LogFact {
   readonly terms: Terms;
   /** It had none after this index. */
   readonly end: number;
-  /** It considered at least this many entries committed. */
+  /** It has considered at least this many entries committed since it started. */
   readonly committed: number;
 }
 
@@ -50,8 +41,10 @@ const settleNs = { atomic: 300e6, torn: 1000e6 };
 export class NodeFacts {
   /** The latest fact of the previous lives that the node must have stored. */
   stored: Fact | undefined;
+  commitWentBack = false;
+  private committed = 0;
   private life: number | undefined;
-  private previous: RaftSample | undefined;
+  private previous: Read | undefined;
   /** Until then, the node's role may be left over from its previous term. */
   private doubtUntilNs = -Infinity;
   /** Facts of this life by the time for which the node had been watched. The first may have settled. */
@@ -59,7 +52,7 @@ export class NodeFacts {
   private settled: Fact | undefined;
 
   /** Undefined if the sample proves nothing yet. */
-  add(sample: RaftSample): Fact | undefined {
+  add(sample: Read): Fact | undefined {
     if (sample.life !== this.life) this.restart(sample.life);
     const { previous } = this;
     if (!sample.isAtomic && previous !== undefined && sample.askedNs - previous.timeNs < apartNs)
@@ -68,16 +61,24 @@ export class NodeFacts {
     const partner = sample.isAtomic ? sample : previous;
     if (partner === undefined) return undefined;
     // A program that awaits its disk between adopting a term and stepping down is briefly a leader of that term.
-    if (previous?.raft.role === 'leader' && previous.raft.term !== sample.raft.term)
+    if (previous?.role === 'leader' && previous.term !== sample.term)
       this.doubtUntilNs = sample.timeNs + settleNs.atomic;
-    if (sample.raft.role !== 'leader') this.doubtUntilNs = -Infinity;
-    const agreed = factOf(partner, sample);
+    if (sample.role !== 'leader') this.doubtUntilNs = -Infinity;
+    this.noteCommit(partner.commit, sample.commit);
+    const agreed = factOf(partner, sample, this.committed);
     const fact = sample.timeNs < this.doubtUntilNs ? { ...agreed, role: undefined } : agreed;
     this.settle(fact, sample.isAtomic ? settleNs.atomic : settleNs.torn);
     return fact;
   }
 
+  private noteCommit(one: number | undefined, other: number | undefined): void {
+    if (one === undefined || other === undefined) return;
+    this.commitWentBack ||= Math.max(one, other) < this.committed;
+    this.committed = Math.max(this.committed, Math.min(one, other));
+  }
+
   private restart(life: number): void {
+    this.committed = 0;
     this.life = life;
     this.stored = this.settled ?? this.stored;
     this.previous = this.settled = undefined;
@@ -94,37 +95,25 @@ export class NodeFacts {
   }
 }
 
-function factOf(first: RaftSample, second: RaftSample): Fact {
-  const [a, b] = [first.raft, second.raft];
-  const term = a.term === b.term ? b.term : undefined;
+function factOf(first: Read, second: Read, committed: number): Fact {
+  const term = first.term === second.term ? second.term : undefined;
   const agreed = <T>(one: T, other: T): T | undefined =>
     term !== undefined && one === other ? one : undefined;
-  const vote = agreed(a.votedFor, b.votedFor);
-  const [one, other] = [logOf(first), first === second ? undefined : logOf(second)];
   return {
-    ...{ node: second.node, life: second.life, fromNs: first.askedNs, timeNs: second.timeNs, term },
-    role: agreed(a.role, b.role),
-    vote: typeof vote === 'number' ? String(vote) : vote,
-    commit:
-      a.commit === undefined || b.commit === undefined
-        ? undefined
-        : { min: Math.min(a.commit, b.commit), max: Math.max(a.commit, b.commit) },
-    log: first === second ? one : one && other && commonLog(one, other),
+    node: second.node,
+    life: second.life,
+    fromNs: first.askedNs,
+    timeNs: second.timeNs,
+    term,
+    role: agreed(first.role, second.role),
+    vote: agreed(first.vote, second.vote),
+    log: logOf(first, second, committed),
   };
 }
 
 /** Without the commit index, a log that has been compacted cannot be told from one that has lost entries. */
-function logOf({ raft: { log, logFrom = 1, commit }, hasPlaceholder }: RaftSample): LogFact | undefined {
-  if (log === undefined || commit === undefined) return undefined;
-  const terms = Terms.of(log, logFrom);
-  // A commit index that counts from 0 is an underestimate, which is safe. One that counts a placeholder is not.
-  return { terms, end: terms.last, committed: Math.max(0, commit - (hasPlaceholder === true ? 1 : 0)) };
-}
-
-function commonLog(one: LogFact, other: LogFact): LogFact {
-  return {
-    terms: one.terms.common(other.terms),
-    end: Math.max(one.end, other.end),
-    committed: Math.min(one.committed, other.committed),
-  };
+function logOf(first: Read, second: Read, committed: number): LogFact | undefined {
+  const [one, other] = [first, second].map(({ terms, commit }) => (commit === undefined ? undefined : terms));
+  if (one === undefined || other === undefined) return undefined;
+  return { terms: one === other ? one : one.common(other), end: Math.max(one.last, other.last), committed };
 }

@@ -61,7 +61,7 @@ export class LogCheck implements Check {
     this.alignments.set(node, alignment);
     alignment.highestCommitted = Math.max(alignment.highestCommitted, committed);
     if (end < committed) alignment.isShort = true;
-    // `committed` may be one too low.
+    // A leader under load is rarely seen with every entry committed.
     else if (committed > 0 && committed === alignment.highestCommitted && end <= committed + 1)
       Object.assign(alignment, { matchedNs: timeNs, isShort: false });
   }
@@ -72,11 +72,12 @@ export class LogCheck implements Check {
     const { node, life, log } = fact;
     const before = this.latest.get(node);
     this.latest.set(node, fact);
+    this.seen.add('monotonic-commit');
     if (log.end < log.committed)
       this.found.add(
         'monotonic-commit',
         [fact],
-        `${node} has commit index ${fact.commit?.min}, but its log ends at index ${log.end}`,
+        `${node} has committed entry ${log.committed}, but its log ends at index ${log.end}`,
       );
     if (before?.life === life) {
       this.checkAppendOnly(before, fact);
@@ -94,7 +95,12 @@ export class LogCheck implements Check {
     if (this.endsShort) return [];
     const isAligned = ({ node, timeNs }: Fact): boolean =>
       (this.alignments.get(node)?.matchedNs ?? -1) >= timeNs;
-    return [...this.found.all, ...this.incompleteLeaders()].filter(({ facts }) => facts.every(isAligned));
+    return this.suspicions().filter(({ facts }) => facts.every(isAligned));
+  }
+
+  /** The findings, if every index is right. */
+  suspicions(): readonly Finding[] {
+    return [...this.found.all, ...this.incompleteLeaders()];
   }
 
   private checkAppendOnly(before: Logged, fact: Logged): void {

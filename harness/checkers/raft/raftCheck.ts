@@ -1,10 +1,18 @@
-/** Checks Raft's invariants (nodes/raft/invariants.ts) on samples with gaps. It reports only what they prove. */
+/**
+ * Checks Raft's invariants (nodes/raft/invariants.ts) on samples with gaps. It reports only what they prove under every
+ * reading that fits them. Which readings fit is known only at the end, so the samples are kept until then.
+ */
 import type { NodeId } from '../../base/ids.ts';
 import type { InternalFailure } from '../../contract/results.ts';
+import type { RaftReading } from '../../contract/state.ts';
 import { ElectionCheck } from './electionCheck.ts';
-import { NodeFacts, type RaftSample } from './facts.ts';
+import { NodeFacts } from './facts.ts';
 import { invariantNames } from './finding.ts';
 import { LogCheck } from './logCheck.ts';
+import { read, readingsOf, type Reading, type Shown } from './readings.ts';
+import { Terms } from './terms.ts';
+
+export type RaftSample = RaftReading & Pick<Shown, 'node' | 'life' | 'askedNs' | 'timeNs' | 'isAtomic'>;
 
 export interface RaftVerdict {
   /** The earliest violation. */
@@ -12,45 +20,95 @@ export interface RaftVerdict {
   readonly invariants: readonly string[];
   /** Logs were not checked, because one ended before its commit index. */
   readonly mayBeCompacted: boolean;
+  /** A commit index decreased without a restart. Raft's formal specification allows that. */
+  readonly commitWentBack: boolean;
+  /** The reading in whose numbers `failure` is explained. */
+  readonly reading: Reading;
+}
+
+/** What the samples prove under one reading. */
+interface Outcome extends Omit<RaftVerdict, 'failure'> {
+  /** In order of time. */
+  readonly failures: readonly InternalFailure[];
+  /** The invariants that are broken if the reading is right, even where no commit index confirms it. */
+  readonly broken: ReadonlySet<string>;
 }
 
 export class RaftCheck {
-  private readonly nodes = new Map<NodeId, NodeFacts>();
-  private readonly elections = new ElectionCheck();
-  private readonly logs = new LogCheck();
-  private isStopped = false;
+  private readonly samples: Shown[] = [];
+  /** How many samples came before `stop`. */
+  private checkable = Infinity;
   /** No sample had the fields for any invariant. */
   hasNoFields = true;
 
-  add(sample: RaftSample): void {
-    const { role, term, commit } = sample.raft;
-    if (commit !== undefined || (role !== undefined && term !== undefined)) this.hasNoFields = false;
-    const facts = this.nodes.get(sample.node) ?? new NodeFacts();
-    this.nodes.set(sample.node, facts);
-    const fact = facts.add(sample);
-    if (fact === undefined) return;
-    this.logs.align(fact);
-    if (this.isStopped) return;
-    this.elections.add(fact, facts.stored);
-    this.logs.add(fact, facts.stored);
+  add({ raft, hasPlaceholder = false, givenFrom, node, life, askedNs, timeNs, isAtomic }: RaftSample): void {
+    const { role, term, votedFor, commit, log, logFrom } = raft;
+    if ((commit !== undefined && log !== undefined) || (role !== undefined && term !== undefined))
+      this.hasNoFields = false;
+    this.samples.push({
+      node,
+      life,
+      askedNs,
+      timeNs,
+      isAtomic,
+      role,
+      term,
+      votedFor,
+      commit,
+      terms: log && Terms.of(log, 1),
+      logFrom: givenFrom ?? logFrom,
+      hasPlaceholder,
+    });
   }
 
   /** A node may lose what it has stored, and then even a correct Raft can break any invariant. */
   stop(): void {
-    this.isStopped = true;
+    this.checkable = Math.min(this.checkable, this.samples.length);
   }
 
   verdict(): RaftVerdict {
-    const checks = [this.elections, this.logs];
+    const { fitting, possible } = readingsOf(this.samples);
+    const first = this.outcomeUnder(fitting[0]!);
+    if (first.failures.length === 0 && !first.mayBeCompacted) return verdictOf(first, []);
+    const outcomes = [first, ...fitting.slice(1).map((reading) => this.outcomeUnder(reading))];
+    // A reading that leaves a log short of its commit index fits less well than one that does not.
+    const aligned = outcomes.filter(({ mayBeCompacted }) => !mayBeCompacted);
+    const [best, ...others] = aligned.length > 0 ? aligned : outcomes;
+    return verdictOf(best!, [...others, ...possible.map((reading) => this.outcomeUnder(reading))]);
+  }
+
+  private outcomeUnder(reading: Reading): Outcome {
+    const nodes = new Map<NodeId, NodeFacts>();
+    const elections = new ElectionCheck();
+    const logs = new LogCheck();
+    for (const [at, sample] of this.samples.entries()) {
+      const facts = nodes.get(sample.node) ?? new NodeFacts();
+      nodes.set(sample.node, facts);
+      const fact = facts.add(read(sample, reading));
+      if (fact === undefined) continue;
+      logs.align(fact);
+      if (at >= this.checkable) continue;
+      elections.add(fact, facts.stored);
+      logs.add(fact, facts.stored);
+    }
+    const checks = [elections, logs];
     const failures = checks
       .flatMap((check) => check.findings())
       .flatMap(({ kind, facts, explanation }) =>
         facts.slice(-1).map(({ node, timeNs }) => ({ kind, node, timeNs, explanation })),
       );
     return {
-      failure: failures.sort((one, other) => one.timeNs - other.timeNs)[0] ?? null,
+      failures: failures.sort((one, other) => one.timeNs - other.timeNs),
+      broken: new Set([...failures, ...logs.suspicions()].map(({ kind }) => kind)),
       invariants: invariantNames.filter((name) => checks.some(({ checked }) => checked.has(name))),
-      mayBeCompacted: this.logs.endsShort,
+      mayBeCompacted: logs.endsShort,
+      commitWentBack: [...nodes.values()].some(({ commitWentBack }) => commitWentBack),
+      reading,
     };
   }
+}
+
+function verdictOf({ failures, broken: _, ...rest }: Outcome, others: readonly Outcome[]): RaftVerdict {
+  const isProven = ({ kind }: InternalFailure): boolean => others.every(({ broken }) => broken.has(kind));
+  return { ...rest, failure: failures.find(isProven) ?? null };
 }

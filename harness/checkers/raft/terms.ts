@@ -40,6 +40,14 @@ export class Terms {
     return this.runs[low]?.term;
   }
 
+  /** The same terms, renumbered. */
+  startingAt(first: number): Terms {
+    const by = first - this.first;
+    if (by === 0) return this;
+    const runs = this.runs.map((run) => ({ first: run.first + by, last: run.last + by, term: run.term }));
+    return new Terms(first, this.last + by, runs);
+  }
+
   between(from: number, to: number): Terms {
     const [first, last] = [Math.max(this.first, from), Math.min(this.last, to)];
     const runs = this.runs

@@ -28,8 +28,11 @@ effect. \`GET /leader\` is optional and lets tests target the leader with faults
   state:
     '`GET /state` returns any JSON object. Ordeal requests it often, and its report shows how the state of each node changed.',
   raftState: `Return \`${raftState}\`, where \`log\` has the term of each entry from index 1.
+After a snapshot, add \`logFrom\`, the index of the first entry in \`log\`. You may also count entries or nodes from 0, or start \`log\` with a
+placeholder of term 0, as long as you do so throughout.
 Ordeal then finds the leader there, and checks Raft's invariants, such as one leader in each term.`,
-  stateRequired: 'The rubric requires this state: without it, you lose every item that checks it.',
+  stateRequired:
+    'The rubric requires this state: if it is missing or does not follow the node, you lose every item that checks it.',
   faults: `The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
 nodes. A killed node restarts in the same folder, so its files survive.`,
   test: 'Test your node',
@@ -63,8 +66,11 @@ como un solo sistema.`,
   state:
     '`GET /state` devuelve cualquier objeto JSON. Ordeal lo consulta a menudo, y su informe muestra cómo cambió el estado de cada nodo.',
   raftState: `Devuelve \`${raftState}\`, donde \`log\` tiene el término de cada entrada desde el índice 1.
+Tras una instantánea, añade \`logFrom\`, el índice de la primera entrada de \`log\`. También puedes contar las entradas o los nodos desde 0, o empezar
+\`log\` con una entrada de relleno de término 0, siempre que lo hagas de forma coherente.
 Así Ordeal encuentra al líder y comprueba los invariantes de Raft, como que haya un solo líder por término.`,
-  stateRequired: 'La rúbrica exige este estado: sin él, pierdes todos los criterios que lo comprueban.',
+  stateRequired:
+    'La rúbrica exige este estado: si falta o no refleja el nodo, pierdes todos los criterios que lo comprueban.',
   faults: `Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
 caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus archivos.`,
   test: 'Prueba tu nodo',

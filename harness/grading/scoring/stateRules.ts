@@ -8,8 +8,7 @@ import { rulesFor } from '../trials/plan.ts';
 const neededFields: readonly (readonly [fields: string, InvariantName])[] = [
   ['"role", "term"', 'election-safety'],
   ['"votedFor"', 'one-vote-per-term'],
-  ['"commit"', 'monotonic-commit'],
-  ['"log"', 'log-matching'],
+  ['"commit", "log"', 'log-matching'],
 ];
 
 /**
@@ -67,6 +66,11 @@ function missingState(
   const checked = trials.flatMap(({ invariants = [] }) => invariants);
   const missing = neededFields.filter(([, name]) => !checked.includes(name)).map(([fields]) => fields);
   if (!isRaft || missing.length === 0) return undefined;
+  if (checked.length === 0)
+    return {
+      en: `this item needs the nodes' state, but no invariant could be checked on ${route}. It must have "role", "term", "votedFor", "commit" and "log", show a leader, and raise "commit" when writes are acknowledged`,
+      es: `este criterio necesita el estado de los nodos, pero no se pudo comprobar ningún invariante con ${route}. Debe tener "role", "term", "votedFor", "commit" y "log", mostrar un líder y aumentar "commit" cuando se confirman escrituras`,
+    };
   return {
     en: `this item needs the nodes' state, but ${route} lacks a usable ${missing.join(', ')}`,
     es: `este criterio necesita el estado de los nodos, pero a ${route} le falta un valor utilizable de ${missing.join(', ')}`,

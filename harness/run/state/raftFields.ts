@@ -19,7 +19,7 @@ const expected: Readonly<Record<RaftField, string>> = {
   votedFor: "a node's id or null",
   commit: 'a whole number',
   log: 'a list of terms, or of objects with a "term"',
-  logFrom: 'a positive whole number',
+  logFrom: 'a whole number',
 };
 
 /** `names` maps a field to its path in the state, such as `raft.currentTerm`. */
@@ -35,11 +35,20 @@ export function readRaft(state: Json, names: RaftFieldNames = {}): RaftReading {
     if (given !== undefined && value === undefined) problems.push(`"${name}" is not ${expected[field]}`);
     return value === undefined ? [] : [[field, value] as const];
   });
-  const raft = Object.fromEntries(fields) as RaftState;
-  // Terms start at 1, so such an entry only fills index 0.
-  const { log, logFrom = 1 } = raft;
-  if (log === undefined || logFrom > 1 || (log[0] ?? 1) > 0) return { raft, problems };
-  return { raft: { ...raft, log: log.slice(1) }, hasPlaceholder: true, problems };
+  return { ...fromFirstEntry(Object.fromEntries(fields)), problems };
+}
+
+/** Drops a placeholder, and gives a whole log the index 1. */
+function fromFirstEntry(given: RaftState): RaftReading {
+  const { log, logFrom } = given;
+  // Terms start at 1, so such an entry only fills an index.
+  const hasPlaceholder = log !== undefined && (log[0] ?? 1) <= 0;
+  const reading = hasPlaceholder
+    ? { raft: { ...given, log: log.slice(1) }, hasPlaceholder }
+    : { raft: given };
+  if (logFrom === undefined) return reading;
+  const givenFrom = hasPlaceholder ? logFrom + 1 : logFrom;
+  return { ...reading, raft: { ...reading.raft, logFrom: logFrom <= 1 ? 1 : givenFrom }, givenFrom };
 }
 
 function fieldOf(owner: Json | undefined, name: string): Json | undefined {
@@ -52,7 +61,7 @@ const readers: { readonly [Field in RaftField]: (given: Json) => RaftState[Field
   votedFor: voteOf,
   commit: integerOf,
   log: termsOf,
-  logFrom: (given) => (given === 0 ? 1 : (integerOf(given) ?? 0) > 0 ? integerOf(given) : undefined),
+  logFrom: integerOf,
 };
 
 /** Accepts the names of enum members too, such as `Role.LEADER` and `StateLeader`. */

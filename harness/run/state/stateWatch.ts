@@ -4,10 +4,12 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
+import type { Op } from '../../contract/event.ts';
 import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
 import type { SampledStates, StateFindings, StateSource } from '../../contract/state.ts';
 import type { RaftState } from '../../contract/trace.ts';
-import { RaftCheck } from '../../checkers/raft/raftCheck.ts';
+import { RaftCheck, type RaftVerdict } from '../../checkers/raft/raftCheck.ts';
+import { Progress } from './progress.ts';
 import { StateLog } from './stateLog.ts';
 
 export interface StateWatchOptions {
@@ -26,6 +28,7 @@ export class StateWatch implements SampledStates {
   private readonly onRaft: StateWatchOptions['onRaft'];
   private readonly log = new StateLog();
   private readonly check = new RaftCheck();
+  private readonly progress = new Progress();
   private readonly lives = new Map<NodeId, number>();
   private readonly latest = new Map<NodeId, RaftState>();
   private readonly problems = new Set<string>();
@@ -49,6 +52,7 @@ export class StateWatch implements SampledStates {
     if (reading === undefined) return;
     for (const problem of reading.problems ?? []) this.note(problem);
     this.check.add({ ...sample, ...reading, timeNs });
+    this.progress.onSample(node, reading.raft, sample.askedNs);
     this.latest.set(node, reading.raft);
     this.onRaft(node, reading.raft);
   }
@@ -60,6 +64,10 @@ export class StateWatch implements SampledStates {
     const isFollowed = ({ role, term, commit }: RaftState): boolean =>
       role === 'leader' && term === own.term && commit === own.commit;
     return [...this.latest].find(([, raft]) => isFollowed(raft))?.[0];
+  }
+
+  onOperation(op: Op, nowNs: number): void {
+    this.progress.onOperation(op, nowNs);
   }
 
   onCommand(command: Command): void {
@@ -78,23 +86,28 @@ export class StateWatch implements SampledStates {
 
   findings(): StateFindings {
     const { name, raft } = this.source;
-    const { failure, invariants, mayBeCompacted } = this.check.verdict();
     const problems = [...this.problems];
-    const warnings = problems.map((problem) => `the state from ${name} is unusable in part: ${problem}`);
     if (this.lives.size === 0) {
       const loss = raft === undefined ? '' : ', so no Raft invariant was checked';
       const warning = `${name} returned no state${loss}: ${problems[0] ?? this.failure}`;
-      return { hasState: false, states: [], failure, invariants, warnings: [warning] };
+      return { hasState: false, states: [], failure: null, invariants: [], warnings: [warning] };
     }
-    if (raft !== undefined && this.check.hasNoFields)
-      warnings.push(
-        `no Raft invariant was checked, because ${name} returns neither "role" with "term", nor "commit"`,
-      );
-    if (mayBeCompacted)
-      warnings.push(
-        `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index. After a snapshot, give the index of its first entry as "logFrom"`,
-      );
-    return { hasState: true, states: this.log.states, failure, invariants, warnings };
+    const warnings = problems.map((problem) => `the state from ${name} is unusable in part: ${problem}`);
+    const unchecked = { hasState: true, states: this.log.states, failure: null, invariants: [], warnings };
+    if (raft === undefined) return unchecked;
+    const verdict = this.check.verdict();
+    const { failure, invariants } = verdict;
+    const why = failure === null ? this.whyUnchecked() : undefined;
+    if (why !== undefined)
+      return { ...unchecked, warnings: [...warnings, `no Raft invariant was checked, because ${why}`] };
+    return { ...unchecked, failure, invariants, warnings: [...warnings, ...remarksOn(verdict, name)] };
+  }
+
+  private whyUnchecked(): string | undefined {
+    const { name } = this.source;
+    if (this.check.hasNoFields) return `${name} returns neither "role" with "term", nor "commit" with "log"`;
+    const why = this.progress.whyNoEvidence();
+    return why && `the state from ${name} ${why}`;
   }
 
   private stateIn(outcome: WireOutcome): JsonObject | undefined {
@@ -115,4 +128,24 @@ export class StateWatch implements SampledStates {
   private note(problem: string): void {
     if (this.problems.size < problemsMax) this.problems.add(problem);
   }
+}
+
+function remarksOn(
+  { mayBeCompacted, commitWentBack, failure, reading }: RaftVerdict,
+  name: string,
+): string[] {
+  const remarks: string[] = [];
+  if (mayBeCompacted)
+    remarks.push(
+      `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index. After a snapshot, give the index of its first entry as "logFrom"`,
+    );
+  if (commitWentBack)
+    remarks.push(
+      `a commit index from ${name} decreased without a restart. That is harmless unless an entry is then applied twice`,
+    );
+  if (failure !== null && (reading.commitOffset !== 0 || reading.logOffset !== 0))
+    remarks.push(
+      `${name} numbers entries in its own way. Explanations give the first entry the index 1, adding ${reading.commitOffset} to "commit" and ${reading.logOffset} to "logFrom"`,
+    );
+  return remarks;
 }

@@ -1,13 +1,18 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { NodeFacts } from '../../../../harness/checkers/raft/facts.ts';
+import type { Read } from '../../../../harness/checkers/raft/readings.ts';
 import { Terms } from '../../../../harness/checkers/raft/terms.ts';
 import type { RaftState } from '../../../../harness/contract/trace.ts';
 
 function watched(isAtomic: boolean) {
   const facts = new NodeFacts();
-  const add = (ms: number, raft: RaftState, life = 0) =>
-    facts.add({ node: nodeId(1), life, askedNs: ms * 1e6, timeNs: ms * 1e6, isAtomic, raft });
+  const add = (ms: number, { role, term, votedFor, commit, log }: RaftState, life = 0) => {
+    const when = { node: nodeId(1), life, askedNs: ms * 1e6, timeNs: ms * 1e6, isAtomic };
+    const vote = typeof votedFor === 'number' ? String(votedFor) : votedFor;
+    const sample: Read = { ...when, role, term, vote, commit, terms: log && Terms.of(log, 1) };
+    return facts.add(sample);
+  };
   return { facts, add };
 }
 
@@ -40,11 +45,9 @@ describe('samples that may be torn', () => {
 
   it('give bounds on the log and the commit index, if both have them', () => {
     const state = { commit: 1, log: [1, 1] };
-    const { commit, log } = agreed(state, { commit: 2, log: [1, 2, 2] });
-    assert.deepEqual(commit, { min: 1, max: 2 });
+    const { log } = agreed(state, { commit: 2, log: [1, 2, 2] });
     assert.deepEqual(log, { terms: Terms.of([1], 1), end: 3, committed: 1 });
-    for (const fact of [agreed(state, {}), agreed({}, state)])
-      assert.deepEqual([fact.commit, fact.log], [undefined, undefined]);
+    for (const fact of [agreed(state, {}), agreed({}, state)]) assert.equal(fact.log, undefined);
   });
 });
 

@@ -90,20 +90,7 @@ const cases: readonly (readonly [string, string, readonly Step[], ...(readonly S
   ],
   [
     'monotonic-commit',
-    'the commit index of n1 went back from 3 to 2',
-    [
-      [1, { commit: 3 }],
-      [1, { commit: 2 }],
-    ],
-    [
-      [1, { commit: 3 }],
-      [1, 'restart'],
-      [1, { commit: 0 }],
-    ],
-  ],
-  [
-    'monotonic-commit',
-    'n1 has commit index 3, but its log ends at index 1',
+    'n1 has committed entry 3, but its log ends at index 1',
     [follower(1, 2, logOf(3, 1)), ...healed(2, 1, 1, 1)],
     // A snapshot that was not declared, one that was, and a commit index that counts a placeholder.
     [follower(1, 2, logOf(3, 1)), follower(1, 2, logOf(3, 1, 1, 1)), follower(1, 2, logOf(5, 1, 1, 1))],
@@ -207,7 +194,24 @@ describe('the limits of what samples prove', () => {
 
   /** The samples, and a part of the explanation if they prove a violation. */
   const table: Record<string, readonly [steps: readonly Step[], explanation?: string]> = {
-    'a commit index that rises and falls': [commits(1, 3, 3, 2), 'from 3 to 2'],
+    'a commit index that rises and falls': [commits(1, 3, 3, 2)],
+    'a committed entry that is replaced after the commit index fell': [
+      [
+        follower(1, 1, logOf(2, 1, 1)),
+        follower(1, 2, logOf(0, 1, 1)),
+        follower(1, 2, logOf(0, 1, 2)),
+        ...later,
+      ],
+      'committed an entry of term 1 at index 2',
+    ],
+    'a vote for the leader, which later asks for pre-votes': [
+      [...twoCandidates, leader(2, 2, votes('b')), ...voteThenOther, twoCandidates[1]!],
+    ],
+    'a lost vote for node 0': [
+      [candidate(1, 2, votes(0)), ...held(leader(1, 2, votes(0))), restart(1), follower(1, 2, votes(null))],
+      'forgot it',
+    ],
+    'a vote that is lost and shown as 0': [[...forgets.slice(0, -1), follower(1, 2, votes(0))], 'forgot it'],
     'a term that falls': [[follower(1, 2), follower(1, 1)], 'from term 2 to 1$'],
     'a sample without a term': [[follower(1, 2), [1, { commit: 1 }], follower(1, 2)]],
     'a lost term with a vote': [
@@ -405,9 +409,10 @@ describe('the limits of what samples prove', () => {
       else assert.match(failure?.explanation ?? 'nothing found', new RegExp(explanation));
     });
 
-  it('rejects a torn commit index only if two samples are below two earlier ones', () => {
-    assert.equal(verdictOf(commits(3, 3, 2, 3), false).failure, null);
-    assert.equal(verdictOf(commits(3, 3, 2, 2), false).failure?.kind, 'monotonic-commit');
+  it('remarks on a torn commit index only if two samples are below two earlier ones', () => {
+    assert.equal(verdictOf(commits(3, 3, 2, 3), false).commitWentBack, false);
+    assert.equal(verdictOf(commits(3, 3, 2, 2), false).commitWentBack, true);
+    assert.equal(verdictOf([...commits(3), restart(1), ...commits(0)]).commitWentBack, false);
   });
 
   it('reports the earliest violation, at the sample that completed it', () => {
@@ -429,6 +434,6 @@ describe('the limits of what samples prove', () => {
     assert.deepEqual(checked(...held(roleless)), onLogs);
     assert.deepEqual(checked(...held(roleless), restart(1), roleless), [...onLogs, 'durable-log']);
     assert.deepEqual(checked(...held(follower(1, 1, { votedFor: 2, ...logOf(1, 1) }))), invariantNames);
-    assert.deepEqual(checked([1, logOf(5, 1)]), ['monotonic-commit']);
+    assert.deepEqual(checked([1, logOf(5, 1)]), []);
   });
 });

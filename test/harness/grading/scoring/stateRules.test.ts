@@ -105,6 +105,12 @@ describe('a rubric that requires the state', () => {
       [hidden],
       /^0 failed .* GET \/state returned no JSON/,
     ],
+    [
+      'pays nothing for a state that is no evidence',
+      rubricOf(random),
+      [showing()],
+      /^0 failed .* show a leader/,
+    ],
     ['names missing logs', rubricOf(random), [votes], /^0 failed .* usable "commit", "log"$/],
     ['names missing votes', rubricOf(random), [logs], /^0 failed .* usable "role", "term", "votedFor"$/],
     [

@@ -28,7 +28,7 @@ describe("a field of Raft's state", () => {
         [-1, 1, 2],
       ],
     ],
-    ['logFrom', 1, [0, 1]],
+    ['logFrom', 1, [-1, 0, 1]],
     ['logFrom', 7, [7, '7']],
   ];
   for (const [field, value, spellings] of understood)
@@ -62,7 +62,7 @@ describe("a field of Raft's state", () => {
     ['commit', 'a whole number', [true]],
     ['votedFor', "a node's id or null", [true, {}, 'n'.repeat(101)]],
     ['log', 'a list of terms, or of objects with a "term"', [3, [1, null], [1, { value: 1 }]]],
-    ['logFrom', 'a positive whole number', [-1, 'first']],
+    ['logFrom', 'a whole number', [-2, 'first']],
   ];
   for (const [field, expected, values] of rejected)
     it(`is left out if ${field} is not ${expected}`, () => {
@@ -78,8 +78,8 @@ describe("a field of Raft's state", () => {
     assert.deepEqual(problems, ['it has no field "raft.term"', 'it has no field "constructor"']);
   });
 
-  it('has a placeholder only at the start of a whole log', () => {
-    const states: Json[] = [{ log: [0, 1] }, { log: [] }, { log: [1] }, { log: [0, 1], logFrom: 2 }];
+  it('has a placeholder only at the start of a log', () => {
+    const states: Json[] = [{ log: [0, 1] }, { log: [] }, { log: [1] }, { log: [1, 0] }];
     assert.deepEqual(
       states.map((state) => readRaft(state).hasPlaceholder),
       [true, undefined, undefined, undefined],

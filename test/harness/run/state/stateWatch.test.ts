@@ -26,13 +26,14 @@ function findingsOf(outcomes: readonly WireOutcome[], watch = watchOf()): StateF
 describe('the samples of a declared route', () => {
   const leads = ok({ role: 'leader', term: 1 });
   const nothing = 'GET /state returned no state, so no Raft invariant was checked';
+  const unchecked = 'no Raft invariant was checked, because the state from GET /state';
   const warnings: readonly (readonly [WireOutcome, string])[] = [
     [{ kind: 'answer', status: 404, body: {} }, `${nothing}: a response had status 404`],
     [{ kind: 'timeout' }, `${nothing}: it timed out`],
     [ok([1]), `${nothing}: a response was not a JSON object`],
     [ok({ keys: 1 }), 'no Raft invariant was checked, because GET /state returns neither'],
     [ok({ role: 2, term: 1 }), 'the state from GET /state is unusable in part: "role" is not leader'],
-    [ok({ commit: 9, log: [1] }), 'the invariants on logs were not checked'],
+    [ok({ role: 'follower', term: 0, commit: 0, log: [] }), `${unchecked} never changed`],
   ];
   for (const [outcome, warning] of warnings)
     it(`warn that ${warning}`, () => {
@@ -41,9 +42,56 @@ describe('the samples of a declared route', () => {
       assert.ok(findings.warnings[0]?.startsWith(warning), findings.warnings[0]);
     });
 
+  const led = (commit: number, log: number[], role = 'leader'): Json => ({ role, term: 1, commit, log });
+
+  /** One node's samples. A client's write is acknowledged at each `'write'`. */
+  function after(...steps: readonly Json[]): StateFindings {
+    const watch = watchOf();
+    for (const [at, step] of steps.entries())
+      if (step === 'write')
+        for (const type of ['invoke', 'ok'] as const)
+          watch.onOperation({ index: at, timeNs: at, process: 0, type, f: 'write', value: at }, at);
+      else watch.add({ node: nodeId(1), life: 0, askedNs: at, outcome: ok(step), isAtomic: true }, at);
+    return watch.findings();
+  }
+
+  it('are no evidence without a leader, or if the commit index ignores most writes', () => {
+    const [none, one, two] = [led(0, []), led(1, [1]), led(2, [1, 1])];
+    const table: [StateFindings, string][] = [
+      [after(led(0, [], 'follower'), led(1, [1], 'follower')), 'never showed a leader'],
+      [
+        after(none, 'write', one, 'write', 'write', one),
+        'kept its commit index while writes were acknowledged',
+      ],
+    ];
+    for (const [{ invariants, warnings: given }, why] of table)
+      assert.deepEqual([invariants, given], [[], [`${unchecked} ${why}`]]);
+    for (const { invariants, warnings: given } of [
+      after(none, 'write', 'write', one, 'write', one),
+      after(none, one, 'write', 'write'),
+      after(none, one, 'write', one, 'write', one, two),
+    ])
+      assert.deepEqual([invariants.includes('log-matching'), given], [true, []]);
+  });
+
+  it('warn about a log that ends before its commit index, and about a commit index that falls', () => {
+    assert.match(after(led(8, [1]), led(9, [1])).warnings.join(), /^the invariants on logs were not checked/);
+    const { failure, warnings: given } = after(led(1, [1]), led(0, [1]));
+    assert.equal(failure, null);
+    assert.match(given.join(), /^a commit index from GET \/state decreased/);
+  });
+
+  it('say how entries were renumbered in an explanation', () => {
+    const { failure, warnings: given } = after(led(-1, []), led(0, [1, 1]), led(0, [1]));
+    assert.match(failure?.explanation ?? '', /at index 2$/);
+    assert.match(given.join(), /adding 1 to "commit" and 0 to "logFrom"/);
+  });
+
   it('give no warning for a node that is down or recovering', () => {
     const recovering = { kind: 'answer', status: 503, body: {} } as const;
-    assert.deepEqual(findingsOf([{ kind: 'refused' }, recovering, { kind: 'timeout' }, leads]).warnings, []);
+    const follows = ok({ role: 'follower', term: 2 });
+    const outcomes = [{ kind: 'refused' }, recovering, { kind: 'timeout' }, leads, follows, follows] as const;
+    assert.deepEqual(findingsOf(outcomes).warnings, []);
   });
 
   it('warn about a mapped field that is missing', () => {
@@ -157,11 +205,21 @@ describe('a watch on the state', () => {
       assert.equal(followed(both, both), undefined);
   });
 
-  it('needs a role with a term, or a commit index', () => {
-    const states: Json[] = [{ role: 'leader' }, { term: 1 }, { role: 'leader', term: 1 }, { commit: 1 }];
+  it('needs a role with a term, or a commit index with a log', () => {
+    const states: Json[] = [
+      { role: 'leader' },
+      { term: 1 },
+      { commit: 1 },
+      { role: 'leader', term: 1 },
+      { commit: 1, log: [1] },
+    ];
     assert.deepEqual(
-      states.map((state) => findingsOf([ok(state)]).warnings.length),
-      [1, 1, 0, 0],
+      states.map((state) =>
+        findingsOf([ok(state)])
+          .warnings.join()
+          .includes('returns neither'),
+      ),
+      [true, true, true, false, false],
     );
   });
 
@@ -171,7 +229,8 @@ describe('a watch on the state', () => {
       status: 400 + at,
       body: {},
     }));
-    assert.equal(findingsOf([leads, ...errors]).warnings.length, 8);
+    const { warnings } = findingsOf([leads, ...errors]);
+    assert.equal(warnings.filter((warning) => warning.includes('unusable')).length, 8);
   });
 
   describe('of another protocol', () => {

@@ -45,9 +45,11 @@ describe('a user’s test', () => {
   });
 
   it('checks the results of its state function against Raft’s invariants, if it says that it is a Raft', async () => {
+    let asked = 0;
     const state = (_url: string, { number }: { number: number }): object => ({
       role: 'leader',
       term: number,
+      commit: asked++,
     });
     const split = (): object => ({ role: 'leader', term: 1 });
     const settings = { timeLimit: 1.5, rate: 20 };
