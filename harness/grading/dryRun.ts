@@ -135,12 +135,8 @@ function previewOf(
 /** An archive in a student's own folder is named with that folder. */
 function filesOf({ name, path, isArchive, parts }: SubmissionSource): readonly string[] {
   const folder = basename(dirname(path));
-  if (isArchive)
-    return [
-      name.startsWith(folder) && !basename(path).startsWith(name)
-        ? join(folder, basename(path))
-        : basename(path),
-    ];
+  const isInOwnFolder = isArchive && name.startsWith(folder) && !basename(path).startsWith(name);
+  if (isInOwnFolder) return [join(folder, basename(path))];
   if (parts === undefined || existsSync(path)) return [basename(path)];
   return [...new Set(parts.map((part) => basename(part.path)))];
 }

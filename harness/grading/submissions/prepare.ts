@@ -1,6 +1,6 @@
 /** Prepares a submission for grading: unpacks it, hashes its files and chooses its rubric. */
 import { cpSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { closest } from '../../base/closest.ts';
 import type { NetworkKind } from '../../contract/config.ts';
@@ -14,9 +14,11 @@ import { isMachineError, machineFailed } from '../machineFailure.ts';
 import { defaultRubric } from '../rubrics/select.ts';
 import { programsOf } from '../trials/plan.ts';
 import { namesIn, withoutWrappers } from './folders.ts';
+import type { Layout } from './layout.ts';
 import { linkMisspelledFiles } from './misspelledFiles.ts';
 import { layoutFor, programFiles, programFolder, SeveralPrograms } from './program.ts';
 import { BadArchive, Limits, unpack } from './unpack.ts';
+import { packedCode } from './uploads.ts';
 
 export interface PreparedSubmission {
   readonly name: string;
@@ -86,7 +88,7 @@ async function folderOf(
 ): Promise<string> {
   const layout = layoutFor(rubric);
   const isPlainFolder = !isArchive && parts === undefined;
-  if (isPlainFolder && (await innerArchives(path, layout)).length === 0) return path;
+  if (isPlainFolder && !(await needsUnpacking(path, layout))) return path;
   const parent = join(out, 'submissions', name, 'files');
   const folder = join(parent, name);
   const scratch = join(parent, `${name}.part`);
@@ -99,6 +101,8 @@ async function folderOf(
     if (isArchive) await unpack(path, folder, limits);
     else await assemble(parts ?? partsOf(path), folder, scratch, limits);
     await openInnerArchives(folder, layout, limits);
+    for (const code of await packedCode(folder, layout))
+      await assemble([code], dirname(code.path), scratch, limits);
   } catch (error) {
     // What filled the disk must not stay there, or the rest of the class cannot be graded.
     clear();
@@ -106,6 +110,10 @@ async function folderOf(
   }
   linkMisspelledFiles(folder, rubric === undefined ? [] : programFiles(rubric));
   return folder;
+}
+
+async function needsUnpacking(folder: string, layout: Layout): Promise<boolean> {
+  return (await innerArchives(folder, layout)).length + (await packedCode(folder, layout)).length > 0;
 }
 
 function partsOf(folder: string): readonly Part[] {

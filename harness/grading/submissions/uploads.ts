@@ -2,10 +2,11 @@
  * Finds the program among everything that one student handed in: archives, loose files, or both. If there are several
  * programs, each becomes a submission, because only the teacher can say which one counts.
  */
-import { lstatSync } from 'node:fs';
+import { lstatSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import type { LeftOver, ProgramRules } from '../../contract/grading.ts';
+import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { parseHandwritten } from '../../targets/submission/handwrittenJson.ts';
 import { manifestName, readManifest } from '../../targets/submission/manifestFile.ts';
 import { searchFolder } from '../../targets/submission/programSearch.ts';
@@ -51,6 +52,17 @@ export async function programsInFolder(source: SubmissionSource, layout: Layout)
     };
   });
   return account(submissions, choices, uploads, source.name);
+}
+
+/** The archives beside a submission.json, at any depth in `root`, that hold the code which its commands name. */
+export async function packedCode(root: string, layout: Layout): Promise<readonly Part[]> {
+  const found: Part[] = [];
+  for (const path of searchFolder(root, [manifestName]).programs) {
+    if (!contains(realpathSync(root), realpathSync(path))) continue;
+    const { submissions } = await programsInFolder({ name: '', path, isArchive: false }, layout);
+    found.push(...(submissions[0]?.parts ?? []).filter(({ name }) => name === '.'));
+  }
+  return found;
 }
 
 /** `paths` are the entries of a download that start with `prefix`. */

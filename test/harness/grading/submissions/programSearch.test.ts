@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { textIn, type Rubric } from '../../../../harness/contract/grading.ts';
 import { findSubmissions } from '../../../../harness/grading/submissions/classDownload.ts';
@@ -69,6 +69,21 @@ describe('the program in an upload', () => {
     assert.deepEqual(await inBothForms(deep), ['lab/code/src', 'lab/code/src']);
     const twice = { 'all.zip': await zipOf({ ...report, 'code.zip': code }), 'photos.zip': photos };
     assert.deepEqual(await inBothForms(twice), ['all.zip/code/src', 'all/code/src']);
+  });
+
+  it('gets the code from an archive beside its submission.json', async () => {
+    const files = {
+      'lab/submission.json': programIn('.')['submission.json']!,
+      'lab/code.zip': await zipOf({ 'src/node.py': 'the code' }),
+    };
+    write(join(folder(), 'ana'), files);
+    writeFileSync(join(folder(), 'bo.zip'), await zipOf(files));
+    for (const name of ['ana', 'bo.zip']) {
+      const source = { name, path: join(folder(), name), isArchive: name === 'bo.zip' };
+      const prepared = await prepareSubmission(source, plain, join(folder(), 'out'));
+      assert.equal(readFileSync(join(prepared.folder, 'lab/node.py'), 'utf8'), 'the code');
+    }
+    assert.deepEqual(readdirSync(join(folder(), 'ana/lab')), ['code.zip', 'submission.json']);
   });
 
   it('owns the archives and manifests inside it', async () => {
