@@ -35,6 +35,8 @@ export interface SandboxedProgram {
   /** The writable folders, and additional read-only folders. */
   readonly writable: readonly string[];
   readonly readable: readonly string[];
+  /** The folder that holds its temporary folders from one start to the next. Without it, they are in memory. */
+  readonly temporary?: string;
   /** It gets no network, instead of the caller's. */
   readonly isOffline?: boolean;
 }

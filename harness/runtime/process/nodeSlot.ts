@@ -12,6 +12,7 @@ import type { Damage, PowerLoss } from '../../contract/runtime.ts';
 import { errorLineIn, lastComplaintIn, mentionsError } from '../../text/errorLine.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import type { Disks } from '../power/disks.ts';
+import { removeKept } from '../sandbox/temporaryFolders.ts';
 import { damageJournal, unsyncedBytes } from './damage.ts';
 import { whyClockIgnored } from './faketime.ts';
 import { freePort, releasePort } from './freePort.ts';
@@ -169,6 +170,7 @@ export class NodeSlot {
   async discard(): Promise<void> {
     await this.kill();
     await rm(this.place.dataDirectory, { recursive: true, force: true });
+    removeKept(this.temporary);
   }
 
   /** Kills the node, and leaves it the files that it had at first. */
@@ -230,6 +232,7 @@ export class NodeSlot {
   onClosed(): void {
     this.isClosed = true;
     this.clock.clear(this.group);
+    removeKept(this.temporary);
     // A removed node keeps its port until now, so that a stale request cannot reach a different node.
     if (!this.options.isPortFixed) releasePort(this.place.port);
   }
@@ -237,6 +240,11 @@ export class NodeSlot {
   /** How the last incarnation exited; null while it is running. */
   private exit(): Exit | null {
     return this.exits.get(this.group) ?? null;
+  }
+
+  /** Holds the temporary folders of a sandboxed node. */
+  private get temporary(): string {
+    return join(this.options.folder, 'temporary');
   }
 
   private get stderrTail(): string {
@@ -372,8 +380,10 @@ export class NodeSlot {
     const { sandbox, folder, disks } = this.options;
     const { command, workingDirectory = dataDirectory, reads = [], env = {} } = program;
     const writable = [dataDirectory, workingDirectory];
+    const { temporary } = this;
+    const readable = [folder, ...reads];
     const sandboxPrefix =
-      sandbox?.enter({ command, env, workingDirectory, writable, readable: [folder, ...reads] }) ?? [];
+      sandbox?.enter({ command, env, workingDirectory, writable, readable, temporary }) ?? [];
     return {
       node,
       port,
@@ -384,7 +394,7 @@ export class NodeSlot {
         ...sandboxPrefix,
         ...command,
       ],
-      sandbox: sandbox === undefined ? null : { limits: sandbox.limits, writable },
+      sandbox: sandbox === undefined ? null : { limits: sandbox.limits, writable: [...writable, temporary] },
       env: {
         HOME: dataDirectory,
         ...this.options.env,

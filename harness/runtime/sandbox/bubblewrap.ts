@@ -7,6 +7,7 @@ import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import type { Limits } from '../process/supervisor/limits.ts';
 import type { Sandbox, SandboxedProgram } from '../process/nodeIsolation.ts';
+import { inMemory, keptIn } from './temporaryFolders.ts';
 import { contains, packagesAbove, programFolders, toolFolders, type Machine } from './toolFolders.ts';
 
 /** Generous for one node; meant to stop runaway programs. */
@@ -76,7 +77,7 @@ export function bubblewrapPrefix(
   program: SandboxedProgram,
   { machine, limits, files }: View,
 ): readonly string[] {
-  const { command, workingDirectory, writable, readable, env = {} } = program;
+  const { command, workingDirectory, writable, readable, temporary, env = {} } = program;
   const { memoryMiB, fileMiB } = limits;
   const tools = [...toolFolders(machine), ...programFolders(command[0] ?? '', machine)];
   const packages = [workingDirectory, ...readable].flatMap(packagesAbove);
@@ -84,7 +85,6 @@ export function bubblewrapPrefix(
   const reads = new Set(
     [...tools, ...packages, ...readable].filter((path) => !isAlwaysExposed(path, masked)),
   );
-  const inMemory = (folder: string): string[] => ['--size', bytes(memoryMiB), '--tmpfs', folder];
   return [
     ...firstOomVictim,
     ...['prlimit', `--fsize=${bytes(fileMiB)}`, '--core=0'],
@@ -92,7 +92,8 @@ export function bubblewrapPrefix(
     ...(program.isOffline === true ? ['--unshare-net'] : []),
     ...systemMounts(),
     ...masked.flatMap((folder) => ['--tmpfs', folder]),
-    ...['--proc', '/proc', '--dev', '/dev', ...inMemory('/dev/shm'), ...inMemory('/tmp')],
+    ...['--proc', '/proc', '--dev', '/dev'],
+    ...(temporary === undefined ? inMemory(bytes(memoryMiB)) : keptIn(temporary, [...reads, ...writable])),
     ...files,
     ...[...reads].flatMap(readOnly),
     ...tools.flatMap(secretsIn).flatMap((file) => ['--ro-bind', '/dev/null', file]),
