@@ -1,18 +1,24 @@
-/** Lints and type-checks the simulator's Python guest. A missing tool is skipped, except in CI. */
+/** Lints and type-checks the simulator's Python guest and the catalogue's programs. A missing tool is skipped, except in CI. */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { missingProgram } from './programs.ts';
 
-const checks = {
-  flake8: ['.'],
-  mypy: ['--no-error-summary', '--cache-dir', resolve('node_modules/.cache/mypy'), 'main.py', 'ordeal_guest'],
+/** The modules that mypy checks in each folder. */
+const folders = {
+  'harness/runtime/guest/python': ['main.py', 'ordeal_guest'],
+  'harness/grading/catalogue/programs': ['.'],
 };
 
 for (const tool of ['flake8', 'mypy'] as const) {
   const [missing] = missingProgram(tool);
-  if (missing !== undefined) process.stderr.write(`skipped: needs ${missing}\n`);
-  const options = { cwd: 'harness/runtime/guest/python', stdio: 'inherit' } as const;
-  const hasFailed =
-    missing === undefined ? spawnSync(tool, checks[tool], options).status !== 0 : process.env['CI'];
-  if (hasFailed) process.exitCode = 1;
+  if (missing !== undefined) {
+    process.stderr.write(`skipped: needs ${missing}\n`);
+    if (process.env['CI']) process.exitCode = 1;
+    continue;
+  }
+  for (const [cwd, modules] of Object.entries(folders)) {
+    const cache = resolve('node_modules/.cache/mypy');
+    const args = tool === 'flake8' ? ['.'] : ['--no-error-summary', '--cache-dir', cache, ...modules];
+    if (spawnSync(tool, args, { cwd, stdio: 'inherit' }).status !== 0) process.exitCode = 1;
+  }
 }

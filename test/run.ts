@@ -35,7 +35,7 @@ const slowestShown = 5;
 const kinds = {
   runs: /^test\/(e2e|platforms|readme|recipes|harness\/targets\/submission\/run)/,
   processes:
-    /^test\/(harness\/(bench\/(processes|self)|build|cli|engine|init|playground\/browser|targets|runtime\/(?!sim)|grading\/(handout|simulation|calibration|trials\/(runTrial|sandboxed)))|nodes\/host|reports\/.*(browser|simulatedStory)|submissions)/,
+    /^test\/(harness\/(bench\/(processes|self)|build|cli|engine|init|playground\/browser|targets|runtime\/(?!sim)|grading\/(handout|simulation|calibration|catalogue|trials\/(runTrial|sandboxed)))|nodes\/host|reports\/.*(browser|simulatedStory)|submissions)/,
   heavy: /\.fuzz\.|[bB]ugs\.|\/directed\/|\/bench\/(simulated|staleness)\//,
   light: /./,
 };

@@ -20,6 +20,8 @@ export type GradingProgress =
     }
   | { readonly kind: 'grading'; readonly total: number; readonly seconds: number }
   | { readonly kind: 'calibrating'; readonly runs: number; readonly bugs: number; readonly seconds: number }
+  /** Calibration goes on to grade the catalogue's correct styles. */
+  | { readonly kind: 'styles'; readonly total: number; readonly seconds: number }
   | { readonly kind: 'step'; readonly label: string }
   /** Advances the progress by this many of the estimated seconds. */
   | { readonly kind: 'advance'; readonly seconds: number };

@@ -16,6 +16,7 @@ import { simulationUnits } from './simulation.ts';
 import { galleryUnits } from './gallery.ts';
 import { slurmUnit } from './slurm.ts';
 import { stalenessUnits } from './staleness.ts';
+import { styleUnits } from './styles.ts';
 import { tableUnits } from './tables.ts';
 import type { Unit } from './unit.ts';
 
@@ -132,4 +133,5 @@ export const longUnits: readonly Unit[] = [
   ]),
   harnessBenchmark,
   ...stalenessUnits,
+  ...styleUnits,
 ];

@@ -1,6 +1,7 @@
-/** Formats a calibration as JSON or as Markdown tables: one row per item, and one for the whole rubric. */
+/** Formats a calibration as JSON or as Markdown tables: one row per item, one for the whole rubric, and the styles. */
 import { wilson } from '../../bench/statistics/wilson.ts';
 import type { Calibration } from '../../grading/calibration/calibrate.ts';
+import type { StyleGrade, StyleResults } from '../../grading/calibration/gradeStyles.ts';
 import type { Flaw, ItemStats } from '../../grading/calibration/itemStats.ts';
 
 const flawLabels: Readonly<Record<Flaw, string>> = {
@@ -8,14 +9,16 @@ const flawLabels: Readonly<Record<Flaw, string>> = {
   'catches nothing': 'catches no bugs',
 };
 
-export function calibrationJson({ items, missed }: Calibration): string {
+export function calibrationJson({ items, missed, styles }: Calibration): string {
+  const { falseFailures, runs } = styleRate(styles);
   return `${JSON.stringify({
     items: items.map((item) => ({ ...item, interval: wilson(item.falseFailures, item.runs) })),
     missed: missed.map(({ name, revealedBy }) => ({ name, revealedBy })),
+    styles: { runs, falseFailures, interval: wilson(falseFailures, runs), ...styles },
   })}\n`;
 }
 
-export function calibrationTables({ rubric, model, items, bugs, missed }: Calibration): string {
+export function calibrationTables({ rubric, model, items, bugs, missed, styles }: Calibration): string {
   const isRandom = ({ id }: ItemStats): boolean =>
     rubric.items.some((item) => item.id === id && item.random !== undefined);
   const random = items.filter(isRandom);
@@ -44,8 +47,44 @@ export function calibrationTables({ rubric, model, items, bugs, missed }: Calibr
       ({ name, revealedBy }, at) =>
         `${at === 0 ? '\n' : ''}No rubric item catches the bug ${name}. With this bug, ${revealedBy}.`,
     ),
+    ...styleLines(styles),
     '',
   ].join('\n');
+}
+
+/** A style with withheld items and no lost points counts neither way. */
+function styleRate({ graded }: StyleResults): { readonly falseFailures: number; readonly runs: number } {
+  const falseFailures = graded.filter(({ lost }) => lost.length > 0).length;
+  return { falseFailures, runs: falseFailures + graded.filter(keepsEveryPoint).length };
+}
+
+function keepsEveryPoint({ lost, withheld }: StyleGrade): boolean {
+  return lost.length === 0 && withheld.length === 0;
+}
+
+function styleLines(styles: StyleResults): readonly string[] {
+  const { graded, leftOut, untested } = styles;
+  const { falseFailures, runs } = styleRate(styles);
+  const rows = graded.filter((style) => !keepsEveryPoint(style)).map(styleRow);
+  const header = [
+    '| correct style | the program | lost items | withheld items | report |',
+    '|---|---|---|---|---|',
+  ];
+  const paragraphs = [
+    runs === 0 ? [] : [`Correct styles that lose points: ${shareOf(falseFailures, runs)}`],
+    rows.length === 0 ? [] : [...header, ...rows],
+    leftOut.map(({ name, why }) => `The style ${name} was not graded: ${why}.`),
+    untested.map(({ item, test, why }) => {
+      const part = test === undefined ? `the item ${item}` : `the test ${test} of the item ${item}`;
+      return `No style was graded on ${part}: it ${why}.`;
+    }),
+  ];
+  return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+}
+
+function styleRow({ name, description, lost, withheld, report }: StyleGrade): string {
+  const items = lost.map(({ id, status }) => `${id} (${status})`).join(', ');
+  return `| ${name} | ${description} | ${items} | ${withheld.join(', ')} | ${report} |`;
 }
 
 /** A rate with its 95 % Wilson interval. */

@@ -141,6 +141,11 @@ function calibrateCommand(): Command {
     )
     .option('--reference <dir>', 'use this submission as the correct program')
     .option('--runs <n>', 'runs of the correct program', wholeNumber(1, 1000), 10)
+    .option(
+      '--styles <n|names>',
+      'how many correct programs in other styles to grade, or their comma-separated names (default: all)',
+      (text) => (/^\d+$/.test(text) ? Number(text) : text.split(',').map((name) => name.trim())),
+    )
     .addOption(jobsOption('runs in parallel'))
     .option('--out <dir>', 'output folder; an interrupted calibration resumes from it', 'grades/calibration')
     .option('--json', 'print the results as JSON')

@@ -13,8 +13,10 @@ export async function withProgress<Result>(
 ): Promise<void> {
   let bar: WorkProgress | undefined;
   const onProgress = (event: GradingProgress): void => {
+    const startsWork = event.kind === 'grading' || event.kind === 'calibrating' || event.kind === 'styles';
+    if (startsWork) bar?.stop();
     printNotice(event);
-    if (event.kind === 'grading' || event.kind === 'calibrating') bar = new WorkProgress(event.seconds);
+    if (startsWork) bar = new WorkProgress(event.seconds);
     if (event.kind === 'step') bar?.start(truncated(event.label, Infinity));
     if (event.kind === 'advance') bar?.end(event.seconds);
   };
@@ -61,6 +63,8 @@ export function noticeOf(event: GradingProgress): readonly string[] {
       return [
         `Calibrating with ${plural(event.runs, 'correct run')} and ${plural(event.bugs, 'bug')}, at most ${formatSeconds(event.seconds)}`,
       ];
+    case 'styles':
+      return [`Grading ${plural(event.total, 'correct style')}, about ${formatSeconds(event.seconds)}`];
     case 'step':
     case 'advance':
       return [];

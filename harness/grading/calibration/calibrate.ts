@@ -1,4 +1,4 @@
-/** Measures a rubric against known programs: how often it fails a correct one, and which planted bugs it catches. */
+/** Measures a rubric against known programs: how often it fails correct ones, and which planted bugs it catches. */
 import { dirname, join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import type { BugSpec } from '../../contract/system.ts';
@@ -8,6 +8,7 @@ import { UsageError } from '../../contract/exit.ts';
 import type { ItemGrade, Rubric } from '../../contract/grading.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
 import { defaultJobs, runJobs, simulationWorkers, type JobOptions } from '../jobs.ts';
+import { standardAssignment } from '../rubrics/adapt.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { estimatedWallSeconds } from '../rubrics/budget.ts';
 import { loadRubric } from '../rubrics/select.ts';
@@ -17,6 +18,7 @@ import { Journal } from '../trials/journal.ts';
 import { rulesFor, trialsOf } from '../trials/plan.ts';
 import { runItems } from '../trials/runItems.ts';
 import { flagsOf } from '../trials/trialOptions.ts';
+import { gradeStyles, selectStyles, type StyleChoice, type StyleResults } from './gradeStyles.ts';
 import { itemStats, type ItemStats } from './itemStats.ts';
 import { knownPrograms } from './knownPrograms.ts';
 
@@ -28,6 +30,8 @@ export interface CalibrateOptions extends JobOptions {
   readonly reference?: string;
   /** Number of runs of the correct program. */
   readonly runs: number;
+  /** Which of the catalogue's correct styles to grade. Default: all. */
+  readonly styles?: StyleChoice;
   readonly out: string;
 }
 
@@ -38,12 +42,14 @@ export interface Calibration {
   readonly bugs: readonly BugSpec[];
   /** The bugs that no item caught. */
   readonly missed: readonly BugSpec[];
+  readonly styles: StyleResults;
 }
 
 /** If `signal` aborts, the result covers only the completed runs. Throws UsageError. */
 export async function calibrate(options: CalibrateOptions): Promise<Calibration> {
   const { runs, jobs = defaultJobs(), signal, onProgress } = options;
   const { rubric, model } = chooseRubric(options);
+  const selected = selectStyles(model.name, options.styles);
   const out = makeGradeFolder(options.out);
   const reference = options.reference === undefined ? undefined : resolve(options.reference);
   const hash = reference === undefined ? '' : hashFolder(reference);
@@ -81,7 +87,10 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
     return itemStats(id, correct, new Map(buggy));
   });
   const missed = bugs.filter(({ name }) => !items.some(({ catches }) => catches.includes(name)));
-  return { rubric, model: model.name, items, bugs, missed };
+  // Without --rubric, the styles are graded as `grade --rubric MODEL` grades a class.
+  const assignment = options.rubric === undefined ? standardAssignment(rubric) : rubric;
+  const styles = await gradeStyles(selected, assignment, join(out, 'styles'), options);
+  return { rubric, model: model.name, items, bugs, missed, styles };
 }
 
 /** If the rubric covers several programs, keeps only the items for the chosen model. */

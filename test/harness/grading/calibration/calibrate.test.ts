@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { calibrationJson, calibrationTables } from '../../../../harness/cli/grade/calibrationTables.ts';
 import { calibrate } from '../../../../harness/grading/calibration/calibrate.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 
 describe('calibrating a rubric file', () => {
   const folder = temporaryFolder();
@@ -11,8 +13,35 @@ describe('calibrating a rubric file', () => {
     const rubric = join(folder(), 'rubric.json');
     const item = { id: 'once', title: 'Once', points: 1, tests: ['counted-twice'] };
     writeFileSync(rubric, JSON.stringify({ title: 'Counter', model: 'crdt', items: [item] }));
-    const { items, bugs } = await calibrate({ rubric, runs: 0, jobs: 2, out: join(folder(), 'out') });
+    const { items, bugs } = await calibrate({
+      rubric,
+      runs: 0,
+      styles: 0,
+      jobs: 2,
+      out: join(folder(), 'out'),
+    });
     assert.deepEqual(items[0]?.catches, ['merge-adds']);
     assert(items[0].tried < bugs.length);
+  });
+
+  it("reports the styles that lose points, although the rubric has the teacher's own command and API", async function () {
+    needs(this, missingProgram('python3'));
+    const rubric = join(folder(), 'impatient.json');
+    const item = { id: 'starts', title: 'Starts', points: 1, tests: ['count-and-read'] };
+    const own = {
+      run: ['./counter', '{port}', '{peers}'],
+      api: { operations: { count: { path: '/total' } } },
+    };
+    const rules = { model: 'crdt', runtime: 'sim', readySeconds: 2, ...own };
+    writeFileSync(rubric, JSON.stringify({ title: 'Counter', ...rules, items: [item] }));
+    const styles = ['operations', 'slow-start'];
+    const result = await calibrate({ rubric, runs: 0, styles, jobs: 1, out: join(folder(), 'styles') });
+
+    const { graded } = result.styles;
+    const lostIds = graded.map(({ lost }) => lost.map(({ id }) => id));
+    assert.deepEqual(lostIds, [[], ['starts']]);
+    assert(existsSync(graded[1]!.report));
+    assert.match(calibrationTables(result), /lose points: 1 of 2 \(9\.5 to 91 %\)[^]*\| slow-start \|/);
+    assert.match(calibrationJson(result), /"styles":\{"runs":2,"falseFailures":1,/);
   });
 });

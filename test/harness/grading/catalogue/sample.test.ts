@@ -1,0 +1,41 @@
+/** A seeded sample of the catalogue's rule, in virtual time. ORDEAL_STYLE_SEED draws another. */
+import assert from 'node:assert/strict';
+import { createPrng } from '../../../../harness/base/prng.ts';
+import { whyNotGradable } from '../../../../harness/grading/calibration/gradeStyles.ts';
+import { families } from '../../../../harness/grading/catalogue/index.ts';
+import { variantName, writeVariant, type Variant } from '../../../../harness/grading/catalogue/variant.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { needs } from '../../../programs.ts';
+import { deductions, harmfulIn, isCaught, rubricOf } from './rule.ts';
+
+const seed = process.env['ORDEAL_STYLE_SEED'] ?? '1';
+const pairsPerModel = 1;
+
+describe('a sample of styles against mistakes', () => {
+  const folder = temporaryFolder();
+
+  function needsMachineFor(context: Mocha.Context, variant: Variant): void {
+    const why = whyNotGradable(variant, writeVariant(variant, folder()));
+    needs(context, why === undefined ? [] : [why]);
+  }
+
+  for (const family of families) {
+    const prng = createPrng(`styles/${seed}/${family.model}`);
+    for (const style of prng.shuffle(family.styles).slice(0, pairsPerModel)) {
+      const correct = { family, style, hasState: prng.chance(0.5) };
+      const mistake = prng.pick(harmfulIn(family, style).filter(({ test }) => test !== undefined));
+      const mistaken = { ...correct, mistake };
+      const test = mistake.test!;
+
+      it(`${family.model}: ${style.name} passes ${test}`, async function () {
+        needsMachineFor(this, correct);
+        assert.deepEqual(await deductions(correct, rubricOf(family, 'sim', [test])), []);
+      });
+
+      it(`${family.model}: ${variantName(mistaken)} is caught`, async function () {
+        needsMachineFor(this, mistaken);
+        assert.equal(await isCaught(mistaken, 'sim'), true);
+      });
+    }
+  }
+});

@@ -1,0 +1,97 @@
+/** The catalogue's rule, for every style, in both runtimes, with and without a state route. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Runtime } from '../../harness/contract/grading.ts';
+import { whyNotGradable } from '../../harness/grading/calibration/gradeStyles.ts';
+import { families } from '../../harness/grading/catalogue/index.ts';
+import { variantName, writeVariant, type Variant } from '../../harness/grading/catalogue/variant.ts';
+import { deductions, harmfulIn, isCaught, isHidden, rubricOf } from '../harness/grading/catalogue/rule.ts';
+import type { Unit } from './unit.ts';
+
+const runtimes: readonly Runtime[] = ['sim', 'process'];
+/** Rough durations of one directed test, and of a whole grading. */
+const testSeconds = { sim: 3, process: 7 };
+const gradingSeconds = { sim: 50, process: 150 };
+
+function unitOf(claim: string, variant: Variant, runtime: Runtime): Pick<Unit, 'name' | 'lacking'> {
+  const route = variant.hasState === true ? 'with state' : 'without state';
+  return {
+    name: `styles: ${variant.family.model} ${variantName(variant)} ${claim} (${runtime}, ${route})`,
+    lacking: () => lackingFor(variant),
+  };
+}
+
+function lackingFor(variant: Variant): readonly string[] {
+  const parent = mkdtempSync(join(tmpdir(), 'ordeal-long-'));
+  try {
+    const why = whyNotGradable(variant, writeVariant(variant, parent));
+    return why === undefined ? [] : [why];
+  } finally {
+    rmSync(parent, { recursive: true, force: true });
+  }
+}
+
+function keepsMarks(variant: Variant, runtime: Runtime): Unit {
+  return {
+    ...unitOf('keeps full marks', variant, runtime),
+    seconds: gradingSeconds[runtime],
+    run: async () => {
+      const lost = await deductions(variant, rubricOf(variant.family, runtime));
+      return { passed: lost.length === 0, figure: lost.join('; ') || 'full marks' };
+    },
+  };
+}
+
+/** `escapes` says whether a mistake in the variant gets away. */
+function catchesMistakes(
+  claim: string,
+  variant: Variant,
+  runtime: Runtime,
+  escapes: (mistaken: Variant) => Promise<boolean>,
+): Unit {
+  const mistakes = harmfulIn(variant.family, variant.style);
+  return {
+    ...unitOf(claim, variant, runtime),
+    seconds: mistakes.length * testSeconds[runtime],
+    run: async () => {
+      const escaped: string[] = [];
+      for (const mistake of mistakes) if (await escapes({ ...variant, mistake })) escaped.push(mistake.name);
+      const figure = `${escaped.length} of ${mistakes.length} mistakes escape ${escaped.join(', ')}`;
+      return { passed: escaped.length === 0, figure: figure.trim() };
+    },
+  };
+}
+
+/** Without this, the rule would hold for a rubric that catches nothing. */
+const baseUnits = families.map((family) =>
+  catchesMistakes(
+    'is caught at each mistake',
+    { family, hasState: true },
+    'sim',
+    async (mistaken) => !(await isCaught(mistaken, 'sim')),
+  ),
+);
+
+function ruleUnits(variant: Variant, runtime: Runtime): readonly Unit[] {
+  const marks = keepsMarks(variant, runtime);
+  if (variant.style === undefined) return [marks];
+  return [
+    marks,
+    catchesMistakes('hides no mistake', variant, runtime, (mistaken) => isHidden(mistaken, runtime)),
+  ];
+}
+
+/** Without a leader, a state is only shown in reports, so the base program stands for all styles that serve one. */
+const variants: readonly Variant[] = families.flatMap((family) => {
+  const withState = ['raft', 'leader-follower'].includes(family.model) ? family.styles : [];
+  return [
+    ...[undefined, ...family.styles].map((style) => ({ family, style, hasState: false })),
+    ...[undefined, ...withState].map((style) => ({ family, style, hasState: true })),
+  ];
+});
+
+export const styleUnits: readonly Unit[] = [
+  ...baseUnits,
+  ...runtimes.flatMap((runtime) => variants.flatMap((variant) => ruleUnits(variant, runtime))),
+];
