@@ -1,10 +1,10 @@
 /** Parses and validates a rubric in YAML or JSON. Reports all errors at once, with line numbers and suggestions. */
-import { isNode, LineCounter, parseDocument, type Document } from 'yaml';
+import { isNode, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { models } from '../../../nodes/index.ts';
 import { closest } from '../../base/closest.ts';
 import type { Json } from '../../base/json.ts';
 import { plural } from '../../../reports/data/format.ts';
-import { UsageError } from '../../contract/exit.ts';
+import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { manifestSchemaProblems, manifestProblems } from '../../targets/submission/manifest.ts';
@@ -26,11 +26,12 @@ type Problem = string;
 export function readRubric(text: string, name: string, known: KnownNames): Rubric {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
-  const syntax = document.errors.map(
-    ({ pos: [at], message }) => `line ${lines.linePos(at).line}: ${message}`,
-  );
+  const syntax = [
+    ...document.errors.map(({ pos: [at], message }) => `line ${lines.linePos(at).line}: ${message}`),
+    ...aliasProblems(document, lines),
+  ];
   if (syntax.length > 0) throw invalidRubric(name, syntax);
-  const value: unknown = document.toJS();
+  const value = valueOf(document, name);
   const schemaErrors = schemaProblems('rubric', value);
   const problems = schemaErrors.length > 0 ? schemaErrors : contentProblems(value as Rubric, known);
   if (problems.length > 0)
@@ -39,6 +40,30 @@ export function readRubric(text: string, name: string, known: KnownNames): Rubri
       problems.map((problem) => `${linePrefix(problem, document, lines)}${problem}`),
     );
   return value as Rubric;
+}
+
+/** YAML takes unquoted text that starts with `*` for a reference. */
+function aliasProblems(document: Document, lines: LineCounter): readonly string[] {
+  const problems: string[] = [];
+  visit(document, {
+    Alias(_, alias, ancestors) {
+      const target = alias.resolve(document);
+      const where = `line ${lines.linePos(alias.range?.[0] ?? 0).line}: *${alias.source}`;
+      if (target === undefined)
+        problems.push(`${where} refers to no anchor; put text that starts with * in quotes`);
+      else if (ancestors.includes(target)) problems.push(`${where} refers to a value that contains it`);
+    },
+  });
+  return problems;
+}
+
+/** The parser finds some mistakes only now, such as too many aliases or a merge of something that is no map. */
+function valueOf(document: Document, name: string): unknown {
+  try {
+    return document.toJS();
+  } catch (error) {
+    throw invalidRubric(name, [messageOf(error)]);
+  }
 }
 
 function invalidRubric(name: string, problems: readonly string[]): UsageError {

@@ -27,6 +27,15 @@ function problemsOf(text: string): string {
 describe('a rubric', () => {
   const folder = temporaryFolder();
 
+  it('is rejected if its aliases cannot be resolved', () => {
+    assert.match(
+      problemsOf('model: quorum\ntitle: *Bonus*'),
+      /line 2: \*Bonus\* refers to no anchor; put text/,
+    );
+    assert.match(problemsOf('items: &all [*all]'), /line 1: \*all refers to a value that contains it/);
+    assert.match(problemsOf(`a: &a [1]\nb: [${'*a, '.repeat(200)}]`), /not a valid rubric:\n.*alias/);
+  });
+
   it('can be YAML or JSON', () => {
     const yaml = `
 title: Quorums   # a comment
