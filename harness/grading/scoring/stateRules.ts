@@ -1,5 +1,6 @@
 /** Which items a program's sampled state can cost: by breaking an invariant, or by being absent where the rubric requires it. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem, Text } from '../../contract/grading.ts';
+import { faultsIn } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { InvariantName } from '../../checkers/raft/finding.ts';
 import { rulesFor } from '../trials/plan.ts';
@@ -39,7 +40,23 @@ export function requireState(rubric: Rubric, item: RubricItem, grade: ItemGrade)
       item.tests?.some((name) => directedTestNamed(name)?.invariants !== undefined) === true);
   if (state === undefined || !isAtStake || grade.points === 0) return grade;
   const why = missingState(grade.trials, typeof state === 'string' ? state : state.path, model === 'raft');
-  return why === undefined ? grade : { ...grade, status: 'failed', points: 0, why };
+  if (why === undefined) return grade;
+  return grade.trials.every(mayBeTooShort)
+    ? { ...grade, status: 'withheld', points: 0, why: tooShort }
+    : { ...grade, status: 'failed', points: 0, why };
+}
+
+const tooShort: Text = {
+  en: "this item needs the nodes' state, but its tests ended before the state was seen to change. Add a random run to the rubric, or simulate this item",
+  es: 'este criterio necesita el estado de los nodos, pero sus pruebas terminaron sin que se viera cambiar el estado. Añade una ejecución aleatoria a la rúbrica o simula este criterio',
+};
+
+/** On real processes, a test without faults can end between two samples. */
+function mayBeTooShort({ name, runtime, invariants }: GradedTrial): boolean {
+  const test = directedTestNamed(name);
+  return (
+    runtime === 'process' && invariants?.length === 0 && test !== undefined && faultsIn(test).length === 0
+  );
 }
 
 function catchAllAfter({ items }: Rubric, item: RubricItem): RubricItem | undefined {

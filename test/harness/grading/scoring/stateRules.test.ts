@@ -136,6 +136,14 @@ describe('a rubric that requires the state', () => {
   for (const [name, rubric, all, expected] of rows)
     it(name, () => assert.match(graded(rubric, all), expected));
 
+  it('is withheld if the only trial may have ended between two samples', () => {
+    const statuses = (['process', 'sim'] as const).map((runtime) => {
+      const grade = gradeOfItem(directed, [{ ...trialOf(showing()), runtime }], 1);
+      return requireState(rubricOf(directed), directed, grade).status;
+    });
+    assert.deepEqual(statuses, ['withheld', 'failed']);
+  });
+
   it('gives its reasons in Spanish', () => {
     assert.match(graded(rubricOf(random), [hidden], 'es'), /GET \/state no devolvió/);
     assert.match(graded(rubricOf(random), [votes], 'es'), /le falta .* "commit", "log"$/);
