@@ -14,16 +14,20 @@ import { mismatches, type Mismatch, type ProgramTraits } from '../../directed/ap
 import { faultNamed, faultsDefault } from '../../faults/index.ts';
 import { implies } from '../../verdict/levels.ts';
 import { declaredProgram } from './adapt.ts';
+import { fieldsUnderModel } from './fit.ts';
 import { filterTests, type FilteredItem } from './omissions.ts';
 
 /** The manifest fields that the item requires. `rules.options` includes the item's options. */
-export function requiredFields(declared: Manifest, rules: ProgramRules, item: RubricItem): Partial<Manifest> {
+export function requiredFields(given: Manifest, rules: ProgramRules, item: RubricItem): Partial<Manifest> {
+  const adapted = fieldsUnderModel(given, rules.model ?? given.model);
+  const declared = { ...given, ...adapted };
   const { options = {}, nodes, ...overrides } = rules;
   const retries =
     item.tests?.some((name) => sendsDuplicates(directedTestNamed(name) ?? { steps: [] })) === true;
   const isTooSmall =
     nodes === undefined && item.random !== undefined && (declared.nodes ?? nodesMinDefault) < nodesMinDefault;
   const fields = {
+    ...adapted,
     ...(declared.durable === false && { durable: true }),
     ...(retries && { deduplicates: true }),
     ...(isTooSmall && { nodes: nodesMinDefault }),

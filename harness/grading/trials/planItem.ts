@@ -8,6 +8,7 @@ import type { Manifest, Submission } from '../../contract/submission.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { requireGradable } from '../../targets/submission/trust.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
+import { conflictWith } from '../rubrics/fit.ts';
 import { requiredFields, requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
 import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
 import { simulatedLanguage, type SimulatedLanguage } from '../simulation/language.ts';
@@ -67,12 +68,15 @@ export function planItem(
     () => declaredProgram({ ...manifest, options: chosen }, network, adapter),
     undefined,
   );
-  // If the manifest does not fit the rubric, each trial reports why.
-  if (program === undefined) return plan;
+  const unlessInConflict = (planned: ItemPlan): ItemPlan => {
+    const conflict = conflictWith({ ...submission.manifest, ...fields }, itemRules.nodes, planned.item);
+    return conflict === undefined ? planned : { ...planned, withheld: conflict };
+  };
+  if (program === undefined) return unlessInConflict(plan);
   const { omission, isEmpty, lacks, item: applicable } = requiredTrials(item, program);
   if (isEmpty && lacks.length > 0) return { ...plan, unimplemented: notOffered(lacks) };
   if (isEmpty) return { ...plan, withheld: noTestApplies(omission) };
-  return { ...plan, item: applicable, ...(omission.tests.length > 0 && { omission }) };
+  return unlessInConflict({ ...plan, item: applicable, ...(omission.tests.length > 0 && { omission }) });
 }
 
 /** `client` is the path of the teacher's adapter, as written in the rubric. */

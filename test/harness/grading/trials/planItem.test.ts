@@ -36,6 +36,46 @@ describe('the plan of an item', () => {
     return { nodes: config.nodes, faults: config.faults, claim: model.claim(config.options).guarantees };
   }
 
+  describe('for a manifest that was written for another model or size', () => {
+    const ports = [5001, 5002, 5003];
+    const rubricOf = (rules: Partial<Rubric>, test = 'write-and-read'): Rubric => ({
+      title: 'Lab',
+      model: 'raft',
+      ...rules,
+      items: [{ id: 'one', title: 'One', points: 1, tests: [test] }],
+    });
+    const rulesIn = ({ program }: ItemPlan): Partial<Manifest> =>
+      JSON.parse(program.rules ?? '{}') as Partial<Manifest>;
+
+    it("keeps only the options that the rubric's model accepts", async () => {
+      submit({ model: 'leader-follower', options: { reads: 'any' } });
+      assert.deepEqual((await randomRunOf(loadRubric('raft'))).nodes, 3);
+      const plan = await planOf(rubricOf({}), 'one');
+      assert.deepEqual([rulesIn(plan).options, plan.withheld], [{}, undefined]);
+      submit({ model: 'eventual', options: { syncInterval: 300 } });
+      assert.equal(
+        rulesIn(await planOf(rubricOf({ model: 'crdt' }, 'count-and-read'), 'one')).options,
+        undefined,
+      );
+    });
+
+    it('keeps the routes that its mapping relies on', async () => {
+      submit({ model: 'eventual', api: { operations: { delete: null } } });
+      const { program } = await planOf(rubricOf({ model: 'quorum' }), 'one');
+      assert.match(program.rules ?? '', /"profile":"key-value"/);
+      await planTest(program);
+    });
+
+    it('is withheld before any trial if its hard-coded ports do not fit', async () => {
+      submit({ model: 'raft', ports });
+      assert.equal((await planOf(rubricOf({ nodes: 3 }), 'one')).withheld, undefined);
+      for (const rubric of [rubricOf({ nodes: 5 }), rubricOf({}, 'minority-of-two')]) {
+        const { withheld = '' } = await planOf(rubric, 'one');
+        assert.match(textIn(withheld, 'en'), /runs 5 nodes.*ports has length 3/);
+      }
+    });
+  });
+
   describe('under a built-in rubric', () => {
     for (const { name: model } of models)
       it(`has trials that a plain ${model} program can run, worth 100 points`, async () => {

@@ -1,0 +1,49 @@
+/** Fits a student's manifest to a rubric that sets another model or number of nodes. */
+import { models } from '../../../nodes/index.ts';
+import { orElse } from '../../base/orElse.ts';
+import type { RubricItem, Text } from '../../contract/grading.ts';
+import { checkOptions } from '../../contract/options.ts';
+import type { Manifest } from '../../contract/submission.ts';
+import { nodesMinDefault } from '../../directed/directedTest.ts';
+import { directedTestNamed } from '../../directed/index.ts';
+import { nodesDefault } from '../../targets/submission/asModel.ts';
+import { manifestProblems } from '../../targets/submission/manifest.ts';
+
+/** The models whose default routes are not those of the `key-value` profile. */
+const ownRoutes: readonly string[] = ['quorum', 'crdt'];
+
+/** The fields that must change for the manifest to describe the same program under the model `name`. */
+export function fieldsUnderModel(manifest: Manifest, name: string): Partial<Manifest> {
+  const { options, api, transport = 'http', proto } = manifest;
+  const model = models.find((one) => one.name === name);
+  if (model === undefined || name === manifest.model) return {};
+  const accepted = Object.entries(options ?? {}).filter(([option, value]) =>
+    orElse(() => {
+      checkOptions(model, { [option]: value });
+      return true;
+    }, false),
+  );
+  // A mapping lists only what differs from its own model's routes.
+  const isMapped = typeof api === 'object' && transport === 'http' && proto === undefined;
+  const losesRoutes = isMapped && name === 'quorum' && !ownRoutes.includes(manifest.model);
+  return {
+    ...(options && { options: Object.fromEntries(accepted) }),
+    ...(losesRoutes && { api: { profile: 'key-value', ...api } }),
+  };
+}
+
+/** Why the item's trials cannot start. `manifest` has the rubric's overrides, except for its `nodes`. */
+export function conflictWith(
+  manifest: Manifest,
+  fixedNodes: number | undefined,
+  { tests = [] }: RubricItem,
+): Text | undefined {
+  const needed = tests.map((name) => directedTestNamed(name)?.nodesMin ?? nodesMinDefault);
+  const nodes = fixedNodes ?? Math.max(manifest.nodes ?? nodesDefault, ...needed);
+  const problems = manifestProblems({ ...manifest, nodes }, models).join('; ');
+  if (problems === '') return undefined;
+  return {
+    en: `the rubric runs ${nodes} nodes of the model ${manifest.model}, which submission.json does not allow: ${problems}. Change either file, and grade again`,
+    es: `la rúbrica ejecuta ${nodes} nodos del modelo ${manifest.model}, y submission.json no lo permite (${problems}). Cambia uno de los dos archivos y evalúa de nuevo`,
+  };
+}
