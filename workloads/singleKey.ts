@@ -119,7 +119,7 @@ export function finalReads(
   options: WorkloadOptions,
   read: FinalRead = plainRead,
 ): Generator {
-  const { concurrency, converges } = options;
+  const { concurrency, converges, stretch = 1 } = options;
   // Read all keys. For a skipped key, reads made before the nodes could converge would count as final.
   if (converges !== undefined) return settlingReads(keys, options, converges, read);
   const chosen = finalKeys(keys);
@@ -127,7 +127,9 @@ export function finalReads(
     groups: concurrency,
     key: (index) => chosen[index]?.key ?? null,
     generator: (key) =>
-      untilOk(limit(finalAttempts, delay(finalRetryMs, repeat({ f: read.f, value: read.value(key) })))),
+      untilOk(
+        limit(finalAttempts, delay(finalRetryMs * stretch, repeat({ f: read.f, value: read.value(key) }))),
+      ),
   });
 }
 

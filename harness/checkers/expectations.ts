@@ -9,9 +9,11 @@
  * - `refusal`: it must not succeed. An unknown outcome does not count as success.
  * - `repair`: a read that must return `value`. The test is inconclusive if it did not succeed.
  * - `done`: the test depends on it, and is inconclusive if it did not succeed.
+ *
+ * `tookMs` is the time from the first of the step's attempts to its success. An `answer` must not take longer than `withinMs`.
  */
 import { fieldsOf, type Json } from '../base/json.ts';
-import type { NemesisEvent, Operation } from '../contract/event.ts';
+import type { NemesisEvent, Op, Operation } from '../contract/event.ts';
 import type { Anomaly, Verdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import { nameOfValue } from '../specs/describe.ts';
@@ -25,6 +27,8 @@ export interface Expected {
   readonly outcome: 'answer' | 'refusal' | 'repair' | 'done';
   readonly since: string;
   readonly value?: Json;
+  readonly tookMs?: number;
+  readonly withinMs?: number;
 }
 
 const eventName = 'expected';
@@ -42,18 +46,19 @@ export const expectations: Checker = {
 
 /** O(events). */
 function check(history: History): Verdict {
-  const expected = expectedIn(history);
-  const stats = { expected: expected.size };
+  const expected = expectedIn(history.ops());
+  const { size } = expected;
   const anomalies: Anomaly[] = [];
   const reasons: string[] = [];
   for (const operation of expected.size === 0 ? [] : history.pairs()) {
     const { index } = operation.invocation;
-    const { outcome, since = '', value = null } = expected.get(index) ?? {};
+    const { outcome, since = '', value = null, tookMs = 0, withinMs = Infinity } = expected.get(index) ?? {};
     expected.delete(index);
     const isDone = operation.completion?.type === 'ok';
     const returned = nameOfValue(operation.completion?.value ?? null);
     if (outcome === 'repair' && isDone && returned !== nameOfValue(value))
       anomalies.push(anomalyOf(operation, 'not-repaired', `returned ${returned}`, since));
+    if (tookMs > withinMs) anomalies.push(tooSlow(operation, tookMs, withinMs));
     if (outcome === undefined || isDone === (outcome !== 'refusal')) continue;
     if (outcome === 'done' || outcome === 'repair')
       reasons.push(`the test is inconclusive: ${describeOperation(operation)} ${describeEnd(operation)}`);
@@ -61,20 +66,28 @@ function check(history: History): Verdict {
       anomalies.push(anomalyOf(operation, 'not-refused', 'was acknowledged', since));
     else anomalies.push(anomalyOf(operation, 'unanswered', describeEnd(operation), since));
   }
+  const stats = { expected: size, ...(reasons.length > 0 && { unserved: reasons.length }) };
   for (const index of expected.keys())
     reasons.push(`an expectation refers to op ${index}, which is not an invocation`);
   return conclude(anomalies, stats, reasons[0]);
 }
 
-type Recorded = Pick<Expected, 'since' | 'value'> & { readonly outcome: string };
+type Recorded = Pick<Expected, 'since' | 'value' | 'tookMs' | 'withinMs'> & { readonly outcome: string };
 
-function expectedIn(history: History): Map<number, Recorded> {
+/** By the index of their invocations. O(events). */
+export function expectedIn(history: Iterable<Op>): Map<number, Recorded> {
   const expected = new Map<number, Recorded>();
-  for (const { process, f, value } of history.ops()) {
+  for (const { process, f, value } of history) {
     if (process !== 'nemesis' || f !== eventName) continue;
-    const { op, outcome, since, value: awaited = null } = fieldsOf(value);
+    const { op, outcome, since, value: awaited = null, tookMs, withinMs } = fieldsOf(value);
     if (typeof op === 'number' && typeof outcome === 'string')
-      expected.set(op, { outcome, since: typeof since === 'string' ? since : '', value: awaited });
+      expected.set(op, {
+        outcome,
+        since: typeof since === 'string' ? since : '',
+        value: awaited,
+        ...(typeof tookMs === 'number' && { tookMs }),
+        ...(typeof withinMs === 'number' && { withinMs }),
+      });
   }
   return expected;
 }
@@ -85,6 +98,18 @@ function anomalyOf(operation: Operation, kind: string, end: string, since: strin
     kind,
     ops: indicesOf(operation),
     explanation: `${describeOperation(operation)} ${end}, although ${since}`,
+    ...(key !== undefined && { key }),
+  };
+}
+
+function tooSlow(operation: Operation, tookMs: number, withinMs: number): Anomaly {
+  const { key } = operation.invocation;
+  // Rounded up, so that it never equals the limit.
+  const seconds = Math.ceil(tookMs / 100) / 10;
+  return {
+    kind: 'too-slow',
+    ops: indicesOf(operation),
+    explanation: `${describeOperation(operation)} took ${seconds} s, limit ${withinMs / 1000} s`,
     ...(key !== undefined && { key }),
   };
 }

@@ -64,6 +64,8 @@ export interface ClientOperation {
   readonly node: NodeId;
   /** True if the request must not go to any other node. */
   readonly isPinned?: boolean;
+  /** Replaces both of the client's timeouts. */
+  readonly timeoutMs?: number | undefined;
 }
 
 export type ClientResult =
@@ -145,7 +147,7 @@ export class Client {
     this.current = {
       operation,
       request: toWire(profile, operation.action, requestId, contexts),
-      deadlineNs: nowNs + operationTimeoutMs * 1e6,
+      deadlineNs: nowNs + (operation.timeoutMs ?? operationTimeoutMs) * 1e6,
       resend: duplicate === 'together' ? 'no' : duplicate,
       open: [],
       unclear: null,
@@ -300,7 +302,7 @@ export class Client {
 
   private attempt(current: PendingOperation, node: NodeId, nowNs: number): void {
     const leftMs = Math.max(1, (current.deadlineNs - nowNs) / 1e6);
-    const timeoutMs = Math.min(this.options.attemptTimeoutMs, leftMs);
+    const timeoutMs = Math.min(current.operation.timeoutMs ?? this.options.attemptTimeoutMs, leftMs);
     current.open.push({ id: this.options.port.send(node, current.request, timeoutMs), node });
     this.timerNs = nowNs + (timeoutMs + outcomeGraceMs) * 1e6;
   }

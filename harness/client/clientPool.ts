@@ -10,6 +10,7 @@ import type { Json } from '../base/json.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { Client, routeName, type ClientPort, type ClientResult } from './client.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { paceOf, stretchOf } from '../contract/pace.ts';
 import { exhausted, stagger, type Generator } from '../generator/index.ts';
 import { Interpreter, type Completion, type Dispatch } from '../generator/interpreter.ts';
 import { SparedKeys } from '../generator/sparedKeys.ts';
@@ -228,7 +229,17 @@ export class ClientPool {
     const { config, sessions, converges } = this.options;
     const { nodes, concurrency, options } = config;
     const { nodes: members, service } = this;
-    return { nodes, members, concurrency, sessions, service, options, ...(converges && { converges }) };
+    const stretch = stretchOf(paceOf(config));
+    return {
+      nodes,
+      members,
+      concurrency,
+      sessions,
+      service,
+      options,
+      stretch,
+      ...(converges && { converges }),
+    };
   }
 
   private createClient(thread: number): Client {
@@ -290,7 +301,11 @@ export class ClientPool {
     const { hasChanged } = thread;
     const isReadOnly = this.observers.includes(invocation.f) || isObserver(action.kind);
     const isPinned = invocation.node !== undefined;
-    thread.client.invoke({ process, action, isObserver: isReadOnly, hasChanged, node, isPinned }, nowNs);
+    const { timeoutMs } = invocation;
+    thread.client.invoke(
+      { process, action, isObserver: isReadOnly, hasChanged, node, isPinned, timeoutMs },
+      nowNs,
+    );
     this.options.setTimer(number, thread.client.timerNs);
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Guarantee } from './guarantee.ts';
 import type { OptionValues } from './system.ts';
+import type { Pace } from './pace.ts';
 import type { Problem } from './results.ts';
 import type { Manifest } from './submission.ts';
 
@@ -102,6 +103,10 @@ export interface GradedTrial {
   readonly isLate?: true;
   /** It is undecided only because the situation of its test did not arise. The item's other trials decide without it. */
   readonly isSetAside?: true;
+  /** All that went wrong is that the program did not serve a request. Only a test of availability calls that a violation. */
+  readonly isUnavailable?: true;
+  /** What a test that measures the program's pace found, unless the pace is ordinary. */
+  readonly pace?: Pace;
   /** One sentence, translated where possible. */
   readonly why?: Text;
   /** For a violation, by language: the broken guarantee, the likely cause and the fix. */
@@ -140,7 +145,7 @@ export function decidingTrial(trials: readonly GradedTrial[], isWithheld: boolea
 /**
  * - `passed`: all points; `failed`: some or all are lost;
  * - `vacuous`, `broken`: a trial had this outcome; no points;
- * - `blocked`: an item that it requires earned none;
+ * - `blocked`: an item that it requires earned none, or the program was too unavailable to be tested;
  * - `withheld`: needs a rerun or manual review; no points until then.
  */
 export type ItemStatus = 'passed' | 'failed' | 'vacuous' | 'broken' | 'blocked' | 'withheld';
@@ -151,6 +156,8 @@ export interface ItemGrade {
   readonly status: ItemStatus;
   readonly points: number;
   readonly max: number;
+  /** For a `blocked` item, the id of the item that shows why. Absent in older gradebooks. */
+  readonly blockedBy?: string;
   /** Why it lost points, in one sentence. */
   readonly why?: Text;
   readonly visibility: Visibility;

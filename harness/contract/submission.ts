@@ -1,5 +1,6 @@
 /** A program under test, as its submission.json describes it. */
 import type { OptionValues } from './system.ts';
+import type { Pace } from './pace.ts';
 import type { RaftFieldNames } from './trace.ts';
 import type { Transport } from './transport.ts';
 import type { ApiContext, ApiOperation } from './apiProfile.ts';
@@ -22,6 +23,10 @@ export interface Manifest {
   readonly readySeconds?: number;
   /** How long a client waits for one response. */
   readonly timeoutMs?: number;
+  /** How slow it is. `grade` measures this. */
+  readonly pace?: Pace;
+  /** With a node away, it must serve an operation within this time, including any failover. */
+  readonly withinSeconds?: number;
   readonly options?: OptionValues;
   readonly build?: Command;
   readonly run: Command;

@@ -7,18 +7,24 @@ import type { NodeId } from '../base/ids.ts';
 import { expectedEvent } from '../checkers/expectations.ts';
 import type { Op } from '../contract/event.ts';
 import type { SituationCause } from '../contract/faultEvent.ts';
+import { stretchOf, type Pace } from '../contract/pace.ts';
 import type { BreakpointReport } from '../contract/runtime.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { DirectedRun, Director, Next } from '../run/director.ts';
 import { faultsIn, type DirectedTest } from './directedTest.ts';
 import { LateReads } from './lateReads.ts';
 import { surveyLeader, type Probe } from './leaderSurvey.ts';
-import { failoverTimeoutMs, Script, type Leadership } from './script.ts';
+import { Patience } from './patience.ts';
+import { Script, type ScriptOptions } from './script.ts';
 import { aimOf, Situation, type Aim, type AttemptEnd } from './situation.ts';
 import { waitUntil, type Waits } from './waits.ts';
 
-export interface AttemptsOptions {
-  readonly leadership: Leadership;
+export interface AttemptsOptions extends Pick<
+  ScriptOptions,
+  'leadership' | 'hasFixedLeader' | 'timeoutMs' | 'withinMs'
+> {
+  /** Undefined if unknown. */
+  readonly pace: Pace | undefined;
   /** The node that the program is told to make its first leader. */
   readonly assumed: NodeId | undefined;
   /** A write that no workload reads, if clients may send it to any node. */
@@ -58,8 +64,8 @@ export class Attempts implements Director {
     this.run = run;
     this.options = options;
     this.readsAll = test.readsAll;
-    this.aim = options.leadership === 'observed' ? aimOf(test) : 'nobody';
-    this.lateReads = options.waitsForWrites ? new LateReads() : null;
+    this.aim = options.leadership === 'observed' ? aimOf(test, options.hasFixedLeader) : 'nobody';
+    this.lateReads = options.waitsForWrites ? new LateReads(stretchOf(options.pace)) : null;
   }
 
   get warnings(): readonly string[] {
@@ -113,11 +119,16 @@ export class Attempts implements Director {
     return this.ends.filter((end) => end.kind === kind).length;
   }
 
+  private newPatience(): Patience {
+    const { leadership, pace } = this.options;
+    return new Patience({ hasLeader: leadership !== 'none', pace, settling: this.run.settling });
+  }
+
   private *playAll(): Waits {
     const { port, faults } = this.run;
     const { leadership } = this.options;
     if (leadership !== 'none') {
-      const endNs = port.atMs(leadership === 'reported' ? failoverTimeoutMs : reportMs);
+      const endNs = port.atMs(leadership === 'reported' ? this.newPatience().availabilityMs : reportMs);
       yield* waitUntil(port, () => !faults.leaderWatch.awaitsReport, endNs);
     }
     for (;;) {
@@ -139,7 +150,8 @@ export class Attempts implements Director {
     // A follower of a fixed leader may take a write for itself, which only a test aimed at the leader has to risk.
     const needsLeader = aim === 'leader' || (aim === 'follower' && assumed === undefined);
     const isSurveyed = probe !== undefined && (!isFirst || (needsLeader && leaderWatch.leader === null));
-    const winners = isSurveyed ? yield* surveyLeader(run, probe, isFirst ? 0 : failoverTimeoutMs) : [];
+    const patienceMs = isFirst ? 0 : this.newPatience().availabilityMs;
+    const winners = isSurveyed ? yield* surveyLeader(run, probe, patienceMs) : [];
     const { leader, reported } = leaderWatch;
     if (leader !== null && !this.isMisled) return leader;
     if (isFirst && assumed !== undefined) return reported ?? assumed;
@@ -158,7 +170,9 @@ export class Attempts implements Director {
       this.aim !== 'nobody' && this.count('refused') + 1 < run.members.length,
     );
     const script = new Script(test.steps, run, {
-      leadership: this.options.leadership,
+      ...this.options,
+      patience: this.newPatience(),
+      endsWhenUnmet: test.level === 'none',
       candidate,
       keySuffix: ends.length === 0 ? '' : `-try${ends.length + 1}`,
       lateReads,
@@ -205,6 +219,6 @@ export class Attempts implements Director {
     }
     while (port.nowNs < faults.restartsDueNs) yield { untilNs: faults.restartsDueNs };
     yield* waitUntil(port, () => clients.busy === 0);
-    yield* waitUntil(port, () => false, port.inMs(rejoinMs));
+    yield* waitUntil(port, () => false, port.inMs(rejoinMs * stretchOf(this.options.pace)));
   }
 }

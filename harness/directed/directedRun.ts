@@ -1,13 +1,14 @@
 /** Sets up a run that is driven by a directed test, and selects its checks. */
 import type { Claim } from '../contract/claim.ts';
 import { testsReferenceModel } from '../contract/config.ts';
+import { paceOf } from '../contract/pace.ts';
 import type { System } from '../contract/system.ts';
 import { expectations } from '../checkers/expectations.ts';
 import type { Workload } from '../generator/workload.ts';
 import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { implies } from '../verdict/levels.ts';
-import { sendsDuplicates, type DirectedTest } from './directedTest.ts';
+import { faultsIn, sendsDuplicates, testsAvailability, type DirectedTest } from './directedTest.ts';
 import { Attempts } from './attempts.ts';
 
 /**
@@ -20,7 +21,7 @@ export function withExpectations(workload: Workload, { level }: Pick<DirectedTes
 }
 
 /** A directed test puts no other load on the program, so timeouts can be generous. */
-const timings = { attemptTimeoutMs: 5_000, operationTimeoutMs: 5_000 };
+const timeoutMinMs = 5_000;
 
 const noClaim: Claim = {
   guarantees: [],
@@ -38,6 +39,15 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
   const waitsForWrites =
     ['register', 'append'].includes(test.workload) &&
     (test.level === 'none' || levels.some((level) => implies(level, 'regular')));
+  const timeoutMs = Math.max(timeoutMinMs, options.timings?.attemptTimeoutMs ?? 0);
+  const behaviour = {
+    leadership,
+    hasFixedLeader: leadership !== 'none' && (model.failoverTimeoutMs?.(values) ?? null) === null,
+    // Ordeal's own nodes are known to be quick.
+    pace: testsReferenceModel(options.config) ? {} : paceOf(options.config),
+    timeoutMs,
+    withinMs: speedLimitMsOf(test, options),
+  } as const;
   return new Runner({
     ...options,
     // If no level is checked, the run need not wait for replicas to converge.
@@ -46,14 +56,21 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
       ...(!sendsDuplicates(test) && { deduplicates: false }),
       ...(test.level === 'none' && { claim: () => noClaim }),
     },
-    timings: { ...options.timings, ...timings },
+    timings: { ...options.timings, attemptTimeoutMs: timeoutMs, operationTimeoutMs: timeoutMs },
     lead: (run) => {
       const probe = profile?.writesAtFirst === true ? undefined : run.firstWrite;
-      return new Attempts(test, run, { leadership, assumed: leader, probe, waitsForWrites });
+      return new Attempts(test, run, { ...behaviour, assumed: leader, probe, waitsForWrites });
     },
   });
 }
 
+/** Slowness is one mistake, so only the tests of availability under a fault judge it. */
+function speedLimitMsOf(test: DirectedTest, { config }: DirectedOptions): number | undefined {
+  const seconds = config.submission?.manifest.withinSeconds;
+  const isJudged = testsAvailability(test) && faultsIn(test).length > 0;
+  return seconds !== undefined && isJudged ? 1000 * seconds : undefined;
+}
+
 interface DirectedOptions extends RunnerOptions {
-  readonly model: RunnerOptions['model'] & Pick<System, 'leaderless'>;
+  readonly model: RunnerOptions['model'] & Pick<System, 'leaderless' | 'failoverTimeoutMs'>;
 }

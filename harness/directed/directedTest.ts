@@ -40,7 +40,7 @@ export interface DirectedTest {
 
 export const nodesMinDefault = 3;
 
-export type Step = OperationStep | Repeat | Start | Stop | Sweep | Wait | Renumber | Hold;
+export type Step = OperationStep | Repeat | Start | Stop | Sweep | Turns | Wait | Renumber | Hold;
 
 /** An operation of the workload. */
 export interface OperationStep {
@@ -66,6 +66,8 @@ export interface OperationStep {
   readonly isUnjudged?: true;
   /** It is skipped unless the previous operation succeeded. */
   readonly needsSuccess?: true;
+  /** It only adds volume, and is skipped once a slow program has spent long on such steps. */
+  readonly isFiller?: true;
   /** The next step starts without waiting for this one to complete. */
   readonly isLeftOpen?: true;
   /**
@@ -80,18 +82,28 @@ export interface OperationStep {
  * The first step must succeed at `any` node: leaders change between rounds, and this finds the next one.
  */
 export interface Sweep {
-  readonly sweep: readonly Exclude<Step, Sweep>[];
+  readonly sweep: readonly Exclude<Step, Sweep | Turns>[];
   /** No round starts after this time. */
   readonly seconds: number;
 }
 
-/** Nodes that are tried in turn until one succeeds: all of them, or all except node 1. */
-export type AnyOf = 'any' | 'others';
+/**
+ * Applies a fault to each node in turn, except a leader that the system never replaces. Meanwhile the steps go to the other
+ * nodes, whatever their `at`.
+ */
+export interface Turns {
+  readonly withoutEachNode: Start;
+  readonly steps: readonly OperationStep[];
+}
+
+/** Nodes that are tried in turn until one succeeds: all of them, all except node 1, or those listed. */
+export type AnyOf = 'any' | 'others' | readonly number[];
 
 /**
  * - `done` (default): retried until it succeeds. If it never does, the test is inconclusive.
  * - `answer`: retried likewise, but the test fails if it never succeeds.
- * - `eventually`: retried for several elections. If it never succeeds, the test's situation has not arisen.
+ * - `eventually`: retried for several elections. If it never succeeds, or never returns `until`, the test's
+ *   situation has not arisen.
  * - `repair`: a read of what only repair can have brought there. The test fails if it never returns `until`.
  * - `refusal`: sent once, and the test fails if it succeeds.
  * - `anything`: sent once. The response is checked like that of any other operation.
@@ -147,6 +159,8 @@ export interface Wait {
   readonly wait: number | 'exchange' | 'answers' | 'timeout';
   /** For `timeout`: the part of it to wait for. Default: 1. */
   readonly share?: number;
+  /** For milliseconds that stand for an election timeout or a heartbeat: they are stretched for a slow program. */
+  readonly isPaced?: true;
 }
 
 /** The current leader becomes node 1. The other nodes keep their order, so a replaced leader becomes node 2. */
@@ -159,11 +173,17 @@ export interface Hold {
   readonly hold: { readonly node: number; readonly after: Boundary } | null;
 }
 
-/** A test's steps, including those inside sweeps and interruptions. */
+/** A test's steps, including those inside sweeps, turns and interruptions. */
 export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[] {
   return steps
-    .flatMap((step) => ('sweep' in step ? step.sweep : [step]))
+    .flatMap((step): readonly Step[] => ('sweep' in step ? step.sweep : [step]))
+    .flatMap((step) => ('withoutEachNode' in step ? [step.withoutEachNode, ...step.steps] : [step]))
     .flatMap((step) => [step, ...(('ask' in step ? step.interrupt?.by : undefined) ?? [])]);
+}
+
+/** Whether a request that is not served is the mistake that a test looks for. Other tests only need it to be served. */
+export function testsAvailability(test: Pick<DirectedTest, 'steps' | 'level'>): boolean {
+  return test.level === 'none' && stepsIn(test).some((step) => 'ask' in step && step.expect === 'answer');
 }
 
 /** Whether a test sends duplicate requests. */

@@ -1,9 +1,11 @@
 /** The registry of directed tests, with one file per family. */
 import type { OperationStep, DirectedTest } from './directedTest.ts';
 import { anyStoreTests } from './tests/anyStore.ts';
+import { availabilityTests } from './tests/availability.ts';
 import { dataTypeTests } from './tests/dataTypes.ts';
 import { electionTests } from './tests/elections.ts';
 import { leaderTests } from './tests/leaders.ts';
+import { longLifeTests } from './tests/longLives.ts';
 import { overlapTests } from './tests/overlaps.ts';
 import { singleCopyTests } from './tests/singleCopy.ts';
 import { raftLogTests } from './tests/raftLogs.ts';
@@ -34,6 +36,7 @@ const firstSteps: Readonly<Record<string, OperationStep>> = {
 export const directedTests: readonly DirectedTest[] = [
   ...anyStoreTests,
   ...singleCopyTests,
+  ...availabilityTests,
   ...leaderTests,
   ...electionTests,
   ...raftVoteTests,
@@ -44,6 +47,7 @@ export const directedTests: readonly DirectedTest[] = [
   ...dataTypeTests,
   ...transactionTests,
   ...serviceTests,
+  ...longLifeTests,
   ...sweepTests,
 ].map((test) => ({ ...test, steps: [firstSteps[test.workload] ?? [], test.steps].flat() }));
 

@@ -31,6 +31,12 @@ export class LateReads {
   private readonly acknowledged = new Map<string | undefined, Acknowledged[]>();
   /** By key and value: the index at which the value was first acknowledged or read. */
   private readonly known = new Map<string, number>();
+  private readonly stretch: number;
+
+  /** `stretch` lengthens the wait for a slow program. */
+  constructor(stretch = 1) {
+    this.stretch = stretch;
+  }
 
   /** Receives a client's event. */
   handle({ type, process, index, f, key, value, node }: Op): void {
@@ -54,7 +60,7 @@ export class LateReads {
       seen === null || (this.known.get(`${key} ${nameOfValue(seen)}`) ?? Infinity) < newest.start;
     if (!isOlder) return undefined;
     newest.missedNs ??= nowNs;
-    if (nowNs >= newest.missedNs + appearsWithinNs) return undefined;
+    if (nowNs >= newest.missedNs + appearsWithinNs * this.stretch) return undefined;
     if (newest.node === completion.node) this.lateWriters.add(newest.node);
     const error = `returned ${nameOfValue(seen)} before ${newest.name} had appeared, so the test read again`;
     return { ...completion, type: 'fail', value: null, error };

@@ -10,6 +10,12 @@ import type { Next } from '../run/director.ts';
 import { nameOfValue } from '../specs/describe.ts';
 import type { OperationStep } from './directedTest.ts';
 
+interface Attempt {
+  readonly node: NodeId;
+  readonly value: Json;
+  readonly timeoutMs: number;
+}
+
 export interface RetryingOperationOptions {
   readonly step: OperationStep;
   /** The target nodes, tried in turn. */
@@ -18,13 +24,22 @@ export interface RetryingOperationOptions {
   /** The result to wait for, or undefined if any result will do. */
   readonly until: Json | undefined;
   readonly deadlineNs: number;
+  /** How long the first attempt at each node waits for its response. */
+  readonly timeoutMs: number;
+  /** The limit for an `answer`, if speed counts. */
+  readonly withinMs: number | undefined;
   /** Invokes an operation immediately. Its events are passed to `handle` as they are recorded. */
-  readonly invoke: (attempt: { readonly node: NodeId; readonly value: Json }) => void;
+  readonly invoke: (attempt: Attempt) => void;
   readonly expected: (expected: Expected) => void;
 }
 
 const pauseNs = 50e6;
 const slowPauseNs = 200e6;
+/** After a few seconds, pauses grow with the time already spent, so that a long wait takes few requests. */
+const pauseShare = 1 / 50;
+/** An attempt that took this share of its timeout has timed out: real timers may fire a little early. */
+const timeoutShareMin = 0.9;
+const reads: readonly string[] = ['read', 'get', 'leader'];
 /** Added to a retried write's value, to keep it clear of the values that tests use. */
 const retryValueOffset = 100;
 
@@ -38,6 +53,9 @@ export class RetryingOperation {
   private invocation: Op | undefined;
   private completion: Op | undefined;
   private nextNs = 0;
+  private startNs: number | undefined;
+  /** The timeouts of the nodes that have been too slow for an attempt. */
+  private readonly timeoutsMs = new Map<NodeId, number>();
   /** Whether the last attempt was a read that came too early. */
   private isEarly = false;
 
@@ -68,6 +86,13 @@ export class RetryingOperation {
     return this.completion?.type === 'fail';
   }
 
+  /** Whether it has succeeded, with the result that the step waits for. */
+  get hasAwaitedResult(): boolean {
+    const { until } = this.options;
+    if (this.success === undefined) return false;
+    return until === undefined || nameOf(this.success.completion.value) === nameOf(until);
+  }
+
   /** The value specified by the test. */
   get intended(): Json {
     return this.options.step.value ?? null;
@@ -79,7 +104,8 @@ export class RetryingOperation {
     if (this.completion !== undefined && this.isFinished(this.completion, nowNs, deadlineNs))
       return this.end();
     if (nowNs < this.nextNs) return { untilNs: this.nextNs };
-    this.attempt();
+    this.startNs ??= nowNs;
+    this.attempt(nowNs);
     return step.isLeftOpen === true ? 'done' : { untilNs: null };
   }
 
@@ -107,8 +133,9 @@ export class RetryingOperation {
     if (invocation === undefined && op.type === 'invoke') this.invocation = op;
     else if (invocation?.process === op.process && this.completion === undefined) {
       this.completion = op;
-      this.nextNs = op.timeNs + this.pauseNs;
+      this.nextNs = op.timeNs + Math.max(this.pauseNs, Math.floor(pauseShare * (op.timeNs - this.startNs!)));
       if (op.type === 'ok') this.success = { invocation, completion: op };
+      else this.learnTimeout(invocation.node!, op.timeNs - invocation.timeNs);
     }
   }
 
@@ -118,7 +145,28 @@ export class RetryingOperation {
     return this.isEarly ? slowPauseNs : pauseNs;
   }
 
-  private attempt(): void {
+  /** A node may be slow, or stuck on this one request. Doubling its timeout suits both. */
+  private learnTimeout(node: NodeId, tookNs: number): void {
+    const timeoutMs = this.timeoutsMs.get(node) ?? this.options.timeoutMs;
+    if (tookNs >= timeoutShareMin * timeoutMs * 1e6) this.timeoutsMs.set(node, 2 * timeoutMs);
+  }
+
+  /** An update that cannot be retried gets all the time in its one attempt. */
+  private timeoutMsAt(node: NodeId, nowNs: number): number {
+    const { step, timeoutMs, deadlineNs } = this.options;
+    const { expect = 'done' } = step;
+    const isAwaited = (expect === 'done' || expect === 'answer') && step.isLeftOpen !== true;
+    if (isAwaited && !this.isRetriable && !reads.includes(step.ask))
+      return Math.max(timeoutMs, Math.floor((deadlineNs - nowNs) / 1e6));
+    return this.timeoutsMs.get(node) ?? timeoutMs;
+  }
+
+  /** After an unknown outcome, only a numeric write is safe to retry. Anything else might be applied twice. */
+  private get isRetriable(): boolean {
+    return this.isWrite && typeof this.value === 'number';
+  }
+
+  private attempt(nowNs: number): void {
     const { nodes, invoke } = this.options;
     const node = nodes[this.attempts++ % nodes.length];
     if (node === undefined) throw new RangeError('an operation needs at least one target node');
@@ -126,21 +174,24 @@ export class RetryingOperation {
     this.invocation = undefined;
     this.completion = undefined;
     this.isEarly = false;
-    invoke({ node, value: this.value });
+    invoke({ node, value: this.value, timeoutMs: this.timeoutMsAt(node, nowNs) });
   }
 
-  private isFinished({ type, value }: Op, nowNs: number, deadlineNs: number): boolean {
-    const { step, until } = this.options;
-    const { expect = 'done' } = step;
+  private isFinished({ type }: Op, nowNs: number, deadlineNs: number): boolean {
+    const { expect = 'done' } = this.step;
     if (this.isEarly) return false;
     if (expect === 'refusal' || expect === 'anything' || nowNs >= deadlineNs) return true;
-    if (type === 'ok') return until === undefined || nameOf(value) === nameOf(until);
-    // After an unknown outcome, only a numeric write is safe to retry. Anything else might be applied twice.
-    return type === 'info' && (step.ask !== 'write' || typeof this.value !== 'number');
+    if (type === 'ok') return this.hasAwaitedResult;
+    return type === 'info' && !this.isRetriable;
+  }
+
+  /** From the first attempt to the success. */
+  private get tookMs(): number {
+    return Math.round((this.success!.completion.timeNs - this.startNs!) / 1e6);
   }
 
   private end(): Next {
-    const { step, expected, until = null } = this.options;
+    const { step, expected, withinMs, until = null } = this.options;
     const { expect = 'done', since = 'no fault was preventing the node from responding' } = step;
     const isMissing = expect === 'done' && this.success === undefined;
     const reportedOp = this.success?.invocation ?? this.invocation;
@@ -151,6 +202,8 @@ export class RetryingOperation {
         outcome: expect,
         since,
         ...(expect === 'repair' && { value: until }),
+        ...(expect !== 'refusal' && this.hasAwaitedResult && { tookMs: this.tookMs }),
+        ...(expect === 'answer' && withinMs !== undefined && { withinMs }),
       });
     return 'done';
   }

@@ -18,21 +18,9 @@ import type { LateReads } from './lateReads.ts';
 import { DuplicateRequest } from './duplicateRequest.ts';
 import type { Situation } from './situation.ts';
 import { SweepRounds } from './sweepRounds.ts';
+import { stepsOfTurns } from './turns.ts';
+import type { Patience } from './patience.ts';
 import type { AnyOf, OperationStep, Group, Hold, Repeat, Start, Step, Stop } from './directedTest.ts';
-
-/** Systems with a leader get extra time to detect its failure and elect a new one. */
-export const failoverTimeoutMs = 15_000;
-const leaderlessTimeoutMs = 8_000;
-const exchangeMsDefault = 500;
-/** Data that is sent every interval arrives within two intervals. `lateMs` adds slack for busy machines. */
-const exchanges = 2;
-const lateMs = 1_000;
-/** Two periods of a program that repairs only every ten seconds, and does not say so. */
-const repairMs = 21_000;
-/** A failover lasts at least the shortest election timeout, and the longest is usually twice that. */
-const electionTimer = { failovers: 2.5, minMs: 500, maxMs: 12_000 } as const;
-/** After a test has disturbed their terms, nodes may need this many timeouts to agree on a leader. */
-const electionsMax = 3;
 
 /** Whether the system has a leader and, if so, whether its word is enough (`reported`) or not (`observed`). */
 export type Leadership = 'none' | 'reported' | 'observed';
@@ -46,10 +34,20 @@ export interface ScriptOptions {
   /** Null if reads do not wait for the last write to appear. */
   readonly lateReads: LateReads | null;
   readonly situation: Situation;
+  readonly patience: Patience;
+  /** The system has a leader that it does not claim to replace. */
+  readonly hasFixedLeader: boolean;
+  /** The test checks only its expectations, so later steps add nothing to one that was not met. */
+  readonly endsWhenUnmet: boolean;
+  /** How long a client waits for a response at first. */
+  readonly timeoutMs: number;
+  /** The limit for an operation that must be served, if speed counts. */
+  readonly withinMs: number | undefined;
   readonly warn: (warning: string) => void;
 }
 
 const lateWarning = 'an acknowledged write could not be read at once, so the test waited for it';
+const fillerWarning = 'the program was too slow for all of the updates of this test, so some were left out';
 
 export class Script {
   private readonly run: DirectedRun;
@@ -77,10 +75,8 @@ export class Script {
   private isAwaitingResponses = false;
   /** The outcome of the last operation that was not skipped. */
   private hasSucceeded = false;
-  /** The time within which a node that hears from no leader starts an election. */
-  private electionTimerMs: number = electionTimer.maxMs;
-  /** The current operation, if it is only expected `eventually`. */
-  private patient: { readonly step: OperationStep; readonly sinceNs: number } | null = null;
+  /** When the current operation started. */
+  private sinceNs = 0;
   /** Maps each value in the test to the value that was actually written. */
   private readonly written = new Map<Json, Json>();
   /** Maps each value in the test to the request that was sent for it. */
@@ -92,10 +88,6 @@ export class Script {
     this.options = options;
     this.numbered = this.withLeaderFirst(options.candidate);
     this.isTentative = options.leadership === 'observed';
-  }
-
-  private get timeoutMs(): number {
-    return this.options.leadership === 'none' ? leaderlessTimeoutMs : failoverTimeoutMs;
   }
 
   dispatch(nowNs: number): Next {
@@ -195,17 +187,19 @@ export class Script {
   }
 
   private startStep(step: Step): void {
-    const { port } = this.run;
+    const { port, members } = this.run;
+    const { patience, leadership, hasFixedLeader } = this.options;
     if ('ask' in step) this.startOperation(step);
     else if ('repeat' in step) this.repeat(step);
     else if ('start' in step || 'stop' in step) this.changeFault(step);
-    else if ('sweep' in step) this.sweepRounds = new SweepRounds(step, port.nowNs);
+    else if ('sweep' in step)
+      this.sweepRounds = new SweepRounds({ ...step, seconds: step.seconds * patience.stretch }, port.nowNs);
+    else if ('withoutEachNode' in step)
+      this.steps.unshift(...stepsOfTurns(step, members.length, leadership !== 'none', hasFixedLeader));
     else if ('renumber' in step) this.followLeader();
     else if ('hold' in step) this.hold(step);
-    else if (step.wait === 'timeout')
-      this.untilNs = port.inMs(Math.round((step.share ?? 1) * this.electionTimerMs));
     else if (step.wait === 'answers') this.isAwaitingResponses = true;
-    else this.untilNs = port.inMs(step.wait === 'exchange' ? this.exchangeMs : step.wait);
+    else this.untilNs = port.inMs(patience.durationMsOf(step));
   }
 
   /** Skips a fault if the cluster is too small to have any of its target nodes. */
@@ -218,21 +212,13 @@ export class Script {
     this.run.faults.inject(step.start, params);
   }
 
-  private get exchangeMs(): number {
-    return exchanges * (this.run.settling?.intervalMs ?? exchangeMsDefault) + lateMs;
-  }
-
-  private limitMsOf({ until, expect }: OperationStep): number {
-    if (expect === 'repair') return repairMs;
-    if (expect === 'eventually') return Math.max(this.timeoutMs, electionsMax * this.electionTimerMs);
-    return until === undefined || expect === 'answer' ? this.timeoutMs : this.exchangeMs;
-  }
-
   private startOperation(step: OperationStep): void {
     const { port, clients, entrances } = this.run;
+    const { patience, leadership, timeoutMs, withinMs, warn } = this.options;
     const { ask: f, value = null, at, by, until, interrupt } = step;
     const key = step.key === null ? null : `${step.key ?? 'x'}${this.options.keySuffix}`;
     if (step.needsSuccess === true && !this.hasSucceeded) return;
+    if (step.isFiller === true && !patience.mayFill) return warn(fillerWarning);
     if (at === 'each') {
       (this.sweepRounds === null ? this.steps : this.round).unshift(
         ...entrances.map((_, index): OperationStep => ({ ...step, at: index + 1 })),
@@ -242,13 +228,16 @@ export class Script {
     const nodes = this.nodesAt(at);
     // Behind a proxy, a different node may serve the request, so a rejection cannot be required.
     const isBehindProxy = step.expect === 'refusal' && nodes.some((node) => !this.run.members.includes(node));
-    this.patient = step.expect === 'eventually' ? { step, sinceNs: port.nowNs } : null;
+    const limitMs = patience.limitMsOf(step, leadership !== 'none' && nodes.length === 1);
+    this.sinceNs = port.nowNs;
     const retrying: RetryingOperation = new RetryingOperation({
       step: isBehindProxy ? { ...step, expect: 'anything' } : step,
       nodes,
       value: this.asWritten(value),
       until: until === undefined ? undefined : this.asWritten(until),
-      deadlineNs: port.inMs(this.limitMsOf(step)),
+      deadlineNs: port.inMs(Math.max(limitMs, withinMs ?? 0)),
+      timeoutMs,
+      withinMs,
       invoke: (attempt) => {
         // Sessions stay with one node, so each node has threads of its own.
         const index = entrances.indexOf(by === undefined ? attempt.node : this.entranceOf(by));
@@ -279,8 +268,11 @@ export class Script {
     if (sweepRounds !== null && !sweepRounds.isRecording && expected.outcome === 'done') {
       sweepRounds.abandon();
       this.round = this.round.filter((step) => 'stop' in step);
-    } else if (!isMet && this.options.situation.onUnmet(expected, operation)) this.skipRest();
-    else run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
+      return;
+    }
+    const isVoid = !isMet && this.options.situation.onUnmet(expected, operation);
+    if (!isVoid) run.clients.recordNemesis(expectedEvent(expected), run.port.nowNs);
+    if (isVoid || (!isMet && this.options.endsWhenUnmet)) this.skipRest();
   }
 
   private skipRest(): void {
@@ -299,7 +291,7 @@ export class Script {
     const request = this.sent.get(repeat);
     if (request === undefined) return;
     const { port, requests } = this.run;
-    const deadlineNs = port.inMs(this.timeoutMs);
+    const deadlineNs = port.inMs(this.options.patience.availabilityMs);
     this.duplicate = new DuplicateRequest({ request, nodes: this.nodesAt(at), deadlineNs, requests });
   }
 
@@ -307,9 +299,15 @@ export class Script {
     const { retrying } = this;
     this.retrying = null;
     this.duplicate = null;
-    if (retrying !== null) this.hasSucceeded = retrying.success !== undefined;
-    this.endPatience();
-    if (retrying?.success === undefined) return;
+    if (retrying === null) return;
+    const { step } = retrying;
+    this.hasSucceeded = retrying.success !== undefined;
+    this.options.patience.onEnd(step, (this.run.port.nowNs - this.sinceNs) / 1e6, this.hasSucceeded);
+    if (step.expect === 'eventually' && !retrying.hasAwaitedResult) {
+      this.options.situation.onStall(step);
+      this.skipRest();
+    }
+    if (retrying.success === undefined) return;
     const { replayableRequest } = this.run.clients;
     if (replayableRequest !== undefined) this.sent.set(retrying.intended, replayableRequest);
     if (retrying.isWrite) this.written.set(retrying.intended, retrying.value);
@@ -318,19 +316,6 @@ export class Script {
     if (this.isRenumbering || this.isTentative) this.renumber(this.lastServedBy);
     this.isTentative = false;
     this.isRenumbering = false;
-  }
-
-  private endPatience(): void {
-    if (this.patient === null) return;
-    const { step, sinceNs } = this.patient;
-    const { failovers, minMs, maxMs } = electionTimer;
-    const tookMs = (this.run.port.nowNs - sinceNs) / 1e6;
-    this.patient = null;
-    if (!this.hasSucceeded) {
-      this.options.situation.onStall(step);
-      this.skipRest();
-    } else if (step.at === 'others')
-      this.electionTimerMs = Math.min(maxMs, Math.max(minMs, Math.round(failovers * tookMs)));
   }
 
   private withLeaderFirst(leader: NodeId): readonly NodeId[] {
@@ -342,6 +327,7 @@ export class Script {
     const { members } = this.run;
     const at = this.isTentative && given === 1 ? 'any' : given;
     if (typeof at === 'number') return [this.entranceOf(at)];
+    if (typeof at !== 'string') return at.map((number) => this.entranceOf(number));
     const numbers = members.map((_, index) => index + 1).slice(at === 'any' ? 0 : 1);
     return numbers.map((number) => this.entranceOf(number));
   }

@@ -8,7 +8,8 @@ import type { RetryingOperation } from './retryingOperation.ts';
 /** Whom a test's faults single out: node 1 as the `leader`, only a `follower`, or `nobody`. */
 export type Aim = 'leader' | 'follower' | 'nobody';
 
-export function aimOf(test: Pick<DirectedTest, 'steps'>): Aim {
+export function aimOf(test: Pick<DirectedTest, 'steps'>, hasFixedLeader: boolean): Aim {
+  if (test.steps.some((step) => 'withoutEachNode' in step)) return hasFixedLeader ? 'follower' : 'nobody';
   const steps = stepsIn(test);
   const groups = steps.flatMap((step) => ('start' in step ? [step.nodes, step.from, step.to] : []));
   if (groups.some((group) => group === 'others' || (Array.isArray(group) && group.includes(1))))

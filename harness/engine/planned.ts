@@ -1,4 +1,5 @@
 /** Builds the run of a plan, in the same way for every command and both runtimes. */
+import { paceOf, stretchOf } from '../contract/pace.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
@@ -13,7 +14,8 @@ export function deadlineMsOf({ target, model, config, workload }: Plan): number 
   const settleMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
   // Both healing and recovery may wait for a node to start.
   const restartsMs = 2 * (target.startupMs ?? 0);
-  return config.timeLimitSeconds * 1000 + graceMs + settleMs + restartsMs + (workload.finalMs ?? 0);
+  const endingMs = graceMs * stretchOf(paceOf(config));
+  return config.timeLimitSeconds * 1000 + endingMs + settleMs + restartsMs + (workload.finalMs ?? 0);
 }
 
 /** `clients` overrides how the target's clients behave. */

@@ -7,6 +7,7 @@ import { createPrng, type Prng } from '../base/prng.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
+import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf, type Roster } from '../contract/roster.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
@@ -98,14 +99,16 @@ export function planSeeded<Model extends System>(
     name: describeTarget({ model: model.name, ...identity }).name,
     hasLeader: profile.leader !== undefined || model.leaderless !== true,
   });
+  const isScripted = (settings.entries ?? settings.schedule) !== undefined;
+  const stretch = isScripted ? 1 : stretchOf(paceOf(identity));
   const config: RunConfig = {
     version: 1,
     model: model.name,
     workload: workload.name,
     nodes,
     concurrency: typeof concurrency === 'number' ? concurrency : Number.parseInt(concurrency, 10) * nodes,
-    rate: rate === 0 ? null : rate,
-    timeLimitSeconds,
+    rate: rate === 0 ? null : rate / stretch,
+    timeLimitSeconds: timeLimitSeconds * stretch,
     faults,
     faultIntervalSeconds,
     ...(settings.tornWrites === true && { tornWrites: true }),
@@ -117,12 +120,17 @@ export function planSeeded<Model extends System>(
     guarantee: guarantee === null ? null : guaranteeNamed<never>(guarantee),
     bug: null,
     ...identity,
-    schedule,
+    schedule: schedule.map((entry) => stretched(entry, stretch)),
     ...(settings.schedule !== undefined && { scheduleFile: settings.schedule }),
     ...(settings.directed && { test: settings.directed.name }),
   };
   const claim = target.claimFor?.(options, workload.name);
   return { target, model: claim ? { ...model, claim: () => claim } : model, workload, profile, config };
+}
+
+/** A slow program gets the same operations and faults in slow motion. Otherwise no fault would outlast its timeouts. */
+function stretched(entry: ScheduleEntry, stretch: number): ScheduleEntry {
+  return { ...entry, atMs: entry.atMs * stretch, durationMs: entry.durationMs * stretch };
 }
 
 function clusterSize(target: SystemUnderTest, requested: number | undefined, options: OptionValues): number {

@@ -33,6 +33,8 @@ export interface Invocation {
   readonly node?: NodeId;
   /** The node to try first, which may redirect the client. By default the client chooses. */
   readonly entry?: NodeId;
+  /** Replaces the client's timeouts, both for one request and for the operation. */
+  readonly timeoutMs?: number;
   /**
    * Retires the process after this operation, whatever its outcome. The thread's next operation starts a new session.
    */

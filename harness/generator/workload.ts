@@ -24,6 +24,8 @@ export interface WorkloadOptions {
   readonly sessions?: Sessions;
   /** The system's convergence claim. If set, the final reads poll every node until all agree. */
   readonly converges?: ConvergenceTiming;
+  /** How many times longer than usual the system needs to recover (default: 1). */
+  readonly stretch?: number;
   /** The service's capabilities (default: all). */
   readonly service?: Service;
   /** The system's options, some of which may affect the workload. */

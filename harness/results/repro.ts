@@ -2,6 +2,7 @@
 import type { System } from '../contract/system.ts';
 import { defaultOptions } from '../contract/options.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { paceOf, stretchOf } from '../contract/pace.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { describeTarget } from '../contract/target.ts';
 import { faultsDefault, survivedBy } from '../faults/index.ts';
@@ -43,6 +44,9 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
   const needs = defaults?.bugs?.find(({ name }) => name === config.bug)?.needs;
   const tuned = Object.keys(needs?.defaults ?? {}).map((name) => `${name}=${config.options[name]}`);
   const options = new Set([...changedOptions(config, defaults), ...tuned]);
+  // The planner will stretch the run again.
+  const stretch = config.scheduleFile === undefined ? stretchOf(paceOf(config)) : 1;
+  const unstretched = (value: number): number => (stretch === 1 ? value : Number(value.toPrecision(12)));
   const flags = [
     ...target.flags.map(([name, value]) => flag(name, value)),
     flag('test', config.test ?? null),
@@ -50,8 +54,12 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
     flagOrDefault('nodes', config.nodes, needs?.nodesDefault === undefined ? defaults?.nodesDefault : null),
     ...unlessDirected(
       flagOrDefault('concurrency', config.concurrency, runDefaults.concurrency),
-      flagOrDefault('rate', config.rate ?? 0, runDefaults.rate),
-      flagOrDefault('time-limit', config.timeLimitSeconds, runDefaults.timeLimitSeconds),
+      flagOrDefault('rate', unstretched((config.rate ?? 0) * stretch), runDefaults.rate),
+      flagOrDefault(
+        'time-limit',
+        unstretched(config.timeLimitSeconds / stretch),
+        runDefaults.timeLimitSeconds,
+      ),
     ),
     flag('network', config.network, target.defaultNetwork),
     config.sandbox === true ? '--sandbox' : '',

@@ -30,6 +30,8 @@ export interface RecoveryOptions {
   readonly requests: BackgroundRequests;
   /** The clients' timeout. Probes use it too if it was raised above the default. */
   readonly attemptTimeoutMs?: number;
+  /** How many times longer than usual an election takes. */
+  readonly stretch?: number;
 }
 
 const probeTimeoutMs = 500;
@@ -86,8 +88,8 @@ export class Recovery {
 
   /** Probes the nodes that have not recovered, and returns the time of the next round. */
   poll(nowNs: number): number {
-    const { probe, profile, requests } = this.options;
-    const nextNs = nowNs + pauseMs * 1e6;
+    const { probe, profile, requests, stretch = 1 } = this.options;
+    const nextNs = nowNs + stretch * pauseMs * 1e6;
     if (profile.ready !== undefined) {
       for (const node of this.awaited) this.pollReadiness(node, profile.ready, nowNs);
       return nextNs;
@@ -95,7 +97,7 @@ export class Recovery {
     if (probe === null) return nextNs;
     for (const [node, sinceNs] of this.failingSinceNs) {
       const leader = this.options.followed?.(node);
-      if (nowNs >= sinceNs + errorGraceMs * 1e6 || (leader !== undefined && this.ready.has(leader)))
+      if (nowNs >= sinceNs + stretch * errorGraceMs * 1e6 || (leader !== undefined && this.ready.has(leader)))
         this.ready.add(node);
     }
     const request = toWire(profile, probe);

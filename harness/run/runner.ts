@@ -14,6 +14,7 @@
 import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
+import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
 import { ClientPool } from '../client/clientPool.ts';
@@ -129,6 +130,7 @@ export class Runner implements Run {
       probe: probeOf(workload, serviceOf(profile)),
       requests,
       attemptTimeoutMs,
+      stretch: stretchOf(paceOf(config)),
     });
     this.director = this.createDirector(fronts, entrances);
     const { overtimeMs } = options;

@@ -7,6 +7,10 @@ h3 small{font-weight:500;color:var(--muted);margin-left:.4rem}
 article{border-top:1px solid var(--line);padding-top:2px;margin-top:16px}
 section>h2+article{border-top:0;margin-top:0}
 .advice>div{grid-template-columns:10.5rem 1fr}
+.consequences{margin-top:14px;padding-left:14px;border-left:3px solid var(--line)}
+.consequences details{margin:4px 0}
+.consequences summary{cursor:pointer}
+.consequences summary small{color:var(--muted);margin-left:.4rem}
 figure{margin:.8rem 0}
 .points{list-style:none;margin:16px 0 0;padding:0;display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,330px),1fr));gap:6px 14px}
 .points li{display:flex;gap:12px;justify-content:space-between;border-left:5px solid var(--muted);background:var(--ground);border-radius:5px;padding:5px 11px}

@@ -18,6 +18,7 @@ import { paragraphs, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
 import { VerdictIcon } from '../panels/validity.tsx';
 import { Patterns } from '../plots/patterns.tsx';
+import { groupsByCause, type CauseGroup } from './causes.ts';
 import { Picture, printedError, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
 import { evidenceLine, whyNotSimulated } from './itemEvidence.ts';
 import { Omitted } from './omitted.tsx';
@@ -37,14 +38,6 @@ interface ItemView {
   /** The trial that decided the item. */
   readonly trial: GradedTrial | undefined;
   readonly proof: Proof | undefined;
-}
-
-/** An earlier item with the same likely cause, since one bug may cost several items. */
-function firstWithSameCause(shown: ItemView, all: readonly ItemView[]): ItemGrade | undefined {
-  // The stored advice was also checked against the messages, which this page does not have.
-  const fixOf = ({ trial }: ItemView): string | undefined => trial?.advice?.['en']?.at(-1)?.text;
-  const first = all.find((each) => fixOf(each) === fixOf(shown));
-  return fixOf(shown) === undefined || first === shown ? undefined : first?.item;
 }
 
 export function renderSubmission({ grade, book, language, evidence }: SubmissionPage): string {
@@ -104,7 +97,9 @@ export function renderSubmission({ grade, book, language, evidence }: Submission
 
 function shown(item: ItemGrade, number: number, evidence: ReadonlyMap<string, Evidence>): ItemView {
   const trial = decidingTrial(item.trials, item.status === 'withheld');
-  const run = evidence.get(trial?.evidence ?? '');
+  // A request that was not served proves nothing against an item that is about something else.
+  const isProof = trial?.isUnavailable !== true || trial.outcome === 'violated';
+  const run = isProof ? evidence.get(trial?.evidence ?? '') : undefined;
   return { item, trial, proof: run && proofIn(run, number) };
 }
 
@@ -185,22 +180,58 @@ function LostItems({
   return (
     <section>
       <h2>{heading}</h2>
-      {items.map((one) => (
-        <LostItem key={one.item.id} shown={one} like={firstWithSameCause(one, items)} {...rest} />
+      {groupsByCause(items.map(({ item }) => item)).map((group) => (
+        <Cause key={group.first.id} group={group} items={items} {...rest} />
       ))}
     </section>
   );
 }
 
-function LostItem({
+/** One mistake, and folded below it the other items that it cost. */
+function Cause({
+  group: { first, alike, blocked },
+  items,
+  ...rest
+}: Part & {
+  readonly group: CauseGroup;
+  readonly items: readonly ItemView[];
+  readonly faults: ReadonlyMap<string, FaultPlot>;
+}): JSX.Element {
+  const { words, language } = rest;
+  const viewOf = (wanted: ItemGrade): ItemView => items.find(({ item }) => item === wanted)!;
+  const folded = (note: string, others: readonly ItemGrade[]): JSX.Element | false =>
+    others.length > 0 && (
+      <div class="consequences">
+        <p class="note">{note}</p>
+        {others.map((item) => (
+          <details key={item.id} id={item.id}>
+            <summary>
+              {visible(textIn(item.title, language))} <small>{pointsOf(item, words)}</small>
+            </summary>
+            <Deduction shown={viewOf(item)} {...rest} />
+          </details>
+        ))}
+      </div>
+    );
+  return (
+    <article id={first.id}>
+      <h3>
+        {visible(textIn(first.title, language))} <small>{pointsOf(first, words)}</small>
+      </h3>
+      <Deduction shown={viewOf(first)} {...rest} />
+      {folded(words.sameCause, alike)}
+      {folded(words.blocks, blocked)}
+    </article>
+  );
+}
+
+function Deduction({
   shown: { item, trial, proof },
-  like,
   faults,
   words,
   language,
 }: Part & {
   readonly shown: ItemView;
-  readonly like: ItemGrade | undefined;
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
   const why = item.why === undefined ? '' : words.translate(textIn(item.why, language));
@@ -208,10 +239,7 @@ function LostItem({
   const printed = proof && printedError(proof);
   const advice = trial?.advice?.[language] ?? trial?.advice?.['en'] ?? [];
   return (
-    <article id={item.id}>
-      <h3>
-        {visible(textIn(item.title, language))} <small>{pointsOf(item, words)}</small>
-      </h3>
+    <>
       {item.status !== 'failed' && item.status !== 'withheld' && (
         <p class="reason">{words.statuses[item.status]}</p>
       )}
@@ -220,7 +248,6 @@ function LostItem({
           {text}
         </p>
       ))}
-      {like && <p class="note">{words.sameCause(visible(textIn(like.title, language)))}</p>}
       <dl class="advice">
         {expected !== undefined && <Row label={words.correct} text={expected} />}
         {printed !== undefined && <Row label={words.printed} text={printed} />}
@@ -244,7 +271,7 @@ function LostItem({
           {evidenceLine(item, words)}
         </p>
       )}
-    </article>
+    </>
   );
 }
 

@@ -20,8 +20,9 @@ export interface GradeWords {
   readonly printed: string;
   readonly hints: string;
   readonly proof: string;
-  /** For an item with the same likely cause as an earlier one. */
-  readonly sameCause: (title: string) => string;
+  /** Introduce the items with the same likely cause as the one above, and those that it kept from being tested. */
+  readonly sameCause: string;
+  readonly blocks: string;
   /** Translates a message that the harness stored in English. */
   readonly translate: (english: string) => string;
   readonly lost: string;
@@ -64,7 +65,7 @@ const english: GradeWords = {
     failed: 'failed',
     vacuous: 'guarantee not exercised',
     broken: 'does not run',
-    blocked: 'skipped',
+    blocked: 'blocked',
     withheld: 'needs manual review',
   },
   withheld: (max) => `${max} ${max === 1 ? 'point' : 'points'} withheld for manual review`,
@@ -82,7 +83,8 @@ const english: GradeWords = {
   hints: 'Hint',
   proof:
     'These operations are enough to show the violation. Overlapping bars ran concurrently; ✗ marks the incorrect response.',
-  sameCause: (title) => `This probably has the same cause as “${title}”. Fix that first, then test again.`,
+  sameCause: 'These items probably have the same cause. Fix it first, then test again.',
+  blocks: 'Until this is fixed, these items cannot be tested and earn nothing.',
   translate: translator([['process {1}', 'client {1}']]),
   lost: 'What to fix',
   earned: 'Points earned',
@@ -105,7 +107,8 @@ const english: GradeWords = {
       'Simulated tests run in virtual time, so they give the same result every time, however busy the machine is.',
     setAside: 'Not counted, because the situation did not arise',
     notSimulated: 'not simulated',
-    rules: '--rules sets the fields of submission.json that the rubric requires.',
+    rules:
+      '--rules sets the fields of submission.json that the rubric requires, and the measured pace of a slow program.',
     trial: (name) => name,
   },
   class: {
@@ -133,7 +136,7 @@ const spanish: GradeWords = {
     failed: 'no superado',
     vacuous: 'garantía no puesta a prueba',
     broken: 'no se ejecuta',
-    blocked: 'omitido',
+    blocked: 'bloqueado',
     withheld: 'requiere revisión manual',
   },
   withheld: (max) =>
@@ -152,8 +155,8 @@ const spanish: GradeWords = {
   hints: 'Pista',
   proof:
     'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
-  sameCause: (title) =>
-    `Probablemente tiene la misma causa que «${title}». Corrige eso primero y vuelve a probar.`,
+  sameCause: 'Estos criterios probablemente tienen la misma causa. Corrígela primero y vuelve a probar.',
+  blocks: 'Mientras no lo corrijas, estos criterios no se pueden probar y no dan puntos.',
   translate: es.translate,
   lost: 'Qué corregir',
   earned: 'Puntos obtenidos',
@@ -176,7 +179,8 @@ const spanish: GradeWords = {
       'Las pruebas simuladas corren en tiempo virtual, así que siempre dan el mismo resultado, sea cual sea la carga de la máquina.',
     setAside: 'No se cuenta, porque la situación no llegó a darse',
     notSimulated: 'sin simular',
-    rules: '--rules fija los campos de submission.json que exige la rúbrica.',
+    rules:
+      '--rules fija los campos de submission.json que exige la rúbrica, y el ritmo medido de un programa lento.',
     trial: (name) => name.replace(/^seed(s?) /, 'semilla$1 '),
   },
   class: {

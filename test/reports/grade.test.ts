@@ -87,12 +87,24 @@ describe('the page of a submission', () => {
     assert.match(feedbackOf(lost, 'en'), /ask a majority$/);
   });
 
-  it('refers to an earlier item with the same likely cause', () => {
+  it('folds an item under an earlier one with the same likely cause', () => {
     const items = ['reads', 'durable'].map((id) => itemGrade(id, 0, { title: id, why, trials: [trial] }));
     const lost = submissionGrade('ana', items);
     const page = renderSubmission({ grade: lost, book, language: 'en', evidence: new Map([['run-1', run]]) });
-    assert.equal(page.split('This probably has the same cause as “reads”').length, 2);
-    assert(page.indexOf('This probably has the same cause as') > page.indexOf('<article id="durable">'));
+    assert.equal(page.split('<article').length, 2);
+    assert.match(page, /<article id="reads">.*probably have the same cause.*<details id="durable">/s);
+  });
+
+  it('folds blocked items under the item that shows their cause, even a later one', () => {
+    const lost = submissionGrade('ana', [
+      itemGrade('reads', 0, { status: 'blocked', blockedBy: 'available' }),
+      itemGrade('other', 0, { why: 'another mistake' }),
+      itemGrade('available', 0, { why, trials: [trial] }),
+      itemGrade('repair', 0, { status: 'blocked', blockedBy: 'reads' }),
+    ]);
+    const page = renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() });
+    const order = [...page.matchAll(/<(article|details) id="(\w+)"/g)].map(([, tag, id]) => `${tag} ${id}`);
+    assert.deepEqual(order, ['article other', 'article available', 'details reads', 'details repair']);
   });
 
   it('shows the error that the program printed', () => {

@@ -28,7 +28,7 @@ export const electionTests: readonly DirectedTest[] = [
       // Forces a different node to become leader.
       { start: 'partition', nodes: [1], mode: 'reset' },
       { stop: 'kill' },
-      { wait: 1500 },
+      { wait: 1500, isPaced: true },
       { ask: 'leader', key: null, at: 'each', expect: 'anything' },
       { stop: 'partition' },
       { ask: 'leader', key: null, at: 'any' },
@@ -50,7 +50,7 @@ export const electionTests: readonly DirectedTest[] = [
       writtenByOthers(2),
       // Node 1's messages get through again, but it cannot yet learn of the new leader.
       { stop: 'partition', isFirst: true },
-      { wait: 500 },
+      { wait: 500, isPaced: true },
       readByMajority('others'),
     ],
   },
@@ -67,7 +67,7 @@ export const electionTests: readonly DirectedTest[] = [
       // The others receive this write, at once or with a heartbeat, but their acknowledgements are held.
       { start: 'partition', from: 'others', to: [1], mode: 'hold' },
       ...unreplicatedWrites(1),
-      { wait: 110 },
+      { wait: 110, isPaced: true },
       { start: 'partition', from: [1], to: 'others', mode: 'drop' },
       { ask: 'write', value: 2, at: 1, isLeftOpen: true },
       { wait: 30 },
@@ -88,7 +88,7 @@ export const electionTests: readonly DirectedTest[] = [
       { ask: 'write', value: 1, at: 1 },
       // The others still receive node 1's messages, but their acknowledgements are held.
       { start: 'partition', from: 'others', to: [1], mode: 'hold' },
-      { wait: 1500 },
+      { wait: 1500, isPaced: true },
       { start: 'partition', from: [1], to: 'others', mode: 'drop' },
       writtenByOthers(2),
       { ask: 'read', at: 1, isLeftOpen: true },

@@ -15,7 +15,7 @@ const restartAroundSurvivor = (killed: readonly number[]): readonly Step[] => [
     return { start: 'partition', from: [node], to: others, mode: 'reset' };
   }),
   { stop: 'kill' },
-  { wait: 2000 },
+  { wait: 2000, isPaced: true },
   { stop: 'partition' },
 ];
 
@@ -126,7 +126,7 @@ export const leaderTests: readonly DirectedTest[] = [
       { ask: 'read', at: 1 },
       { start: 'partition', nodes: [1], mode: 'reset' },
       { ask: 'write', value: 2, at: 1, by: 2, isLeftOpen: true },
-      { wait: 150 },
+      { wait: 150, isPaced: true },
       { ask: 'read', at: 1, expect: 'anything' },
       writtenByOthers(1, 'y'),
       { stop: 'partition' },

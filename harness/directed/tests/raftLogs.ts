@@ -95,7 +95,7 @@ export const raftLogTests: readonly DirectedTest[] = [
       slow(10),
       { wait: 50 },
       heal,
-      { wait: 300 },
+      { wait: 300, isPaced: true },
       write('x', 3, 'any'),
       { stop: 'slow' },
       { wait: 'answers' },

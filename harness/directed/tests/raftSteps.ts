@@ -52,8 +52,8 @@ export const depose = (meanwhile: readonly Step[] = []): readonly Step[] => [
 export const settle = (key: string): readonly Step[] => [
   heal,
   // A node with a higher term deposes the leader when it rejoins.
-  { wait: 300 },
+  { wait: 300, isPaced: true },
   write(key, 1, 'any'),
   { renumber: 'leader' },
-  { wait: 200 },
+  { wait: 200, isPaced: true },
 ];

@@ -169,8 +169,9 @@ export const replicaTests: readonly DirectedTest[] = [
     level: 'cc',
     steps: [
       { start: 'partition', from: [1], to: [3], mode: 'hold' },
-      { ask: 'write', key: 'cause', value: 1, at: 1 },
-      { ask: 'read', key: 'cause', at: 2, until: 1 },
+      // A node may wait for the held link before it responds, so the read confirms this write.
+      { ask: 'write', key: 'cause', value: 1, at: 1, expect: 'anything' },
+      { ask: 'read', key: 'cause', at: 2, until: 1, expect: 'eventually' },
       { ask: 'write', key: 'effect', value: 1, at: 2 },
       { ask: 'read', key: 'effect', at: 3, until: 1 },
       { ask: 'read', key: 'cause', at: 3 },

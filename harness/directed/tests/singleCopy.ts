@@ -1,7 +1,7 @@
 /** Tests for registers that must behave as a single copy: quorum and leader-based systems. */
 import type { AnyOf, OperationStep, DirectedTest, Step } from '../directedTest.ts';
 
-const majorityAvailable = 'a majority of nodes was up and connected';
+export const majorityAvailable = 'a majority of nodes was up and connected';
 const inMinority = 'the node that received the request was partitioned from the majority';
 
 /** Majority reads and writes, expressed in each model's own options. */
@@ -91,32 +91,6 @@ export const singleCopyTests: readonly DirectedTest[] = [
       { start: 'partition', nodes: [1], mode: 'drop' },
       { stop: 'slow' },
       readByMajority('others'),
-    ],
-  },
-  {
-    name: 'one-node-away',
-    mistake: 'needs all nodes, although a majority is enough',
-    models: ['quorum', 'raft', 'leader-follower'],
-    options: majority,
-    workload: 'register',
-    level: 'none',
-    steps: [
-      { start: 'partition', nodes: [3], mode: 'reset' },
-      { ask: 'write', value: 1, at: 1, expect: 'answer', since: majorityAvailable },
-      { ask: 'read', at: 1, expect: 'answer', since: majorityAvailable },
-    ],
-  },
-  {
-    name: 'one-node-silent',
-    mistake: 'waits forever for an unresponsive node',
-    models: ['quorum', 'raft', 'leader-follower'],
-    options: majority,
-    workload: 'register',
-    level: 'none',
-    steps: [
-      { start: 'pause', nodes: [3] },
-      { ask: 'write', value: 1, at: 1, expect: 'answer', since: majorityAvailable },
-      { ask: 'read', at: 1, expect: 'answer', since: majorityAvailable },
     ],
   },
   {

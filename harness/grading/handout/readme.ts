@@ -35,6 +35,10 @@ Ordeal then finds the leader there, and checks Raft's invariants, such as one le
     'The rubric requires this state: if it is missing or does not follow the node, you lose every item that checks it.',
   faults: `The protocol between nodes is up to you, but they must use only the ports they are given. The tests will partition, pause and kill
 nodes. A killed node restarts in the same folder, so its files survive.`,
+  anySpeed:
+    'Speed does not count: the tests adapt to your timeouts, as long as no step takes your program more than 30 s.',
+  speedLimit: (seconds: number) =>
+    `Speed counts: with one node down, your cluster must serve each request within ${seconds} s, including any election.`,
   test: 'Test your node',
   steps: [
     'run a single node',
@@ -73,6 +77,10 @@ Así Ordeal encuentra al líder y comprueba los invariantes de Raft, como que ha
     'La rúbrica exige este estado: si falta o no refleja el nodo, pierdes todos los criterios que lo comprueban.',
   faults: `Tú decides el protocolo entre los nodos, pero solo deben usar los puertos que reciben. Las pruebas provocan particiones, pausas y
 caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus archivos.`,
+  anySpeed:
+    'La velocidad no cuenta: las pruebas se adaptan a tus tiempos de espera, siempre que ningún paso le lleve a tu programa más de 30 s.',
+  speedLimit: (seconds) =>
+    `La velocidad cuenta: con un nodo caído, tu clúster debe atender cada solicitud en un máximo de ${seconds} s, incluida cualquier elección.`,
   test: 'Prueba tu nodo',
   steps: [
     'ejecutar un solo nodo',
@@ -106,6 +114,7 @@ export function readme({ rubric, model, starter, language }: ReadmeSpec): string
     starter && [words.state, ...(model === 'raft' ? [words.raftState] : [])].join('\n'),
     starter && rubric.state && words.stateRequired,
     words.faults,
+    rubric.withinSeconds === undefined ? words.anySpeed : words.speedLimit(rubric.withinSeconds),
     `## ${words.test}`,
     ['```sh', ...commands, '```'].join('\n'),
     words.sandbox,

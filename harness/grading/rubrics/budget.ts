@@ -1,9 +1,9 @@
 /** Estimates how long grading takes, and drops random runs to fit a time budget. */
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
-import { estimatedSeconds, type Pace } from '../trials/estimate.ts';
+import { estimatedSeconds, type SimulationSpeed } from '../trials/estimate.ts';
 
 /** The work of grading one submission. */
-export interface Work extends Pace {
+export interface Work extends SimulationSpeed {
   readonly rubric: Rubric;
 }
 

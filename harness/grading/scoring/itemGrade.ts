@@ -54,10 +54,11 @@ export function failedPrerequisite(
 }
 
 /** An item that is skipped because a prerequisite failed. */
-export function blockedItem(item: RubricItem, { title }: ItemGrade): ItemGrade {
+export function blockedItem(item: RubricItem, { id, title }: ItemGrade): ItemGrade {
   return {
     ...commonFields(item),
     status: 'blocked',
+    blockedBy: id,
     points: 0,
     why: {
       en: `requires “${textIn(title, 'en')}”, which earned no points`,

@@ -41,6 +41,7 @@ serveSubjects(open, async (subject, task): Promise<SimFinding> => {
   const budget = finding.outcome === 'violated' ? shrinkBudget : noShrinking;
   const run = await record(subject, await shrinkSeed(subject, task.seed, budget));
   const folder = await writeRunFolder(subject.campaign, options, run, { out: task.storeIn });
+  if (finding.outcome !== 'violated') return { ...finding, folder };
   const results = JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
   return { ...finding, ...explanations(folder, run.history, results, run), folder };
 });

@@ -33,6 +33,8 @@ export interface SimContext extends Pick<
   'program' | 'studentOptions' | 'out' | 'runs' | 'buildCache'
 > {
   readonly language?: SimulatedLanguage | undefined;
+  /** An earlier item has proven that the program does not serve requests when it must. */
+  readonly isUnavailable?: boolean;
 }
 
 export interface SimulatorOptions extends Pick<SimRun, 'hidesState'> {
@@ -129,7 +131,11 @@ export class Simulator {
     }
     this.forget(trial, context);
     const verdict = verdictOfRuns(findings, isBatch);
-    if (findings[0]!.isSetAside === true)
+    const { isSetAside, isUnavailable, pace } = findings[0]!;
+    // Real processes would not complete the test either.
+    const isPrevented =
+      !isBatch && isUnavailable === true && (context.isUnavailable === true || pace !== undefined);
+    if (isSetAside === true || isPrevented)
       return { name: trial.name, ...(await this.store(runs[0]!, findings[0]!, context)) };
     if (verdict.kind === 'failed') {
       const run = runs[verdict.at]!;
@@ -147,6 +153,7 @@ export class Simulator {
     return {
       name: isBatch ? `seeds ${first.seed}–${first.seed + findings.length - 1}` : trial.name,
       outcome: 'held',
+      ...(pace !== undefined && { pace }),
       ...(sampled.length > 0 && { invariants: [...new Set(sampled.flat())] }),
       repeat,
     };

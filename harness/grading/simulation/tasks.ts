@@ -4,7 +4,7 @@ import type { CampaignOptions } from '../../engine/sim/campaign.ts';
 import { judgeTrial, trialOf, type Trial } from '../../engine/sim/trials/trial.ts';
 import type { TrialPlan } from '../../engine/sim/trials/trialPlan.ts';
 import type { Simulated } from '../../runtime/sim/simulation.ts';
-import { simulatedOutcomeOf, stateEvidence, type SimulatedFinding } from '../trials/outcome.ts';
+import { paceEvidence, simulatedOutcomeOf, stateEvidence, type SimulatedFinding } from '../trials/outcome.ts';
 
 /** One run in virtual time: a directed test, or a seed with random faults. */
 export interface SimRun {
@@ -20,7 +20,7 @@ export interface SimTask extends SimRun {
   readonly storeIn?: string;
 }
 
-export interface SimFinding extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants'> {
+export interface SimFinding extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants' | 'pace'> {
   /** The run as `sim` counts it. */
   readonly trial: Trial;
   /** With their defaults, which a command needs to replay the run. */
@@ -34,6 +34,7 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
   return {
     ...simulatedOutcomeOf(plan.config.test, results, simulated.history),
     ...stateEvidence(results),
+    ...paceEvidence(plan.config.test, simulated.history),
     trial: trialOf(plan, simulated, results),
   };
 }

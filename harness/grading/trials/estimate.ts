@@ -5,7 +5,7 @@ import type { SimulatedLanguage } from '../simulation/language.ts';
 import { trialsOf, type PlannedTrial } from './plan.ts';
 
 /** How a program's trials are simulated. Without a language, they all run on real processes. */
-export interface Pace {
+export interface SimulationSpeed {
   readonly language?: SimulatedLanguage | undefined;
   readonly workers?: number;
 }
@@ -21,7 +21,7 @@ const realShare = 0.25;
 /** The workers, and a sandbox for each node. */
 const simulatorStartSeconds = 4;
 
-export function secondsOf(trial: PlannedTrial, { language, workers = 1 }: Pace = {}): number {
+export function secondsOf(trial: PlannedTrial, { language, workers = 1 }: SimulationSpeed = {}): number {
   const { runtimes, needsBoth = false, seeds, seconds } = trial;
   if (language === undefined || runtimes[0] !== 'sim') return seconds;
   const costs = simulatedSeconds[language];
@@ -30,8 +30,11 @@ export function secondsOf(trial: PlannedTrial, { language, workers = 1 }: Pace =
   return cpuSeconds / workers + (needsBoth ? seconds * realShare : 0);
 }
 
-export function estimatedSeconds(rubric: Rubric, pace?: Pace): number {
+export function estimatedSeconds(rubric: Rubric, speed?: SimulationSpeed): number {
   const trials = rubric.items.flatMap((item) => trialsOf(rubric, item));
-  const isSimulated = pace?.language !== undefined && trials.some(({ runtimes }) => runtimes[0] === 'sim');
-  return trials.reduce((sum, trial) => sum + secondsOf(trial, pace), isSimulated ? simulatorStartSeconds : 0);
+  const isSimulated = speed?.language !== undefined && trials.some(({ runtimes }) => runtimes[0] === 'sim');
+  return trials.reduce(
+    (sum, trial) => sum + secondsOf(trial, speed),
+    isSimulated ? simulatorStartSeconds : 0,
+  );
 }

@@ -4,6 +4,10 @@ import type { GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts'
 import type { Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
 import { returnsData } from '../../results/evidence/successes.ts';
+import { isOnlyUnavailable } from '../../results/unavailability.ts';
+import { testsAvailability } from '../../directed/directedTest.ts';
+import { directedTestNamed } from '../../directed/index.ts';
+import { measuredPace, paceTests } from '../../directed/measuredPace.ts';
 import { machineComplaintIn, machineFailed } from '../machineFailure.ts';
 import type { PlannedTrial } from './plan.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
@@ -14,6 +18,7 @@ export interface TrialFinding {
   readonly outcome: TrialOutcome;
   readonly isLate?: true;
   readonly isSetAside?: true;
+  readonly isUnavailable?: true;
   readonly brokenInvariant?: string;
   /** Reasons that come from the checkers are in English only. */
   readonly why?: Text;
@@ -22,7 +27,7 @@ export interface TrialFinding {
 /** A random run with fewer successes earns nothing. A correct program exceeds this even on a busy machine. */
 const successesMin = 20;
 /** Anomalies that an overloaded machine can cause. All others prove a violation regardless of timing. */
-const timingAnomalies: readonly string[] = ['diverged', 'unanswered', 'not-repaired'];
+const timingAnomalies: readonly string[] = ['diverged', 'unanswered', 'too-slow', 'not-repaired'];
 /** Failures that end a simulated run, but not a real one. */
 const fatalFailures: readonly string[] = ['crash', 'endless-loop', 'out-of-memory'];
 
@@ -49,7 +54,7 @@ export interface Observations {
 type Trial = Pick<PlannedTrial, 'hasFaults' | 'options'>;
 
 export function outcomeOf(trial: Trial, results: Results, observed: Observations): TrialFinding {
-  const finding = classify(trial, results, observed);
+  const finding = withUnavailability(classify(trial, results, observed), trial, results);
   const { internalFailure } = results;
   if (internalFailure === undefined || finding.outcome !== 'violated') return finding;
   const isOnlyFault = classify(trial, withoutFailure(results), observed).outcome === 'held';
@@ -82,12 +87,30 @@ export function simulatedOutcomeOf(
   const why = whyOf(results);
   if (standing === 'violated') return { outcome: 'violated', why };
   // A seed is too short to be held to the minimum of a real run. It counts against a program that did not recover.
-  return { outcome: standing === 'stuck' ? 'vacuous' : 'undecided', why };
+  return standing === 'stuck'
+    ? { outcome: 'vacuous', why, isUnavailable: true }
+    : { outcome: 'undecided', why };
+}
+
+/** Empty unless the directed test `test` measures the pace, and found it unusual. */
+export function paceEvidence(test: string | undefined, history: readonly Op[]): Pick<GradedTrial, 'pace'> {
+  const pace = paceTests.includes(test ?? '') ? measuredPace(history) : undefined;
+  return pace === undefined ? {} : { pace };
 }
 
 /** Empty unless a node returned its state. */
 export function stateEvidence({ hasState, invariants = [] }: Results): Pick<GradedTrial, 'invariants'> {
   return hasState === true ? { invariants } : {};
+}
+
+/** A request that was not served violates only a test of availability. It leaves any other test without evidence. */
+function withUnavailability(finding: TrialFinding, { options }: Trial, results: Results): TrialFinding {
+  if (!['violated', 'vacuous', 'undecided'].includes(finding.outcome) || !isOnlyUnavailable(results))
+    return finding;
+  const test = directedTestNamed(options.test ?? '');
+  if (finding.outcome !== 'violated' || test === undefined || testsAvailability(test))
+    return { ...finding, isUnavailable: true };
+  return { outcome: 'vacuous', why: whyOf(results), isUnavailable: true };
 }
 
 function classify(trial: Trial, results: Results, observed: Observations): TrialFinding {

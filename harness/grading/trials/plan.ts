@@ -35,7 +35,7 @@ const defaultSimulatedSeeds = 20;
 const seedsPerSeed = 1000;
 const seedLimit = 1_000_000_000;
 /** Whether a program starts at all can only be seen on real processes. */
-const startTests: readonly string[] = ['write-and-read', 'count-and-read'];
+export const startTests: readonly string[] = ['write-and-read', 'count-and-read'];
 
 /** Rubric fields that control scoring. All other fields override the manifest. */
 const scoringFields: readonly string[] = [

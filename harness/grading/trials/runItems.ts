@@ -1,10 +1,18 @@
-/** Runs the items of a rubric for one submission, in order. Skips trials that can no longer change the score. */
+/** Runs the items of a rubric for one submission, in order, but those about availability early. Skips trials that can no longer change the score. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
+import type { Pace } from '../../contract/pace.ts';
 import { directedTestNamed, faultsIn } from '../../directed/index.ts';
 import { blockedItem, failedPrerequisite, gradeOfItem, isDecided } from '../scoring/itemGrade.ts';
 import { chargedItem, excused, requireState } from '../scoring/stateRules.ts';
+import {
+  asPrevented,
+  isAboutAvailability,
+  provesUnavailable,
+  reportedOnce,
+} from '../scoring/unavailability.ts';
 import { Simulator, type SimulatorOptions } from '../simulation/simulator.ts';
-import { secondsOf, type Pace } from './estimate.ts';
+import { secondsOf, type SimulationSpeed } from './estimate.ts';
+import { atPace, needsPace, paceTrialOf } from './pacing.ts';
 import type { PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
 import { awaitsSimulation, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
@@ -49,6 +57,11 @@ class ItemsRun {
   /** By the id of the item that is charged for them: the earlier trials that broke an unrelated invariant. */
   private readonly charges = new Map<string, readonly GradedTrial[]>();
 
+  /** By program, once it has been measured. */
+  private readonly paces = new Map<string | undefined, Pace | undefined>();
+  /** In the order in which they ran. */
+  private readonly graded: ItemGrade[] = [];
+
   constructor(rubric: Rubric, context: ItemsContext) {
     this.rubric = rubric;
     this.context = context;
@@ -56,21 +69,56 @@ class ItemsRun {
 
   async grades(): Promise<readonly ItemGrade[] | undefined> {
     const { items } = this.rubric;
-    for (const item of items) this.announce(item, 'expect');
-    const grades: ItemGrade[] = [];
-    for (const item of items) {
-      for (const later of items.slice(grades.length)) this.startRealRun(later, grades);
-      const grade = await this.gradeOf(item, grades);
+    const { graded } = this;
+    while (graded.length < items.length) {
+      const item = this.nextItem();
+      await this.measurePace(item);
+      for (const later of this.ungraded) this.startRealRun(later, graded);
+      const grade = await this.gradeOf(item, graded);
       if (grade === undefined) return undefined;
       this.announce(item, 'forget');
-      grades.push(grade);
+      graded.push(grade);
     }
-    return grades;
+    const programs = [...new Set(items.map(({ program }) => program))];
+    const reported = programs.flatMap((program) => reportedOnce(this.gradesOf(program)));
+    return items.map((item) => reported.find(({ id }) => id === item.id)!);
   }
 
   async close(): Promise<void> {
     for (const simulator of this.simulators.values()) simulator.close();
     await this.realRuns.close();
+  }
+
+  private get ungraded(): readonly RubricItem[] {
+    return this.rubric.items.filter((item) => !this.graded.some(({ id }) => id === item.id));
+  }
+
+  /** In the rubric's order. */
+  private gradesOf(program: string | undefined): readonly ItemGrade[] {
+    return this.rubric.items
+      .filter((item) => item.program === program)
+      .flatMap((item) => this.graded.filter(({ id }) => id === item.id));
+  }
+
+  private nextItem(): RubricItem {
+    const { ungraded } = this;
+    const next = ungraded[0]!;
+    const isReady = ({ program, requires = [] }: RubricItem): boolean =>
+      program === next.program && ungraded.every(({ id }) => !requires.includes(id));
+    return ungraded.find((item) => isAboutAvailability(item) && isReady(item)) ?? next;
+  }
+
+  /** Before the first item that needs it. From then on, the program's other trials are known and can run ahead. */
+  private async measurePace(item: RubricItem): Promise<void> {
+    const { program } = item;
+    if (this.paces.has(program) || !needsPace(item) || failedPrerequisite(item, this.graded) !== undefined)
+      return;
+    const plan = this.context.plan(item, true);
+    if ('status' in plan) return;
+    const trial = paceTrialOf(this.rubric, item, plan.program);
+    const runs = trial && (await runPlanned(trial, this.contextOf(item, plan)));
+    this.paces.set(program, runs?.at(-1)?.pace);
+    for (const later of this.ungraded) if (later.program === program) this.announce(later, 'expect');
   }
 
   private announce(item: RubricItem, news: 'expect' | 'forget'): void {
@@ -85,7 +133,8 @@ class ItemsRun {
   private startRealRun(item: RubricItem, grades: readonly ItemGrade[]): void {
     const hasPassed = (id: string): boolean =>
       grades.some((grade) => grade.id === id && grade.status === 'passed');
-    if (item.random === undefined || !(item.requires ?? []).every(hasPassed)) return;
+    if (item.random === undefined || !this.paces.has(item.program) || !(item.requires ?? []).every(hasPassed))
+      return;
     const plan = this.context.plan(item, mayCrash(item, grades));
     if ('status' in plan) return;
     for (const trial of plan.trials) startEarly(trial, this.contextOf(item, plan));
@@ -104,7 +153,9 @@ class ItemsRun {
     const planned = plan.trials.length + counted.length;
     for (const trial of plan.trials) {
       if (prerequisite === undefined && !isDecided(item, counted, planned)) {
-        const runs = (await runPlanned(trial, context))?.map((run) => this.attribute(run, item));
+        const runs = (await runPlanned(trial, context))
+          ?.map((run) => (context.isUnavailable === true ? asPrevented(run) : run))
+          .map((run) => this.attribute(run, item));
         if (runs === undefined) return undefined;
         listed.push(...runs);
         counted.push(...runs.slice(-1));
@@ -123,7 +174,7 @@ class ItemsRun {
     return excused(trial);
   }
 
-  private contextOf({ id, program }: RubricItem, plan: ItemTrials): ItemContext & Pace {
+  private contextOf({ id, program }: RubricItem, plan: ItemTrials): ItemContext & SimulationSpeed {
     const { signal, deadline, workers, hidesState } = this.context;
     const simulator =
       this.simulators.get(program) ??
@@ -133,7 +184,9 @@ class ItemsRun {
         signal: AbortSignal.any([signal, deadline].filter((each) => each !== undefined)),
       });
     this.simulators.set(program, simulator);
-    return { ...this.context, ...plan, item: id, simulator, realRuns: this.realRuns };
+    const paced = atPace(plan, this.paces.get(program));
+    const isUnavailable = this.gradesOf(program).some(provesUnavailable);
+    return { ...this.context, ...paced, item: id, simulator, realRuns: this.realRuns, isUnavailable };
   }
 }
 

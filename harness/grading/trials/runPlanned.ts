@@ -161,8 +161,9 @@ async function simulate(
   return { name: trial.name, ...pastDeadline, runtime: 'sim', repeat: result.repeat, seconds: 0 };
 }
 
-async function runWithRetry(trial: PlannedTrial, context: TrialContext): Promise<GradedTrial | undefined> {
+async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<GradedTrial | undefined> {
   const first = await runTrial(trial, context);
+  if (first?.isUnavailable === true && context.isUnavailable === true) return first;
   return first !== undefined && inconclusive.includes(first.outcome) && !couldNotRun(first)
     ? runTrial(trial, context)
     : first;

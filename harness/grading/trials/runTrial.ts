@@ -15,7 +15,7 @@ import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
 import { explanations } from './explanations.ts';
-import { outcomeOf, sawWritten, stateEvidence } from './outcome.ts';
+import { outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 
@@ -79,6 +79,7 @@ export async function runTrial(
     outcome,
     ...details,
     ...stateEvidence(results),
+    ...paceEvidence(options.test, history),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(why) : why }),
     ...(outcome === 'violated' && explanations(folder, history, results)),
     ...(results.problem && {

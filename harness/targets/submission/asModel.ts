@@ -6,6 +6,7 @@ import type { Claim } from '../../contract/claim.ts';
 import type { FaultKind, OptionSpec, OptionValues, System } from '../../contract/system.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { checkOptions } from '../../contract/options.ts';
+import { slowestMsOf, type Pace } from '../../contract/pace.ts';
 import { faultsOf } from '../../faults/index.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
 import { effectiveProfile } from './api.ts';
@@ -64,7 +65,7 @@ export function modelOf(manifest: Manifest, base: System): System {
     options: base.options.map((spec) => withDefault(spec, given[spec.name])),
     bugs: [],
     deduplicates: manifest.deduplicates === true,
-    claim: (options) => claimOf(manifest, base, options),
+    claim: (options) => atPace(claimOf(manifest, base, options), manifest.pace),
     survives: (options) =>
       base
         .survives(options)
@@ -92,6 +93,14 @@ function claimOf(manifest: Manifest, base: System, options: OptionValues): Claim
   return siblings === true && writesCarryContext && manifest.client === undefined
     ? { ...claim, siblings }
     : claim;
+}
+
+/** Replicas are not called diverged before the program's slowest timer has had several turns. */
+function atPace(claim: Claim, pace: Pace | undefined): Claim {
+  const { converges } = claim;
+  const intervalMs = slowestMsOf(pace);
+  if (converges === undefined || intervalMs <= converges.intervalMs) return claim;
+  return { ...claim, converges: { intervalMs, deadlineMs: Math.max(converges.deadlineMs, 10 * intervalMs) } };
 }
 
 /** Guarantees that do not depend on which node serves a client. */

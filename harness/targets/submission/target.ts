@@ -9,8 +9,9 @@ import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
+import { stretchOf } from '../../contract/pace.ts';
 import { defaultOptions } from '../../contract/options.ts';
-import { clientTimings, timingsDefault } from '../../run/runnerOptions.ts';
+import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
 import { asProgramError, startDeployment } from '../deployment/start.ts';
@@ -82,16 +83,25 @@ export function submissionTarget(
     virtual: async (isolation) => (await import('./virtual.ts')).virtualSubmission(submission, isolation),
     peerProtocols: async () => (await import('./virtual.ts')).dialectOf(submission).protocols ?? [],
     runnerOptions: () => ({
-      timings: {
-        ...(manifest.timeoutMs !== undefined && clientTimings(manifest.timeoutMs)),
-        performTimeoutMs: timingsDefault.performTimeoutMs + startupMs,
-        recoveryTimeoutMs: Math.max(timingsDefault.recoveryTimeoutMs, startupMs),
-      },
+      timings: timingsOf(manifest, startupMs),
       ...(model.firstLeads && { leader: nodeId(leaderNumber) }),
     }),
     preflight: (run, plan, paths) => submissionPreflight(submission, run, plan, paths),
     assumptions,
     warnings: ({ faults }) => [...assumptions, ...submissionWarnings(manifest, faults, network)],
+  };
+}
+
+function timingsOf({ timeoutMs, pace }: Manifest, startupMs: number): RunTimings {
+  const stretch = stretchOf(pace);
+  const responseMs = 1000 * (pace?.responseSeconds ?? 0);
+  const clients = clientTimings(Math.max(timeoutMs ?? timingsDefault.attemptTimeoutMs, 2 * responseMs));
+  return {
+    ...timingsDefault,
+    ...clients,
+    finalReadsTimeoutMs: Math.max(clients.finalReadsTimeoutMs, stretch * timingsDefault.finalReadsTimeoutMs),
+    performTimeoutMs: timingsDefault.performTimeoutMs + startupMs,
+    recoveryTimeoutMs: Math.max(stretch * timingsDefault.recoveryTimeoutMs, startupMs),
   };
 }
 

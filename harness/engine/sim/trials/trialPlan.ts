@@ -4,6 +4,7 @@
  */
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { createPrng, type Prng } from '../../../base/prng.ts';
+import { paceOf, stretchOf } from '../../../contract/pace.ts';
 import type { System } from '../../../contract/system.ts';
 import { networkNamed } from '../../../latency/networks.ts';
 import { simRuntime } from '../../../runtime/sim/abilities.ts';
@@ -111,7 +112,7 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
     ...plan,
     ...(flaw !== undefined && { flaw }),
     ...(burstSeconds !== undefined && {
-      workload: inBursts(plan.workload, burstSeconds, prng.fork('bursts')),
+      workload: inBursts(plan, burstSeconds, prng.fork('bursts')),
     }),
     simProfile,
     inCampaign: true,
@@ -137,11 +138,12 @@ export function planTest<Model extends System>(
   return { ...plan, simProfile: { name: 'directed' }, personality, prng: createPrng(`directed/${seed}`) };
 }
 
-function inBursts(workload: Workload, seconds: number, prng: Prng): Workload {
-  const timesNs = burstTimesNs(prng, Math.ceil(burstRate * seconds), faultyPhase(seconds).endMs);
+function inBursts({ workload, config }: Plan, seconds: number, prng: Prng): Workload {
+  const stretch = stretchOf(paceOf(config));
+  const timesNs = burstTimesNs(prng, Math.ceil(burstRate * seconds), faultyPhase(seconds).endMs * stretch);
   return {
     ...workload,
-    generator: (options) => atTimes(timesNs, seconds * 1e9, workload.generator(options)),
+    generator: (options) => atTimes(timesNs, stretch * seconds * 1e9, workload.generator(options)),
   };
 }
 

@@ -30,7 +30,7 @@ export const course: Rubric = {
       },
       points: 10,
       program: 'eventual',
-      tests: ['missed-while-away'],
+      tests: ['missed-while-away', 'far-behind'],
       requires: ['eventual-starts'],
     },
     {
@@ -53,7 +53,7 @@ export const course: Rubric = {
       },
       points: 10,
       program: 'eventual',
-      tests: ['older-wins'],
+      tests: ['older-wins', 'many-overwrites'],
       requires: ['eventual-starts'],
     },
     {
@@ -64,7 +64,7 @@ export const course: Rubric = {
       },
       points: 10,
       program: 'quorum',
-      tests: ['stale-read'],
+      tests: ['stale-read', 'many-updates'],
     },
     {
       id: 'quorum-majority',
@@ -115,7 +115,7 @@ export const course: Rubric = {
       },
       points: 10,
       program: 'leader',
-      tests: ['forgets-after-kill'],
+      tests: ['forgets-after-kill', 'restart-after-many'],
     },
   ],
 };

@@ -13,7 +13,7 @@ export const replicaItems: readonly RubricItem[] = [
     tests: ['answers-alone'],
     requires: ['starts'],
   },
-  catchesUp(15, 'missed-while-away'),
+  catchesUp(15, 'missed-while-away', 'missed-twice', 'far-behind'),
   {
     id: 'conflicts',
     title: {
@@ -31,7 +31,7 @@ export const replicaItems: readonly RubricItem[] = [
       es: 'Un valor sobrescrito o borrado nunca reaparece',
     },
     points: 15,
-    tests: ['older-wins', 'older-arrives', 'copy-wins', 'deleted-comes-back'],
+    tests: ['older-wins', 'older-arrives', 'copy-wins', 'deleted-comes-back', 'many-overwrites'],
     requires: ['starts'],
   },
   {
@@ -47,7 +47,12 @@ export const replicaItems: readonly RubricItem[] = [
 ];
 
 /** A node that numbers its own writes must persist that counter too. */
-export const restartTests = ['forgets-after-kill', 'written-after-restart', 'numbered-again'] as const;
+export const restartTests = [
+  'forgets-after-kill',
+  'written-after-restart',
+  'numbered-again',
+  'restart-after-many',
+] as const;
 
 export const eventual: Rubric = {
   version: 1,

@@ -10,7 +10,14 @@ const leaderItems: readonly RubricItem[] = [
       es: 'Las escrituras confirmadas sobreviven a la pérdida del líder',
     },
     points: 5,
-    tests: ['leader-lost', 'late-node-leads', 'longer-log-leads', 'missed-then-leads', 'confirmed-unsent'],
+    tests: [
+      'leader-lost',
+      'late-node-leads',
+      'longer-log-leads',
+      'missed-then-leads',
+      'confirmed-unsent',
+      'far-behind-then-leads',
+    ],
     requires: ['starts'],
   },
   {
@@ -65,7 +72,7 @@ const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
   runtime: 'auto',
   items: [
     starts('write-and-read'),
-    ...singleCopyItems(...overlappingWrites),
+    ...singleCopyItems(...overlappingWrites, 'many-updates'),
     ...leaderItems,
     durable(
       10,
@@ -75,6 +82,7 @@ const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
       'lock-forgotten',
       'queue-forgotten',
       'crash-during-write',
+      'restart-after-many',
     ),
     faults,
   ],
@@ -101,8 +109,11 @@ const withTests = (rubric: Rubric, more: typeof raftTests): Rubric => ({
 });
 
 export const raft = withTests(rubricOf('raft', 'Raft', underFaults(15, 40)), raftTests);
-export const leaderFollower = rubricOf(
-  'leader-follower',
-  { en: 'Leader-follower replication', es: 'Líder y seguidores' },
-  { ...underFaults(15), tests: ['missed-while-away'] },
+export const leaderFollower = withTests(
+  rubricOf(
+    'leader-follower',
+    { en: 'Leader-follower replication', es: 'Líder y seguidores' },
+    { ...underFaults(15), tests: ['missed-while-away'] },
+  ),
+  { available: ['leader-away'] },
 );

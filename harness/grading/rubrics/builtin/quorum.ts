@@ -24,7 +24,7 @@ export const quorum: Rubric = {
         es: 'Las versiones ordenan todas las escrituras y un nodo desactualizado no sobrescribe valores más recientes',
       },
       points: 10,
-      tests: ['late-writer', 'old-copy-wins', 'old-hint-wins', ...overlappingWrites],
+      tests: ['late-writer', 'old-copy-wins', 'old-hint-wins', ...overlappingWrites, 'many-updates'],
       requires: ['starts'],
     },
     {
@@ -38,7 +38,7 @@ export const quorum: Rubric = {
       requires: ['starts'],
     },
     catchesUp(5, 'never-repaired', 'missed-write'),
-    durable(10, 'forgets-after-kill', 'hint-forgotten', 'crash-during-write'),
+    durable(10, 'forgets-after-kill', 'hint-forgotten', 'crash-during-write', 'restart-after-many'),
     underFaults(15),
   ],
 };

@@ -48,6 +48,7 @@ describe('an item without trials', () => {
     assert.deepEqual(blockedItem(hinted, failed), {
       ...common,
       status: 'blocked',
+      blockedBy: 'a',
       why: {
         en: 'requires “Starts”, which earned no points',
         es: 'requiere «Arranca», que no obtuvo puntos',

@@ -1,0 +1,99 @@
+/** Tests that a system goes on without one of its nodes, and that it repairs what a node has missed. */
+import type { DirectedTest, OperationStep, Start, Step } from '../directedTest.ts';
+import { failover, majority, majorityAvailable } from './singleCopy.ts';
+
+const singleCopy = ['quorum', 'raft', 'leader-follower'] as const;
+
+const withoutEachNode = (fault: Start): Step => ({
+  withoutEachNode: fault,
+  steps: [
+    { ask: 'write', value: 1, at: 'any', expect: 'answer', since: majorityAvailable },
+    { ask: 'read', at: 'any', expect: 'answer', since: majorityAvailable },
+  ],
+});
+
+const isolation: Start = { start: 'partition', mode: 'reset' };
+
+/** The second absence starts just after a repair, so its own repair takes a whole period of the program's timer. */
+const missedTwice = (update: (round: number) => OperationStep): readonly Step[] =>
+  [1, 2].flatMap((round): readonly Step[] => [
+    { ...isolation, nodes: [2] },
+    update(round),
+    // Wait until no message is in flight that healing the partition would let through.
+    { wait: 300 },
+    { stop: 'partition' },
+    {
+      ask: 'read',
+      key: update(round).key ?? 'x',
+      at: 2,
+      until: round,
+      expect: 'repair',
+      since: 'it had been reconnected for long enough to get the write that it missed',
+    },
+  ]);
+
+export const availabilityTests: readonly DirectedTest[] = [
+  {
+    name: 'one-node-away',
+    mistake: 'needs all nodes, or one particular node, although a majority is enough',
+    models: singleCopy,
+    options: majority,
+    workload: 'register',
+    level: 'none',
+    steps: [withoutEachNode(isolation)],
+  },
+  {
+    name: 'one-node-silent',
+    mistake: 'waits forever for an unresponsive node',
+    models: singleCopy,
+    options: majority,
+    workload: 'register',
+    level: 'none',
+    steps: [withoutEachNode({ start: 'pause' })],
+  },
+  {
+    name: 'leader-away',
+    mistake: 'never replaces a leader that is cut off',
+    models: ['leader-follower'],
+    options: failover,
+    workload: 'register',
+    level: 'none',
+    steps: [withoutEachNode(isolation)],
+  },
+  {
+    name: 'one-node-down',
+    mistake: 'stops serving when one node is killed',
+    models: singleCopy,
+    options: failover,
+    workload: 'register',
+    level: 'none',
+    steps: [
+      withoutEachNode({ start: 'kill' }),
+      // Shows how long a response takes if a peer's timeout is part of it.
+      { ask: 'write', value: 2, at: 'any' },
+      { renumber: 'leader' },
+      { start: 'pause', nodes: [2] },
+      { ask: 'write', value: 3, at: 'any' },
+    ],
+  },
+  {
+    name: 'missed-twice',
+    mistake: 'does not repair a replica each time that it reconnects',
+    models: ['eventual', 'causal', 'crdt'],
+    workload: 'register',
+    level: 'none',
+    presumes: 'convergence',
+    readsAll: true,
+    steps: missedTwice((round) => ({ ask: 'write', value: round, at: 1 })),
+  },
+  {
+    name: 'additions-missed-twice',
+    mistake: 'does not repair a counter each time that its node reconnects',
+    models: ['crdt'],
+    workload: 'counter',
+    level: 'none',
+    presumes: 'convergence',
+    readsAll: true,
+    steps: missedTwice(() => ({ ask: 'add', key: 'counter', value: 1, at: 1 })),
+  },
+];

@@ -1,0 +1,30 @@
+/** Spells out the steps that take each node away in turn. */
+import type { OperationStep, Step, Turns } from './directedTest.ts';
+
+/** Keeps the values of different turns apart, and below those of retried writes. */
+const valueStep = 3;
+
+/** A fixed leader is node 1. */
+export function stepsOfTurns(
+  { withoutEachNode: fault, steps }: Turns,
+  nodes: number,
+  hasLeader: boolean,
+  hasFixedLeader: boolean,
+): readonly Step[] {
+  const numbers = Array.from({ length: nodes }, (_, at) => at + 1);
+  const targetOf = (away: number, position: number): OperationStep['at'] => {
+    const others = numbers.filter((number) => number !== away);
+    if (hasFixedLeader) return 1;
+    // Without a leader, every remaining node has to serve.
+    return hasLeader ? others : others[position % others.length]!;
+  };
+  return numbers.slice(hasFixedLeader ? 1 : 0).flatMap((away): readonly Step[] => [
+    { ...fault, nodes: [away] },
+    ...steps.map((step, position) => ({
+      ...step,
+      ...(typeof step.value === 'number' && { value: step.value + valueStep * away }),
+      at: targetOf(away, position),
+    })),
+    { stop: fault.start },
+  ]);
+}

@@ -1,0 +1,73 @@
+/**
+ * Measures a program's pace with one directed test, and passes it to the program's other trials. It travels as a rule, so the
+ * command that reproduces a trial has it too.
+ */
+import { models } from '../../../nodes/index.ts';
+import { orElse } from '../../base/orElse.ts';
+import type { Rubric, RubricItem } from '../../contract/grading.ts';
+import type { Pace } from '../../contract/pace.ts';
+import { mismatches, type Mismatch, type ProgramTraits } from '../../directed/applicable.ts';
+import { directedTestNamed } from '../../directed/index.ts';
+import { paceTests } from '../../directed/measuredPace.ts';
+import { readSubmission, withRules } from '../../targets/submission/manifest.ts';
+import { declaredProgram } from '../rubrics/adapt.ts';
+import { startTests, trialsOf, type PlannedTrial } from './plan.ts';
+import type { ItemContext } from './runPlanned.ts';
+import type { TrialOptions } from './trialOptions.ts';
+
+type Program = Pick<ItemContext, 'program' | 'studentOptions' | 'identity'>;
+
+/** False for an item that only starts the program. It comes first, since a program that does not start has no pace. */
+export function needsPace({ tests = [], random }: RubricItem): boolean {
+  return random !== undefined || tests.some((test) => !startTests.includes(test));
+}
+
+/** The trial that measures the program of `item`. Undefined for a reference model, or if no test suits the program. */
+export function paceTrialOf(
+  rubric: Rubric,
+  item: RubricItem,
+  program: TrialOptions,
+): PlannedTrial | undefined {
+  // The trials of an invalid manifest report what is wrong with it.
+  const traits = orElse(() => traitsOf(program), undefined);
+  if (traits === undefined) return undefined;
+  const test = paceTests.find((name) =>
+    mismatches(directedTestNamed(name)!, traits).every((mismatch) => isHarmless(mismatch, rubric)),
+  );
+  if (test === undefined) return undefined;
+  const { random: _, guarantee: __, ...rest } = item;
+  return trialsOf(rubric, { ...rest, tests: [test] })[0];
+}
+
+export function atPace<Planned extends Program>(planned: Planned, pace: Pace | undefined): Planned {
+  if (pace === undefined) return planned;
+  const { program, studentOptions = {}, identity } = planned;
+  return {
+    ...planned,
+    program: { ...program, rules: withPace(program.rules, pace) },
+    studentOptions: { ...studentOptions, rules: withPace(studentOptions.rules ?? program.rules, pace) },
+    identity: [...identity, JSON.stringify(pace)],
+  };
+}
+
+/** A time that the rubric sets is kept, unless the program was measured to be slow there. */
+function withPace(rules: string | undefined, pace: Pace): string {
+  const given = JSON.parse(rules ?? '{}') as { readonly pace?: Pace };
+  return JSON.stringify({ ...given, pace: { ...given.pace, ...pace } });
+}
+
+function traitsOf({ submission, manifest, rules = '{}' }: TrialOptions): ProgramTraits | undefined {
+  if (submission === undefined) return undefined;
+  const ruled = withRules(readSubmission(submission, models, manifest), rules, models);
+  return declaredProgram(ruled.manifest, 'netns');
+}
+
+/** A measurement judges nothing, so it may go beyond the program's claims. But it waits only for what the rubric demands. */
+function isHarmless(mismatch: Mismatch, { items }: Rubric): boolean {
+  if (mismatch.kind !== 'option') return mismatch.kind === 'fault' || mismatch.kind === 'guarantee';
+  const tests = items.flatMap(({ tests = [] }) => tests);
+  return (
+    mismatch.name !== 'type' &&
+    tests.some((test) => directedTestNamed(test)?.options?.[mismatch.name] !== undefined)
+  );
+}
