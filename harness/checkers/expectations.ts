@@ -10,7 +10,7 @@
  * - `repair`: a read that must return `value`. The test is inconclusive if it did not succeed.
  * - `done`: the test depends on it, and is inconclusive if it did not succeed.
  *
- * `tookMs` is the time from the first of the step's attempts to its success. An `answer` must not take longer than `withinMs`.
+ * `tookMs` is how long the step, with its retries, is known to have taken. An `answer` must not take longer than `withinMs`.
  */
 import { fieldsOf, type Json } from '../base/json.ts';
 import type { NemesisEvent, Op, Operation } from '../contract/event.ts';
@@ -105,11 +105,12 @@ function anomalyOf(operation: Operation, kind: string, end: string, since: strin
 function tooSlow(operation: Operation, tookMs: number, withinMs: number): Anomaly {
   const { key } = operation.invocation;
   // Rounded up, so that it never equals the limit.
-  const seconds = Math.ceil(tookMs / 100) / 10;
+  const seconds = { took: Math.ceil(tookMs / 100) / 10, limit: withinMs / 1000 };
   return {
     kind: 'too-slow',
     ops: indicesOf(operation),
-    explanation: `${describeOperation(operation)} took ${seconds} s, limit ${withinMs / 1000} s`,
+    explanation: `${describeOperation(operation)} took ${seconds.took} s, limit ${seconds.limit} s`,
+    seconds,
     ...(key !== undefined && { key }),
   };
 }

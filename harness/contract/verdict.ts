@@ -22,6 +22,8 @@ export interface Anomaly {
    * not a single cycle.
    */
   readonly dependencies?: readonly Dependency[];
+  /** For an operation that was too slow. */
+  readonly seconds?: { readonly took: number; readonly limit: number };
 }
 
 /** Why the transaction invoked at `from` must precede the one invoked at `to`. */

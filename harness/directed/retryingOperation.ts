@@ -54,6 +54,8 @@ export class RetryingOperation {
   private completion: Op | undefined;
   private nextNs = 0;
   private startNs: number | undefined;
+  /** The duration of the last failed attempt, if it timed out. */
+  private timedOutNs = 0;
   /** The timeouts of the nodes that have been too slow for an attempt. */
   private readonly timeoutsMs = new Map<NodeId, number>();
   /** Whether the last attempt was a read that came too early. */
@@ -148,7 +150,9 @@ export class RetryingOperation {
   /** A node may be slow, or stuck on this one request. Doubling its timeout suits both. */
   private learnTimeout(node: NodeId, tookNs: number): void {
     const timeoutMs = this.timeoutsMs.get(node) ?? this.options.timeoutMs;
-    if (tookNs >= timeoutShareMin * timeoutMs * 1e6) this.timeoutsMs.set(node, 2 * timeoutMs);
+    const hasTimedOut = tookNs >= timeoutShareMin * timeoutMs * 1e6;
+    this.timedOutNs = hasTimedOut ? tookNs : 0;
+    if (hasTimedOut) this.timeoutsMs.set(node, 2 * timeoutMs);
   }
 
   /** An update that cannot be retried gets all the time in its one attempt. */
@@ -185,9 +189,9 @@ export class RetryingOperation {
     return type === 'info' && !this.isRetriable;
   }
 
-  /** From the first attempt to the success. */
+  /** From the first attempt to the success. A last timeout is left out: another request might have been served meanwhile. */
   private get tookMs(): number {
-    return Math.round((this.success!.completion.timeNs - this.startNs!) / 1e6);
+    return Math.round((this.success!.completion.timeNs - this.startNs! - this.timedOutNs) / 1e6);
   }
 
   private end(): Next {

@@ -4,6 +4,9 @@ import type { OperationStep, Step, Turns } from './directedTest.ts';
 /** Keeps the values of different turns apart, and below those of retried writes. */
 const valueStep = 3;
 
+/** Time for a deposed leader to hear of its successor, so that the next turn does not pay for this one. */
+const rejoining: Step = { wait: 300, isPaced: true };
+
 /** A fixed leader is node 1. */
 export function stepsOfTurns(
   { withoutEachNode: fault, steps }: Turns,
@@ -26,5 +29,6 @@ export function stepsOfTurns(
       at: targetOf(away, position),
     })),
     { stop: fault.start },
+    ...(hasLeader ? [rejoining] : []),
   ]);
 }

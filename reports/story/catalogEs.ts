@@ -90,7 +90,6 @@ const verdicts: Catalog = [
   ['a majority of nodes was up and connected', 'una mayoría de los nodos estaba activa y conectada'],
   ['all nodes were up again', 'todos los nodos volvían a estar activos'],
   ['a replica should respond on its own', 'una réplica debe responder por sí sola'],
-  ['<a> took {b} s, limit {c} s', '<a> tardó {b} s, límite {c} s'],
   ['read of {a} at {b} (process {1}, {c})', 'la lectura de {a} en {b} (cliente {1})'],
   ['write {a} on {b} at {c} (process {1}, {d})', 'la escritura de {a} en {b}, enviada a {c} (cliente {1})'],
   ['{a} on {b} at {c} (process {1}, {d})', 'la operación {a} sobre {b}, enviada a {c} (cliente {1})'],

@@ -68,7 +68,7 @@ export function causeOf(witness: Witness, proof: Evidence, context: RunContext):
           : 'failed-write-applied';
       return witness.written === undefined ? undefined : 'type-changed';
     case 'outcome':
-      return wrongOutcomeCause(witness, context);
+      return witness.seconds === undefined ? wrongOutcomeCause(witness, context) : undefined;
     case 'other':
       return otherCause(witness.observations, proof, context);
   }

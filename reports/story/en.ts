@@ -66,6 +66,10 @@ function witness(described: Described): string {
         ? `${returned(described.read)}, which was never written`
         : `${returned(described.read)}, but the value written was ${valueInWords(described.written)}`;
     case 'outcome':
+      if (described.seconds !== undefined)
+        return `${nodeOf(described.request)} was too slow to complete ${requestOf(described.request)}: it took ${described.seconds.took} s, limit ${described.seconds.limit} s`;
+      if (described.expected === 'repair' && described.isErased !== true)
+        return `${returned(described.request)} long after it had reconnected, so it never got the write that it missed`;
       if (described.expected === 'repair')
         return `The node that missed the write never got it. To show this, the test erased the data of ${nodeOf(described.request)} and left it only that peer, and ${returned(described.request)}`;
       return described.expected === 'rejection'

@@ -19,6 +19,7 @@ const anomalyNames = new Map([
   ['replicas diverged', 'réplicas divergentes'],
   ['garbage read', 'lectura de un valor nunca escrito'],
   ['aborted read', 'lectura de una escritura fallida'],
+  ['request too slow', 'solicitud demasiado lenta'],
   ['request failed', 'solicitud fallida'],
   ['replica not repaired', 'réplica no reparada'],
   ['request not rejected', 'solicitud no rechazada'],
@@ -88,6 +89,10 @@ function witness(described: Described): string {
         ? `${returned(described.read)}, un valor que nunca se escribió`
         : `${returned(described.read)}, pero el valor escrito era ${valueInWords(described.written)}`;
     case 'outcome':
+      if (described.seconds !== undefined)
+        return `${nodeOf(described.request)} completó ${requestOf(described.request)} demasiado tarde: tardó ${described.seconds.took} s, límite ${described.seconds.limit} s`;
+      if (described.expected === 'repair' && described.isErased !== true)
+        return `${returned(described.request)} mucho después de reconectarse, así que nunca recibió la escritura que se perdió`;
       if (described.expected === 'repair')
         return `El nodo que se perdió la escritura nunca la recibió. Para mostrarlo, la prueba borró los datos de ${nodeOf(described.request)} y lo dejó conectado solo a ese nodo, y ${returned(described.request)}`;
       return described.expected === 'rejection'

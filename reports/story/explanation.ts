@@ -102,6 +102,7 @@ export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation,
     case 'diverged':
       return 'replicas diverged';
     case 'outcome':
+      if (witness.seconds !== undefined) return 'request too slow';
       if (witness.expected === 'repair') return 'replica not repaired';
       return witness.expected === 'success' ? 'request failed' : 'request not rejected';
     case 'garbage':

@@ -20,6 +20,7 @@ const finalKinds: readonly string[] = ['lost-write', 'lost', 'resurrected'];
 /** Anomaly kinds from directed tests, with the outcome that the test expected. */
 const expectations: Readonly<Partial<Record<string, WrongOutcome['expected']>>> = {
   unanswered: 'success',
+  'too-slow': 'success',
   'not-refused': 'rejection',
   'not-repaired': 'repair',
 };
@@ -39,8 +40,18 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
   if (anomaly.kind === 'diverged' && one && other) return divergenceOf(one, other, proof.ofKey, bands);
   const expected = expectations[anomaly.kind];
   const [request] = offending;
-  if (expected !== undefined && request)
-    return { kind: 'outcome', expected, request: observationOf(request) };
+  if (expected !== undefined && request) {
+    const { seconds } = anomaly;
+    // A test of repair kills nodes only to erase their data.
+    const isErased = expected === 'repair' && bands.some(({ fault }) => fault === 'kill');
+    return {
+      kind: 'outcome',
+      expected,
+      request: observationOf(request),
+      ...(seconds && { seconds }),
+      ...(isErased && { isErased }),
+    };
+  }
   const culprit = culpritOf(proof);
   const isWrongRead = culprit && isRead(culprit) && culprit.operation.invocation.key === anomaly.key;
   return (isWrongRead ? wrongRead(observationOf(culprit), proof) : undefined) ?? genericWitness(proof);

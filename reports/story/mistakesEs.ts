@@ -21,6 +21,7 @@ export const mistakesEs: ReadonlyMap<string, string> = new Map(
     'restart-after-many': 'pierde escrituras al compactar o recargar un log largo',
     'far-behind-then-leads': 'no pone al día a un seguidor que se perdió muchas entradas',
     'far-behind': 'envía a una réplica solo las últimas de las muchas escrituras que se perdió',
+    'restart-after-many-additions': 'pierde incrementos al compactar o recargar un log largo',
     'many-additions': 'pierde incrementos cuando son muchos',
     'one-node-silent': 'espera indefinidamente a un nodo que no responde',
     'minority-of-two': 'toma dos de cinco nodos por una mayoría, o cuenta dos veces el mismo nodo',

@@ -70,6 +70,10 @@ export interface WrongOutcome {
   readonly kind: 'outcome';
   readonly expected: 'success' | 'rejection' | 'repair';
   readonly request: Observation;
+  /** Set if it did succeed, but too late. */
+  readonly seconds?: { readonly took: number; readonly limit: number };
+  /** For a repair: the node was read after it had lost its data, to show what its peer has. */
+  readonly isErased?: true;
 }
 
 /** Any other anomaly. The checker's own explanation describes it. */

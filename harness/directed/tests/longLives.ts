@@ -45,6 +45,8 @@ const replicatedUpdates = (
 
 const addition: OperationStep = { ask: 'add', key: 'counter', value: 1, at: 1, isFiller: true };
 
+const manyAdditions: readonly Step[] = numbersUpTo(entries).map(() => addition);
+
 const reconnected = 'it had been reconnected for long enough to get the write that it missed';
 
 export const longLifeTests: readonly DirectedTest[] = [
@@ -142,8 +144,16 @@ export const longLifeTests: readonly DirectedTest[] = [
         (number) => number,
       ),
       isolate(2),
-      ...numbersUpTo(entries).map(() => addition),
+      ...manyAdditions,
       heal,
     ],
+  },
+  {
+    name: 'restart-after-many-additions',
+    mistake: 'loses increments when it compacts or reloads a long log',
+    models: ['crdt'],
+    workload: 'counter',
+    level: 'no-lost-writes',
+    steps: [...manyAdditions, { start: 'kill', nodes: 'all' }, { stop: 'kill' }],
   },
 ];

@@ -47,7 +47,7 @@ export const crdt: Rubric = {
       'missed-twice',
       'far-behind',
     ),
-    durable(25, 'counter-forgotten', 'added-after-restart'),
+    durable(25, 'counter-forgotten', 'added-after-restart', 'restart-after-many-additions'),
     underFaults(25),
   ],
 };
