@@ -1,5 +1,6 @@
 /** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
 import { dirname, join } from 'node:path';
+import { visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
@@ -93,6 +94,7 @@ export async function surveyClass(
   const layout = layoutFor(rubric);
   const found = await findSubmissions(options.submissions, { layout, out, scratch, single: forGradescope });
   const { submissions } = found;
+  if (submissions.length === 0) throw nothingToGrade(found);
   const named = only === undefined ? submissions : selectByName(only, submissions);
   const selected = shareOf(submissions, shard).filter((source) => named.includes(source));
   const stored = readGradebook(out);
@@ -113,6 +115,16 @@ export async function surveyClass(
   return { found, selected, stored, roster, teacher };
 }
 
+function nothingToGrade({ leftOver }: FoundClass): UsageError {
+  const [first] = leftOver;
+  const found =
+    first === undefined ? 'no submissions found' : `${visible(first.name, 200)} is not a submission`;
+  return new UsageError(
+    `nothing to grade: ${found}. A submission is a folder or archive with a program and its submission.json. ` +
+      "To write that file, run ordeal init in the program's folder, then grade the folder",
+  );
+}
+
 /** The last step before the trials: unpacks submissions into `scratch`. `pending` are the selected ones among `all`. */
 export async function prepareClass(
   { found: { submissions }, selected, teacher }: Survey,
@@ -126,7 +138,7 @@ export async function prepareClass(
   const prepared: PreparedSubmission[] = [];
   // One at a time: a large class would otherwise run out of file descriptors.
   for (const source of sources)
-    prepared.push(await prepareSubmission(source, rubric, scratch, networkOf(isolation)));
+    prepared.push(await prepareSubmission(source, rubric, scratch, networkOf(isolation), submissions));
   const all = applyBudget(assignRubrics(prepared), options).map((one) => ({ ...one, teacher }));
   const pending = all.filter(({ name }) => selected.some((source) => source.name === name));
   return { all, pending };

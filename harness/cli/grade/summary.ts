@@ -51,7 +51,13 @@ export function printGrades(book: Gradebook, { out, language, reporter, json }: 
       ? `${JSON.stringify({ submissions: scores, reconciliation })}\n`
       : gradesSummary(book, { out, language }),
   );
-  process.exitCode = submissions.some(({ needsPerson }) => needsPerson) ? exitCodes.unknown : exitCodes.valid;
+  process.exitCode = exitCodeOf(book);
+}
+
+/** Success means that there are grades, and that every selected submission has its final one. */
+export function exitCodeOf({ submissions, unfinished = [] }: Gradebook): number {
+  const isComplete = unfinished.length === 0 && !submissions.some(({ needsPerson }) => needsPerson);
+  return isComplete && submissions.length > 0 ? exitCodes.valid : exitCodes.unknown;
 }
 
 /** The scores, the reconciliation and a link to the class report. */

@@ -10,7 +10,7 @@ import {
   statSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join, relative, sep } from 'node:path';
+import { join, relative } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import { isSystemPath } from '../../runtime/sandbox/bubblewrap.ts';
 import { contains, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
@@ -19,7 +19,7 @@ import { contains, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
 const ignored = new Set(['.git', '__pycache__', 'runs', '.DS_Store']);
 const filesMax = 100_000;
 
-/** SHA-256 of names and contents, in name order. Throws UsageError for a link to the grader's own files. */
+/** SHA-256 of names and contents, in name order. Throws UsageError for a link to a private file outside the folder. */
 export function hashFolder(folder: string): string {
   const hash = createHash('sha256');
   const root = realpathSync(folder);
@@ -66,19 +66,9 @@ function linkContent(link: string, root: string): Buffer | string {
   } catch {
     return readlinkSync(link);
   }
-  if (!contains(root, target) && !isInSibling(target, root) && !isPublic(target))
+  if (!contains(root, target) && !isPublic(target))
     throw new UsageError(`${link} links to ${target}, outside the submission. Submit the file itself`);
   return lstatSync(target).isFile() ? readFileSync(target) : target;
-}
-
-/**
- * Variants of a program may link to files in a sibling submission, but not to a rubric or roster in the parent
- * folder.
- */
-function isInSibling(target: string, root: string): boolean {
-  const parent = dirname(root);
-  const [sibling = ''] = relative(parent, target).split(sep, 1);
-  return sibling !== '..' && existsSync(join(parent, sibling, 'submission.json'));
 }
 
 /** A virtual environment links to the system Python, which the sandbox exposes to every program anyway. */

@@ -8,6 +8,7 @@ import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Omission, Rubric, Text } from '../../contract/grading.ts';
 import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
 import { innerArchives, openInnerArchives } from './archives.ts';
+import { linkToClassmate } from './classmateLinks.ts';
 import { hashFolder } from './contentHash.ts';
 import type { Part, SubmissionSource } from './discover.ts';
 import { isMachineError, machineFailed } from '../machineFailure.ts';
@@ -42,10 +43,13 @@ export async function prepareSubmission(
   given: Rubric | undefined,
   out: string,
   network: NetworkKind = 'links',
+  classmates: readonly SubmissionSource[] = [],
 ): Promise<PreparedSubmission> {
   const { name } = source;
   let folder = source.path;
   let hash = '';
+  const link = linkToClassmate(source, classmates);
+  if (link !== undefined) return { name, folder, hash, rubric: given, withheld: link };
   try {
     folder = await folderOf(source, out, given);
     hash = hashFolder(folder);

@@ -126,12 +126,14 @@ async function execute(
   if (timeout.aborted) return { outcome: 'disturbed', why: 'the run timed out' };
   if (deadline?.aborted === true) return pastDeadline;
   // A batch scheduler signals the worker directly, possibly before it signals this process.
-  if (checked?.interrupted === true || error instanceof Interrupted) {
+  const isCutShort = checked?.interrupted === true;
+  if (error instanceof Interrupted || (isCutShort && error === undefined)) {
     if (checked !== undefined) rmSync(checked.result.folder, { recursive: true, force: true });
     return undefined;
   }
-  // A violation counts even if the run could not be stored. A pass does not: a full disk ends the run early.
-  if (checked !== undefined && (error === undefined || checked.result.valid === false)) return checked.result;
+  // A violation in a whole run counts even if the run could not be stored. A write error cuts a run short.
+  if (checked !== undefined && !isCutShort && (error === undefined || checked.result.valid === false))
+    return checked.result;
   return { outcome: error instanceof UsageError ? 'undecided' : 'disturbed', why: messageOf(error) };
 }
 

@@ -27,8 +27,8 @@ describe('symlinks in a submission', () => {
     assert.match(hashWith('/usr/bin/env'), /^[0-9a-f]{64}$/);
   });
 
-  it('may point to a file in a sibling submission', () => {
-    assert.match(hashWith('../ana/node.py'), /^[0-9a-f]{64}$/);
+  it('may not point to a file in a sibling submission', () => {
+    assert.throws(() => hashWith('../ana/node.py'), /outside the submission/);
   });
 
   it('may be dangling', () => {

@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { textIn } from '../../../../harness/contract/grading.ts';
+import { linkToClassmate } from '../../../../harness/grading/submissions/classmateLinks.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+describe('a link into another submission', () => {
+  const folder = temporaryFolder();
+  const at = (...names: readonly string[]): string => join(folder(), ...names);
+  beforeEach(() => {
+    for (const name of ['ana', 'bo/runs']) mkdirSync(at(name), { recursive: true });
+    for (const file of ['ana/node.py', 'bo/own.py', 'rubric.yaml']) writeFileSync(at(file), '');
+  });
+
+  function whyWithheld(name: string, names: readonly string[] = ['ana', 'bo']): string {
+    const all = names.map((one) => ({ name: one, path: at(one), isArchive: false }));
+    return textIn(linkToClassmate(all[names.indexOf(name)]!, all) ?? '', 'en');
+  }
+
+  for (const [link, target] of [
+    ['node.py', '../ana/node.py'],
+    ['code', '../ana'],
+    ['runs/node.py', '../../ana/node.py'],
+  ] as const)
+    it(`is found from ${link} to ${target}, and withholds only the submission that has it`, () => {
+      symlinkSync(target, at('bo', link));
+      assert.equal(
+        whyWithheld('bo'),
+        `${link} is a link into another submission (ana), and was not followed`,
+      );
+      assert.equal(whyWithheld('ana'), '');
+    });
+
+  it('is found if the other submission is not being graded', () => {
+    writeFileSync(at('ana/submission.json'), '{}');
+    symlinkSync('../ana/node.py', at('bo/node.py'));
+    assert.match(whyWithheld('bo', ['bo']), /another submission \(ana\)/);
+  });
+
+  it('may be the whole submission', () => {
+    symlinkSync('ana', at('cy'));
+    assert.match(whyWithheld('cy', ['ana', 'cy']), /another submission \(ana\)/);
+    assert.equal(whyWithheld('ana', ['ana', 'cy']), '');
+    assert.equal(whyWithheld('cy', ['bo', 'cy']), '');
+  });
+
+  it('is not a link to an own file, to the system, to the rubric or to nothing', () => {
+    for (const [index, target] of ['own.py', '/usr/bin/env', '../rubric.yaml', 'absent'].entries())
+      symlinkSync(target, at('bo', `link-${index}`));
+    assert.equal(whyWithheld('bo'), '');
+  });
+});
