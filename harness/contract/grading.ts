@@ -109,6 +109,8 @@ export interface GradedTrial {
   readonly pace?: Pace;
   /** One sentence, translated where possible. */
   readonly why?: Text;
+  /** For an inconclusive trial, if it is known. */
+  readonly cause?: Cause;
   /** For a violation, by language: the broken guarantee, the likely cause and the fix. */
   readonly advice?: Readonly<Record<string, readonly { readonly label: string; readonly text: string }[]>>;
   readonly problem?: Problem;
@@ -120,11 +122,36 @@ export interface GradedTrial {
 }
 
 /**
+ * What has to be remedied before a withheld item can be graded.
+ * - `missing`: the machine lacks the package, library or command `name`;
+ * - `disk`, `folder`: the folder `name` was full, or programs could not be written or run in it;
+ * - `limit`, `network`, `sandbox`, `overload`: the machine ran out of something else, could not download, could not
+ *   isolate the program, or was too busy;
+ * - `machine`: any other error of the machine;
+ * - `build`: the build failed, and nothing shows whose fault that is;
+ * - `link`: the submission links into another.
+ */
+export interface Cause {
+  readonly kind:
+    | 'missing'
+    | 'disk'
+    | 'folder'
+    | 'limit'
+    | 'network'
+    | 'sandbox'
+    | 'overload'
+    | 'machine'
+    | 'build'
+    | 'link';
+  readonly name?: string;
+}
+
+/**
  * - `held`, `violated`: decided by the checkers from the history alone;
  * - `vacuous`: no violation, but no evidence either: too few operations succeeded, no read saw a written value, or the
  *   fault had no effect;
  * - `undecided`: the checkers returned unknown;
- * - `disturbed`: the machine was overloaded;
+ * - `disturbed`: the machine was overloaded, or may be at fault in another way;
  * - `broken`: the program did not start, never responded, or lacks the required routes.
  */
 export type TrialOutcome = 'held' | 'violated' | 'vacuous' | 'undecided' | 'disturbed' | 'broken';
@@ -160,6 +187,8 @@ export interface ItemGrade {
   readonly blockedBy?: string;
   /** Why it lost points, in one sentence. */
   readonly why?: Text;
+  /** For a `withheld` item, if it is known. */
+  readonly cause?: Cause;
   readonly visibility: Visibility;
   readonly hints?: readonly Text[];
   readonly trials: readonly GradedTrial[];
@@ -243,6 +272,8 @@ export interface Reconciliation {
   readonly ungraded: readonly string[];
   /** Submissions that had a grade in the output folder, and were not part of this grading. */
   readonly dropped: readonly string[];
+  /** Absent if nothing is withheld, and in the gradebooks of earlier releases. */
+  readonly withheld?: readonly WithheldGroup[];
   readonly roster?: {
     readonly students: number;
     readonly matched: number;
@@ -255,6 +286,14 @@ export interface Reconciliation {
     readonly scale?: RosterScale;
     readonly contradictions?: readonly Contradiction[];
   };
+}
+
+/** The submissions that have items withheld for one cause or, if that is unknown, for one reason. */
+export interface WithheldGroup {
+  readonly cause?: Cause;
+  /** The reason of the first of these items. */
+  readonly why: Text;
+  readonly submissions: readonly string[];
 }
 
 /** The roster's column that receives the grades, and what full marks are in it. */

@@ -5,8 +5,8 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { orElse } from '../base/orElse.ts';
-import { messageOf, UsageError } from '../contract/exit.ts';
 import { textIn, type Reconciliation } from '../contract/grading.ts';
+import { requireWorkingMachine } from './blame/probe.ts';
 import { holdsTeachersGrade } from './exports/entries.ts';
 import { rosterAccount, studentsOf } from './exports/gradeFolder.ts';
 import { labelOf } from './exports/roster.ts';
@@ -93,16 +93,13 @@ export async function dryRun(options: GradeOptions): Promise<DryRun> {
 
 /**
  * A new hidden folder in `out`, or in the nearest folder above it that exists. Programs that are unpacked there have
- * the same disk and the same `node_modules` above them as in a grading.
+ * the same disk and the same `node_modules` above them as in a grading. Throws UsageError.
  */
 function scratchNear(out: string): string {
   let parent = out;
   while (!existsSync(parent)) parent = dirname(parent);
-  try {
-    return mkdtempSync(join(parent, '.ordeal-dry-run-'));
-  } catch (error) {
-    throw new UsageError(`cannot write to ${parent}: ${messageOf(error)}. Choose another folder with --out`);
-  }
+  requireWorkingMachine(parent);
+  return mkdtempSync(join(parent, '.ordeal-dry-run-'));
 }
 
 function previewOf(

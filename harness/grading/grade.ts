@@ -6,9 +6,11 @@ import { UsageError } from '../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';
+import { requireWorkingMachine } from './blame/probe.ts';
 import type { MatchedRoster } from './exports/entries.ts';
 import {
   loadRoster,
+  makeGradeFolder,
   readGradebook,
   withGradeFolder,
   writeGradebook,
@@ -58,6 +60,7 @@ export interface GradeOptions extends JobOptions, RosterOptions {
 /** If `signal` aborts, the gradebook holds only the completed submissions. Throws UsageError. */
 export async function grade(options: GradeOptions): Promise<Gradebook> {
   const { rubric, sandbox } = setUp(options);
+  requireWorkingMachine(makeGradeFolder(options.out ?? 'grades'));
   return withGradeFolder(options, (out) => gradeInto(out, rubric, sandbox, options));
 }
 

@@ -11,7 +11,8 @@ import {
   type SubmissionGrade,
 } from '../contract/grading.ts';
 import type { Problem } from '../contract/results.ts';
-import { isMachineError, machineFailed } from './machineFailure.ts';
+import { causeOfError } from './blame/blame.ts';
+import { isMachineError } from './machineFailure.ts';
 import { rubricName } from './rubrics/identity.ts';
 import { withoutCrashes } from './rubrics/requirements.ts';
 import { brokenItem, unimplementedItem, withheldItem } from './scoring/itemGrade.ts';
@@ -87,17 +88,20 @@ export function planOrSettle(
   crashes = true,
 ): ItemPlan | ItemGrade {
   const { name, folder, problem } = submission;
-  if (submission.withheld !== undefined) return withheldItem(item, submission.withheld);
+  if (submission.withheld !== undefined) return withheldItem(item, submission.withheld, submission.cause);
   if (problem !== undefined) return brokenItem(item, problem);
   let plan: ItemPlan;
   try {
     plan = planItem(submission, item, networkOf(isolation), crashes);
   } catch (error) {
-    if (isMachineError(error)) return withheldItem(item, machineFailed(studentMessage(error, name, folder)));
+    if (isMachineError(error)) {
+      const { why, cause } = causeOfError(studentMessage(error, name, folder));
+      return withheldItem(item, why, cause);
+    }
     if (!(error instanceof UsageError)) throw error;
     return brokenItem(item, studentMessage(error, name, folder));
   }
-  if (plan.withheld !== undefined) return withheldItem(item, plan.withheld);
+  if (plan.withheld !== undefined) return withheldItem(item, plan.withheld, plan.cause);
   if (plan.unimplemented !== undefined) return unimplementedItem(item, plan.unimplemented);
   return plan;
 }

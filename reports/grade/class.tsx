@@ -123,9 +123,10 @@ function Reconciliation({ title, totals, lists }: Account): JSX.Element {
           <li key={total}>{total}</li>
         ))}
       </ul>
-      {lists.map(({ label, names }) => (
+      {lists.map(({ label, names, remedy }) => (
         <p key={label}>
           <b>{label}:</b> {names.join('; ')}
+          {remedy !== undefined && <small> · {remedy}</small>}
         </p>
       ))}
     </section>

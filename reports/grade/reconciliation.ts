@@ -3,12 +3,20 @@ import type { Gradebook, NotEntered } from '../../harness/contract/grading.ts';
 import { plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { contradictionText, scaleText } from './rosterWords.ts';
+import { withheldGroups, withheldWords } from './withheld.ts';
 
 export interface Account {
   readonly title: string;
   readonly totals: readonly string[];
   /** Only lists that have names. The names are sanitised. */
-  readonly lists: readonly { readonly label: string; readonly names: readonly string[] }[];
+  readonly lists: readonly AccountList[];
+}
+
+export interface AccountList {
+  readonly label: string;
+  readonly names: readonly string[];
+  /** What the teacher should do about them. */
+  readonly remedy?: string;
 }
 
 type List =
@@ -105,6 +113,11 @@ export function accountOf(
     ),
     skipped: leftOver.flatMap(({ name, owner }) => (owner === undefined ? [name] : [])),
   };
+  const withheld = withheldGroups(submissions).map((group) => ({
+    ...withheldWords(group, language),
+    names: group.submissions,
+  }));
+  const others = Object.entries(lists).map(([list, names]) => ({ label: words.lists[list as List], names }));
   const found = reconciliation?.submissions ?? submissions.length;
   return {
     title: words.title,
@@ -114,11 +127,8 @@ export function accountOf(
       ...(roster === undefined ? [] : [words.students(roster.students, roster.matched, roster.entered)]),
       ...(roster?.scale === undefined ? [] : [scaleText(roster.scale, language)]),
     ],
-    lists: Object.entries(lists)
-      .filter(([, names]) => names.length > 0)
-      .map(([list, names]) => ({
-        label: words.lists[list as List],
-        names: names.map((name) => visible(name, nameLengthMax)),
-      })),
+    lists: [...withheld, ...others]
+      .filter(({ names }) => names.length > 0)
+      .map((list) => ({ ...list, names: list.names.map((name) => visible(name, nameLengthMax)) })),
   };
 }

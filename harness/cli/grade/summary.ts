@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { runtimeOf, whyNotSimulated } from '../../../reports/grade/itemEvidence.ts';
 import { headline, legible, truncated } from '../../../reports/data/text.ts';
-import { accountOf } from '../../../reports/grade/reconciliation.ts';
+import { accountOf, type AccountList } from '../../../reports/grade/reconciliation.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import {
@@ -67,8 +67,12 @@ export function gradesSummary(
 ): string {
   const page = pathToFileURL(resolve(out, 'index.html')).href;
   const { totals, lists } = accountOf(book, language);
-  const account = [...totals, ...lists.map(({ label, names }) => `  ${label}: ${names.join('; ')}`)];
+  const account = [...totals, ...lists.flatMap(listLines)];
   return `${legible(gradeTable(book.submissions, language))}\n\n${account.join('\n')}\nresults ${page}\n`;
+}
+
+function listLines({ label, names, remedy }: AccountList): readonly string[] {
+  return [`  ${label}: ${names.join('; ')}`, ...(remedy === undefined ? [] : [`    ${remedy}.`])];
 }
 
 /** One line per submission, then one per item that lost points, or one for their common cause. */

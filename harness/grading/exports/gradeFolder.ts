@@ -1,6 +1,7 @@
 /** Reads and writes the grading output folder. Every file is replaced atomically. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { withheldGroups } from '../../../reports/grade/withheld.ts';
 import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Gradebook, Reconciliation, SubmissionGrade } from '../../contract/grading.ts';
@@ -48,7 +49,10 @@ export function writeGrades(
   { language, roster: given, onProgress }: Output,
 ): Gradebook {
   const roster = given && { ...given, entered: book.entered };
-  const named = { ...book, submissions: book.submissions.map((grade) => withStudent(grade, roster)) };
+  const named = {
+    ...withWithheld(book),
+    submissions: book.submissions.map((grade) => withStudent(grade, roster)),
+  };
   const gradebook = roster === undefined ? named : withEntries(named, roster, language);
   const maxima = [...new Set(book.submissions.map(({ max }) => max))].sort((one, other) => one - other);
   if (maxima.length > 1) onProgress?.({ kind: 'maxima', maxima });
@@ -60,6 +64,12 @@ export function writeGrades(
 
 export function writeGradebook(out: string, book: Gradebook): void {
   writeAtomically(join(out, gradebookName), `${JSON.stringify(book, null, 2)}\n`);
+}
+
+function withWithheld(book: Gradebook): Gradebook {
+  const withheld = withheldGroups(book.submissions);
+  if (book.reconciliation === undefined || withheld.length === 0) return book;
+  return { ...book, reconciliation: { ...book.reconciliation, withheld } };
 }
 
 function withStudent(grade: SubmissionGrade, roster: MatchedRoster | undefined): SubmissionGrade {

@@ -6,6 +6,7 @@
 import {
   decidingTrial,
   textIn,
+  type Cause,
   type ItemGrade,
   type ItemStatus,
   type Policy,
@@ -38,6 +39,7 @@ export function gradeOfItem(item: RubricItem, trials: readonly GradedTrial[], pl
     status: statusOf(share, isWithheld, reason),
     points,
     ...(reason?.why !== undefined && { why: reason.why }),
+    ...(isWithheld && reason?.cause !== undefined && { cause: reason.cause }),
     trials,
   };
 }
@@ -79,8 +81,8 @@ export function unimplementedItem(item: RubricItem, why: Text): ItemGrade {
 }
 
 /** An item that cannot be run, for a reason that the teacher must look into. */
-export function withheldItem(item: RubricItem, why: Text): ItemGrade {
-  return { ...commonFields(item), status: 'withheld', points: 0, why, trials: [] };
+export function withheldItem(item: RubricItem, why: Text, cause?: Cause): ItemGrade {
+  return { ...commonFields(item), status: 'withheld', points: 0, why, ...(cause && { cause }), trials: [] };
 }
 
 /** Whether the remaining trials can no longer change the score. */

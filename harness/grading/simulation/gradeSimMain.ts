@@ -2,7 +2,7 @@
  * The worker process that runs a grading's trials in virtual time. It also checks and stores them: the grader must stay idle,
  * because the lag of its event loop tells whether a real run was disturbed.
  */
-import { readFileSync, statfsSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Results } from '../../contract/results.ts';
@@ -20,14 +20,13 @@ import { planTrial } from '../../engine/sim/trials/trialPlan.ts';
 import { openCampaign } from '../../engine/sim/workers.ts';
 import { withoutInvariants } from '../../runtime/sim/invariants.ts';
 import { runPaths } from '../../store/runFolder.ts';
+import { isFull } from '../blame/diskSpace.ts';
 import { explanations } from '../trials/explanations.ts';
 import { findingOf, type SimFinding, type SimTask } from './tasks.ts';
 
 /** A quarter of what `sim` allows: a class has hundreds of failures, and the command in the report shrinks them further. */
 const shrinkBudget = { attempts: 400, steps: 250_000 };
 const noShrinking = { attempts: 0, steps: 0 };
-
-const freeBytesMin = 16 * 2 ** 20;
 
 serveSubjects(open, async (subject, task): Promise<SimFinding> => {
   const { options } = subject;
@@ -36,8 +35,7 @@ serveSubjects(open, async (subject, task): Promise<SimFinding> => {
   const finding = { ...findingOf(plan, simulated), options };
   if (task.storeIn === undefined) return finding;
   // Without a sandbox, a simulated Python program writes to the real disk.
-  const { bavail, bsize } = statfsSync(tmpdir());
-  if (bavail * bsize < freeBytesMin) throw new HarnessError("the grading machine's temporary folder is full");
+  if (isFull(tmpdir())) throw new HarnessError("the grading machine's temporary folder is full");
   const budget = finding.outcome === 'violated' ? shrinkBudget : noShrinking;
   const run = await record(subject, await shrinkSeed(subject, task.seed, budget));
   const folder = await writeRunFolder(subject.campaign, options, run, { out: task.storeIn });

@@ -1,7 +1,7 @@
 /** Finds the packages and tools that a program needs and this machine lacks. Runs none of the student's code. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { basename, delimiter, join, resolve } from 'node:path';
+import { basename, delimiter, isAbsolute, join, resolve } from 'node:path';
 import type { Command, Manifest } from '../../contract/submission.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { simulatedLanguage } from '../simulation/language.ts';
@@ -13,6 +13,7 @@ import {
   packageFoldersOf,
   type NamedPackage,
 } from './namedPackages.ts';
+import { ownText } from './ownFiles.ts';
 
 export interface MissingPackage {
   /** `tool`: an interpreter, compiler or other command. */
@@ -22,11 +23,14 @@ export interface MissingPackage {
   readonly file?: string;
 }
 
-type Commands = Pick<Manifest, 'build' | 'run' | 'leader' | 'proxy' | 'processes' | 'env'>;
+export type Commands = Pick<Manifest, 'build' | 'run' | 'leader' | 'proxy' | 'processes' | 'env'>;
 
 /** Packages are left out if the build may install them, or the program brings its own interpreter. */
 export function missingPackages(folder: string, manifest: Commands): readonly MissingPackage[] {
-  const tools = missingTools(manifest).map((name) => ({ kind: 'tool' as const, name }));
+  const tools = [...missingTools(manifest), ...missingInterpreters(folder, manifest)].map((name) => ({
+    kind: 'tool' as const,
+    name,
+  }));
   if (manifest.build !== undefined || tools.length > 0) return tools;
   const language = simulatedLanguage(manifest.run);
   if (language === undefined) return [];
@@ -37,18 +41,31 @@ export function missingPackages(folder: string, manifest: Commands): readonly Mi
 }
 
 /** The interpreters and compilers that the manifest's commands start with, and that are not on the PATH. */
-export function missingTools({
-  build,
-  run,
-  leader,
-  proxy,
-  processes = [],
-  env = {},
-}: Commands): readonly string[] {
-  if (Object.hasOwn(env, 'PATH')) return [];
+export function missingTools(manifest: Commands): readonly string[] {
+  if (Object.hasOwn(manifest.env ?? {}, 'PATH')) return [];
+  return programsOf(manifest).filter(
+    (program) => /^[\w.+-]+$/.test(program) && findProgram(program) === null,
+  );
+}
+
+/** False only if the interpreter finds this top-level module. One that the program brings is not asked. */
+export function lacksModule({ run }: Commands, name: string): boolean {
+  const interpreter = interpreterOf(run);
+  return interpreter === undefined || lackedBy(interpreter, [`module:${name}`])?.length !== 0;
+}
+
+/** The absolute paths that commands start with, or that their scripts name after `#!`, and that lead nowhere. */
+function missingInterpreters(folder: string, manifest: Commands): readonly string[] {
+  const interpreterIn = (script: string): string => /^#! *(\S+)/.exec(ownText(folder, script))?.[1] ?? '';
+  return programsOf(manifest)
+    .filter((program) => program.includes('/') && !program.includes('..') && !program.includes('{'))
+    .map((program) => (isAbsolute(program) ? program : interpreterIn(program)))
+    .filter((path) => isAbsolute(path) && !existsSync(path));
+}
+
+function programsOf({ build, run, leader, proxy, processes = [] }: Commands): readonly string[] {
   const commands = [build, run, leader?.run, proxy?.run, ...processes.map((own) => own.run)];
-  const programs = new Set(commands.flatMap((command) => command?.slice(0, 1) ?? []));
-  return [...programs].filter((program) => /^[\w.+-]+$/.test(program) && findProgram(program) === null);
+  return [...new Set(commands.flatMap((command) => command?.slice(0, 1) ?? []))];
 }
 
 function missingForNode(folder: string): readonly MissingPackage[] {
@@ -74,7 +91,7 @@ function missingForPython(folder: string, { run, env = {} }: Commands): readonly
     queries.map(({ query }) => query),
   );
   return queries
-    .filter(({ query }) => lacked.includes(query))
+    .filter(({ query }) => lacked?.includes(query) === true)
     .map(({ named }) => ({ kind: 'python', ...named }));
 }
 
@@ -105,13 +122,14 @@ const lookUpTimeoutMs = 20_000;
 /** By interpreter and query, whether it was lacking. A class asks for the same few packages again and again. */
 const answers = new Map<string, boolean>();
 
-function lackedBy(interpreter: string, queries: readonly string[]): readonly string[] {
+/** Undefined if the interpreter does not answer. */
+function lackedBy(interpreter: string, queries: readonly string[]): readonly string[] | undefined {
   const keyOf = (query: string): string => `${interpreter} ${query}`;
   const unasked = [...new Set(queries)].filter((query) => !answers.has(keyOf(query)));
   if (unasked.length > 0) {
     const options = { cwd: '/', encoding: 'utf8', timeout: lookUpTimeoutMs } as const;
     const { status, stdout } = spawnSync(interpreter, ['-c', lookUp, ...unasked], options);
-    if (status !== 0) return [];
+    if (status !== 0) return undefined;
     const lacked = stdout.split('\n');
     for (const query of unasked) answers.set(keyOf(query), lacked.includes(query));
   }

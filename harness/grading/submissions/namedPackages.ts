@@ -50,6 +50,10 @@ export function declaredForNode(folder: string): readonly NamedPackage[] {
 const testFile =
   /(^|\/)(tests?|__tests__)\/|(^|\/)(test_[^/]*|conftest\.py|setup\.py)$|[._](test|spec)\.\w+$/;
 
+export function isTestFile(file: string): boolean {
+  return testFile.test(file);
+}
+
 /** The top-level modules that are imported unconditionally and are not the program's own. Includes the standard library. */
 export function importedByPython(folder: string): readonly NamedPackage[] {
   const files = ownFilesIn(folder);

@@ -5,13 +5,14 @@ import { models } from '../../../nodes/index.ts';
 import { closest } from '../../base/closest.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
-import type { Omission, Rubric, Text } from '../../contract/grading.ts';
+import type { Cause, Omission, Rubric, Text } from '../../contract/grading.ts';
 import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
 import { innerArchives, openInnerArchives } from './archives.ts';
 import { linkToClassmate } from './classmateLinks.ts';
 import { hashFolder } from './contentHash.ts';
 import type { Part, SubmissionSource } from './discover.ts';
-import { isMachineError, machineFailed } from '../machineFailure.ts';
+import { causeOfError } from '../blame/blame.ts';
+import { isMachineError } from '../machineFailure.ts';
 import { defaultRubric } from '../rubrics/select.ts';
 import { programsOf } from '../trials/plan.ts';
 import { namesIn, withoutWrappers } from './folders.ts';
@@ -34,6 +35,7 @@ export interface PreparedSubmission {
   readonly problem?: string;
   /** Why the submission could not be read, if the student may not be at fault. */
   readonly withheld?: Text;
+  readonly cause?: Cause;
   /** Best guess at the model, if submission.json is invalid. */
   readonly model?: string;
 }
@@ -49,7 +51,8 @@ export async function prepareSubmission(
   let folder = source.path;
   let hash = '';
   const link = linkToClassmate(source, classmates);
-  if (link !== undefined) return { name, folder, hash, rubric: given, withheld: link };
+  if (link !== undefined)
+    return { name, folder, hash, rubric: given, withheld: link, cause: { kind: 'link' } };
   try {
     folder = await folderOf(source, out, given);
     hash = hashFolder(folder);
@@ -60,7 +63,8 @@ export async function prepareSubmission(
     if (error instanceof SeveralPrograms) return { name, folder, hash, rubric: given, withheld: error.why };
     const why = studentMessage(error, source.name, folder);
     const isMistake = (error instanceof BadArchive || error instanceof UsageError) && !isMachineError(error);
-    const failure = isMistake ? { problem: why } : { withheld: machineFailed(why) };
+    const { why: withheld, cause } = causeOfError(why);
+    const failure = isMistake ? { problem: why } : { withheld, cause };
     return { name, folder, hash, rubric: given, ...failure, ...guessModel(folder) };
   }
 }

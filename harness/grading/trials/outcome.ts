@@ -1,14 +1,15 @@
 /** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
 import { gapInSpanish } from '../../../reports/story/gapsEs.ts';
-import type { GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
-import type { Results } from '../../contract/results.ts';
+import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
+import type { Problem, Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
 import { returnsData } from '../../results/evidence/successes.ts';
 import { isOnlyUnavailable } from '../../results/unavailability.ts';
 import { testsAvailability } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { measuredPace, paceTests } from '../../directed/measuredPace.ts';
-import { machineComplaintIn, machineFailed } from '../machineFailure.ts';
+import { outsideCauseOf, type Circumstances } from '../blame/blame.ts';
+import { diskFull, overloaded } from '../blame/causes.ts';
 import type { PlannedTrial } from './plan.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import type { Op } from '../../contract/event.ts';
@@ -22,6 +23,7 @@ export interface TrialFinding {
   readonly brokenInvariant?: string;
   /** Reasons that come from the checkers are in English only. */
   readonly why?: Text;
+  readonly cause?: Cause;
 }
 
 /** A random run with fewer successes earns nothing. A correct program exceeds this even on a busy machine. */
@@ -31,30 +33,25 @@ const timingAnomalies: readonly string[] = ['diverged', 'unanswered', 'too-slow'
 /** Failures that end a simulated run, but not a real one. */
 const fatalFailures: readonly string[] = ['crash', 'endless-loop', 'out-of-memory'];
 
-const overloaded: Text = {
-  en: 'the grading machine was overloaded, so the result is unreliable',
-  es: 'la máquina de evaluación estaba sobrecargada y el resultado no es fiable',
-};
-
-/** Matches Bubblewrap's own errors in a node's output, other than a failure to execute the student's command. */
-const sandboxError = /(?<=^ *)bwrap: (?!execvp).*/m;
-const sandboxFailed = (error: string): Text => ({
-  en: `the sandbox failed (${error})`,
-  es: `el aislamiento falló (${error})`,
-});
-
 /** The grader's observations of a run, in addition to its results. */
 export interface Observations {
   /** Whether a read returned a written value; null if the workload has no reads. */
   readonly sawWritten: boolean | null;
   /** Whether the machine was overloaded during the run. */
   readonly isDisturbed: boolean;
+  /** A folder whose disk was full at some moment of the run. */
+  readonly fullFolder?: string | undefined;
+  /** Of the run's `failureOf`, if it has one. */
+  readonly circumstances?: Circumstances | undefined;
 }
 
 type Trial = Pick<PlannedTrial, 'hasFaults' | 'options'>;
 
 export function outcomeOf(trial: Trial, results: Results, observed: Observations): TrialFinding {
   const finding = withUnavailability(classify(trial, results, observed), trial, results);
+  // On a full disk, a correct program can neither start nor keep what it is given.
+  if (observed.fullFolder !== undefined && finding.outcome !== 'held')
+    return { outcome: 'disturbed', ...diskFull(observed.fullFolder) };
   const { internalFailure } = results;
   if (internalFailure === undefined || finding.outcome !== 'violated') return finding;
   const isOnlyFault = classify(trial, withoutFailure(results), observed).outcome === 'held';
@@ -114,14 +111,18 @@ function withUnavailability(finding: TrialFinding, { options }: Trial, results: 
 }
 
 function classify(trial: Trial, results: Results, observed: Observations): TrialFinding {
-  const disturbed = { outcome: 'disturbed', why: overloaded } as const;
+  const disturbed = { outcome: 'disturbed', ...overloaded } as const;
   const isLate = hasOnlyMissedDeadlines(results);
-  if (observed.isDisturbed && isLate) return disturbed;
   const standing = standingOf(results);
   const why = whyOf(results);
-  if (standing === 'violated') return { outcome: 'violated', why, ...(isLate && { isLate }) };
-  const machineFailure = machineFailureIn(results);
-  if (machineFailure !== undefined) return { outcome: 'disturbed', why: machineFailure };
+  if (standing === 'violated')
+    return observed.isDisturbed && isLate
+      ? disturbed
+      : { outcome: 'violated', why, ...(isLate && { isLate }) };
+  const failure = failureOf(results);
+  const outside = failure && outsideCauseOf(failure, observed.circumstances);
+  if (outside !== undefined) return { outcome: 'disturbed', ...outside };
+  if (observed.isDisturbed && isLate) return disturbed;
   const tooLittle = (reason: Text): TrialFinding =>
     observed.isDisturbed ? disturbed : { outcome: 'vacuous', why: reason };
   switch (standing) {
@@ -152,15 +153,13 @@ function whyOf({ valid, reasons: [reason = ''], gaps = [] }: Results): Text {
   return valid === false || gap === undefined ? reason : { en: gap.text, es: gapInSpanish(gap) };
 }
 
-/** What the sandbox or the operating system reported, if the program failed because of them. */
-function machineFailureIn({ problem, gaps = [] }: Results): Text | undefined {
-  const error = problem?.explanation ?? gaps[0]?.error ?? '';
-  const [sandboxFailure] = sandboxError.exec(error) ?? [];
-  if (sandboxFailure !== undefined) return sandboxFailed(sandboxFailure);
-  // These problems quote the responses of a program that did start.
-  if (problem?.kind === 'api' || problem?.kind === 'no-answer') return undefined;
-  const complaint = machineComplaintIn(error);
-  return complaint === undefined ? undefined : machineFailed(complaint);
+/** The failure of a build or a start, which may also be a later one of a node that was stopped. */
+export function failureOf({
+  problem,
+  gaps = [],
+}: Results): Pick<Problem, 'kind' | 'explanation'> | undefined {
+  const error = gaps[0]?.error;
+  return problem ?? (error === undefined ? undefined : { kind: 'start', explanation: error });
 }
 
 /** Whether the run failed, and only in ways that an overloaded machine can cause. */

@@ -2,16 +2,23 @@
 import { basename, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkKind } from '../../contract/config.ts';
-import { textIn, type Omission, type Rubric, type RubricItem, type Text } from '../../contract/grading.ts';
+import {
+  textIn,
+  type Cause,
+  type Omission,
+  type Rubric,
+  type RubricItem,
+  type Text,
+} from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
-import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { requireGradable } from '../../targets/submission/trust.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { conflictWith } from '../rubrics/fit.ts';
 import { requiredFields, requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
 import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
 import { simulatedLanguage, type SimulatedLanguage } from '../simulation/language.ts';
+import { missingTools } from '../submissions/missingPackages.ts';
 import { programOf } from '../submissions/program.ts';
 import { rulesFor } from './plan.ts';
 import type { TrialOptions } from './trialOptions.ts';
@@ -25,6 +32,7 @@ export interface ItemPlan {
   readonly omission?: Omission;
   /** Why the item cannot be run. The student may not be at fault. */
   readonly withheld?: Text;
+  readonly cause?: Cause;
   /** Why the program cannot earn the item. */
   readonly unimplemented?: Text;
   readonly language: SimulatedLanguage | undefined;
@@ -70,12 +78,12 @@ export function planItem(
   );
   const unlessInConflict = (planned: ItemPlan): ItemPlan => {
     const conflict = conflictWith({ ...submission.manifest, ...fields }, itemRules.nodes, planned.item);
-    return conflict === undefined ? planned : { ...planned, withheld: conflict };
+    return conflict === undefined ? planned : { withheld: conflict, ...planned };
   };
   if (program === undefined) return unlessInConflict(plan);
   const { omission, isEmpty, lacks, item: applicable } = requiredTrials(item, program);
   if (isEmpty && lacks.length > 0) return { ...plan, unimplemented: notOffered(lacks) };
-  if (isEmpty) return { ...plan, withheld: noTestApplies(omission) };
+  if (isEmpty) return { withheld: noTestApplies(omission), ...plan };
   return unlessInConflict({ ...plan, item: applicable, ...(omission.tests.length > 0 && { omission }) });
 }
 
@@ -93,7 +101,7 @@ function basePlan(
   const rules = changedFields(fields, submission.manifest);
   const asFlag = (value: object): TrialOptions =>
     Object.keys(value).length > 0 ? { rules: JSON.stringify(value) } : {};
-  const missing = missingProgram(manifest);
+  const [missing] = missingTools(manifest);
   return {
     item,
     language: simulatedLanguage(manifest.run),
@@ -112,7 +120,10 @@ function basePlan(
       // Without namespaces, the links between hard-coded ports cannot be cut.
       ...(network === 'netns' && manifest.ports !== undefined && { network }),
     },
-    ...(missing !== undefined && { withheld: notInstalled(missing) }),
+    ...(missing !== undefined && {
+      withheld: notInstalled(missing),
+      cause: { kind: 'missing', name: missing },
+    }),
   };
 }
 
@@ -122,14 +133,6 @@ function changedFields(fields: Partial<Manifest>, declared: Manifest): Partial<M
   return Object.fromEntries(
     Object.entries(fields).filter(([name, value]) => !isDeepStrictEqual(value, current[name])),
   );
-}
-
-/** Finds an interpreter or compiler that the manifest needs but that is not on this machine's PATH. */
-function missingProgram({ build, run, leader, proxy, env = {} }: Manifest): string | undefined {
-  if (Object.hasOwn(env, 'PATH')) return undefined;
-  return [build, run, leader?.run, proxy?.run]
-    .flatMap((command) => command?.slice(0, 1) ?? [])
-    .find((program) => /^[\w.+-]+$/.test(program) && findProgram(program) === null);
 }
 
 function notInstalled(program: string): Text {

@@ -5,6 +5,8 @@ import type { GradedTrial } from '../../contract/grading.ts';
 type Run = Promise<GradedTrial | undefined>;
 
 export class RealRuns {
+  /** By program: a build or start that this machine prevented, and would prevent in every other trial. */
+  readonly obstacles = new Map<string | undefined, GradedTrial>();
   private readonly byKey = new Map<string, Run>();
   private readonly unneeded = new AbortController();
   private last: Promise<unknown> = Promise.resolve();

@@ -2,12 +2,13 @@
 import { codeIdentity } from '../../build/identity.ts';
 import type { GradedTrial, Runtime, Text, TrialOutcome } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
-import { machineComplaintIn } from '../machineFailure.ts';
+import { outsideCauseOf } from '../blame/blame.ts';
+import { isLasting } from '../blame/causes.ts';
 import type { NotSimulated, SimContext, Simulator } from '../simulation/simulator.ts';
 import { trialKey, type Journal } from './journal.ts';
 import type { PlannedTrial } from './plan.ts';
 import type { RealRuns } from './realRuns.ts';
-import { pastDeadline, runTrial, type TrialContext } from './runTrial.ts';
+import { circumstancesOf, pastDeadline, runTrial, type TrialContext } from './runTrial.ts';
 import { flagsOf } from './trialOptions.ts';
 
 export interface ItemContext extends TrialContext, SimContext {
@@ -59,7 +60,9 @@ export async function runPlanned(
   // A real run after seeds has no partitions if this machine cannot inject them, so it is not enough without the seeds.
   if (passed.length > 0 && (notSimulated === undefined || notRun === undefined)) return passed;
   return [
-    notRun === undefined ? undecided(trial, notSimulated as NotSimulated) : withReason(notRun, notSimulated),
+    notRun === undefined
+      ? undecided(trial, notSimulated as NotSimulated, context)
+      : withReason(notRun, notSimulated),
   ];
 }
 
@@ -83,7 +86,7 @@ async function secondOpinion(
   if (isUntried && simulated === undefined) return undefined;
   if (simulated === undefined || 'whyNot' in simulated || simulated.outcome !== 'held')
     return [...passed, real];
-  const { problem: _, ...rest } = real;
+  const { problem: _, cause: __, ...rest } = real;
   const hasNamespaces = (trial.options.network ?? context.program.network) === 'netns';
   const why = hasNamespaces ? worksOnlySimulated : worksOnlySimulatedWithoutNamespaces;
   return [simulated, { ...rest, outcome: 'undecided', why }];
@@ -136,7 +139,7 @@ async function runOnce(
   if (runtime === 'sim') return store(await simulate(trial, context));
   return realRuns.run(key, async (unneeded) => {
     const signal = context.signal === undefined ? unneeded : AbortSignal.any([context.signal, unneeded]);
-    return store(await runWithRetry(trial, { ...context, signal }));
+    return store(await runUnlessObstructed(trial, { ...context, signal }));
   });
 }
 
@@ -161,11 +164,26 @@ async function simulate(
   return { name: trial.name, ...pastDeadline, runtime: 'sim', repeat: result.repeat, seconds: 0 };
 }
 
+/** A build can take minutes to fail, so what the machine lacks is found out only once. */
+async function runUnlessObstructed(
+  trial: PlannedTrial,
+  context: ItemContext,
+): Promise<GradedTrial | undefined> {
+  const { obstacles } = context.realRuns;
+  const known = obstacles.get(context.program.submission);
+  if (known !== undefined) return { ...known, name: trial.name, seconds: 0 };
+  const result = await runWithRetry(trial, context);
+  const neverRan = result?.problem?.kind === 'build' || result?.problem?.kind === 'start';
+  if (neverRan && result.cause !== undefined && isLasting(result.cause))
+    obstacles.set(context.program.submission, result);
+  return result;
+}
+
 async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<GradedTrial | undefined> {
   const first = await runTrial(trial, context);
   if (first?.isUnavailable === true && context.isUnavailable === true) return first;
   return first !== undefined && inconclusive.includes(first.outcome) && !couldNotRun(first)
-    ? runTrial(trial, context)
+    ? runTrial(trial, { ...context, isRetry: true })
     : first;
 }
 
@@ -179,8 +197,16 @@ function withReason(trial: GradedTrial, notSimulated: NotSimulated | undefined):
 }
 
 /** For a rubric that allows only the simulator. */
-function undecided({ name }: PlannedTrial, { whyNot, problem, repeat }: NotSimulated): GradedTrial {
-  const isBroken = problem !== undefined && machineComplaintIn(problem.explanation) === undefined;
-  const outcome = isBroken ? 'broken' : 'undecided';
-  return { name, outcome, why: whyNot, ...(problem && { problem }), runtime: 'sim', repeat, seconds: 0 };
+function undecided(
+  { name }: PlannedTrial,
+  { whyNot, problem, repeat }: NotSimulated,
+  context: ItemContext,
+): GradedTrial {
+  const trial = { name, why: whyNot, runtime: 'sim', repeat, seconds: 0 } as const;
+  if (problem === undefined) return { ...trial, outcome: 'undecided' };
+  const outside = outsideCauseOf(problem, {
+    ...circumstancesOf(problem.explanation, context),
+    isRepeatable: true,
+  });
+  return { ...trial, outcome: outside === undefined ? 'broken' : 'undecided', problem, ...outside };
 }

@@ -1,5 +1,6 @@
 /** Runs one trial in a worker process, so that grading continues whatever the program does. */
 import { rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename, relative } from 'node:path';
 import { Interrupted, messageOf, UsageError } from '../../contract/exit.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
@@ -14,8 +15,13 @@ import { readHistory } from '../../engine/check/library.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
+import { causeOfError, type Circumstances } from '../blame/blame.ts';
+import { diskFull } from '../blame/causes.ts';
+import { waitForSpace, watchSpace } from '../blame/diskSpace.ts';
+import { failedProgramOf } from '../blame/failedProgram.ts';
+import { machineFaultAfter } from '../blame/probe.ts';
 import { explanations } from './explanations.ts';
-import { outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
+import { failureOf, outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 
@@ -34,6 +40,8 @@ export interface TrialContext {
   readonly deadline?: AbortSignal | undefined;
   /** Overrides of `program` for the command that the student runs. */
   readonly studentOptions?: TrialOptions;
+  /** The first attempt at this trial was inconclusive. */
+  readonly isRetry?: boolean;
 }
 
 /** A build may take ten minutes; every other phase has a shorter timeout of its own. */
@@ -43,6 +51,8 @@ const killAfterMs = 5_000;
 /** The grader only waits for a child process, so its event loop lags only if the machine is overloaded. */
 const loopDelayMaxMs = 250;
 const stealMax = 0.3;
+/** A disk is often full only until another program ends. The retry and the journal need it. */
+const spaceWaitMs = 15_000;
 /** The folder of every failed trial is kept, and a class may have a thousand. */
 const messageLogMebibytes = '1';
 
@@ -55,13 +65,18 @@ export async function runTrial(
   const watch = new MachineWatch();
   const startedMs = performance.now();
   watch.start();
+  const endSpaceWatch = watchSpace([context.out, tmpdir()]);
   const result = await execute(options, context);
   const machine = watch.end();
+  const { fullFolder, hadSpace } = endSpaceWatch();
+  if (fullFolder !== undefined) await waitForSpace(fullFolder, spaceWaitMs, context.signal);
   if (result === undefined || context.signal?.aborted === true) return undefined;
   const common = { name: trial.name, runtime: 'process' as const, seconds: secondsSince(startedMs) };
   if ('outcome' in result) {
     const command = `npm run jepsen -- ${shellCommand(flagsOf(options))}`;
-    return { ...common, ...result, repeat: studentCommand(command, context) };
+    const failure =
+      fullFolder === undefined ? result : { outcome: 'disturbed' as const, ...diskFull(fullFolder) };
+    return { ...common, ...failure, repeat: studentCommand(command, context) };
   }
   const { folder, ...results } = result;
   // Empty if nothing was recorded.
@@ -69,9 +84,16 @@ export async function runTrial(
   // Strip the grader's paths, which mean nothing to a student.
   const relativePaths = (text: string): string => text.replaceAll(`${folder}/`, '');
   const isDisturbed = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
+  const failure = failureOf(results);
   const { outcome, why, ...details } = outcomeOf(trial, results, {
     sawWritten: sawWritten(History.of(history)),
     isDisturbed,
+    fullFolder,
+    circumstances: failure && {
+      ...circumstancesOf(failure.explanation, context),
+      isRepeatable: context.isRetry === true,
+      hadSpace,
+    },
   });
   if (outcome === 'held') rmSync(folder, { recursive: true, force: true });
   return {
@@ -90,8 +112,17 @@ export async function runTrial(
   };
 }
 
+/** Examines the machine and the program's files after a failed build or start. */
+export function circumstancesOf(account: string, { program, out }: TrialContext): Circumstances {
+  return {
+    program: failedProgramOf(program),
+    machineFault: machineFaultAfter(account, out),
+    sharesPorts: program.network !== 'netns',
+  };
+}
+
 /** A run that produced no result. This is a harness failure, not the student's fault. */
-type Failure = Pick<GradedTrial, 'outcome' | 'why'>;
+type Failure = Pick<GradedTrial, 'outcome' | 'why' | 'cause'>;
 
 export const pastDeadline: Failure = {
   outcome: 'disturbed',
@@ -134,7 +165,9 @@ async function execute(
   // A violation in a whole run counts even if the run could not be stored. A write error cuts a run short.
   if (checked !== undefined && !isCutShort && (error === undefined || checked.result.valid === false))
     return checked.result;
-  return { outcome: error instanceof UsageError ? 'undecided' : 'disturbed', why: messageOf(error) };
+  const why = messageOf(error);
+  if (error instanceof UsageError) return { outcome: 'undecided', why };
+  return { outcome: 'disturbed', why, cause: causeOfError(why).cause };
 }
 
 /** Adapts a command for the student, who has the submission in a folder of the same name and needs no sandbox. */

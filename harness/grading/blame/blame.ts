@@ -1,0 +1,94 @@
+/**
+ * Decides whether a failed build or start may cost points. That takes evidence that the fault is inside the submission:
+ * the machine works, it has what the program needs, and every complaint about it is refuted. In doubt the grade is
+ * withheld, because a withheld item gets a second look and a zero does not.
+ */
+import type { Problem } from '../../contract/results.ts';
+import { machineFailed, notInstalled, sandboxFailed, unexplainedBuild, type Withholding } from './causes.ts';
+import { complaintsIn, type Complaint } from './complaints.ts';
+import type { FailedProgram } from './failedProgram.ts';
+import { isHiddenModule, isUnmet, unmetDeclaration } from './needs.ts';
+import { explainsBuild, isCertainMistake } from './ownMistakes.ts';
+
+/** What is known about a failure besides its account. What is unknown refutes nothing. */
+export interface Circumstances {
+  readonly program?: FailedProgram | undefined;
+  /** What a probe of the machine found wrong. */
+  readonly machineFault?: Withholding | undefined;
+  /** The failure is no passing accident: this was the second attempt, or a simulated one. */
+  readonly isRepeatable?: boolean;
+  /** The disks were watched, and had plenty of space throughout. */
+  readonly hadSpace?: boolean;
+  /** Other programs of this machine can hold its ports. */
+  readonly sharesPorts?: boolean;
+}
+
+/** Undefined if the fault is inside the submission. */
+export function outsideCauseOf(
+  { kind: stage, explanation }: Pick<Problem, 'kind' | 'explanation'>,
+  circumstances: Circumstances = {},
+): Withholding | undefined {
+  const { program, machineFault, sharesPorts = false } = circumstances;
+  if (machineFault !== undefined) return machineFault;
+  const [takenPort] = /(?<=^ {2}hint: )port \d+ is taken by another program/m.exec(explanation) ?? [];
+  if (sharesPorts && takenPort !== undefined) return machineFailed(takenPort);
+
+  // These lines are Ordeal's own, or repeat the manifest.
+  const account = explanation.replace(/^ {2}(command|in|hint): .*\n?/gm, '');
+  // Later problems quote the responses of a program that did start, so only what can be verified counts.
+  const hasStarted = stage === 'api' || stage === 'no-answer';
+  const complaints = complaintsIn(account, stage);
+  const standing = complaints
+    .filter(({ kind }) => !hasStarted || ['sandbox', 'python', 'npm'].includes(kind))
+    .find((complaint) => stands(complaint, account, circumstances));
+  if (standing !== undefined) return withholdingFor(standing);
+
+  if (program === undefined || hasStarted) return undefined;
+  const hidden = complaints.find((complaint) => isHiddenModule(complaint, account, program));
+  if (hidden !== undefined) return machineFailed(`No module named '${hidden.words}'`);
+  const unmet = unmetDeclaration(program);
+  // A script whose interpreter is missing is reported as if it were missing itself.
+  if (unmet?.startsWith('/') === true) return notInstalled(unmet);
+  if (isCertainMistake(account, program)) return undefined;
+  if (unmet !== undefined) return notInstalled(unmet);
+  // A start uses only what has been checked by now. A build also uses toolchains and servers, which have not.
+  return stage === 'build' && !explainsBuild(account, program) ? unexplainedBuild : undefined;
+}
+
+/** For an error of Ordeal's own, whose words can be trusted. */
+export function causeOfError(message: string): Withholding {
+  const complaint = complaintsIn(message).find(({ kind }) => kind === 'disk' || kind === 'limit');
+  return machineFailed(message, complaint === undefined ? 'machine' : withholdingFor(complaint).cause.kind);
+}
+
+function stands(
+  complaint: Complaint,
+  account: string,
+  { program, isRepeatable = false, hadSpace = false }: Circumstances,
+): boolean {
+  const { kind, words } = complaint;
+  if (program === undefined) return kind !== 'header';
+  if (['header', 'tool', 'python', 'npm'].includes(kind)) return isUnmet(complaint, account, program);
+  if (!isRepeatable) return true;
+  if (kind === 'disk' && hadSpace) return false;
+  // Words that the program has in its own code, and prints every time, are not the system's.
+  return kind === 'library' || !program.spells(words);
+}
+
+function withholdingFor({ kind, words }: Complaint): Withholding {
+  switch (kind) {
+    case 'sandbox':
+      return sandboxFailed(words);
+    case 'disk':
+    case 'limit':
+    case 'machine':
+    case 'network':
+      return machineFailed(words, kind);
+    case 'library':
+    case 'header':
+    case 'tool':
+    case 'python':
+    case 'npm':
+      return notInstalled(words);
+  }
+}

@@ -1,0 +1,69 @@
+/** The reasons for withholding a grade that lie outside the submission, in words. */
+import type { Cause, Text } from '../../contract/grading.ts';
+
+export interface Withholding {
+  /** What happened to this submission. */
+  readonly why: Text;
+  /** What it shares with other submissions that the same remedy helps. */
+  readonly cause: Cause;
+}
+
+/** `error` quotes what the system or the program said. */
+export function machineFailed(error: string, kind: Cause['kind'] = 'machine'): Withholding {
+  const why = {
+    en: `the grading machine may be at fault (${error})`,
+    es: `el fallo puede deberse a la máquina de evaluación (${error})`,
+  };
+  return { why, cause: { kind } };
+}
+
+export function sandboxFailed(error: string): Withholding {
+  const why = { en: `the sandbox failed (${error})`, es: `el aislamiento falló (${error})` };
+  return { why, cause: { kind: 'sandbox' } };
+}
+
+/** `name` is that of a package, a library or a command. */
+export function notInstalled(name: string): Withholding {
+  const why = {
+    en: `the program needs ${name}, which the grading machine lacks`,
+    es: `el programa necesita ${name}, que falta en la máquina de evaluación`,
+  };
+  return { why, cause: { kind: 'missing', name } };
+}
+
+export function diskFull(folder: string): Withholding {
+  const why = {
+    en: 'a disk of the grading machine was full',
+    es: 'un disco de la máquina de evaluación estaba lleno',
+  };
+  return { why, cause: { kind: 'disk', name: folder } };
+}
+
+export function unusableFolder(folder: string, error: string): Withholding {
+  const why = {
+    en: `programs could not be written or run in a folder of the grading machine (${error})`,
+    es: `no se pudieron escribir o ejecutar programas en una carpeta de la máquina de evaluación (${error})`,
+  };
+  return { why, cause: { kind: 'folder', name: folder } };
+}
+
+export const unexplainedBuild: Withholding = {
+  why: {
+    en: 'the build failed, and its output does not point to a mistake in the submission',
+    es: 'la compilación falló y su salida no señala ningún error de la entrega',
+  },
+  cause: { kind: 'build' },
+};
+
+export const overloaded: Withholding = {
+  why: {
+    en: 'the grading machine was overloaded, so the result is unreliable',
+    es: 'la máquina de evaluación estaba sobrecargada y el resultado no es fiable',
+  },
+  cause: { kind: 'overload' },
+};
+
+/** Whether every other build or start of the program would end in the same way. */
+export function isLasting({ kind }: Cause): boolean {
+  return kind === 'missing' || kind === 'network' || kind === 'build';
+}

@@ -1,0 +1,74 @@
+/**
+ * Reads what a failed build or start says that it lacked. A complaint is only a claim, since a program can print
+ * anything. Pure.
+ */
+import type { Problem } from '../../contract/results.ts';
+
+export interface Complaint {
+  readonly kind:
+    | 'sandbox'
+    | 'disk'
+    | 'limit'
+    | 'machine'
+    | 'network'
+    | 'library'
+    | 'header'
+    | 'tool'
+    | 'python'
+    | 'npm';
+  /** The name of what is missing, or else the words of the complaint. */
+  readonly words: string;
+}
+
+type Pattern = readonly [Complaint['kind'], RegExp];
+
+/** How shells, compilers and interpreters complain. The first group, if there is one, is the name. */
+const patterns: readonly Pattern[] = [
+  // A failure to execute the student's command is not Bubblewrap's own.
+  ['sandbox', /(?<=^ *)bwrap: (?!execvp).*/gm],
+  ['disk', /No space left on device|database or disk is full|\bENOSPC\b/gi],
+  ['limit', /Dis[ck] quota exceeded|Too many open files|Cannot allocate memory|File too large/gi],
+  ['limit', /\b(?:EDQUOT|EMFILE|ENFILE|ENOMEM|EFBIG|MemoryError)\b|\bspawn \S+ EAGAIN/g],
+  ['limit', /can(?:no|')t fork|fork: (?:retry: )?Resource temporarily unavailable/gi],
+  ['limit', /can't start new thread|pthread_create(?: failed|: )|Failed to reserve virtual memory/g],
+  // Without a limit of the sandbox to name, the signal came from outside, usually from the kernel's OOM killer.
+  ['limit', /(?<=^.{0,200})(?:was killed by SIG(?:KILL|XCPU|XFSZ)|exited with code 137)/g],
+  ['machine', /Input\/output error|failed to map segment from shared object/gi],
+  // The simulator's interpreter starts before any of the program's code.
+  ['machine', /^\S+ did not start: .*/g],
+  [
+    'machine',
+    /\bUnsupportedClassVersionError\b|go\.mod requires go >= [\d.]+|externally-managed-environment/g,
+  ],
+  [
+    'network',
+    /(?<=npm (?:ERR!|error) code )(?:EAI_AGAIN|ENOTFOUND|ENOTCACHED|ETIMEDOUT|ENETUNREACH|ECONN\w+)/g,
+  ],
+  ['network', /(?<=Get "https:\S{1,500}": )(?:dial tcp|proxyconnect)/g],
+  ['library', /error while loading shared libraries: ([\w.+-]+)/g],
+  ['library', /\b(lib[\w.+-]{1,100}): cannot open shared object file/g],
+  ['library', /version [`'](\w+_[\d.]+)' not found/g],
+  ['library', /cannot find (-l[\w.+-]+)/g],
+  ['header', /fatal error: '?([\w./+-]+)'?(?:: No such file or directory| file not found)/g],
+  ['tool', /sh: (?:(?:line )?\d+: )?(?:exec: )?([\w.+-]+): (?:command )?not found/g],
+  [
+    'tool',
+    /\b(?:env|make(?:\[\d+\])?): ['‘]?([\w.+-]+)['’]?: (?:No such file or directory|Command not found)/g,
+  ],
+  ['tool', /\bspawn(?:Sync)? ([\w.+-]+) ENOENT/g],
+  ['python', /No module named '?(\w+(?:\.\w+)*)/g],
+  ['npm', /(?:Cannot find (?:module|package) '|Could not resolve ")((?:@[\w.-]+\/)?\w[\w.-]*)[/'"]/g],
+];
+
+/** A node that cannot reach a host has usually named the wrong peer, but a build downloads. */
+const buildPatterns: readonly Pattern[] = [
+  ['network', /Could not resolve host|Temporary failure in name resolution|Network is unreachable/gi],
+  ['network', /\b(?:EAI_AGAIN|ENOTFOUND|UnknownHostException|ProxyError)\b/g],
+];
+
+/** In the order of the table. `stage` is the one that failed. */
+export function complaintsIn(account: string, stage: Problem['kind'] = 'start'): readonly Complaint[] {
+  return [...patterns, ...(stage === 'build' ? buildPatterns : [])].flatMap(([kind, pattern]) =>
+    [...account.matchAll(pattern)].map(([whole, name]) => ({ kind, words: name ?? whole })),
+  );
+}

@@ -1,0 +1,111 @@
+/** Checks whether a program needs something that is neither part of it nor on this machine. */
+import { isBuiltin } from 'node:module';
+import { findProgram } from '../../runtime/netns/systemPath.ts';
+import { lacksModule, missingPackages } from '../submissions/missingPackages.ts';
+import { declaredForNode, declaredForPython } from '../submissions/namedPackages.ts';
+import type { Complaint } from './complaints.ts';
+import type { FailedProgram } from './failedProgram.ts';
+
+/**
+ * Modules that courses use without declaring them, and those that only some builds or versions of Python have. Any other
+ * module that is not declared cannot be told from a file that the student forgot.
+ */
+const commonModules: readonly string[] = [
+  ...[
+    'aiofiles',
+    'aiohttp',
+    'aiosqlite',
+    'anyio',
+    'attr',
+    'bottle',
+    'cherrypy',
+    'click',
+    'colorama',
+    'django',
+  ],
+  ...['dotenv', 'falcon', 'fastapi', 'flask', 'flask_cors', 'flask_restful', 'gevent', 'google', 'grpc'],
+  ...[
+    'grpc_tools',
+    'gunicorn',
+    'httpx',
+    'hypercorn',
+    'loguru',
+    'mmh3',
+    'msgpack',
+    'numpy',
+    'orjson',
+    'pandas',
+  ],
+  ...['psutil', 'pydantic', 'Pyro4', 'Pyro5', 'quart', 'redis', 'requests', 'rich', 'rpyc', 'sanic', 'six'],
+  ...[
+    'sortedcontainers',
+    'sqlalchemy',
+    'starlette',
+    'tornado',
+    'trio',
+    'twisted',
+    'typer',
+    'typing_extensions',
+  ],
+  ...['ujson', 'urllib3', 'uvicorn', 'uvloop', 'waitress', 'websockets', 'werkzeug', 'yaml', 'zmq'],
+  ...['asynchat', 'asyncore', 'cgi', 'distutils', 'ensurepip', 'imp', 'pip', 'pkg_resources', 'setuptools'],
+  ...['tkinter', 'tomllib', 'venv'],
+];
+
+/** Whether what the complaint names is really needed, and really missing from the machine. */
+export function isUnmet({ kind, words: name }: Complaint, account: string, program: FailedProgram): boolean {
+  if (kind === 'tool') return findProgram(name) === null && !program.has(name);
+  if (kind === 'header') return !program.spells(`"${name}"`) && !program.has(name);
+  return kind === 'python' ? isUnmetInPython(name, account, program) : isUnmetInNode(name, account, program);
+}
+
+/** A package or tool that the program names and this machine lacks, although the failure does not mention it. */
+export function unmetDeclaration(program: FailedProgram): string | undefined {
+  const missing = missingPackages(program.folder, program.commands);
+  const isUsed = ({ kind, name, file = '' }: (typeof missing)[number]): boolean => {
+    if (kind === 'tool') return true;
+    if (kind === 'npm') return file === 'package.json' && program.importsInNode(name);
+    return !file.endsWith('.py') && program.importsInPython(moduleOf(name));
+  };
+  return missing.find(isUsed)?.name;
+}
+
+/** Whether Python failed to import a module that this machine has, because the sandbox does not show it. */
+export function isHiddenModule(
+  { kind, words: name }: Complaint,
+  account: string,
+  program: FailedProgram,
+): boolean {
+  if (kind !== 'python' || name.includes('.') || program.spells('No module named')) return false;
+  const quotesImport = new RegExp(`\\b(?:from|import) ${name}\\b`).test(account);
+  return quotesImport && !lacksModule(program.commands, name);
+}
+
+function isUnmetInPython(dotted: string, account: string, program: FailedProgram): boolean {
+  const [name = ''] = dotted.split('.', 1);
+  if (name === dotted && !lacksModule(program.commands, name)) return false;
+  // Python itself or an installed package may be incomplete.
+  if (/File "[^"\n]*\/lib\/(?:python|pypy)[^"\n]*", line/.test(account) && !program.spells(name)) return true;
+  const declared = declaredForPython(program.folder).map((one) => moduleOf(one.name));
+  if (declared.includes(name.toLowerCase())) return true;
+  if (!program.importsInPython(name)) return false;
+  // The name of a distribution often only contains that of its module, as in python-dateutil.
+  return (
+    commonModules.includes(name) ||
+    (!program.has(`${name}.py`) && declared.some((one) => one.includes(name.toLowerCase())))
+  );
+}
+
+/** A name without a path is a package, unless the `./` before a file that nothing else uses was forgotten. */
+function isUnmetInNode(name: string, account: string, program: FailedProgram): boolean {
+  if (isBuiltin(name)) return false;
+  if (declaredForNode(program.folder).some((one) => one.name === name)) return true;
+  const isUnusedFile = (file: string): boolean =>
+    program.has(file) && !program.commands.run.includes(file) && !program.spells(`/${name}`);
+  if (['', '.js', '.mjs', '.cjs', '.ts'].some((extension) => isUnusedFile(name + extension))) return false;
+  return program.importsInNode(name) || (account.includes('node_modules/') && !program.spells(name));
+}
+
+function moduleOf(distribution: string): string {
+  return distribution.toLowerCase().replace(/\W/g, '_');
+}

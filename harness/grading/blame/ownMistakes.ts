@@ -1,0 +1,46 @@
+/** Finds evidence, in the account of a failed build or start, that the fault is inside the submission. */
+import { basename } from 'node:path';
+import type { FailedProgram } from './failedProgram.ts';
+
+const certainMistakes: readonly RegExp[] = [
+  // It exceeded a limit of the sandbox, which is the same on every machine.
+  /^.{0,200}was killed for /,
+  /\b(?:Indentation|Tab)Error\b|invalid syntax|missing separator|\bEJSONPARSE\b/,
+  /^the program does not compile:/,
+  // A file or a target that it names is not in it.
+  /can't open file '|Cannot find module '[./]|attempted relative import/,
+  /No rule to make target|no makefile found|Missing script|go\.mod file not found|could not find `Cargo\.toml`/,
+  /Could not read package\.json|Could not open requirements file|file not found: |Could not find or load main class/,
+  /undefined reference to|multiple definition of/,
+  /[\s:'](?!\/)[\w.-]*[./][\w./-]+'?: (?:No such file|not found)|\bspawn \.\S+ (?:ENOENT|EACCES)|cannot (?:open|stat) '?[\w.]/,
+];
+
+/** Whether the submission would fail like this on any machine. */
+export function isCertainMistake(account: string, program: FailedProgram): boolean {
+  const isSyntaxError = /\bSyntaxError\b/.test(account) && pointsToOwnLine(account, program);
+  return isSyntaxError || certainMistakes.some((pattern) => pattern.test(account));
+}
+
+/** Whether a failed build blames a line of the submission, or says nothing but what the submission told it to. */
+export function explainsBuild(account: string, program: FailedProgram): boolean {
+  const [first = '', ...rest] = account.split('\n');
+  const printed = rest
+    .filter((line) => line.startsWith('    '))
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && line !== '(nothing)' && !makeSummary.test(line));
+  const isOwnExit = first.includes('exited with code') && printed.every((line) => program.spells(line));
+  return isOwnExit || pointsToOwnLine(account, program);
+}
+
+/** Make names a line of the Makefile whatever the command on it failed for. */
+const makeSummary = /^ *make(?:\[\d+\])?: \*\*\* \[/;
+/** `node.c:12`, `node.ts(12,3)`, `Node.java:[12,3]`, `"node.py", line 12` or `build.sh: line 12`. */
+const sourceLine = /([\w.-]{1,200}\.\w{1,10})(?::\[?|\(|", line |: (?:line )?)\d/g;
+
+function pointsToOwnLine(account: string, program: FailedProgram): boolean {
+  const names = new Set(program.files.map((file) => basename(file)));
+  return account
+    .split('\n')
+    .filter((line) => !makeSummary.test(line) && !/\bwarning\b|node_modules\/|-packages\//i.test(line))
+    .some((line) => [...line.matchAll(sourceLine)].some(([, name = '']) => names.has(name)));
+}

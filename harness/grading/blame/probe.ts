@@ -1,0 +1,63 @@
+/** Tries on this machine what every trial needs of it: to write files, and to run a program among them. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import { diskFull, machineFailed, unusableFolder, type Withholding } from './causes.ts';
+import { freeBytesIn, freeBytesMin, isFull } from './diskSpace.ts';
+
+interface Fault {
+  readonly step: 'space' | 'write' | 'execute' | 'spawn';
+  readonly folder: string;
+  /** The system's code, such as EROFS. */
+  readonly error: string;
+}
+
+/** Before a grading. `out` is the output folder, or the nearest one above it that exists. Throws UsageError. */
+export function requireWorkingMachine(out: string): void {
+  const fault = faultIn(out, true) ?? faultIn(tmpdir(), false);
+  if (fault === undefined) return;
+  const { step, folder, error } = fault;
+  const another =
+    folder === out ? 'choose another folder with --out' : 'name another temporary folder in TMPDIR';
+  const mebibytes = (bytes: number): string => `${Math.floor(bytes / 2 ** 20)} MiB`;
+  const messages: Readonly<Record<Fault['step'], string>> = {
+    space: `the disk of ${folder} is full: ${mebibytes(freeBytesIn(folder))} can be written, and grading needs at least ${mebibytes(freeBytesMin)}. Free some space, or ${another}`,
+    write: `cannot write to ${folder} (${error}). Make it writable, or ${another}`,
+    execute: `programs cannot be executed in ${folder} (${error}), probably because it is mounted with noexec. Mount it without, or ${another}`,
+    spawn: `cannot start a process (${error}). Stop other programs, or raise the limits that ulimit -a shows`,
+  };
+  throw new UsageError(messages[step]);
+}
+
+/** After a failed build or start, with its `account`. `out` is the output folder. */
+export function machineFaultAfter(account: string, out: string): Withholding | undefined {
+  // Few programs execute anything in the temporary folder, and many machines forbid it.
+  const wasDenied = /permission denied|\bEACCES\b/i.test(account) && account.includes(`${tmpdir()}/`);
+  const fault = faultIn(out, true) ?? faultIn(tmpdir(), wasDenied);
+  if (fault === undefined) return undefined;
+  if (fault.step === 'spawn') return machineFailed(fault.error, 'limit');
+  return fault.step === 'space' ? diskFull(fault.folder) : unusableFolder(fault.folder, fault.error);
+}
+
+function faultIn(folder: string, executes: boolean): Fault | undefined {
+  let scratch: string | undefined;
+  try {
+    scratch = mkdtempSync(join(folder, '.ordeal-probe-'));
+    const program = join(scratch, 'program');
+    writeFileSync(program, '#!/bin/sh\n', { mode: 0o755 });
+    if (isFull(folder)) return { step: 'space', folder, error: 'ENOSPC' };
+    const { error } = executes ? spawnSync(program, { stdio: 'ignore' }) : {};
+    if (error === undefined) return undefined;
+    return { step: codeOf(error) === 'EACCES' ? 'execute' : 'spawn', folder, error: codeOf(error) };
+  } catch (error) {
+    return { step: codeOf(error) === 'ENOSPC' ? 'space' : 'write', folder, error: codeOf(error) };
+  } finally {
+    if (scratch !== undefined) rmSync(scratch, { recursive: true, force: true });
+  }
+}
+
+function codeOf(error: unknown): string {
+  return (error as NodeJS.ErrnoException).code ?? messageOf(error);
+}

@@ -1,0 +1,120 @@
+/** Groups the submissions that have withheld items by cause, and says what to do about each. */
+import {
+  textIn,
+  type Cause,
+  type SubmissionGrade,
+  type Text,
+  type WithheldGroup,
+} from '../../harness/contract/grading.ts';
+import { headline, truncated } from '../data/text.ts';
+import { gradeWords } from './words.ts';
+
+/** In the order in which they first occur. Items without a known cause are grouped by their reason. */
+export function withheldGroups(submissions: readonly SubmissionGrade[]): readonly WithheldGroup[] {
+  const groups = new Map<string, WithheldGroup>();
+  for (const { name, items } of submissions)
+    for (const { status, cause, why = '' } of items) {
+      if (status !== 'withheld') continue;
+      const key = JSON.stringify(cause ?? headline(textIn(why, 'en')));
+      const group = groups.get(key) ?? { ...(cause && { cause }), why, submissions: [] };
+      groups.set(key, { ...group, submissions: [...new Set([...group.submissions, name])] });
+    }
+  return [...groups.values()];
+}
+
+/** What follows "because". Without one, the reason of the items is shown. */
+type Because = (name: string) => Text;
+
+const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; readonly remedy: Text }>> = {
+  missing: {
+    because: (name) => ({ en: `this machine lacks ${name}`, es: `a esta máquina le falta ${name}` }),
+    remedy: { en: 'Install it, and grade again', es: 'Instálalo y vuelve a calificar' },
+  },
+  disk: {
+    because: (name) => ({
+      en: name === '' ? 'a disk was full' : `the disk of ${name} was full`,
+      es: name === '' ? 'un disco estaba lleno' : `el disco de ${name} estaba lleno`,
+    }),
+    remedy: { en: 'Free some space, and grade again', es: 'Libera espacio y vuelve a calificar' },
+  },
+  folder: {
+    because: (name) => ({
+      en: `programs could not be written or run in ${name}`,
+      es: `no se pudieron escribir o ejecutar programas en ${name}`,
+    }),
+    remedy: {
+      en: 'Make it writable, mount it without noexec, and grade again',
+      es: 'Permite escribir en esa carpeta, móntala sin noexec y vuelve a calificar',
+    },
+  },
+  limit: {
+    because: () => ({
+      en: 'this machine may have run out of memory, processes, files or quota',
+      es: 'esta máquina puede haberse quedado sin memoria, procesos, archivos o cuota',
+    }),
+    remedy: {
+      en: 'Raise its limits (ulimit -a) or lower --jobs, and grade again',
+      es: 'Aumenta sus límites (ulimit -a) o reduce --jobs y vuelve a calificar',
+    },
+  },
+  network: {
+    because: () => ({ en: 'a download failed', es: 'falló una descarga' }),
+    remedy: {
+      en: 'Check the connection or install the packages beforehand, and grade again',
+      es: 'Comprueba la conexión o instala antes los paquetes y vuelve a calificar',
+    },
+  },
+  sandbox: {
+    because: () => ({ en: 'the sandbox failed', es: 'el aislamiento falló' }),
+    remedy: {
+      en: 'Run ordeal jepsen doctor, and grade again',
+      es: 'Ejecuta ordeal jepsen doctor y vuelve a calificar',
+    },
+  },
+  overload: {
+    because: () => ({ en: 'this machine was overloaded', es: 'esta máquina estaba sobrecargada' }),
+    remedy: { en: 'Lower --jobs, and grade again', es: 'Reduce --jobs y vuelve a calificar' },
+  },
+  build: {
+    remedy: {
+      en: "Read the build's output in the report. Repair this machine and grade again, or enter the grade yourself",
+      es: 'Lee la salida de la compilación en el informe. Repara esta máquina y vuelve a calificar, o pon tú la nota',
+    },
+  },
+  link: {
+    because: () => ({
+      en: 'of a link into another submission',
+      es: 'hay un enlace a otra entrega',
+    }),
+    remedy: {
+      en: 'Check whose work it is. Enter the grade yourself, or remove the link and grade again',
+      es: 'Comprueba de quién es el trabajo. Pon tú la nota, o quita el enlace y vuelve a calificar',
+    },
+  },
+  machine: {
+    remedy: { en: 'Repair that, and grade again', es: 'Corrígelo y vuelve a calificar' },
+  },
+};
+
+const otherRemedy: Text = {
+  en: 'Grade again. If that does not decide it, read the report and enter the grade yourself',
+  es: 'Vuelve a calificar. Si eso no lo resuelve, lee el informe y pon tú la nota',
+};
+
+const reasonLengthMax = 300;
+
+/** The label is sanitised, since it may quote a program. */
+export function withheldWords(
+  { cause, why }: WithheldGroup,
+  language: string,
+): { readonly label: string; readonly remedy: string } {
+  const { because, remedy = otherRemedy } = (cause && causes[cause.kind]) ?? {};
+  const reason = gradeWords(language).translate(textIn(because?.(cause?.name ?? '') ?? why, language));
+  const shown = truncated(headline(reason).replace(/\.$/, ''), reasonLengthMax);
+  const hasCause = because !== undefined;
+  const label = {
+    en: hasCause ? `Withheld, because ${shown}` : `Withheld (${shown})`,
+    es: hasCause ? `Nota retenida, porque ${shown}` : `Nota retenida (${shown})`,
+  };
+  return { label: textIn(label, language), remedy: textIn(remedy, language) };
+}

@@ -1,0 +1,244 @@
+/** Both directions: what the machine prevented is withheld, and what is broken on every machine is not. */
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { outsideCauseOf, type Circumstances } from '../../../../harness/grading/blame/blame.ts';
+import { diskFull } from '../../../../harness/grading/blame/causes.ts';
+import { FailedProgram } from '../../../../harness/grading/blame/failedProgram.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+
+interface Failure extends Circumstances {
+  readonly files: Readonly<Record<string, string>>;
+  readonly printed: string;
+  readonly run?: readonly [string, ...string[]];
+  /** If present, the build failed. */
+  readonly build?: readonly [string, ...string[]];
+}
+
+const node = ['node', 'node.mjs'] as const;
+const make = ['sh', 'build.sh'] as const;
+const noModule = (name: string): string => `ModuleNotFoundError: No module named '${name}'`;
+const noPackage = (name: string): string => `Error: Cannot find package '${name}' imported from node.mjs`;
+const noSpace = 'OSError: [Errno 28] No space left on device';
+const declared = { 'requirements.txt': 'absent-helpers>=1' };
+
+const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
+  [
+    'a declared module',
+    'missing absent_helpers',
+    { files: { ...declared, 'node.py': 'import absent_helpers' }, printed: noModule('absent_helpers') },
+  ],
+  [
+    'a declared module whose absence the program handles',
+    'missing absent-helpers',
+    {
+      files: { ...declared, 'node.py': 'try:\n  import absent_helpers\nexcept: exit(1)' },
+      printed: '(nothing)',
+    },
+  ],
+  [
+    'a declared module beside a build',
+    'missing absent_helpers',
+    { files: { ...declared, 'node.py': '' }, build: make, printed: noModule('absent_helpers') },
+  ],
+  [
+    'a common module that is not declared',
+    'missing flask',
+    {
+      files: { 'node.py': 'from flask import Flask' },
+      run: ['./venv/bin/python', 'node.py'],
+      printed: noModule('flask'),
+    },
+  ],
+  [
+    'a part of Python',
+    'missing _absent',
+    {
+      files: { 'node.py': 'import sqlite3' },
+      printed: `File "/usr/lib/python3.11/sqlite3/dbapi2.py", line 27\n${noModule('_absent')}`,
+    },
+  ],
+  [
+    'a module that only the sandbox lacks',
+    'machine',
+    { files: { 'node.py': 'import json' }, printed: `import json\n${noModule('json')}` },
+  ],
+  [
+    'an npm package',
+    'missing absent',
+    { files: { 'node.mjs': "import 'absent';" }, run: node, printed: noPackage('absent') },
+  ],
+  [
+    'a tool',
+    'missing absent-tool',
+    { files: { 'absent-tool.conf': '' }, printed: 'sh: 1: absent-tool: not found' },
+  ],
+  [
+    'the interpreter of a script',
+    'missing /absent/ruby',
+    {
+      files: { 'run.sh': '#!/absent/ruby\n' },
+      run: ['./run.sh'],
+      printed: 'bwrap: execvp ./run.sh: No such file or directory',
+    },
+  ],
+  [
+    'a header',
+    'missing absent/ssl.h',
+    {
+      files: { 'node.c': '#include <absent/ssl.h>' },
+      build: make,
+      printed: 'node.c:1:10: fatal error: absent/ssl.h: No such file or directory',
+    },
+  ],
+  [
+    'a library',
+    'missing libabsent.so.3',
+    { files: {}, printed: './node: error while loading shared libraries: libabsent.so.3: cannot open' },
+  ],
+  [
+    'a download',
+    'network',
+    {
+      files: { 'main.go': '' },
+      build: make,
+      printed: 'main.go:5:2: Get "https://proxy.example/x.zip": dial tcp: lookup',
+    },
+  ],
+  [
+    'a build that blames nothing',
+    'build',
+    {
+      files: { Makefile: 'all:' },
+      build: make,
+      printed: 'license server is down\nmake: *** [Makefile:2: all] Error 1',
+    },
+  ],
+  [
+    'a full disk on the first attempt',
+    'disk',
+    { files: { 'node.py': noSpace }, printed: noSpace, hadSpace: true },
+  ],
+  ['a disk with little space', 'disk', { files: {}, printed: noSpace, isRepeatable: true }],
+  ['a limit', 'limit', { files: {}, printed: 'OSError: Too many open files', isRepeatable: true }],
+  [
+    'anything, if the machine fails its probe',
+    'disk /out',
+    { files: {}, printed: 'invalid syntax', machineFault: diskFull('/out') },
+  ],
+];
+
+const broken: readonly (readonly [what: string, Failure])[] = [
+  [
+    'a syntax error, whatever is declared',
+    {
+      files: { ...declared, 'node.py': 'import absent_helpers\ndef (' },
+      printed: 'File "node.py", line 2\nSyntaxError: invalid syntax',
+    },
+  ],
+  [
+    'an exit, if what is missing is not used',
+    { files: { ...declared, 'node.py': 'exit(1)' }, printed: '(nothing)' },
+  ],
+  [
+    'a forgotten module',
+    { files: { 'node.py': 'import helpers' }, printed: `import helpers\n${noModule('helpers')}` },
+  ],
+  [
+    'a misspelled part of a module',
+    { files: { 'node.py': 'import http.servr' }, printed: `import http.servr\n${noModule('http.servr')}` },
+  ],
+  [
+    'a forgotten file',
+    { files: { 'node.mjs': '' }, run: node, printed: "Error: Cannot find module '/runs/copy/helpers.mjs'" },
+  ],
+  [
+    'a forgotten ./',
+    {
+      files: { 'node.mjs': "import 'helpers';", 'helpers.js': '' },
+      run: node,
+      printed: noPackage('helpers'),
+    },
+  ],
+  [
+    'a forgotten script',
+    { files: {}, run: ['./run.sh'], printed: 'bwrap: execvp ./run.sh: No such file or directory' },
+  ],
+  [
+    'a forgotten header',
+    {
+      files: { 'node.c': '#include "store.h"' },
+      build: make,
+      printed: 'node.c:1:10: fatal error: store.h: No such file or directory',
+    },
+  ],
+  [
+    'a forgotten Makefile',
+    { files: {}, build: make, printed: 'make: *** No targets specified and no makefile found.  Stop.' },
+  ],
+  [
+    'a compile error',
+    { files: { 'src/node.c': '' }, build: make, printed: "src/node.c:3:1: error: expected ';'" },
+  ],
+  [
+    'a build that gives up by itself',
+    { files: { 'build.sh': 'echo not done yet; exit 1' }, build: make, printed: 'not done yet' },
+  ],
+  [
+    'a claim to lack a module that is installed',
+    { files: { 'node.py': 'import json' }, printed: noModule('json') },
+  ],
+  [
+    'a claim to lack a module that it does not import',
+    { files: { 'node.py': '' }, printed: noModule('absent') },
+  ],
+  [
+    'a claim to lack a package that it does not import',
+    { files: { 'node.mjs': '' }, run: node, printed: noPackage('absent') },
+  ],
+  ['a claim to lack a tool that is installed', { files: {}, printed: 'sh: 1: env: not found' }],
+  [
+    'a repeated claim that an empty disk is full',
+    { files: {}, printed: noSpace, isRepeatable: true, hadSpace: true },
+  ],
+  [
+    'a repeated claim from its own code',
+    {
+      files: { 'node.py': 'exit("Too many open files")' },
+      printed: 'Too many open files',
+      isRepeatable: true,
+    },
+  ],
+];
+
+describe('the blame for a failed build or start', () => {
+  const folder = temporaryFolder();
+
+  function causeOf({
+    files,
+    printed,
+    run = ['python3', 'node.py'],
+    build,
+    ...rest
+  }: Failure): string | undefined {
+    const own = mkdtempSync(join(folder(), 'program-'));
+    for (const [file, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(own, file)), { recursive: true });
+      writeFileSync(join(own, file), text);
+    }
+    const program = new FailedProgram(own, { run, ...(build && { build }) });
+    const output = printed.split('\n').map((line) => `    ${line}`);
+    const explanation = ['it exited with code 1', '  last lines of output (log):', ...output].join('\n');
+    const found = outsideCauseOf(
+      { kind: build === undefined ? 'start' : 'build', explanation },
+      { program, ...rest },
+    );
+    return found && Object.values(found.cause).join(' ');
+  }
+
+  for (const [what, cause, failure] of withheld)
+    it(`is not the student's for ${what}`, () => assert.equal(causeOf(failure), cause));
+
+  for (const [what, failure] of broken)
+    it(`is the student's for ${what}`, () => assert.equal(causeOf(failure), undefined));
+});
