@@ -11,6 +11,7 @@ import {
   type SubmissionGrade,
 } from '../contract/grading.ts';
 import type { Problem } from '../contract/results.ts';
+import { MissingManifest } from '../targets/submission/manifestFile.ts';
 import { causeOfError } from './blame/blame.ts';
 import { isMachineError } from './machineFailure.ts';
 import { rubricName } from './rubrics/identity.ts';
@@ -18,7 +19,7 @@ import { withoutCrashes } from './rubrics/requirements.ts';
 import { brokenItem, unimplementedItem, withheldItem } from './scoring/itemGrade.ts';
 import type { GradableSubmission } from './submissions/assignRubrics.ts';
 import { studentMessage } from './submissions/prepare.ts';
-import { trialsOf } from './trials/plan.ts';
+import { rulesFor, trialsOf } from './trials/plan.ts';
 import { planItem, type ItemPlan } from './trials/planItem.ts';
 import { runItems, type ItemsContext } from './trials/runItems.ts';
 import { secondsSince } from './trials/runTrial.ts';
@@ -99,7 +100,9 @@ export function planOrSettle(
       return withheldItem(item, why, cause);
     }
     if (!(error instanceof UsageError)) throw error;
-    return brokenItem(item, studentMessage(error, name, folder));
+    const mistake =
+      error instanceof MissingManifest ? error.forModel(rulesFor(submission.rubric, item).model) : error;
+    return brokenItem(item, studentMessage(mistake, name, folder));
   }
   if (plan.withheld !== undefined) return withheldItem(item, plan.withheld, plan.cause);
   if (plan.unimplemented !== undefined) return unimplementedItem(item, plan.unimplemented);
@@ -109,5 +112,9 @@ export function planOrSettle(
 /** The problem shared by all items, if any. A program that does not start fails every item for the same reason. */
 function commonCause(items: readonly ItemGrade[]): Problem | undefined {
   if (items.some(({ status }) => status !== 'broken' && status !== 'blocked')) return undefined;
+  const [why, otherWhy] = new Set(items.map((item) => item.why));
+  const neverRan = items.every(({ trials }) => trials.length === 0);
+  if (neverRan && typeof why === 'string' && otherWhy === undefined)
+    return { kind: 'start', explanation: why };
   return items.flatMap(({ trials }) => trials.flatMap(({ problem }) => problem ?? []))[0];
 }

@@ -105,6 +105,10 @@ const manifest: Catalog = [
   ['missing {a} before this position', 'falta {a} antes de esta posición'],
   ['unexpected character {a}', 'carácter inesperado: {a}'],
   ['example:', 'ejemplo:'],
+  [
+    "to write one, run ordeal init in the program's folder",
+    'para crearlo, ejecuta ordeal init en la carpeta del programa',
+  ],
   ['{a} has no {b}; found: nothing', '{a} no tiene {b}; la carpeta está vacía'],
   ['{a} has no {b}; found: {c} … and {1} more', '{a} no tiene {b}; contiene: {c} … y {1} más'],
   ['{a} has no {b}; found: {c}', '{a} no tiene {b}; contiene: {c}'],

@@ -35,8 +35,8 @@ Examples:
 
 Grading into the same folder again runs only what has changed.
 
-Exit codes: 0 all graded, 2 some items need manual review, 130 interrupted,
-254 usage error, 255 harness error.
+Exit codes: 0 all graded, 2 some grades are withheld or missing, 130 interrupted,
+254 usage error or nothing to grade, 255 harness error.
 Manual: harness/docs/grading.md`;
 
 export function gradeCommand(): Command {

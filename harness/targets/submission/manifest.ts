@@ -13,7 +13,7 @@ import { UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { apiProblems } from './api.ts';
 import { parseHandwritten } from './handwrittenJson.ts';
-import { example, isForMaelstrom, locateManifest, readManifest } from './manifestFile.ts';
+import { exampleManifest, isForMaelstrom, locateManifest, readManifest } from './manifestFile.ts';
 import { placeholderProblems, templatesOf } from './placeholders.ts';
 import { protoProblems } from './protoProblems.ts';
 import { topologyProblems } from './topology.ts';
@@ -39,7 +39,9 @@ export function readSubmission(
     ...(isObject(value) ? contentProblems(location, value, models) : []),
   ];
   if (problems.length > 0 || !isManifest(value))
-    throw new UsageError([`${file}:`, ...problems.map((problem) => `  ${problem}`), example].join('\n'));
+    throw new UsageError(
+      [`${file}:`, ...problems.map((problem) => `  ${problem}`), exampleManifest()].join('\n'),
+    );
   return { ...location, manifest: value };
 }
 

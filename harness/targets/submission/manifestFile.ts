@@ -12,10 +12,33 @@ export const manifestName = 'submission.json';
 const bytesMax = 1024 * 1024;
 const listedMax = 12;
 
-/** An example manifest for error messages. */
-export const example = `example:
-  { "name": "team-7", "model": "eventual",
-    "run": ["python3", "node.py", "--id", "{id}", "--port", "{port}", "--peers", "{peerPorts}"] }`;
+/** An example manifest for error messages. It starts one of the files in `names`, if that is a script. */
+export function exampleManifest(model = 'eventual', names: readonly string[] = []): string {
+  const scripts = names.filter((name) => /^[\w.-]+\.(py|[cm]?js)$/.test(name));
+  const script = scripts.find((name) => /^(node|main|server|app)\./.test(name)) ?? scripts[0] ?? 'node.py';
+  const interpreter = script.endsWith('.py') ? 'python3' : 'node';
+  return `example:
+  { "name": "team-7", "model": "${model}",
+    "run": ["${interpreter}", "${script}", "--id", "{id}", "--port", "{port}", "--peers", "{peerPorts}"] }`;
+}
+
+/** A folder has no manifest at any depth. */
+export class MissingManifest extends UsageError {
+  private readonly root: string;
+  private readonly names: readonly string[];
+
+  /** `names` are the entries of the folder. */
+  constructor(root: string, names: readonly string[], model?: string) {
+    super(describeMissing(root, names, model));
+    this.root = root;
+    this.names = names;
+  }
+
+  /** The same error, with an example of this model. */
+  forModel(model: string | undefined): MissingManifest {
+    return new MissingManifest(this.root, this.names, model);
+  }
+}
 
 /** The absolute path of the manifest. The program's folder is the one that contains it. Throws UsageError. */
 export function findManifest(given: string): string {
@@ -27,7 +50,7 @@ export function findManifest(given: string): string {
   // Whoever names the folder right above a program means that one.
   const near = all.filter((file) => dirname(dirname(file)) === root);
   const [only, other] = near.length > 0 ? near : all;
-  if (only === undefined) throw missingManifest(root, readdirSync(root).sort());
+  if (only === undefined) throw new MissingManifest(root, readdirSync(root).sort());
   if (other === undefined) return only;
   throw new UsageError(
     `${root} has no ${manifestName}, but several of its subfolders do. Choose one, such as --submission ${dirname(only)}`,
@@ -87,12 +110,16 @@ function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-function missingManifest(root: string, names: readonly string[]): UsageError {
+function describeMissing(root: string, names: readonly string[], model?: string): string {
   const rest = names.length > listedMax ? ` … and ${names.length - listedMax} more` : '';
   const found = names.length === 0 ? 'nothing' : names.slice(0, listedMax).join(', ') + rest;
   const nearest = closest(manifestName, names);
   const hint = nearest === null ? '' : `\nif you meant ${nearest}, rename it to ${manifestName}`;
-  return new UsageError(`${root} has no ${manifestName}; found: ${found}${hint}\n${example}`);
+  return [
+    `${root} has no ${manifestName}; found: ${found}${hint}`,
+    exampleManifest(model, names),
+    "to write one, run ordeal init in the program's folder",
+  ].join('\n');
 }
 
 /** The nearest folder that contains a submission.json, searching upwards from this folder. */

@@ -1,6 +1,6 @@
 /** A correct program is graded on a machine that fails. Each machine is a mount namespace of the test's own. */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { create } from 'tar';
@@ -9,6 +9,7 @@ import { isolatedCommand } from '../../../../harness/runtime/netns/isolation.ts'
 import { findProgram } from '../../../../harness/runtime/netns/systemPath.ts';
 import { commandLine } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { makeBrokenPrograms } from './brokenPrograms.ts';
 import { zipOf } from '../../grading/submissions/zipOf.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 
@@ -19,14 +20,20 @@ describe('a failure of the grading machine withholds the grade', () => {
     needsSandbox(this);
   });
 
-  /** The reason for withholding each submission. `damage` is a shell command. */
-  function reasonsAfter(damage: string, ...words: readonly string[]): readonly string[] {
+  /** `damage` is a shell command. */
+  function gradeAfter(damage: string, ...words: readonly string[]): SpawnSyncReturns<string> {
     const items = [{ id: 'answers', title: 'It answers', points: 1, tests: ['write-and-read'] }];
     writeFileSync(at('rubric.json'), JSON.stringify({ title: 'It answers', items }));
+    mkdirSync(at('out'), { recursive: true });
     const flags = ['--rubric', at('rubric.json'), '--out', at('out')];
     const grade = [process.execPath, commandLine, 'grade', ...words, ...flags];
     const [program = '', ...args] = isolatedCommand(['sh', '-c', `${damage} && exec "$@"`, 'sh', ...grade]);
-    const { status, stderr } = spawnSync(program, args, { encoding: 'utf8' });
+    return spawnSync(program, args, { encoding: 'utf8' });
+  }
+
+  /** The reason for withholding each submission. */
+  function reasonsAfter(damage: string, ...words: readonly string[]): readonly string[] {
+    const { status, stderr } = gradeAfter(damage, ...words);
     assert.equal(status, 2, stderr);
     const book = JSON.parse(readFileSync(at('out', 'gradebook.json'), 'utf8')) as Gradebook;
     return book.submissions.map(({ items: [item] }) => {
@@ -47,6 +54,30 @@ describe('a failure of the grading machine withholds the grade', () => {
     });
     const reasons = reasonsAfter(mounts.join(' && '), at('ana.zip'), at('bo.tar'), '--unsafe-no-sandbox');
     assert.equal(reasons.filter((reason) => reason.includes('ENOSPC')).length, 2, reasons.join('\n'));
+  });
+
+  for (const [options, message] of [
+    ['noexec', /programs cannot be executed in \S+out .*noexec.*--out/],
+    ['ro', /cannot write to \S+out \(EROFS\).*--out/],
+    ['size=1m', /the disk of \S+out is full.*Free some space/],
+  ] as const)
+    it(`by not starting, if the output folder is mounted with ${options}`, () => {
+      makeBrokenPrograms(folder(), folder(), ['right']);
+      const { status, stderr } = gradeAfter(`mount -t tmpfs -o ${options} out '${at('out')}'`, at('right'));
+      assert.equal(status, 254, stderr);
+      assert.match(stderr, message);
+    });
+
+  it('or repeats the trial, if the disk is full for a moment of it', () => {
+    makeBrokenPrograms(folder(), folder(), ['right']);
+    const out = at('out');
+    const untilStarted = `until ls '${out}'/submissions/right/runs/*/history.jsonl; do sleep 0.02; done`;
+    const fill = `${untilStarted}; cat /dev/zero >'${out}/filler'; sleep 2; rm '${out}/filler'`;
+    const damage = `mount -t tmpfs -o size=32m out '${out}' && { timeout 120 sh -c "${fill}" >/dev/null 2>&1 & }`;
+    const { status, stdout, stderr } = gradeAfter(damage, at('right'), '--unsafe-no-sandbox');
+    // A busy machine may disturb the second attempt.
+    const expected = status === 0 ? /^right +1 of 1$/m : /Withheld, because .*(was full|overloaded): right$/m;
+    assert.match(stdout, expected, stderr);
   });
 
   it('if hostname is missing and the program needs host names', () => {
