@@ -31,10 +31,16 @@ export function asPrevented(trial: GradedTrial): GradedTrial {
 
 /** `grades` are those of one program. The item that proves unavailability reports it, or else the first that it prevented. */
 export function reportedOnce(grades: readonly ItemGrade[]): readonly ItemGrade[] {
-  const reporter = grades.find(provesUnavailable) ?? grades.find(wasPrevented);
+  // A student cannot look up an item that is not visible, and must not learn its title.
+  const reporter =
+    reporterIn(grades.filter(({ visibility }) => visibility === 'visible')) ?? reporterIn(grades);
   return grades.map((grade) =>
     reporter === undefined || grade === reporter || !wasPrevented(grade) ? grade : blockedBy(reporter, grade),
   );
+}
+
+function reporterIn(grades: readonly ItemGrade[]): ItemGrade | undefined {
+  return grades.find(provesUnavailable) ?? grades.find(wasPrevented);
 }
 
 function wasPrevented({ status, trials }: ItemGrade): boolean {
