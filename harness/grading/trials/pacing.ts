@@ -50,10 +50,13 @@ export function atPace<Planned extends Program>(planned: Planned, pace: Pace | u
   };
 }
 
-/** A time that the rubric sets is kept, unless the program was measured to be slow there. */
+/** A time that the rubric sets is kept, unless the program was measured to be slower. */
 function withPace(rules: string | undefined, pace: Pace): string {
   const given = JSON.parse(rules ?? '{}') as { readonly pace?: Pace };
-  return JSON.stringify({ ...given, pace: { ...given.pace, ...pace } });
+  const slower = Object.entries(pace).filter(
+    ([name, seconds]) => seconds > (given.pace?.[name as keyof Pace] ?? 0),
+  );
+  return JSON.stringify({ ...given, pace: { ...given.pace, ...Object.fromEntries(slower) } });
 }
 
 function traitsOf({ submission, manifest, rules = '{}' }: TrialOptions): ProgramTraits | undefined {
