@@ -13,6 +13,7 @@ import {
 import type { Problem } from '../contract/results.ts';
 import { MissingManifest } from '../targets/submission/manifestFile.ts';
 import { causeOfError } from './blame/blame.ts';
+import { waitForSpace } from '../runtime/process/diskSpace.ts';
 import { isMachineError } from './machineFailure.ts';
 import { rubricName } from './rubrics/identity.ts';
 import { withoutCrashes } from './rubrics/requirements.ts';
@@ -37,6 +38,7 @@ export async function gradeSubmission(
   const startedMs = performance.now();
   const runs = join(context.out, 'submissions', name, 'runs');
   const builds = join(context.out, 'submissions', name, 'built');
+  await waitForSpace(context.out, context.signal);
   // An interrupted grading run may have left a stale build.
   rmSync(builds, { recursive: true, force: true });
   mkdirSync(builds, { recursive: true });

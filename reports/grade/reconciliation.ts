@@ -1,5 +1,5 @@
 /** The account that ends a grading, in words. The terminal and the class page show the same one. */
-import type { Gradebook, NotEntered } from '../../harness/contract/grading.ts';
+import type { Gradebook, NotEntered, SubmissionGrade } from '../../harness/contract/grading.ts';
 import { plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { contradictionText, scaleText } from './rosterWords.ts';
@@ -23,6 +23,7 @@ type List =
   | 'skipped'
   | 'beside'
   | 'ungraded'
+  | 'neverRan'
   | 'dropped'
   | 'unmatched'
   | 'missing'
@@ -50,6 +51,7 @@ const english: Words = {
     skipped: 'Skipped (not submissions)',
     beside: 'Handed in, but not graded',
     ungraded: 'Not graded yet',
+    neverRan: 'No points, because the program does not build or start',
     dropped: 'Earlier grades removed, because their submissions were not in this grading',
     unmatched: 'No unique match in the roster for',
     missing: 'No submission from',
@@ -74,6 +76,7 @@ const spanish: Words = {
     skipped: 'Omitidos (no son entregas)',
     beside: 'Entregados, pero no calificados',
     ungraded: 'Aún sin calificar',
+    neverRan: 'Sin puntos, porque el programa no compila o no arranca',
     dropped: 'Notas anteriores eliminadas, porque sus entregas no estaban en esta evaluación',
     unmatched: 'Sin coincidencia única en la lista',
     missing: 'Sin entrega',
@@ -88,6 +91,13 @@ const spanish: Words = {
 
 const nameLengthMax = 200;
 
+/** An undeclared module is named, since it may be one that the course provides and this machine lacks. */
+function neverRanText({ name, problem }: SubmissionGrade): readonly string[] {
+  if (problem?.kind !== 'build' && problem?.kind !== 'start') return [];
+  const [, module] = /No module named '([\w.]+)'/.exec(problem.explanation) ?? [];
+  return [module === undefined ? name : `${name} (import ${module})`];
+}
+
 /** A gradebook of an earlier release records only the missing students. */
 export function accountOf(
   { submissions, shard, missing = [], reconciliation }: Gradebook,
@@ -99,6 +109,7 @@ export function accountOf(
     (roster?.notEntered ?? []).flatMap(({ student, why }) => (why === wanted ? [student] : []));
   const lists: Readonly<Record<List, readonly string[]>> = {
     ungraded,
+    neverRan: submissions.flatMap(neverRanText),
     unmatched: roster?.unmatched ?? [],
     missing,
     contradictions: (roster?.contradictions ?? []).map((one) => contradictionText(one, language)),

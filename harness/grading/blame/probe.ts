@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { diskFull, machineFailed, unusableFolder, type Withholding } from './causes.ts';
-import { freeBytesIn, freeBytesMin, isFull } from './diskSpace.ts';
+import { freeBytesIn, freeBytesMin, isFull } from '../../runtime/process/diskSpace.ts';
 
 interface Fault {
   readonly step: 'space' | 'write' | 'execute' | 'spawn';

@@ -20,7 +20,7 @@ import { planTrial } from '../../engine/sim/trials/trialPlan.ts';
 import { openCampaign } from '../../engine/sim/workers.ts';
 import { withoutInvariants } from '../../runtime/sim/invariants.ts';
 import { runPaths } from '../../store/runFolder.ts';
-import { isFull } from '../blame/diskSpace.ts';
+import { isFull } from '../../runtime/process/diskSpace.ts';
 import { explanations } from '../trials/explanations.ts';
 import { findingOf, type SimFinding, type SimTask } from './tasks.ts';
 

@@ -4,6 +4,7 @@ import type { GradedTrial, Runtime, Text, TrialOutcome } from '../../contract/gr
 import { directedTestNamed } from '../../directed/index.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
 import { isLasting } from '../blame/causes.ts';
+import { waitForSpace } from '../../runtime/process/diskSpace.ts';
 import type { NotSimulated, SimContext, Simulator } from '../simulation/simulator.ts';
 import { trialKey, type Journal } from './journal.ts';
 import type { PlannedTrial } from './plan.ts';
@@ -159,6 +160,7 @@ async function simulate(
   context: ItemContext,
 ): Promise<GradedTrial | NotSimulated | undefined> {
   const result = await context.simulator.run(trial, context);
+  await waitForSpace(context.out, context.signal);
   if (context.signal?.aborted === true) return undefined;
   if (!('whyNot' in result) || context.deadline?.aborted !== true) return result;
   return { name: trial.name, ...pastDeadline, runtime: 'sim', repeat: result.repeat, seconds: 0 };

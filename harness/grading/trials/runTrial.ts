@@ -17,7 +17,7 @@ import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
 import { causeOfError, type Circumstances } from '../blame/blame.ts';
 import { diskFull } from '../blame/causes.ts';
-import { waitForSpace, watchSpace } from '../blame/diskSpace.ts';
+import { waitForSpace, watchSpace } from '../../runtime/process/diskSpace.ts';
 import { failedProgramOf } from '../blame/failedProgram.ts';
 import { machineFaultAfter } from '../blame/probe.ts';
 import { explanations } from './explanations.ts';
@@ -51,8 +51,6 @@ const killAfterMs = 5_000;
 /** The grader only waits for a child process, so its event loop lags only if the machine is overloaded. */
 const loopDelayMaxMs = 250;
 const stealMax = 0.3;
-/** A disk is often full only until another program ends. The retry and the journal need it. */
-const spaceWaitMs = 15_000;
 /** The folder of every failed trial is kept, and a class may have a thousand. */
 const messageLogMebibytes = '1';
 
@@ -69,7 +67,7 @@ export async function runTrial(
   const result = await execute(options, context);
   const machine = watch.end();
   const { fullFolder, hadSpace } = endSpaceWatch();
-  if (fullFolder !== undefined) await waitForSpace(fullFolder, spaceWaitMs, context.signal);
+  if (fullFolder !== undefined) await waitForSpace(fullFolder, context.signal);
   if (result === undefined || context.signal?.aborted === true) return undefined;
   const common = { name: trial.name, runtime: 'process' as const, seconds: secondsSince(startedMs) };
   if ('outcome' in result) {

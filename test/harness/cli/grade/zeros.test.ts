@@ -45,6 +45,8 @@ describe('grading programs that never run', () => {
       // A busy machine withholds every failed start.
       assert.match(stdout, /^cy +0 of 7$|overloaded: cy$/m);
 
+      assert.match(stdout, /does not build or start: cy$|overloaded: cy$/m);
+
       const book = readGradebook(at('out'))!;
       assert.deepEqual(book.reconciliation?.withheld?.[0]?.cause, {
         kind: 'missing',

@@ -1,4 +1,4 @@
-/** Watches the free space of the disks that a grading writes to. */
+/** Watches the free space of the disks that a run writes to. */
 import { statfsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { orElse } from '../../base/orElse.ts';
@@ -9,6 +9,7 @@ export const freeBytesMin = 16 * 2 ** 20;
 const plentyBytes = 256 * 2 ** 20;
 const freeFilesMin = 100;
 const pollMs = 100;
+const waitMsMax = 15_000;
 
 /** Zero if no more files can be created. Infinity if the system does not say. */
 export function freeBytesIn(folder: string): number {
@@ -21,9 +22,9 @@ export function isFull(folder: string): boolean {
   return freeBytesIn(folder) < freeBytesMin;
 }
 
-/** Gives up after `timeoutMs`. */
-export async function waitForSpace(folder: string, timeoutMs: number, signal?: AbortSignal): Promise<void> {
-  const endMs = performance.now() + timeoutMs;
+/** A disk is often full only until another program ends. Gives up after a while, so that the next write reports it. */
+export async function waitForSpace(folder: string, signal?: AbortSignal): Promise<void> {
+  const endMs = performance.now() + waitMsMax;
   while (isFull(folder) && performance.now() < endMs && signal?.aborted !== true) await sleep(pollMs);
 }
 
