@@ -15,6 +15,7 @@ import {
 import { openProgram } from '../../engine/sim/programCampaign.ts';
 import { spellFor } from '../../engine/spelling.ts';
 import { WorkerLost, WorkerPool, type QueuedTask } from '../../engine/workerPool.ts';
+import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import { watchdogReportIn } from '../../runtime/guest/watchdog.ts';
 import type { PlannedTrial } from '../trials/plan.ts';
 import { secondsSince, type TrialContext } from '../trials/runTrial.ts';
@@ -60,6 +61,8 @@ export class Simulator {
   /** By `keyOf` their run. */
   private readonly queued = new Map<string, QueuedTask<SimFinding>>();
   private expected: readonly SimRun[] = [];
+  /** By `keyOf` their run: the results of the tests that `startEarly` was given. Undefined for one that had to wait. */
+  private readonly early = new Map<string, Promise<GradedTrial | NotSimulated | undefined>>();
   private opened: Promise<void> | undefined;
   private scratch: string | undefined;
   private built: string | undefined;
@@ -89,7 +92,31 @@ export class Simulator {
     }
   }
 
+  /** Starts a directed test before its turn, unless the program has to wait for the build of a real run. */
+  startEarly(trial: PlannedTrial, context: SimContext): void {
+    const run = this.runsOf(trial, context)[0]!;
+    const result = buildOf(run.options).then(
+      (build) => (build === undefined ? this.simulate(trial, context) : undefined),
+      // The error surfaces when the test's turn comes.
+      () => undefined,
+    );
+    this.early.set(keyOf(run), result);
+  }
+
   async run(trial: PlannedTrial, context: SimContext): Promise<GradedTrial | NotSimulated> {
+    const key = keyOf(this.runsOf(trial, context)[0]!);
+    const early = await this.early.get(key);
+    this.early.delete(key);
+    return early ?? this.simulate(trial, context);
+  }
+
+  close(): void {
+    this.aborter.abort();
+    this.workers.close();
+    if (this.scratch !== undefined) rmSync(this.scratch, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  private async simulate(trial: PlannedTrial, context: SimContext): Promise<GradedTrial | NotSimulated> {
     const runs = this.runsOf(trial, context);
     const startedMs = performance.now();
     try {
@@ -108,12 +135,6 @@ export class Simulator {
     } finally {
       this.forget(trial, context);
     }
-  }
-
-  close(): void {
-    this.aborter.abort();
-    this.workers.close();
-    if (this.scratch !== undefined) rmSync(this.scratch, { recursive: true, force: true, maxRetries: 5 });
   }
 
   /** Takes the runs in order, so that the result does not depend on the number of workers. */
@@ -194,8 +215,8 @@ export class Simulator {
   }
 
   private async build(options: SimRun['options'], { language, buildCache }: SimContext): Promise<void> {
-    const { program } = selectsProgram(options) ? await openProgram(withDefaults(options)) : {};
-    if (program?.build === undefined) return;
+    const build = await buildOf(options);
+    if (build === undefined) return;
     // The build of an earlier real run could download packages, which one for the simulator cannot.
     this.built = buildCache !== undefined && existsSync(buildCache) ? buildCache : undefined;
     if (this.built !== undefined) return;
@@ -203,7 +224,7 @@ export class Simulator {
     if (language === undefined)
       throw new UsageError('only Python, JavaScript and TypeScript can be simulated');
     this.scratch = mkdtempSync(join(tmpdir(), 'ordeal-build-'));
-    this.built = await program.build(this.scratch, this.options.signal);
+    this.built = await build(this.scratch, this.options.signal);
   }
 
   private runsOf({ simulated, seeds }: PlannedTrial, { program }: SimContext): readonly SimRun[] {
@@ -215,6 +236,12 @@ export class Simulator {
     };
     return Array.from({ length: count }, (_, at) => ({ ...shared, seed: first + at }));
   }
+}
+
+async function buildOf(options: SimRun['options']): Promise<VirtualProgram['build']> {
+  if (!selectsProgram(options)) return undefined;
+  const { program } = await openProgram(withDefaults(options));
+  return program.build?.bind(program);
 }
 
 function keyOf(run: SimRun): string {

@@ -16,6 +16,9 @@ const simulatedSeconds: Readonly<Record<SimulatedLanguage, Record<'test' | 'swee
   JavaScript: { test: 0.3, sweep: 1, seed: 0.5 },
 };
 
+/** A longer directed test costs more in proportion. */
+const stepsPerTest = 50;
+
 /** The share of a real run's time that is not spent simulating as well. */
 const realShare = 0.25;
 /** The workers, and a sandbox for each node. */
@@ -25,8 +28,10 @@ export function secondsOf(trial: PlannedTrial, { language, workers = 1 }: Simula
   const { runtimes, needsBoth = false, seeds, seconds } = trial;
   if (language === undefined || runtimes[0] !== 'sim') return seconds;
   const costs = simulatedSeconds[language];
-  const isSweep = directedTestNamed(trial.name)?.steps.some((step) => 'sweep' in step) === true;
-  const cpuSeconds = seeds === undefined ? costs[isSweep ? 'sweep' : 'test'] : seeds.count * costs.seed;
+  const steps = directedTestNamed(trial.name)?.steps ?? [];
+  const isSweep = steps.some((step) => 'sweep' in step);
+  const testSeconds = isSweep ? costs.sweep : costs.test * Math.max(1, steps.length / stepsPerTest);
+  const cpuSeconds = seeds === undefined ? testSeconds : seeds.count * costs.seed;
   return cpuSeconds / workers + (needsBoth ? seconds * realShare : 0);
 }
 

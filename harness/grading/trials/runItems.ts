@@ -35,6 +35,12 @@ export interface ItemsContext
   readonly onTrial?: (seconds: number) => void;
 }
 
+/** The trial that measures a program's pace, if any suits the program. */
+interface Measurement {
+  readonly trial: PlannedTrial | undefined;
+  readonly context: ItemContext;
+}
+
 /** Returns undefined if interrupted; the finished trials are in the journal. */
 export async function runItems(
   rubric: Rubric,
@@ -70,6 +76,7 @@ class ItemsRun {
   async grades(): Promise<readonly ItemGrade[] | undefined> {
     const { items } = this.rubric;
     const { graded } = this;
+    this.startMeasuring();
     while (graded.length < items.length) {
       const item = this.nextItem();
       await this.measurePace(item);
@@ -108,15 +115,32 @@ class ItemsRun {
     return ungraded.find((item) => isAboutAvailability(item) && isReady(item)) ?? next;
   }
 
+  /** The real run that starts a program mostly waits, so a simulated measurement of its pace can share that time. */
+  private startMeasuring(): void {
+    const item = this.rubric.items.find(needsPace);
+    const measurement = item && this.measurementFor(item);
+    if (measurement === undefined) return;
+    const { trial, context } = measurement;
+    if (trial !== undefined && context.language !== undefined && awaitsSimulation(trial, context))
+      context.simulator.startEarly(trial, context);
+  }
+
+  /** Undefined if the item cannot be run. */
+  private measurementFor(item: RubricItem): Measurement | undefined {
+    const plan = this.context.plan(item, true);
+    if ('status' in plan) return undefined;
+    return { trial: paceTrialOf(this.rubric, item, plan.program), context: this.contextOf(item, plan) };
+  }
+
   /** Before the first item that needs it. From then on, the program's other trials are known and can run ahead. */
   private async measurePace(item: RubricItem): Promise<void> {
     const { program } = item;
     if (this.paces.has(program) || !needsPace(item) || failedPrerequisite(item, this.graded) !== undefined)
       return;
-    const plan = this.context.plan(item, true);
-    if ('status' in plan) return;
-    const trial = paceTrialOf(this.rubric, item, plan.program);
-    const runs = trial && (await runPlanned(trial, this.contextOf(item, plan)));
+    const measurement = this.measurementFor(item);
+    if (measurement === undefined) return;
+    const { trial, context } = measurement;
+    const runs = trial && (await runPlanned(trial, context));
     this.paces.set(program, runs?.at(-1)?.pace);
     for (const later of this.ungraded) if (later.program === program) this.announce(later, 'expect');
   }
