@@ -106,8 +106,9 @@ export const longLifeTests: readonly DirectedTest[] = [
       { ask: 'write', value: 1, at: 1 },
       isolate(2),
       ...manyEntries('any'),
-      // The leader now needs node 2 for a majority, and afterwards only node 2 can become leader.
-      { start: 'partition', nodes: [3, 4], mode: 'reset' },
+      // The leader now needs node 2 for a majority. Of three nodes, only node 2 can then become leader.
+      // Both groups leave a majority of four nodes as well.
+      { start: 'partition', nodes: [3, 5], mode: 'reset' },
       { ...heal, isFirst: true },
       { ask: 'write', value: 2, at: 'any', expect: 'answer', since: majorityAvailable },
       { start: 'partition', nodes: [1, 5], mode: 'reset' },

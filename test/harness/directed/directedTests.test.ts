@@ -37,6 +37,14 @@ describe('the directed tests', () => {
         }
       });
 
+  it('never fail a correct Raft of four nodes, where cutting off two leaves no majority', () => {
+    const raft = models.find(({ name }) => name === 'raft') ?? assert.fail();
+    const failed = directedTests
+      .filter(({ models: names, nodesMin = 3 }) => names.includes('raft') && nodesMin <= 4)
+      .filter((test) => play(test, raft, { nodes: 4 }).results.valid === false);
+    assert.deepEqual(failed, []);
+  });
+
   it('forgets-after-kill: makes no final reads, which could fail for an unrelated reason', () => {
     const test = directedTestNamed('forgets-after-kill') ?? assert.fail();
     const quorum = models.find(({ name }) => name === 'quorum') ?? assert.fail();
