@@ -24,7 +24,7 @@ const electionTimer = { failovers: 2.5, minMs: 500, unmeasuredMs: 12_000, maxMs:
 /** After a test has disturbed their terms, nodes may need this many timeouts to agree on a leader. */
 const electionsMax = 3;
 /** The time that a test may spend on steps that only add volume. */
-const fillingMs = 30_000;
+const fillingMs = 60_000;
 
 export interface PatienceOptions {
   readonly hasLeader: boolean;
