@@ -4,8 +4,9 @@
  */
 import { models } from '../../../nodes/index.ts';
 import { orElse } from '../../base/orElse.ts';
-import type { Rubric, RubricItem } from '../../contract/grading.ts';
-import type { Pace } from '../../contract/pace.ts';
+import type { GradedTrial, Rubric, RubricItem } from '../../contract/grading.ts';
+import { stretchOf, type Pace } from '../../contract/pace.ts';
+import type { Manifest } from '../../contract/submission.ts';
 import { mismatches, type Mismatch, type ProgramTraits } from '../../directed/applicable.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { paceTests } from '../../directed/measuredPace.ts';
@@ -13,9 +14,10 @@ import { readSubmission, withRules } from '../../targets/submission/manifest.ts'
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { startTests, trialsOf, type PlannedTrial } from './plan.ts';
 import type { ItemContext } from './runPlanned.ts';
+import { defaultTimeoutMs } from './runTrial.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
-type Program = Pick<ItemContext, 'program' | 'studentOptions' | 'identity'>;
+type Program = Pick<ItemContext, 'program' | 'studentOptions' | 'identity' | 'timeoutMs'>;
 
 /** False for an item that only starts the program. It comes first, since a program that does not start has no pace. */
 export function needsPace({ tests = [], random }: RubricItem): boolean {
@@ -39,6 +41,12 @@ export function paceTrialOf(
   return trialsOf(rubric, { ...rest, tests: [test] })[0];
 }
 
+/** A pace that the manifest declares gives way to the measured one: longer, sparser runs would hide a fast program's races. */
+export function paceFrom({ outcome, pace }: GradedTrial, program: TrialOptions): Pace | undefined {
+  const isDeclared = orElse(() => manifestOf(program)?.pace, undefined) !== undefined;
+  return pace ?? (outcome === 'held' && isDeclared ? {} : undefined);
+}
+
 export function atPace<Planned extends Program>(planned: Planned, pace: Pace | undefined): Planned {
   if (pace === undefined) return planned;
   const { program, studentOptions = {}, identity } = planned;
@@ -47,6 +55,7 @@ export function atPace<Planned extends Program>(planned: Planned, pace: Pace | u
     program: { ...program, rules: withPace(program.rules, pace) },
     studentOptions: { ...studentOptions, rules: withPace(studentOptions.rules ?? program.rules, pace) },
     identity: [...identity, JSON.stringify(pace)],
+    timeoutMs: defaultTimeoutMs * stretchOf(pace),
   };
 }
 
@@ -59,10 +68,15 @@ function withPace(rules: string | undefined, pace: Pace): string {
   return JSON.stringify({ ...given, pace: { ...given.pace, ...Object.fromEntries(slower) } });
 }
 
-function traitsOf({ submission, manifest, rules = '{}' }: TrialOptions): ProgramTraits | undefined {
+/** Under the rubric's rules. Undefined for a reference model. */
+function manifestOf({ submission, manifest, rules = '{}' }: TrialOptions): Manifest | undefined {
   if (submission === undefined) return undefined;
-  const ruled = withRules(readSubmission(submission, models, manifest), rules, models);
-  return declaredProgram(ruled.manifest, 'netns');
+  return withRules(readSubmission(submission, models, manifest), rules, models).manifest;
+}
+
+function traitsOf(program: TrialOptions): ProgramTraits | undefined {
+  const manifest = manifestOf(program);
+  return manifest && declaredProgram(manifest, 'netns');
 }
 
 /** A measurement judges nothing, so it may go beyond the program's claims. But it waits only for what the rubric demands. */

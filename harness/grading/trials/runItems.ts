@@ -12,7 +12,7 @@ import {
 } from '../scoring/unavailability.ts';
 import { Simulator, type SimulatorOptions } from '../simulation/simulator.ts';
 import { secondsOf, type SimulationSpeed } from './estimate.ts';
-import { atPace, needsPace, paceTrialOf } from './pacing.ts';
+import { atPace, needsPace, paceFrom, paceTrialOf } from './pacing.ts';
 import type { PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
 import { awaitsSimulation, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
@@ -141,7 +141,8 @@ class ItemsRun {
     if (measurement === undefined) return;
     const { trial, context } = measurement;
     const runs = trial && (await runPlanned(trial, context));
-    this.paces.set(program, runs?.at(-1)?.pace);
+    const measured = runs?.at(-1);
+    this.paces.set(program, measured && paceFrom(measured, context.program));
     for (const later of this.ungraded) if (later.program === program) this.announce(later, 'expect');
   }
 

@@ -45,7 +45,7 @@ export interface TrialContext {
 }
 
 /** A build may take ten minutes; every other phase has a shorter timeout of its own. */
-const defaultTimeoutMs = 15 * 60_000;
+export const defaultTimeoutMs = 15 * 60_000;
 /** How long an aborted run may take to heal its faults and stop. */
 const killAfterMs = 5_000;
 /** The grader only waits for a child process, so its event loop lags only if the machine is overloaded. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { atPace } from '../../../../harness/grading/trials/pacing.ts';
+import { atPace, paceFrom } from '../../../../harness/grading/trials/pacing.ts';
 
 describe('a measured pace', () => {
   it('lengthens the times that the rubric sets, and never shortens them', () => {
@@ -9,5 +9,18 @@ describe('a measured pace', () => {
     assert.deepEqual(JSON.parse(program.rules), {
       pace: { failoverSeconds: 20, responseSeconds: 2, convergenceSeconds: 4 },
     });
+  });
+
+  it('stretches the time limit of a trial as it stretches the run', () => {
+    const { timeoutMs } = atPace({ program: {}, identity: [] }, { failoverSeconds: 8 });
+    assert.equal(timeoutMs, 8 * 15 * 60_000);
+  });
+
+  it('replaces a declared pace that the program does not need', () => {
+    const fast = { submission: 'test/submissions/quorum-python' };
+    const declared = { ...fast, rules: JSON.stringify({ pace: { failoverSeconds: 10 } }) };
+    assert.deepEqual(paceFrom({ outcome: 'held' }, declared), {});
+    assert.equal(paceFrom({ outcome: 'undecided' }, declared), undefined);
+    assert.equal(paceFrom({ outcome: 'held' }, fast), undefined);
   });
 });
