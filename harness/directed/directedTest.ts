@@ -93,6 +93,8 @@ export interface Sweep {
  */
 export interface Turns {
   readonly withoutEachNode: Start;
+  /** Spares any leader, so that the test needs no failover. */
+  readonly sparesLeader?: true;
   readonly steps: readonly OperationStep[];
 }
 

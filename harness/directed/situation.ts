@@ -9,7 +9,8 @@ import type { RetryingOperation } from './retryingOperation.ts';
 export type Aim = 'leader' | 'follower' | 'nobody';
 
 export function aimOf(test: Pick<DirectedTest, 'steps'>, hasFixedLeader: boolean): Aim {
-  if (test.steps.some((step) => 'withoutEachNode' in step)) return hasFixedLeader ? 'follower' : 'nobody';
+  const turns = test.steps.find((step) => 'withoutEachNode' in step);
+  if (turns !== undefined) return hasFixedLeader || turns.sparesLeader === true ? 'follower' : 'nobody';
   const steps = stepsIn(test);
   const groups = steps.flatMap((step) => ('start' in step ? [step.nodes, step.from, step.to] : []));
   if (groups.some((group) => group === 'others' || (Array.isArray(group) && group.includes(1))))

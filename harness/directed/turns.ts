@@ -7,9 +7,9 @@ const valueStep = 3;
 /** Time for a deposed leader to hear of its successor, so that the next turn does not pay for this one. */
 const rejoining: Step = { wait: 300, isPaced: true };
 
-/** A fixed leader is node 1. */
+/** A leader that is spared is node 1. */
 export function stepsOfTurns(
-  { withoutEachNode: fault, steps }: Turns,
+  { withoutEachNode: fault, steps, sparesLeader }: Turns,
   nodes: number,
   hasLeader: boolean,
   hasFixedLeader: boolean,
@@ -21,7 +21,8 @@ export function stepsOfTurns(
     // Without a leader, every remaining node has to serve.
     return hasLeader ? others : others[position % others.length]!;
   };
-  return numbers.slice(hasFixedLeader ? 1 : 0).flatMap((away): readonly Step[] => [
+  const isSpared = hasFixedLeader || (hasLeader && sparesLeader === true);
+  return numbers.slice(isSpared ? 1 : 0).flatMap((away): readonly Step[] => [
     { ...fault, nodes: [away] },
     ...steps.map((step, position) => ({
       ...step,

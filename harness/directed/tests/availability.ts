@@ -1,10 +1,10 @@
 /** Tests that a system goes on without one of its nodes, and that it repairs what a node has missed. */
-import type { DirectedTest, OperationStep, Start, Step } from '../directedTest.ts';
+import type { DirectedTest, OperationStep, Start, Step, Turns } from '../directedTest.ts';
 import { failover, majority, majorityAvailable } from './singleCopy.ts';
 
 const singleCopy = ['quorum', 'raft', 'leader-follower'] as const;
 
-const withoutEachNode = (fault: Start): Step => ({
+const withoutEachNode = (fault: Start): Turns => ({
   withoutEachNode: fault,
   steps: [
     { ask: 'write', value: 1, at: 'any', expect: 'answer', since: majorityAvailable },
@@ -40,7 +40,7 @@ export const availabilityTests: readonly DirectedTest[] = [
     options: majority,
     workload: 'register',
     level: 'none',
-    steps: [withoutEachNode(isolation)],
+    steps: [{ ...withoutEachNode(isolation), sparesLeader: true }],
   },
   {
     name: 'one-node-silent',
@@ -49,12 +49,12 @@ export const availabilityTests: readonly DirectedTest[] = [
     options: majority,
     workload: 'register',
     level: 'none',
-    steps: [withoutEachNode({ start: 'pause' })],
+    steps: [{ ...withoutEachNode({ start: 'pause' }), sparesLeader: true }],
   },
   {
     name: 'leader-away',
     mistake: 'never replaces a leader that is cut off',
-    models: ['leader-follower'],
+    models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
     level: 'none',

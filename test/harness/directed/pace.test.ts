@@ -68,9 +68,9 @@ describe('the plan for a slow program', () => {
 });
 
 describe('taking each node away in turn', () => {
-  const turnsOf = (hasLeader: boolean, hasFixedLeader: boolean): string => {
+  const turnsOf = (hasLeader: boolean, hasFixedLeader: boolean, more = {}): string => {
     const steps = [0, 1].map(() => ({ ask: 'read', at: 'any' }) as const);
-    return stepsOfTurns({ withoutEachNode: { start: 'pause' }, steps }, 3, hasLeader, hasFixedLeader)
+    return stepsOfTurns({ withoutEachNode: { start: 'pause' }, steps, ...more }, 3, hasLeader, hasFixedLeader)
       .filter((step) => !('wait' in step))
       .map((step) => ('start' in step ? `-${String(step.nodes)}` : 'ask' in step ? String(step.at) : '|'))
       .join(' ');
@@ -83,5 +83,10 @@ describe('taking each node away in turn', () => {
   it('looks for the leader among the others, or spares one that is never replaced', () => {
     assert.equal(turnsOf(true, false), '-1 2,3 2,3 | -2 1,3 1,3 | -3 1,2 1,2 |');
     assert.equal(turnsOf(true, true), '-2 1 1 | -3 1 1 |');
+  });
+
+  it('spares any leader if the test says so, but no other node', () => {
+    assert.equal(turnsOf(true, false, { sparesLeader: true }), '-2 1,3 1,3 | -3 1,2 1,2 |');
+    assert.equal(turnsOf(false, false, { sparesLeader: true }), turnsOf(false, false));
   });
 });

@@ -88,8 +88,9 @@ const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
   ],
 });
 
-/** The tests of Raft's own rules, by the item that they join. */
+/** The tests that Raft adds, most of them of its own rules, by the item that they join. */
 const raftTests: Readonly<Record<string, readonly string[]>> = {
+  available: ['leader-away'],
   'leader-lost': ['shorter-log-campaigns', 'older-log-campaigns', 'old-term-committed', 'overtaken-entries'],
   replaced: [
     'old-leader-meets-follower',

@@ -44,13 +44,13 @@ describe('grading at the pace of a program', function () {
   });
 
   it('leaves the commands of an ordinary program as they are', async () => {
-    const { items } = await graded({ withinSeconds: 2, items: [item('available', 'one-node-away')] }, raft);
+    const { items } = await graded({ withinSeconds: 2, items: [item('available', 'leader-away')] }, raft);
     assert.equal(items[0]!.status, 'passed');
     assert.doesNotMatch(items[0]!.trials[0]!.repeat, /pace/);
   });
 
   it('charges a speed limit to availability alone, and says by how much it was missed', async () => {
-    const items = [item('lost', 'leader-lost'), item('available', 'one-node-away')];
+    const items = [item('lost', 'leader-lost'), item('available', 'leader-away')];
     const one = await graded({ withinSeconds: 2, items }, raft, 3000);
     assert.deepEqual(one.statuses, ['lost passed', 'available failed']);
     assert.match(textIn(one.items[1]!.why!, 'en'), /took [3-9](\.\d)? s, limit 2 s/);
@@ -64,7 +64,7 @@ describe('grading at the pace of a program', function () {
   const safety = [item('reads', 'old-leader-reads'), item('lost', 'leader-lost')];
 
   it('reports a leader that is never replaced once, and blocks the items that it prevents', async () => {
-    const items = [...safety, item('cas', 'cas-without-comparison'), item('available', 'one-node-away')];
+    const items = [...safety, item('cas', 'cas-without-comparison'), item('available', 'leader-away')];
     const one = await graded({ items }, fixedLeader);
     assert.deepEqual(one.statuses, ['reads blocked', 'lost blocked', 'cas passed', 'available failed']);
     assert.deepEqual([one.score, one.items[0]!.blockedBy], [1, 'available']);
