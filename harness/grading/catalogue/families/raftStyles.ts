@@ -85,6 +85,12 @@ def compact() -> None:
       'previous = request["previous"]',
       'if "snapshot" in request and request["snapshot"]["index"] > node.applied:',
       '    store_snapshot(request["snapshot"])',
+      'covered = min(log) - request["previous"]',
+      'if covered > 0:',
+      '    # The snapshot holds only committed entries, which the leader has too.',
+      '    request["previous"] = min(log)',
+      '    request["previousTerm"] = log[min(log)]["term"]',
+      '    request["entries"] = request["entries"][covered:]',
     ),
     below('"votedFor":', '"logFrom": min(log) + 1,'),
   ];
@@ -118,7 +124,7 @@ const protocolStyles: readonly Style[] = [
   {
     name: 'backs-off-by-one',
     description: 'goes back by one entry after each refusal',
-    edits: [replace('reply["retryFrom"]', 'max(1, next_index - 1)')],
+    edits: [replace('min(next_index - 1, reply["retryFrom"])', 'next_index - 1')],
   },
   {
     name: 'votes-in-turn',

@@ -167,7 +167,7 @@ def replicate(peer: int, term: int, matched: dict[int, int], next_index: int) ->
                 commit_replicated(matched)
                 lock.wait_for(lambda: next_index <= last_index(), HEARTBEAT_SECONDS)
             else:
-                next_index = reply["retryFrom"]
+                next_index = max(1, min(next_index - 1, reply["retryFrom"]))
                 lock.wait(RETRY_SECONDS)
 
 
