@@ -126,8 +126,10 @@ export class ClueReader {
 
   /** Logins that differ only in their hyphens are different accounts. */
   private ownersOf(name: string): readonly Row[] {
-    if (this.login < 0) return this.students.find(name);
-    return this.roster.rows.filter((row) => row[this.login]?.trim().toLowerCase() === name.toLowerCase());
+    if (this.login >= 0)
+      return this.roster.rows.filter((row) => row[this.login]?.trim().toLowerCase() === name.toLowerCase());
+    // The number in `team-12` is too short for an id, and may equal someone's earlier grade.
+    return /^\d{1,2}$/.test(name) ? [] : this.students.find(name);
   }
 
   /** Empty if the name fits several groups equally well. */

@@ -36,8 +36,9 @@ export function maximumColumn(names: Row, rows: readonly Row[], grade: number): 
   const graded = [...names.keys()].filter(mayHoldGrades);
   // `Max 2` and `Max.1` are how programs tell equal headings apart.
   const bare = maxima.filter((at) => /^(\d*|out of)$/.test(subjects[at]!));
-  // Each maximum follows its grades, unless the first stands before all of them.
-  const leads = bare.length > 0 && graded.every((at) => at > bare[0]!);
+  if (bare.length === 0) return -1;
+  // Each maximum follows its grades, unless the first stands before all of them and the last before some.
+  const leads = graded.every((at) => at > bare[0]!) && graded.some((at) => at > bare.at(-1)!);
   const ownerOf = (maximum: number): number =>
     (leads ? graded.find((at) => at > maximum) : graded.findLast((at) => at < maximum)) ?? -1;
   return bare.find((at) => ownerOf(at) === grade) ?? -1;

@@ -19,6 +19,8 @@ describe('the scale of a column', () => {
   const cases: readonly (readonly [string, string | undefined, number | string])[] = [
     ['Name,Lab 1,Max,Lab 2,Max\nAna,9,10,,50', 'Lab 2', 50],
     ['Name,Lab 1,Max,Lab 2,Max\nAna,,10,,50', 'Lab 1', 10],
+    ['Name,Group project,Max,Lab 2,Max\nAna,9,10,,50', 'Lab 2', 50],
+    ['Name,Lab 1,Max,Lab 2,Max\nAna,pass,10,,50', 'Lab 2', 50],
     ['Name,ID,Max,Lab 1,Max,Lab 2\nAna,7,10,,50,', 'Lab 1', 10],
     ['Name,Lab 1,Max,Lab 2,Max.1\nAna,9,10,,50', 'Lab 2', 50],
     ['Name,Lab 1,Out of,Lab 2,Out of\nAna,9,10,,50', 'Lab 2', 50],
@@ -113,6 +115,12 @@ describe("GitHub Classroom's folders", () => {
   it("are not matched by the end of a stranger's login", () => {
     assert.deepEqual(match(roster, ['lab-3-eva-lee', 'lab-3-ana-lee']).rows, ['lab-3-ana-lee', '', '']);
     assert.deepEqual(match('First,Last\nBo,Lee\n', ['ana-lee']).rows, ['']);
+  });
+
+  it('are not assumed of numbered folders, whose numbers may be earlier grades', () => {
+    const names = ['team-10', 'team-11', 'team-12'];
+    assert.deepEqual(match('Name,Lab 1\nAna,12\nBo,10\n', names).rows, ['', '']);
+    assert.deepEqual(match('Name,Group,Lab 1\nAna,10,12\nBo,11,10\n', names).rows, ['team-10', 'team-11']);
   });
 
   it('are matched by team, and with a list that has other columns', () => {
