@@ -50,11 +50,22 @@ export async function prepareSubmission(
   const { name } = source;
   let folder = source.path;
   let hash = '';
+  const withheldFor = (link: Text): PreparedSubmission => ({
+    name,
+    folder,
+    hash,
+    rubric: given,
+    withheld: link,
+    cause: { kind: 'link' },
+  });
   const link = linkToClassmate(source, classmates);
-  if (link !== undefined)
-    return { name, folder, hash, rubric: given, withheld: link, cause: { kind: 'link' } };
+  if (link !== undefined) return withheldFor(link);
   try {
     folder = await folderOf(source, out, given);
+    const packedLink = source.isArchive
+      ? linkToClassmate({ ...source, path: folder }, classmates)
+      : undefined;
+    if (packedLink !== undefined) return withheldFor(packedLink);
     hash = hashFolder(folder);
     if (given === undefined) return { name, folder, hash, ...defaultRubric(programFolder(folder), network) };
     requireNoRivals(folder, given);

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { textIn } from '../../../../harness/contract/grading.ts';
 import { linkToClassmate } from '../../../../harness/grading/submissions/classmateLinks.ts';
+import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('a link into another submission', () => {
@@ -36,6 +38,16 @@ describe('a link into another submission', () => {
     writeFileSync(at('ana/submission.json'), '{}');
     symlinkSync('../ana/node.py', at('bo/node.py'));
     assert.match(whyWithheld('bo', ['bo']), /another submission \(ana\)/);
+  });
+
+  it('is found in an archive', async () => {
+    symlinkSync(at('ana/node.py'), at('bo/node.py'));
+    execFileSync('tar', ['-C', at('bo'), '-cf', at('cy.tar'), '.']);
+    const cy = { name: 'cy', path: at('cy.tar'), isArchive: true };
+    const all = [{ name: 'ana', path: at('ana'), isArchive: false }, cy];
+    const { withheld = '', problem } = await prepareSubmission(cy, undefined, at('out'), 'links', all);
+    assert.match(textIn(withheld, 'en'), /^node\.py is a link into another submission \(ana\)/);
+    assert.equal(problem, undefined);
   });
 
   it('may be the whole submission', () => {
