@@ -46,7 +46,7 @@ export function outsideCauseOf(
   if (program === undefined || hasStarted) return undefined;
   const hidden = complaints.find((complaint) => isHiddenModule(complaint, account, program));
   if (hidden !== undefined) return machineFailed(`No module named '${hidden.words}'`);
-  const unmet = unmetDeclaration(program);
+  const unmet = unmetDeclaration(program, complaints);
   // A script whose interpreter is missing is reported as if it were missing itself.
   if (unmet?.startsWith('/') === true) return notInstalled(unmet);
   if (isCertainMistake(account, program)) return undefined;

@@ -40,6 +40,8 @@ const patterns: readonly Pattern[] = [
     'machine',
     /\bUnsupportedClassVersionError\b|go\.mod requires go >= [\d.]+|externally-managed-environment/g,
   ],
+  // The machine's Node is older than the program's.
+  ['machine', /No such built-in module: node:sqlite|\bnode: bad option: --experimental-[\w-]+/g],
   [
     'network',
     /(?<=npm (?:ERR!|error) code )(?:EAI_AGAIN|ENOTFOUND|ENOTCACHED|ETIMEDOUT|ENETUNREACH|ECONN\w+)/g,
@@ -50,7 +52,9 @@ const patterns: readonly Pattern[] = [
   ['library', /version [`'](\w+_[\d.]+)' not found/g],
   ['library', /cannot find (-l[\w.+-]+)/g],
   ['header', /fatal error: '?([\w./+-]+)'?(?:: No such file or directory| file not found)/g],
-  ['tool', /sh: (?:(?:line )?\d+: )?(?:exec: )?([\w.+-]+): (?:command )?not found/g],
+  // A shell starts its message with the name of the script, which need not end in .sh.
+  ['tool', /(?:sh|: (?:line )?\d+): (?:exec: )?([\w.+-]+): (?:command )?not found/g],
+  ['tool', /\d: (?:exec: )?(\/(?:(?:usr|opt)\/[\w./+-]{0,200})?bin\/[\w.+-]+): (?:not found|No such file)/g],
   [
     'tool',
     /\b(?:env|make(?:\[\d+\])?): ['‘]?([\w.+-]+)['’]?: (?:No such file or directory|Command not found)/g,

@@ -1,5 +1,7 @@
 /** Checks whether a program needs something that is neither part of it nor on this machine. */
+import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
+import { isAbsolute } from 'node:path';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { lacksModule, missingPackages } from '../submissions/missingPackages.ts';
 import { declaredForNode, declaredForPython } from '../submissions/namedPackages.ts';
@@ -54,18 +56,27 @@ const commonModules: readonly string[] = [
 
 /** Whether what the complaint names is really needed, and really missing from the machine. */
 export function isUnmet({ kind, words: name }: Complaint, account: string, program: FailedProgram): boolean {
-  if (kind === 'tool') return findProgram(name) === null && !program.has(name);
+  if (kind === 'tool')
+    return isAbsolute(name) ? !existsSync(name) : findProgram(name) === null && !program.has(name);
   if (kind === 'header') return !program.spells(`"${name}"`) && !program.has(name);
   return kind === 'python' ? isUnmetInPython(name, account, program) : isUnmetInNode(name, account, program);
 }
 
 /** A package or tool that the program names and this machine lacks, although the failure does not mention it. */
-export function unmetDeclaration(program: FailedProgram): string | undefined {
+export function unmetDeclaration(
+  program: FailedProgram,
+  complaints: readonly Complaint[],
+): string | undefined {
   const missing = missingPackages(program.folder, program.commands);
+  // A module may have nothing of its distribution's name, as with bs4 and beautifulsoup4.
+  const lacksImport = complaints.some(
+    ({ kind, words }) =>
+      kind === 'python' && missing.some(({ name, file }) => name === words && file?.endsWith('.py') === true),
+  );
   const isUsed = ({ kind, name, file = '' }: (typeof missing)[number]): boolean => {
     if (kind === 'tool') return true;
     if (kind === 'npm') return file === 'package.json' && program.importsInNode(name);
-    return !file.endsWith('.py') && program.importsInPython(moduleOf(name));
+    return !file.endsWith('.py') && (lacksImport || program.importsInPython(moduleOf(name)));
   };
   return missing.find(isUsed)?.name;
 }

@@ -83,7 +83,9 @@ function missingForPython(folder: string, { run, env = {} }: Commands): readonly
   const interpreter = interpreterOf(run);
   if (interpreter === undefined || Object.hasOwn(env, 'PYTHONPATH')) return [];
   const queries = [
-    ...declaredForPython(folder).map((named) => ({ named, query: `distribution:${named.name}` })),
+    ...declaredForPython(folder)
+      .filter(({ isConditional }) => isConditional !== true)
+      .map((named) => ({ named, query: `distribution:${named.name}` })),
     ...importedByPython(folder).map((named) => ({ named, query: `module:${named.name}` })),
   ];
   const lacked = lackedBy(

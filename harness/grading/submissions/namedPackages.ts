@@ -9,25 +9,29 @@ export interface NamedPackage {
   readonly name: string;
   /** The file that names it, relative to the program's folder. */
   readonly file: string;
+  /** It is declared for some platforms or versions only. */
+  readonly isConditional?: true;
 }
 
-/** The distributions in requirements.txt and pyproject.toml. Those for some platforms only are left out. */
+type Distribution = Omit<NamedPackage, 'file'>;
+
+/** The distributions in requirements.txt and pyproject.toml. */
 export function declaredForPython(folder: string): readonly NamedPackage[] {
   const requirements = ownText(folder, 'requirements.txt').split('\n');
   return [
-    ...requirements.flatMap(distributionOf).map((name) => ({ name, file: 'requirements.txt' })),
-    ...dependenciesIn(ownText(folder, 'pyproject.toml')).map((name) => ({ name, file: 'pyproject.toml' })),
+    ...requirements.flatMap(distributionOf).map((one) => ({ ...one, file: 'requirements.txt' })),
+    ...dependenciesIn(ownText(folder, 'pyproject.toml')).map((one) => ({ ...one, file: 'pyproject.toml' })),
   ];
 }
 
-function distributionOf(requirement: string): readonly string[] {
+function distributionOf(requirement: string): readonly Distribution[] {
   const [line = ''] = requirement.trim().split(/\s+#/, 1);
-  const [, name] = /^([A-Za-z0-9][\w.-]*)\s*(?:$|[[(<>=!~@])/.exec(line) ?? [];
-  return name === undefined || line.includes(';') ? [] : [name];
+  const [, name] = /^([A-Za-z0-9][\w.-]*)\s*(?:$|[[(<>=!~@;])/.exec(line) ?? [];
+  return name === undefined ? [] : [{ name, ...(line.includes(';') && { isConditional: true }) }];
 }
 
 /** The standard `[project]` table, and Poetry's own. */
-function dependenciesIn(toml: string): readonly string[] {
+function dependenciesIn(toml: string): readonly Distribution[] {
   const tables = toml.split(/^(?=\[)/m);
   const table = (name: string): string => tables.find((text) => text.startsWith(`[${name}]`)) ?? '';
   const [, rest = ''] = table('project').split(/^dependencies\s*=\s*\[/m, 2);
@@ -35,7 +39,10 @@ function dependenciesIn(toml: string): readonly string[] {
   const end = tokens.findIndex(([token]) => token === ']');
   const listed = tokens.slice(0, Math.max(0, end)).map(([, double, single]) => double ?? single ?? '');
   const keys = [...table('tool.poetry.dependencies').matchAll(/^([\w.-]+)\s*=/gm)].map(([, key]) => key!);
-  return [...listed.flatMap(distributionOf), ...keys.filter((key) => key !== 'python')];
+  return [
+    ...listed.flatMap(distributionOf),
+    ...keys.filter((key) => key !== 'python').map((name) => ({ name })),
+  ];
 }
 
 /** The `dependencies` in package.json. */

@@ -37,6 +37,19 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     },
   ],
   [
+    'a module that is declared for some versions',
+    'missing absent',
+    {
+      files: { 'requirements.txt': 'absent==1 ; python_version >= "3.8"', 'node.py': 'import absent' },
+      printed: noModule('absent'),
+    },
+  ],
+  [
+    'a module that is declared under another name',
+    'missing absent-helpers',
+    { files: { ...declared, 'node.py': 'import ah4' }, printed: noModule('ah4') },
+  ],
+  [
     'a declared module beside a build',
     'missing absent_helpers',
     { files: { ...declared, 'node.py': '' }, build: make, printed: noModule('absent_helpers') },
@@ -72,6 +85,26 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     'a tool',
     'missing absent-tool',
     { files: { 'absent-tool.conf': '' }, printed: 'sh: 1: absent-tool: not found' },
+  ],
+  [
+    'a tool in a script without an extension',
+    'missing absent-tool',
+    { files: { run: '' }, run: ['./run'], printed: './run: line 2: absent-tool: command not found' },
+  ],
+  [
+    'a tool that a script names by its path',
+    'missing /usr/bin/absent3.12',
+    { files: {}, printed: './run.sh: 2: exec: /usr/bin/absent3.12: not found' },
+  ],
+  [
+    'a module of a later Node',
+    'machine',
+    {
+      files: { 'node.mjs': "import 'node:sqlite';" },
+      run: node,
+      printed: 'Error [ERR_UNKNOWN_BUILTIN_MODULE]: No such built-in module: node:sqlite',
+      isRepeatable: true,
+    },
   ],
   [
     'the interpreter of a script',
@@ -197,6 +230,11 @@ const broken: readonly (readonly [what: string, Failure])[] = [
     { files: { 'node.mjs': '' }, run: node, printed: noPackage('absent') },
   ],
   ['a claim to lack a tool that is installed', { files: {}, printed: 'sh: 1: env: not found' }],
+  ['a claim to lack a path that exists', { files: {}, printed: 'sh: 1: /bin/sh: not found' }],
+  [
+    'a file that its script does not find',
+    { files: {}, printed: './run: 2: /runs/copy/bin/node: not found' },
+  ],
   [
     'a repeated claim that an empty disk is full',
     { files: {}, printed: noSpace, isRepeatable: true, hadSpace: true },
