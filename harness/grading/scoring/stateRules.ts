@@ -5,11 +5,11 @@ import { directedTestNamed } from '../../directed/index.ts';
 import type { InvariantName } from '../../checkers/raft/finding.ts';
 import { rulesFor } from '../trials/plan.ts';
 
-/** Each field of a Raft's state, with an invariant that is checked whenever the field is usable. */
-const neededFields: readonly (readonly [fields: string, InvariantName])[] = [
-  ['"role", "term"', 'election-safety'],
-  ['"votedFor"', 'one-vote-per-term'],
-  ['"commit", "log"', 'log-matching'],
+/** The fields of a Raft's state, with an invariant that is checked whenever they are all usable. */
+const neededFields: readonly (readonly [fields: readonly string[], InvariantName])[] = [
+  [['"role"', '"term"'], 'election-safety'],
+  [['"votedFor"'], 'one-vote-per-term'],
+  [['"log"', '"commit"'], 'log-matching'],
 ];
 
 /**
@@ -88,8 +88,9 @@ function missingState(
       en: `this item needs the nodes' state, but no invariant could be checked on ${route}. It must have "role", "term", "votedFor", "commit" and "log", show a leader, and raise "commit" when writes are acknowledged`,
       es: `este criterio necesita el estado de los nodos, pero no se pudo comprobar ningún invariante con ${route}. Debe tener "role", "term", "votedFor", "commit" y "log", mostrar un líder y aumentar "commit" cuando se confirman escrituras`,
     };
+  const listed = (or: string): string => missing.map((fields) => fields.join(` ${or} `)).join(', ');
   return {
-    en: `this item needs the nodes' state, but ${route} lacks a usable ${missing.join(', ')}`,
-    es: `este criterio necesita el estado de los nodos, pero a ${route} le falta un valor utilizable de ${missing.join(', ')}`,
+    en: `this item needs the nodes' state, but ${route} lacks a usable ${listed('or')}`,
+    es: `este criterio necesita el estado de los nodos, pero a ${route} le falta un valor utilizable de ${listed('o')}`,
   };
 }
