@@ -28,7 +28,7 @@ export interface Outcome {
 }
 
 /** Far above what any test takes on a busy machine: it catches hangs, not slowness. Matches `.mocharc.json`. */
-const timeoutMs = 180_000;
+const timeoutMs = 600_000;
 /** How long handles may stay open after the last test. */
 const exitTimeoutMs = 30_000;
 

@@ -17,9 +17,12 @@ const alwaysReturning = (model: NodeModel, value: Json): NodeModel => ({
 
 /** The values that the test writes or waits for, which are the constants most likely to pass. */
 function constantsFor({ steps }: DirectedTest): readonly Json[] {
-  const named = stepsIn({ steps }).flatMap((step) =>
-    'ask' in step ? [step.value ?? null, step.until ?? null] : [],
-  );
+  const operations = stepsIn({ steps }).filter((step) => 'ask' in step);
+  // The first and the last stand for the hundreds of steps that only add volume.
+  const between = operations.filter(({ isFiller }) => isFiller).slice(1, -1);
+  const named = operations
+    .filter((step) => !between.includes(step))
+    .flatMap((step) => [step.value ?? null, step.until ?? null]);
   return [...new Map(named.map((value) => [JSON.stringify(value), value])).values()];
 }
 

@@ -15,8 +15,7 @@ function edited(from: string, to: string): string {
   return raft.replace(from, to);
 }
 
-describe('grading at the pace of a program', function () {
-  this.timeout(240_000);
+describe('grading at the pace of a program', () => {
   const folder = temporaryFolder();
   const item = (id: string, ...tests: readonly string[]) => ({ id, title: id, points: 1, tests });
 

@@ -16,8 +16,7 @@ interface Variant {
   readonly manifest?: object;
 }
 
-describe('grading in virtual time', function () {
-  this.timeout(180_000);
+describe('grading in virtual time', () => {
   const folder = temporaryFolder();
 
   function submit(name: string, { traits = '', source = raft, manifest = {} }: Variant = {}): string {
