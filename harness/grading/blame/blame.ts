@@ -4,8 +4,17 @@
  * withheld, because a withheld item gets a second look and a zero does not.
  */
 import type { Problem } from '../../contract/results.ts';
-import { machineFailed, notInstalled, sandboxFailed, unexplainedBuild, type Withholding } from './causes.ts';
+import {
+  absentMember,
+  absentModule,
+  machineFailed,
+  notInstalled,
+  sandboxFailed,
+  unexplainedBuild,
+  type Withholding,
+} from './causes.ts';
 import { complaintsIn, type Complaint } from './complaints.ts';
+import { doubtAbout } from './failedImports.ts';
 import type { FailedProgram } from './failedProgram.ts';
 import { isHiddenModule, isUnmet, unmetDeclaration } from './needs.ts';
 import { explainsBuild, isCertainMistake } from './ownMistakes.ts';
@@ -43,7 +52,11 @@ export function outsideCauseOf(
     .find((complaint) => stands(complaint, account, circumstances));
   if (standing !== undefined) return withholdingFor(standing);
 
-  if (program === undefined || hasStarted) return undefined;
+  if (program === undefined) return undefined;
+  const doubt = complaints
+    .map((complaint) => doubtAbout(complaint, program))
+    .find((one) => one !== undefined);
+  if (hasStarted) return doubt;
   const hidden = complaints.find((complaint) => isHiddenModule(complaint, account, program));
   if (hidden !== undefined) return machineFailed(`No module named '${hidden.words}'`);
   const unmet = unmetDeclaration(program, complaints);
@@ -51,6 +64,7 @@ export function outsideCauseOf(
   if (unmet?.startsWith('/') === true) return notInstalled(unmet);
   if (isCertainMistake(account, program)) return undefined;
   if (unmet !== undefined) return notInstalled(unmet);
+  if (doubt !== undefined) return doubt;
   // A start uses only what has been checked by now. A build also uses toolchains and servers, which have not.
   return stage === 'build' && !explainsBuild(account, program) ? unexplainedBuild : undefined;
 }
@@ -68,6 +82,7 @@ function stands(
 ): boolean {
   const { kind, words } = complaint;
   if (program === undefined) return kind !== 'header';
+  if (kind === 'member' || kind === 'ruby') return false;
   if (['header', 'tool', 'python', 'npm'].includes(kind)) return isUnmet(complaint, account, program);
   if (!isRepeatable) return true;
   if (kind === 'disk' && hadSpace) return false;
@@ -84,6 +99,10 @@ function withholdingFor({ kind, words }: Complaint): Withholding {
     case 'machine':
     case 'network':
       return machineFailed(words, kind);
+    case 'member':
+      return absentMember(words);
+    case 'ruby':
+      return absentModule(words);
     case 'library':
     case 'header':
     case 'tool':

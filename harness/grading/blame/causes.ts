@@ -31,6 +31,24 @@ export function notInstalled(name: string): Withholding {
   return { why, cause: { kind: 'missing', name } };
 }
 
+/** For a module that the program imports, but neither declares nor contains. */
+export function absentModule(name: string): Withholding {
+  const why = {
+    en: `the program imports ${name}, which is either a package to install on the grading machine or a file that was not handed in`,
+    es: `el programa importa ${name}, que es un paquete por instalar en la máquina de evaluación o un archivo que no se entregó`,
+  };
+  return { why, cause: { kind: 'machine', name } };
+}
+
+/** For a part of an installed module, such as `typing.override`. */
+export function absentMember(name: string): Withholding {
+  const why = {
+    en: `the program imports ${name}, which is either a wrong name or part of a version or package that the grading machine lacks`,
+    es: `el programa importa ${name}, que es un nombre erróneo o parte de una versión o un paquete que falta en la máquina de evaluación`,
+  };
+  return { why, cause: { kind: 'machine', name } };
+}
+
 export function diskFull(folder: string): Withholding {
   const why = {
     en: 'a disk of the grading machine was full',
@@ -64,6 +82,8 @@ export const overloaded: Withholding = {
 };
 
 /** Whether every other build or start of the program would end in the same way. */
-export function isLasting({ kind }: Cause): boolean {
+export function isLasting({ kind, name }: Cause): boolean {
+  // Of the machine's errors, only a failed import has a name.
+  if (kind === 'machine') return name !== undefined;
   return kind === 'missing' || kind === 'network' || kind === 'build';
 }

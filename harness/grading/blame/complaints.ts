@@ -15,6 +15,8 @@ export interface Complaint {
     | 'header'
     | 'tool'
     | 'python'
+    | 'member'
+    | 'ruby'
     | 'npm';
   /** The name of what is missing, or else the words of the complaint. */
   readonly words: string;
@@ -22,7 +24,7 @@ export interface Complaint {
 
 type Pattern = readonly [Complaint['kind'], RegExp];
 
-/** How shells, compilers and interpreters complain. The first group, if there is one, is the name. */
+/** How shells, compilers and interpreters complain. The groups, if there are any, are the name, innermost part first. */
 const patterns: readonly Pattern[] = [
   // A failure to execute the student's command is not Bubblewrap's own.
   ['sandbox', /(?<=^ *)bwrap: (?!execvp).*/gm],
@@ -61,6 +63,9 @@ const patterns: readonly Pattern[] = [
   ],
   ['tool', /\bspawn(?:Sync)? ([\w.+-]+) ENOENT/g],
   ['python', /No module named '?(\w+(?:\.\w+)*)/g],
+  ['member', /cannot import name '(\w+)' from '(\w+(?:\.\w+)*)'/g],
+  // A path that starts with a dot or a slash is that of the program's own file.
+  ['ruby', /cannot load such file -- (\w[\w/-]*)/g],
   ['npm', /(?:Cannot find (?:module|package) '|Could not resolve ")((?:@[\w.-]+\/)?\w[\w.-]*)[/'"]/g],
 ];
 
@@ -73,6 +78,9 @@ const buildPatterns: readonly Pattern[] = [
 /** In the order of the table. `stage` is the one that failed. */
 export function complaintsIn(account: string, stage: Problem['kind'] = 'start'): readonly Complaint[] {
   return [...patterns, ...(stage === 'build' ? buildPatterns : [])].flatMap(([kind, pattern]) =>
-    [...account.matchAll(pattern)].map(([whole, name]) => ({ kind, words: name ?? whole })),
+    [...account.matchAll(pattern)].map(([whole, ...parts]) => ({
+      kind,
+      words: parts.toReversed().join('.') || whole,
+    })),
   );
 }

@@ -8,52 +8,6 @@ import { declaredForNode, declaredForPython } from '../submissions/namedPackages
 import type { Complaint } from './complaints.ts';
 import type { FailedProgram } from './failedProgram.ts';
 
-/**
- * Modules that courses use without declaring them, and those that only some builds or versions of Python have. Any other
- * module that is not declared cannot be told from a file that the student forgot.
- */
-const commonModules: readonly string[] = [
-  ...[
-    'aiofiles',
-    'aiohttp',
-    'aiosqlite',
-    'anyio',
-    'attr',
-    'bottle',
-    'cherrypy',
-    'click',
-    'colorama',
-    'django',
-  ],
-  ...['dotenv', 'falcon', 'fastapi', 'flask', 'flask_cors', 'flask_restful', 'gevent', 'google', 'grpc'],
-  ...[
-    'grpc_tools',
-    'gunicorn',
-    'httpx',
-    'hypercorn',
-    'loguru',
-    'mmh3',
-    'msgpack',
-    'numpy',
-    'orjson',
-    'pandas',
-  ],
-  ...['psutil', 'pydantic', 'Pyro4', 'Pyro5', 'quart', 'redis', 'requests', 'rich', 'rpyc', 'sanic', 'six'],
-  ...[
-    'sortedcontainers',
-    'sqlalchemy',
-    'starlette',
-    'tornado',
-    'trio',
-    'twisted',
-    'typer',
-    'typing_extensions',
-  ],
-  ...['ujson', 'urllib3', 'uvicorn', 'uvloop', 'waitress', 'websockets', 'werkzeug', 'yaml', 'zmq'],
-  ...['asynchat', 'asyncore', 'cgi', 'distutils', 'ensurepip', 'imp', 'pip', 'pkg_resources', 'setuptools'],
-  ...['tkinter', 'tomllib', 'venv'],
-];
-
 /** Whether what the complaint names is really needed, and really missing from the machine. */
 export function isUnmet({ kind, words: name }: Complaint, account: string, program: FailedProgram): boolean {
   if (kind === 'tool')
@@ -97,14 +51,9 @@ function isUnmetInPython(dotted: string, account: string, program: FailedProgram
   if (name === dotted && !lacksModule(program.commands, name)) return false;
   // Python itself or an installed package may be incomplete.
   if (/File "[^"\n]*\/lib\/(?:python|pypy)[^"\n]*", line/.test(account) && !program.spells(name)) return true;
-  const declared = declaredForPython(program.folder).map((one) => moduleOf(one.name));
-  if (declared.includes(name.toLowerCase())) return true;
-  if (!program.importsInPython(name)) return false;
-  // The name of a distribution often only contains that of its module, as in python-dateutil.
-  return (
-    commonModules.includes(name) ||
-    (!program.has(`${name}.py`) && declared.some((one) => one.includes(name.toLowerCase())))
-  );
+  // Python names a submodule only after it has found the package.
+  if (name !== dotted) return false;
+  return declaredForPython(program.folder).some((one) => moduleOf(one.name) === name.toLowerCase());
 }
 
 /** A name without a path is a package, unless the `./` before a file that nothing else uses was forgotten. */

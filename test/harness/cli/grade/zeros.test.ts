@@ -33,6 +33,7 @@ describe('grading programs that never run', () => {
         'class/bo/requirements.txt': 'absent_helpers',
         'class/cy/node.py': 'raise OSError(28, "No space left on device")',
         'class/di/notes.txt': '',
+        'class/eva/node.py': 'import absent_course',
       });
       symlinkSync('../ana/node.py', at('class/di/node.py'));
       const { code, stdout, stderr } = await grade(at('class'), '--rubric', at('rubric.json'));
@@ -42,6 +43,10 @@ describe('grading programs that never run', () => {
         /^ {2}Withheld, because this machine lacks absent_helpers: ana; bo\n {4}Install it/m,
       );
       assert.match(stdout, /^ {2}Withheld, because of a link into another submission: di$/m);
+      assert.match(
+        stdout,
+        /^ {2}Withheld \(.*absent_course, which is either a package.*not handed in\): eva$/m,
+      );
       // A busy machine withholds every failed start.
       assert.match(stdout, /^cy +0 of 7$|overloaded: cy$/m);
 

@@ -19,6 +19,11 @@ const node = ['node', 'node.mjs'] as const;
 const make = ['sh', 'build.sh'] as const;
 const noModule = (name: string): string => `ModuleNotFoundError: No module named '${name}'`;
 const noPackage = (name: string): string => `Error: Cannot find package '${name}' imported from node.mjs`;
+const noName = (name: string, module: string): string =>
+  `ImportError: cannot import name '${name}' from '${module}'`;
+const noGem = (name: string): string =>
+  `node.rb:1:in 'require': cannot load such file -- ${name} (LoadError)`;
+const ruby = ['env', 'ruby', 'node.rb'] as const;
 const noSpace = 'OSError: [Errno 28] No space left on device';
 const declared = { 'requirements.txt': 'absent-helpers>=1' };
 
@@ -56,7 +61,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   ],
   [
     'a common module that is not declared',
-    'missing flask',
+    'machine flask',
     {
       files: { 'node.py': 'from flask import Flask' },
       run: ['./venv/bin/python', 'node.py'],
@@ -159,6 +164,53 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     'disk /out',
     { files: {}, printed: 'invalid syntax', machineFault: diskFull('/out') },
   ],
+  [
+    'a module that is a package or a forgotten file',
+    'machine helpers',
+    { files: { 'node.py': 'import helpers' }, printed: `import helpers\n${noModule('helpers')}` },
+  ],
+  [
+    'a module that resembles a file in use',
+    'machine absents',
+    { files: { 'node.py': 'import absent, absents', 'absent.py': '' }, printed: noModule('absents') },
+  ],
+  [
+    'a module that a file of its name wraps',
+    'machine absent',
+    {
+      files: { 'node.py': 'import db.absent', 'db/absent.py': 'import absent' },
+      printed: noModule('absent'),
+    },
+  ],
+  [
+    'a module whose name is only part of a declared one',
+    'machine ip',
+    {
+      files: { 'requirements.txt': 'pip ; os_name == "posix"', 'node.py': 'import ip' },
+      printed: noModule('ip'),
+    },
+  ],
+  [
+    'an unknown part of a declared package that is installed',
+    'machine json.absent',
+    {
+      files: { 'requirements.txt': 'json ; os_name == "posix"', 'node.py': 'import json.absent' },
+      printed: noModule('json.absent'),
+    },
+  ],
+  [
+    'a name of a later Python',
+    'machine typing.override',
+    {
+      files: { 'node.py': 'from typing import override' },
+      printed: `File "node.py", line 1\n${noName('override', 'typing')}`,
+    },
+  ],
+  [
+    'a gem',
+    'machine webrick',
+    { files: { 'node.rb': "require 'webrick'" }, run: ruby, printed: noGem('webrick') },
+  ],
 ];
 
 const broken: readonly (readonly [what: string, Failure])[] = [
@@ -172,10 +224,6 @@ const broken: readonly (readonly [what: string, Failure])[] = [
   [
     'an exit, if what is missing is not used',
     { files: { ...declared, 'node.py': 'exit(1)' }, printed: '(nothing)' },
-  ],
-  [
-    'a forgotten module',
-    { files: { 'node.py': 'import helpers' }, printed: `import helpers\n${noModule('helpers')}` },
   ],
   [
     'a misspelled part of a module',
@@ -246,6 +294,51 @@ const broken: readonly (readonly [what: string, Failure])[] = [
       printed: 'Too many open files',
       isRepeatable: true,
     },
+  ],
+  [
+    'a misspelled file',
+    { files: { 'node.py': 'import helpers', 'helper.py': '' }, printed: noModule('helpers') },
+  ],
+  [
+    'a module in another folder',
+    { files: { 'node.py': 'import helpers', 'lib/helpers.py': '' }, printed: noModule('helpers') },
+  ],
+  [
+    'a forgotten file of its own package',
+    {
+      files: { 'node.py': 'import app', 'app/__init__.py': 'from .store import Store' },
+      printed: noModule('app.store'),
+    },
+  ],
+  [
+    'a module of Python 2',
+    { files: { 'node.py': 'import BaseHTTPServer' }, printed: noModule('BaseHTTPServer') },
+  ],
+  [
+    'a misspelled part of a declared package',
+    {
+      files: { 'requirements.txt': 'json ; os_name == "posix"', 'node.py': 'import json.decodr' },
+      printed: noModule('json.decodr'),
+    },
+  ],
+  [
+    'a misspelled name of a standard module',
+    {
+      files: { 'node.py': 'from http.server import HTTPSevrer' },
+      printed: noName('HTTPSevrer', 'http.server'),
+    },
+  ],
+  [
+    'a name that its own module lacks',
+    { files: { 'node.py': 'from store import Log', 'store.py': '' }, printed: noName('Log', 'store') },
+  ],
+  [
+    'a forgotten Ruby file',
+    { files: { 'node.rb': "require_relative 'store'" }, run: ruby, printed: noGem('/runs/copy/store') },
+  ],
+  [
+    'a Ruby file that is required like a gem',
+    { files: { 'node.rb': "require 'store'", 'store.rb': '' }, run: ruby, printed: noGem('store') },
   ],
 ];
 
