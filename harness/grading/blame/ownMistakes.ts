@@ -34,13 +34,27 @@ export function explainsBuild(account: string, program: FailedProgram): boolean 
 
 /** Make names a line of the Makefile whatever the command on it failed for. */
 const makeSummary = /^ *make(?:\[\d+\])?: \*\*\* \[/;
-/** `node.c:12`, `node.ts(12,3)`, `Node.java:[12,3]`, `"node.py", line 12` or `build.sh: line 12`. */
-const sourceLine = /([\w.-]{1,200}\.\w{1,10})(?::\[?|\(|", line |: (?:line )?)\d/g;
+/** `node.c:12`, `node.ts(12,3)`, `Node.java:[12,3]` or `"node.py", line 12`. */
+const sourceLine = /([\w.-]{1,200}\.\w{1,10})(?::\[?|\(|", line )\d/g;
+/** `build.sh: line 12: ...`. Like make, a shell names the line whatever happened to the command on it. */
+const scriptLine = /([\w.-]{1,200}\.\w{1,10}): (?:line )?\d/g;
+const scriptMistake =
+  /syntax error|unexpected EOF|bad substitution|unbound variable|parameter not set|not found|(?:invalid|illegal) option|\bcd: (?:can't cd to )?[\w.]|: \.\S+: Permission denied/i;
+/** The stack of a build script leads to the command that it ran, whatever that failed for. */
+const failedCommand = /\bCalledProcessError\b|\bError: Command failed\b/;
+const stackFrame = /^\s*(?:at |File ")/;
 
 function pointsToOwnLine(account: string, program: FailedProgram): boolean {
   const names = new Set(program.files.map((file) => basename(file)));
+  const namesOwnFile = (line: string, pattern: RegExp): boolean =>
+    [...line.matchAll(pattern)].some(([, name = '']) => names.has(name));
+  const ranCommand = failedCommand.test(account);
   return account
     .split('\n')
     .filter((line) => !makeSummary.test(line) && !/\bwarning\b|node_modules\/|-packages\//i.test(line))
-    .some((line) => [...line.matchAll(sourceLine)].some(([, name = '']) => names.has(name)));
+    .filter((line) => !(ranCommand && stackFrame.test(line)))
+    .some(
+      (line) =>
+        namesOwnFile(line, sourceLine) || (scriptMistake.test(line) && namesOwnFile(line, scriptLine)),
+    );
 }

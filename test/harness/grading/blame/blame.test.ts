@@ -211,6 +211,25 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     'machine webrick',
     { files: { 'node.rb': "require 'webrick'" }, run: ruby, printed: noGem('webrick') },
   ],
+  [
+    'a command of the build that was killed',
+    'build',
+    {
+      files: { 'build.sh': 'go build || exit 1' },
+      build: make,
+      printed: 'build.sh: line 1:    12 Killed                  go build',
+    },
+  ],
+  [
+    'a command that failed under a build script',
+    'build',
+    {
+      files: { 'build.py': '' },
+      build: make,
+      printed:
+        'File "build.py", line 2, in <module>\nsubprocess.CalledProcessError: Command died with <Signals.SIGKILL: 9>.',
+    },
+  ],
 ];
 
 const broken: readonly (readonly [what: string, Failure])[] = [
@@ -339,6 +358,22 @@ const broken: readonly (readonly [what: string, Failure])[] = [
   [
     'a Ruby file that is required like a gem',
     { files: { 'node.rb': "require 'store'", 'store.rb': '' }, run: ruby, printed: noGem('store') },
+  ],
+  [
+    'a mistake in its build script',
+    { files: { 'build.sh': 'fi' }, build: make, printed: 'build.sh: 1: Syntax error: "fi" unexpected' },
+  ],
+  [
+    'a folder that its build script does not find',
+    { files: { 'build.sh': 'cd src' }, build: make, printed: "build.sh: 1: cd: can't cd to src" },
+  ],
+  [
+    'a compile error under a build script',
+    {
+      files: { 'build.py': '', 'main.go': '' },
+      build: make,
+      printed: './main.go:5:2: undefined: x\nFile "build.py", line 2\nsubprocess.CalledProcessError: Command',
+    },
   ],
 ];
 
