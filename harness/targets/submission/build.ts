@@ -67,7 +67,7 @@ async function buildIn(nodesFolder: string, runJob: RunJob, options: BuildOption
   // Toolchains depend on many variables, so an unsandboxed build inherits the environment.
   const end = await (isSandboxed
     ? runSandboxed(job, runJob, options)
-    : runJob({ ...job, env: defined(process.env) }));
+    : runJob({ ...job, env: withEnglishMessages(process.env) }));
   if (end.kind === 'exited' && end.exit.code === 0) {
     if (cache !== undefined) renameSync(workingDirectory, cache);
     return cache ?? workingDirectory;
@@ -103,7 +103,11 @@ async function runSandboxed(
     return await runJob({
       ...job,
       command: [...sandbox.enter({ ...job, writable, readable: [], isOffline }), ...job.command],
-      env: { ...packagesFor('sandboxed build'), ...sanitizedEnv(defined(process.env)), HOME: home },
+      env: {
+        ...packagesFor('sandboxed build'),
+        ...sanitizedEnv(withEnglishMessages(process.env)),
+        HOME: home,
+      },
       sandbox: { limits: sandbox.limits, writable },
     });
   } finally {
@@ -133,6 +137,15 @@ function sanitizedEnv(env: Readonly<Record<string, string>>): Readonly<Record<st
   return Object.fromEntries(
     Object.entries(env).filter(([name, value]) => needed.test(name) && !credentials.test(value)),
   );
+}
+
+/** Grading reads a failed build's output in English. The rest of the locale, such as the encoding, is kept. */
+export function withEnglishMessages(env: NodeJS.ProcessEnv): Record<string, string> {
+  const { LANGUAGE: _, LC_ALL: all = '', ...rest } = defined(env);
+  if (all === '') return { ...rest, LC_MESSAGES: 'C' };
+  // LC_ALL would override LC_MESSAGES. LANG has the same effect once no category is set.
+  const others = Object.entries(rest).filter(([name]) => !name.startsWith('LC_'));
+  return { ...Object.fromEntries(others), LANG: all, LC_MESSAGES: 'C' };
 }
 
 function defined(env: NodeJS.ProcessEnv): Record<string, string> {
