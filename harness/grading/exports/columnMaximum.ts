@@ -7,7 +7,9 @@ const maximumWord = /^(max|maximum|maxim[ao]|possible|available)$/;
 const unitWord = /^(grade|score|mark|marks|points|pts|nota|calificacion|puntuacion|puntos)$/;
 /** Headings of columns that may hold numbers or nothing, but no grades. */
 const otherName =
-  /\bs?id\b|_id\b|number|matr[ií]|n[uú]mero|group|grupo|team|equipo|section|feedback|retroali|comment|comentario|notes|observaci/i;
+  /\bs?id\b|_id\b|number|matr[ií]|n[uú]mero|feedback|retroali|comment|comentario|observaci|^(group|grupo|team|equipo|section|notes)([ _]name)?$/i;
+/** `Team lab` holds grades, but `Lab team` does not. */
+const doubtfulName = /group|grupo|team|equipo|section|notes/i;
 /** `Lab 2 /50`, `Lab 2 (out of 50)`, `Lab 2 (max 50)`, `Lab 2 [Total Pts: 50]` or `Lab 2 (50 points)`. */
 const statedInHeading =
   /(?:[\s(]\/|\b(?:out of|sobre|max\.?|m[aá]ximo|total pts|maxpoints):?\s*)(\d+(?:[.,]\d+)?)(?<!^max\.?\s*\d+)|[([](\d+(?:[.,]\d+)?)\s*(?:pts?|points|puntos)\b/i;
@@ -30,12 +32,25 @@ export function maximumColumn(names: Row, rows: readonly Row[], grade: number): 
   const own = maxima.filter((at) => subjects[at] !== '' && subjects[at] === subjects[grade]);
   if (own.length === 1) return own[0]!;
 
-  const mayHoldGrades = (at: number): boolean =>
-    at === grade ||
-    (!maxima.includes(at) && !otherName.test(names[at]!) && mostlyNumbers(rows.map((row) => row[at] ?? '')));
-  const graded = [...names.keys()].filter(mayHoldGrades);
   // `Max 2` and `Max.1` are how programs tell equal headings apart.
   const bare = maxima.filter((at) => /^(\d*|out of)$/.test(subjects[at]!));
+  const graded = possibleGradeColumns(names, rows, grade);
+  const certain = graded.filter((at) => at === grade || !doubtfulName.test(names[at]!));
+  const found = maximumBeside(grade, graded, bare);
+  return found === maximumBeside(grade, certain, bare) ? found : -1;
+}
+
+/** The indexes of `grade` and of the other columns that may hold grades. */
+export function possibleGradeColumns(names: Row, rows: readonly Row[], grade: number): readonly number[] {
+  const mayHoldGrades = (at: number): boolean =>
+    !isMaximumName(names[at]!) &&
+    !otherName.test(names[at]!) &&
+    mostlyNumbers(rows.map((row) => row[at] ?? ''));
+  return [...names.keys()].filter((at) => at === grade || mayHoldGrades(at));
+}
+
+/** Which of the `bare` maxima belongs to `grade`, if the columns `graded` hold grades. */
+function maximumBeside(grade: number, graded: readonly number[], bare: readonly number[]): number {
   if (bare.length === 0) return -1;
   // Each maximum follows its grades, unless the first stands before all of them and the last before some.
   const leads = graded.every((at) => at > bare[0]!) && graded.some((at) => at > bare.at(-1)!);

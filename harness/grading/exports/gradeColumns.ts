@@ -1,7 +1,7 @@
 /** Finds the columns of a roster that receive the grades. */
 import { UsageError } from '../../contract/exit.ts';
 import type { RosterScale } from '../../contract/grading.ts';
-import { isMaximumName, maximumColumn, maximumInHeading } from './columnMaximum.ts';
+import { isMaximumName, maximumColumn, maximumInHeading, possibleGradeColumns } from './columnMaximum.ts';
 import {
   assignmentId,
   commonCell,
@@ -73,7 +73,7 @@ function listColumns({ rows, platform }: ClassRoster, names: Row, chosen: string
   const max = named < 0 && isMoodle && next !== undefined ? grade + 1 : named;
   const feedback = isMoodle
     ? names.findIndex((name, at) => feedbackName.test(name) || (at > grade && moodleFeedbackName.test(name)))
-    : feedbackColumn(names, grade);
+    : feedbackColumn(names, rows, grade);
   // The same number after every grade may be a maximum, under a name in another language.
   const hasScale =
     (grade >= 0 && (isMoodle || names.some(isMaximumName))) ||
@@ -88,9 +88,12 @@ function listColumns({ rows, platform }: ClassRoster, names: Row, chosen: string
 }
 
 /** If each assignment has its own feedback, that follows its grades. */
-function feedbackColumn(names: Row, grade: number): number {
+function feedbackColumn(names: Row, rows: readonly Row[], grade: number): number {
   const all = [...names.keys()].filter((at) => feedbackName.test(names[at]!));
-  return all.find((at) => at > grade) ?? all.at(-1) ?? -1;
+  const following = all.find((at) => at > grade);
+  if (following !== undefined) return following;
+  const [firstGrade = grade] = possibleGradeColumns(names, rows, grade);
+  return all.findLast((at) => at < firstGrade) ?? -1;
 }
 
 function positive(cell = ''): number | undefined {

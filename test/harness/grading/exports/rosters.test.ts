@@ -30,6 +30,10 @@ describe('the scale of a column', () => {
     ['Name,Lab 1 /10,Lab 2 (out of 50)\nAna,,', 'Lab 2 (out of 50)', 50],
     ['Name,Lab 1,Max,Lab 2\nAna,9,10,', 'Lab 2', 'unknown'],
     ['Name,Lab 1,Lab 2,Lab 1 max\nAna,,,10', 'Lab 2', 'unknown'],
+    ['Name,Lab 1,Team lab,Max\nAna,,9,10', 'Lab 1', 'unknown'],
+    ['Name,Lab 1,Team lab,Max\nAna,9,,10', 'Team lab', 10],
+    ['Name,Team lab,Max,Lab 2\nAna,9,10,', 'Lab 2', 'unknown'],
+    ['Name,Lab 1,Team,Max\nAna,,3,10', 'Lab 1', 10],
     ['Name,Lab 1,Max\nAna,9,10', undefined, 'rubric'],
     ['Name,Lab 1/2\nAna,', 'Lab 1/2', 'rubric'],
   ];
@@ -42,6 +46,13 @@ describe('the scale of a column', () => {
   it('is followed by its own feedback', () => {
     const roster = readRoster('Name,Lab 1,Feedback,Lab 2,Feedback\nAna,9,,,', 'r');
     assert.equal(gradeColumns(roster, { column: 'Lab 2' }).feedback, 4);
+  });
+
+  it("does not take an earlier column's feedback", () => {
+    const feedbackIn = (text: string): number =>
+      gradeColumns(readRoster(text, 'r'), { column: 'Lab 2' }).feedback;
+    assert.equal(feedbackIn('Name,Lab 1,Feedback,Lab 2\nAna,9,,'), -1);
+    assert.equal(feedbackIn('Name,Feedback,Lab 2\nAna,,'), 1);
   });
 });
 
