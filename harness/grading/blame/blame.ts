@@ -59,7 +59,7 @@ export function outsideCauseOf(
   if (hasStarted) return doubt;
   const hidden = complaints.find((complaint) => isHiddenModule(complaint, account, program));
   if (hidden !== undefined) return machineFailed(`No module named '${hidden.words}'`);
-  const unmet = unmetDeclaration(program, complaints);
+  const unmet = unmetDeclaration(program, complaints, stage === 'build');
   // A script whose interpreter is missing is reported as if it were missing itself.
   if (unmet?.startsWith('/') === true) return notInstalled(unmet);
   if (isCertainMistake(account, program)) return undefined;

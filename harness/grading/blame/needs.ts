@@ -20,8 +20,13 @@ export function isUnmet({ kind, words: name }: Complaint, account: string, progr
 export function unmetDeclaration(
   program: FailedProgram,
   complaints: readonly Complaint[],
+  isBuild: boolean,
 ): string | undefined {
-  const missing = missingPackages(program.folder, program.commands);
+  const { folder, commands } = program;
+  const { build, env } = commands;
+  // A build needs none of the other commands, and may be what creates them.
+  const used = isBuild && build !== undefined ? { build, run: build, ...(env && { env }) } : commands;
+  const missing = missingPackages(folder, used);
   // A module may have nothing of its distribution's name, as with bs4 and beautifulsoup4.
   const lacksImport = complaints.some(
     ({ kind, words }) =>

@@ -375,6 +375,15 @@ const broken: readonly (readonly [what: string, Failure])[] = [
       printed: './main.go:5:2: undefined: x\nFile "build.py", line 2\nsubprocess.CalledProcessError: Command',
     },
   ],
+  [
+    'a compile error, if it runs a path that the build would create',
+    {
+      files: { 'node.c': '' },
+      build: make,
+      run: ['/absent/built/node'],
+      printed: "node.c:3:1: error: expected ';'",
+    },
+  ],
 ];
 
 describe('the blame for a failed build or start', () => {
