@@ -134,6 +134,7 @@ export interface GradedTrial {
 export interface Cause {
   readonly kind:
     | 'missing'
+    | 'import'
     | 'disk'
     | 'folder'
     | 'limit'

@@ -30,6 +30,12 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
     because: (name) => ({ en: `this machine lacks ${name}`, es: `a esta máquina le falta ${name}` }),
     remedy: { en: 'Install it, and grade again', es: 'Instálalo y vuelve a calificar' },
   },
+  import: {
+    remedy: {
+      en: 'If the course allows that package, install it and grade again. Otherwise enter the grade yourself',
+      es: 'Si el curso permite ese paquete, instálalo y vuelve a calificar. Si no, pon tú la nota',
+    },
+  },
   disk: {
     because: (name) => ({
       en: name === '' ? 'a disk was full' : `the disk of ${name} was full`,

@@ -37,7 +37,7 @@ export function absentModule(name: string): Withholding {
     en: `the program imports ${name}, which is either a package to install on the grading machine or a file that was not handed in`,
     es: `el programa importa ${name}, que es un paquete por instalar en la máquina de evaluación o un archivo que no se entregó`,
   };
-  return { why, cause: { kind: 'machine', name } };
+  return { why, cause: { kind: 'import', name } };
 }
 
 /** For a part of an installed module, such as `typing.override`. */
@@ -46,7 +46,7 @@ export function absentMember(name: string): Withholding {
     en: `the program imports ${name}, which is either a wrong name or part of a version or package that the grading machine lacks`,
     es: `el programa importa ${name}, que es un nombre erróneo o parte de una versión o un paquete que falta en la máquina de evaluación`,
   };
-  return { why, cause: { kind: 'machine', name } };
+  return { why, cause: { kind: 'import', name } };
 }
 
 export function diskFull(folder: string): Withholding {
@@ -82,8 +82,6 @@ export const overloaded: Withholding = {
 };
 
 /** Whether every other build or start of the program would end in the same way. */
-export function isLasting({ kind, name }: Cause): boolean {
-  // Of the machine's errors, only a failed import has a name.
-  if (kind === 'machine') return name !== undefined;
-  return kind === 'missing' || kind === 'network' || kind === 'build';
+export function isLasting({ kind }: Cause): boolean {
+  return kind === 'missing' || kind === 'import' || kind === 'network' || kind === 'build';
 }

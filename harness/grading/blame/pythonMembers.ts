@@ -25,7 +25,7 @@ with open(spec.origin, "rb") as source:
 const timeoutMs = 20_000;
 
 /** Its submodules, classes and functions, as far as its files show them. */
-export function membersOf({ run: [command] }: Commands, module: string): readonly string[] {
+export function membersOf({ run: [command = ''] }: Commands, module: string): readonly string[] {
   // An interpreter that is given by its path may be the student's own file.
   const interpreter = /^(python|pypy)[\d.]*t?$/.test(command) ? command : 'python3';
   const options = { cwd: '/', encoding: 'utf8', timeout: timeoutMs } as const;
