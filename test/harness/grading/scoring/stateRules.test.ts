@@ -111,8 +111,8 @@ describe('a rubric that requires the state', () => {
       [showing()],
       /^0 failed .* show a leader/,
     ],
-    ['names missing logs', rubricOf(random), [votes], /^0 failed .* usable "commit", "log"$/],
-    ['names missing votes', rubricOf(random), [logs], /^0 failed .* usable "role", "term", "votedFor"$/],
+    ['names missing logs', rubricOf(random), [votes], /^0 failed .* usable "log" or "commit"$/],
+    ['names missing votes', rubricOf(random), [logs], /^0 failed .* usable "role" or "term", "votedFor"$/],
     [
       'names a route with settings',
       { ...lenient, state: { path: '/debug' } },
@@ -146,6 +146,6 @@ describe('a rubric that requires the state', () => {
 
   it('gives its reasons in Spanish', () => {
     assert.match(graded(rubricOf(random), [hidden], 'es'), /GET \/state no devolvió/);
-    assert.match(graded(rubricOf(random), [votes], 'es'), /le falta .* "commit", "log"$/);
+    assert.match(graded(rubricOf(random), [votes], 'es'), /le falta .* "log" o "commit"$/);
   });
 });
