@@ -61,7 +61,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   ],
   [
     'a common module that is not declared',
-    'machine flask',
+    'import flask',
     {
       files: { 'node.py': 'from flask import Flask' },
       run: ['./venv/bin/python', 'node.py'],
@@ -166,17 +166,17 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   ],
   [
     'a module that is a package or a forgotten file',
-    'machine helpers',
+    'import helpers',
     { files: { 'node.py': 'import helpers' }, printed: `import helpers\n${noModule('helpers')}` },
   ],
   [
     'a module that resembles a file in use',
-    'machine absents',
+    'import absents',
     { files: { 'node.py': 'import absent, absents', 'absent.py': '' }, printed: noModule('absents') },
   ],
   [
     'a module that a file of its name wraps',
-    'machine absent',
+    'import absent',
     {
       files: { 'node.py': 'import db.absent', 'db/absent.py': 'import absent' },
       printed: noModule('absent'),
@@ -184,7 +184,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   ],
   [
     'a module whose name is only part of a declared one',
-    'machine ip',
+    'import ip',
     {
       files: { 'requirements.txt': 'pip ; os_name == "posix"', 'node.py': 'import ip' },
       printed: noModule('ip'),
@@ -192,7 +192,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   ],
   [
     'an unknown part of a declared package that is installed',
-    'machine json.absent',
+    'import json.absent',
     {
       files: { 'requirements.txt': 'json ; os_name == "posix"', 'node.py': 'import json.absent' },
       printed: noModule('json.absent'),
@@ -200,7 +200,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   ],
   [
     'a name of a later Python',
-    'machine typing.override',
+    'import typing.override',
     {
       files: { 'node.py': 'from typing import override' },
       printed: `File "node.py", line 1\n${noName('override', 'typing')}`,
@@ -208,7 +208,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   ],
   [
     'a gem',
-    'machine webrick',
+    'import webrick',
     { files: { 'node.rb': "require 'webrick'" }, run: ruby, printed: noGem('webrick') },
   ],
   [
