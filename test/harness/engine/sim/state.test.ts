@@ -124,15 +124,17 @@ describe('a program that serves its state', function () {
 
   it('is checked on real processes too, where faults find its leader', async () => {
     const schedule = join(folder(), 'schedule.json');
+    // A schedule cannot wait for the first sample, which takes over a second on a busy machine. The long election timeout
+    // keeps that sample's leader in office.
     const cut = {
       fault: 'partition',
-      atMs: 1000,
+      atMs: 6000,
       durationMs: 1000,
       params: { shape: 'isolate-leader', mode: 'drop' },
     };
     writeFileSync(schedule, JSON.stringify([cut]));
     const run = async (submission: string): Promise<Results & { folder: string }> => {
-      const flags = ['--schedule', schedule, '--time-limit', '3', '--rate', '30', '--seed', '1', '--json'];
+      const flags = ['--schedule', schedule, '--time-limit', '8', '--rate', '30', '--seed', '1', '--json'];
       const { stdout, stderr } = await runCommand([
         'jepsen',
         '--submission',
@@ -144,7 +146,7 @@ describe('a program that serves its state', function () {
       assert.notEqual(stdout, '', stderr);
       return JSON.parse(stdout) as Results & { folder: string };
     };
-    const results = await run(raft('', { client: 'adapter.mjs' }));
+    const results = await run(raft('', { client: 'adapter.mjs', env: { TIMEOUT_MS: '600' } }));
     const { valid, faults, reasons, warnings } = results;
     assert.deepEqual(
       [valid, faults['partition']?.leaderHit],
