@@ -66,7 +66,7 @@ export interface OperationStep {
   readonly isUnjudged?: true;
   /** It is skipped unless the previous operation succeeded. */
   readonly needsSuccess?: true;
-  /** It only adds volume, and is skipped once a slow program has spent long on such steps. */
+  /** It only adds volume, and is skipped once such steps have failed or taken long. */
   readonly isFiller?: true;
   /** The next step starts without waiting for this one to complete. */
   readonly isLeftOpen?: true;

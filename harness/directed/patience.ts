@@ -23,8 +23,8 @@ const repairMs = 61_000;
 const electionTimer = { failovers: 2.5, minMs: 500, unmeasuredMs: 12_000, maxMs: 60_000 } as const;
 /** After a test has disturbed their terms, nodes may need this many timeouts to agree on a leader. */
 const electionsMax = 3;
-/** The time that a test may spend on steps that only add volume. */
-const fillingMs = 60_000;
+/** The time that a test may spend on steps that only add volume: a second for each, which is half the test's time limit. */
+const fillingMs = 300_000;
 
 export interface PatienceOptions {
   readonly hasLeader: boolean;
@@ -40,6 +40,7 @@ export class Patience {
   /** The time within which a node that hears from no leader starts an election. */
   private electionTimerMs: number = electionTimer.unmeasuredMs;
   private filledMs = 0;
+  private hasFailedToFill = false;
   private hasWaitedInVain = false;
 
   constructor(options: PatienceOptions) {
@@ -56,8 +57,9 @@ export class Patience {
     return Math.max(this.ordinaryMs, scaledMs) + 2 * this.filledMs;
   }
 
+  /** After one such step has failed, the test cannot pass, and hundreds more would only wait. */
   get mayFill(): boolean {
-    return this.filledMs < fillingMs * this.stretch;
+    return !this.hasFailedToFill && this.filledMs < fillingMs * this.stretch;
   }
 
   /** For a step, with all its retries. `mayBeDeposed`: it goes only to a supposed leader, which may never serve again. */
@@ -79,7 +81,9 @@ export class Patience {
   /** Learns from a step that has ended. */
   onEnd(step: OperationStep, tookMs: number, hasSucceeded: boolean): void {
     const { failovers, minMs, maxMs } = electionTimer;
-    if (step.isFiller === true) this.filledMs += tookMs;
+    // Waits for replicas do not count, or rare gossip would spare a program the later updates.
+    if (step.isFiller === true && step.until === undefined) this.filledMs += tookMs;
+    if (step.isFiller === true && !hasSucceeded) this.hasFailedToFill = true;
     if (!hasSucceeded && tookMs >= this.availabilityMs) this.hasWaitedInVain = true;
     if (hasSucceeded && step.expect === 'eventually' && step.at === 'others')
       this.electionTimerMs = Math.min(maxMs, Math.max(minMs, Math.round(failovers * tookMs)));

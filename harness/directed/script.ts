@@ -47,7 +47,8 @@ export interface ScriptOptions {
 }
 
 const lateWarning = 'an acknowledged write could not be read at once, so the test waited for it';
-const fillerWarning = 'the program was too slow for all of the updates of this test, so some were left out';
+const fillerWarning =
+  'some updates of this test were left out, because the program failed one or was too slow';
 
 export class Script {
   private readonly run: DirectedRun;

@@ -71,14 +71,17 @@ export function neverLoads(test: string): Mistake {
   };
 }
 
-export const journalCapped: Mistake = {
-  name: 'journal-capped',
-  description: 'stops writing its journal after 100 records',
-  edits: [
-    above('def save(', 'saved: list[Json] = []', '', ''),
-    replace(
-      'def save(record: Json) -> None:\n',
-      'def save(record: Json) -> None:\n    saved.append(record)\n    if len(saved) > 100:\n        return\n',
-    ),
-  ],
-};
+export function journalCapped(test: string): Mistake {
+  return {
+    name: 'journal-capped',
+    description: 'stops writing its journal after 100 records',
+    test,
+    edits: [
+      above('def save(', 'saved: list[Json] = []', '', ''),
+      replace(
+        'def save(record: Json) -> None:\n',
+        'def save(record: Json) -> None:\n    saved.append(record)\n    if len(saved) > 100:\n        return\n',
+      ),
+    ],
+  };
+}

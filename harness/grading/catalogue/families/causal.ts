@@ -97,14 +97,16 @@ const mistakes: readonly Mistake[] = [
   {
     name: 'ranks-as-text',
     description: 'compares the sums of clocks as strings, so that 10 is less than 9',
+    test: 'many-overwrites',
     edits: [replace(order, 'str(sum(update["clock"].values())), update["origin"]')],
   },
   {
     name: 'history-capped',
     description: 'can pass on only its last 50 updates',
+    test: 'far-behind',
     edits: [replace(missing, missing.replace('history', 'history[-50:]'))],
   },
-  journalCapped,
+  journalCapped('restart-after-many'),
 ];
 
 export const causal: Family = {

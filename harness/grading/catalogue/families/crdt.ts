@@ -89,16 +89,18 @@ const mistakes: readonly Mistake[] = [
   {
     name: 'shares-as-text',
     description: 'compares shares as strings, so that 10 is less than 9',
+    test: 'many-additions',
     edits: [replace(isGreater, 'if str(share) > str(shares.get(owner, 0)):')],
     harmlessIn: { operations: neverGrows },
   },
   {
     name: 'share-wraps',
     description: 'keeps two digits of a share, so that 99 is followed by 0',
+    test: 'many-additions',
     edits: [replace('shares.get(owner, 0) + amount', '(shares.get(owner, 0) + amount) % 100')],
     harmlessIn: { operations: 'a share is a single increment' },
   },
-  journalCapped,
+  journalCapped('restart-after-many-additions'),
 ];
 
 export const crdt: Family = {

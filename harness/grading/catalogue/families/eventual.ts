@@ -86,9 +86,9 @@ const mistakes: readonly Mistake[] = [
       ),
     ],
   },
-  versionsAsText,
-  versionWraps,
-  journalCapped,
+  versionsAsText('many-overwrites'),
+  versionWraps('many-overwrites'),
+  journalCapped('restart-after-many'),
 ];
 
 export const eventual: Family = {

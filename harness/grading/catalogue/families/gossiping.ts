@@ -139,26 +139,32 @@ export function noTieBreak(test: string): Mistake {
   };
 }
 
-export const versionsAsText: Mistake = {
-  name: 'versions-as-text',
-  description: 'compares versions as strings, so that 10 is less than 9',
-  edits: [redefine('def rank(version: Version) -> Any:\n    return f"{version[0]}-{version[1]}"')],
-  editsIn: {
-    'vector-clocks': [replace('[sum(version.values()),', '[str(sum(version.values())),')],
-  },
-  harmlessIn: {
-    'hybrid-clock': 'its counters all have the same number of digits',
-    'padded-versions': 'its strings sort like their numbers',
-  },
-};
+export function versionsAsText(test: string): Mistake {
+  return {
+    name: 'versions-as-text',
+    description: 'compares versions as strings, so that 10 is less than 9',
+    test,
+    edits: [redefine('def rank(version: Version) -> Any:\n    return f"{version[0]}-{version[1]}"')],
+    editsIn: {
+      'vector-clocks': [replace('[sum(version.values()),', '[str(sum(version.values())),')],
+    },
+    harmlessIn: {
+      'hybrid-clock': 'its counters all have the same number of digits',
+      'padded-versions': 'its strings sort like their numbers',
+    },
+  };
+}
 
-export const versionWraps: Mistake = {
-  name: 'version-wraps',
-  description: 'keeps two digits of a version, so that 99 is followed by 0',
-  edits: [replace('[version[0] + 1, ME]', '[(version[0] + 1) % 100, ME]')],
-  editsIn: {
-    'hybrid-clock': [replace('int(time.time() * 1000))', 'int(time.time() * 1000)) % 100')],
-    'vector-clocks': [replace('version.get(str(ME), 0) + 1', '(version.get(str(ME), 0) + 1) % 100')],
-    'padded-versions': [replace('int(version[:9]) + 1', '(int(version[:9]) + 1) % 100')],
-  },
-};
+export function versionWraps(test: string): Mistake {
+  return {
+    name: 'version-wraps',
+    description: 'keeps two digits of a version, so that 99 is followed by 0',
+    test,
+    edits: [replace('[version[0] + 1, ME]', '[(version[0] + 1) % 100, ME]')],
+    editsIn: {
+      'hybrid-clock': [replace('int(time.time() * 1000))', 'int(time.time() * 1000)) % 100')],
+      'vector-clocks': [replace('version.get(str(ME), 0) + 1', '(version.get(str(ME), 0) + 1) % 100')],
+      'padded-versions': [replace('int(version[:9]) + 1', '(int(version[:9]) + 1) % 100')],
+    },
+  };
+}

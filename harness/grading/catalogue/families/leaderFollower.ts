@@ -95,6 +95,7 @@ def store(record: Json) -> None:
   {
     name: 'catch-up-capped',
     description: 'can send a follower only its last 50 commands',
+    test: 'far-behind-then-leads',
     edits: [
       above('request = {"epoch": epoch', 'start = max(start, len(log) - 50)'),
       above(
@@ -104,7 +105,7 @@ def store(record: Json) -> None:
       ),
     ],
   },
-  journalCapped,
+  journalCapped('restart-after-many'),
 ];
 
 export const leaderFollower: Family = {

@@ -141,9 +141,9 @@ const mistakes: readonly Mistake[] = [
     test: 'one-node-away',
     edits: [constant('NEEDED', 'len(PEERS)')],
   },
-  versionsAsText,
-  versionWraps,
-  journalCapped,
+  versionsAsText('many-updates'),
+  versionWraps('many-updates'),
+  journalCapped('restart-after-many'),
 ];
 
 export const quorum: Family = {

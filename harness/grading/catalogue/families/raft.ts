@@ -95,6 +95,7 @@ const longLifeMistakes: readonly Mistake[] = [
   {
     name: 'catch-up-capped',
     description: 'can send a follower only its last 50 entries',
+    test: 'far-behind-then-leads',
     edits: [above('entries = [log[index]', 'next_index = max(next_index, last_index() - 49)')],
     harmlessIn: {
       snapshots: 'the snapshot replaces all but the last few entries',
@@ -104,10 +105,11 @@ const longLifeMistakes: readonly Mistake[] = [
   {
     name: 'snapshot-loses-keys',
     description: 'takes a snapshot after 100 entries, which has only the newest key',
+    test: 'restart-after-many',
     edits: [...snapshots(100), keepsOneKey],
     editsIn: { snapshots: [keepsOneKey], 'snapshots-from-zero': [keepsOneKey] },
   },
-  journalCapped,
+  journalCapped('restart-after-many'),
 ];
 
 export const raft: Family = {
