@@ -1,5 +1,6 @@
 /** Guesses a program's language from its command alone, since the grader must not open files that a submission names. */
 import { basename } from 'node:path';
+import { isNamesakeOfNode } from '../../runtime/guest/javascript/command.ts';
 
 export type SimulatedLanguage = 'Python' | 'JavaScript';
 
@@ -9,6 +10,8 @@ const commands: readonly (readonly [SimulatedLanguage, RegExp])[] = [
 ];
 
 /** Undefined for other programs, which only the simulator can rule out for certain. */
-export function simulatedLanguage([first = '']: readonly string[]): SimulatedLanguage | undefined {
+export function simulatedLanguage(command: readonly string[]): SimulatedLanguage | undefined {
+  if (isNamesakeOfNode(command)) return undefined;
+  const [first = ''] = command;
   return commands.find(([, pattern]) => pattern.test(basename(first)))?.[0];
 }

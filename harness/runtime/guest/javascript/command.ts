@@ -1,6 +1,6 @@
 /** Finds the script in the commands that people use to start a JavaScript or TypeScript program. */
 import { existsSync, realpathSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, isAbsolute, join, resolve } from 'node:path';
 import { orElse } from '../../../base/orElse.ts';
 import { Unsupported, type Launch } from '../machine.ts';
 import { startOfFile } from '../startOfFile.ts';
@@ -16,7 +16,7 @@ export function parseCommand([first = '', ...rest]: readonly string[], folder: s
   if (name === 'npx')
     return parseCommand(rest.slice(rest.findIndex((word) => !word.startsWith('-'))), folder);
   if (name === 'npm') return parseNpm(rest, folder);
-  if (runners.test(name)) return parseRunner(rest, folder);
+  if (runners.test(name) && !isNamesakeOfNode([first, ...rest])) return parseRunner(rest, folder);
   const path = resolve(folder, first);
   const [shebang = ''] = /^#!.*/.exec(startOfFile(path)) ?? [];
   const interpreters = shebang.split(/[\s/]+/);
@@ -24,6 +24,11 @@ export function parseCommand([first = '', ...rest]: readonly string[], folder: s
   if (other !== undefined) throw new Unsupported(`${other} (only Node's API is simulated)`);
   const isJavaScript = scriptName.test(name) || interpreters.some((word) => runners.test(word));
   return isJavaScript ? launchOf(path, rest) : null;
+}
+
+/** Students often call their own executable `node`. A copy of Node.js in their folder is given a script. */
+export function isNamesakeOfNode([first = '', ...rest]: readonly string[]): boolean {
+  return first.endsWith('/node') && !isAbsolute(first) && !rest.some((word) => scriptName.test(word));
 }
 
 function parseRunner([word, ...rest]: readonly string[], folder: string): Launch | null {

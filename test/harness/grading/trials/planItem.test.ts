@@ -222,6 +222,11 @@ describe('the plan of an item', () => {
     assert.equal((await planTest({ ...program, test: 'write-and-read' })).profile.name, 'adapter');
   });
 
+  it('does not take an executable called node for JavaScript', async () => {
+    submit({ model: 'raft', run: ['./node', '{port}'] });
+    assert.equal((await planOf({ title: 'R', items }, 'a')).language, undefined);
+  });
+
   it("rejects a submission's adapter, unless the rubric's replaces it", async () => {
     writeFiles(folder(), { 'adapter.mjs': adapter });
     submit({ model: 'raft', client: 'adapter.mjs' });

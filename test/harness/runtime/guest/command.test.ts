@@ -20,6 +20,7 @@ describe('the command of a JavaScript program', () => {
     ['node --import tsx main.ts --port 1', 'main.ts'],
     ['npx --yes tsx main.ts --port 1', 'main.ts'],
     ['npm start -- --port 1', 'main.ts'],
+    ['vendor/bin/node main.js --port 1', 'main.js'],
     ['./server --port 1', 'server'],
   ] as const)
     it(`finds the script in ${command}`, () => {
@@ -30,7 +31,7 @@ describe('the command of a JavaScript program', () => {
     });
 
   it('leaves other languages and shell commands alone', () => {
-    for (const command of ['python3 main.py', 'sh run.sh', 'npm run both'])
+    for (const command of ['python3 main.py', 'sh run.sh', 'npm run both', './node --port 1', 'bin/node 1'])
       assert.equal(parseCommand(command.split(' '), folder), null);
   });
 
