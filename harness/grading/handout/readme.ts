@@ -1,5 +1,6 @@
 /** The README of a hand-out, in English and Spanish. */
 import { textIn, type Rubric } from '../../contract/grading.ts';
+import { programsOf } from '../trials/plan.ts';
 
 interface ReadmeSpec {
   readonly rubric: Rubric;
@@ -114,7 +115,7 @@ export function readme({ rubric, model, starter, language }: ReadmeSpec): string
     starter && [words.state, ...(model === 'raft' ? [words.raftState] : [])].join('\n'),
     starter && rubric.state && words.stateRequired,
     words.faults,
-    rubric.withinSeconds === undefined ? words.anySpeed : words.speedLimit(rubric.withinSeconds),
+    speedRules(rubric, words),
     `## ${words.test}`,
     ['```sh', ...commands, '```'].join('\n'),
     words.sandbox,
@@ -125,6 +126,16 @@ export function readme({ rubric, model, starter, language }: ReadmeSpec): string
     ),
   ];
   return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
+}
+
+/** One sentence, or one for each program if their limits differ. */
+function speedRules(rubric: Rubric, words: typeof english): string {
+  const sentence = (seconds = rubric.withinSeconds): string =>
+    seconds === undefined ? words.anySpeed : words.speedLimit(seconds);
+  const programs = [...programsOf(rubric)];
+  const limits = programs.map(([, rules]) => rules.withinSeconds);
+  if (new Set(limits).size < 2) return sentence(limits[0]);
+  return programs.map(([name = '.'], at) => `- \`${name}\`: ${sentence(limits[at])}`).join('\n');
 }
 
 function routesOf(model: string, hasLeader: boolean): readonly (readonly string[])[] {

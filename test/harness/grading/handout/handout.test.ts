@@ -16,6 +16,17 @@ import { eventually } from '../../../eventually.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
 describe('the files of a hand-out', () => {
+  it('state the speed limit of each program', () => {
+    const programs = { raft: { withinSeconds: 7 }, quorum: {} };
+    const readmeFor = (...names: readonly string[]): string => {
+      const items = names.map((id) => ({ id, title: id, program: id, points: 1, tests: ['one-node-away'] }));
+      const rubric = { title: 'Lab', programs, items };
+      return handoutFiles({ rubric, model: 'raft', template: 'node', language: 'en' })['README.md'] ?? '';
+    };
+    assert.match(readmeFor('raft'), /^Speed counts.* 7 s/m);
+    assert.match(readmeFor('raft', 'quorum'), /`raft`: Speed counts.* 7 s.*\n- `quorum`: Speed does not/);
+  });
+
   it('reveal no hidden item or seed', () => {
     const rubric: Rubric = {
       title: 'Lab',
