@@ -42,8 +42,11 @@ export function conflictWith(
   const nodes = fixedNodes ?? Math.max(manifest.nodes ?? nodesDefault, ...needed);
   const problems = manifestProblems({ ...manifest, nodes }, models).join('; ');
   if (problems === '') return undefined;
+  const isEnlarged = fixedNodes === undefined && nodes > (manifest.nodes ?? nodesDefault);
+  const larger = tests.filter((_, at) => isEnlarged && needed[at] === nodes && nodes > nodesMinDefault);
+  const named = larger.length > 0 ? ` (${larger.join(', ')})` : '';
   return {
-    en: `the rubric runs ${nodes} nodes of the model ${manifest.model}, which submission.json does not allow: ${problems}. Change either file, and grade again`,
-    es: `la rúbrica ejecuta ${nodes} nodos del modelo ${manifest.model}, y submission.json no lo permite (${problems}). Cambia uno de los dos archivos y evalúa de nuevo`,
+    en: `the rubric runs ${nodes} nodes of the model ${manifest.model}${named}, which submission.json does not allow: ${problems}. Change either file, and grade again`,
+    es: `la rúbrica ejecuta ${nodes} nodos del modelo ${manifest.model}${named}, y submission.json no lo permite (${problems}). Cambia uno de los dos archivos y evalúa de nuevo`,
   };
 }

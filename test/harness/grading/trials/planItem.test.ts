@@ -66,6 +66,13 @@ describe('the plan of an item', () => {
       await planTest(program);
     });
 
+    it('names the test that needs more nodes than it has ports', async () => {
+      submit({ model: 'raft', ports });
+      const item = { id: 'one', title: 'One', points: 1, tests: ['no-majority', 'minority-of-two'] };
+      const { withheld = '' } = await planOf({ title: 'Lab', items: [item] }, 'one');
+      assert.match(textIn(withheld, 'en'), /5 nodes of the model raft \(minority-of-two\)/);
+    });
+
     it('is withheld before any trial if its hard-coded ports do not fit', async () => {
       submit({ model: 'raft', ports });
       assert.equal((await planOf(rubricOf({ nodes: 3 }), 'one')).withheld, undefined);
