@@ -20,7 +20,8 @@ export function linkToClassmate(
   const others = all.filter(({ name }) => name !== source.name);
   for (const path of ownPaths) {
     // A teacher may collect a class as links, so such a link counts only if it leads to another member of the class.
-    const [original] = isLink(path) ? realPath(path).flatMap((target) => ownersOf(target, others)) : [];
+    const originals = isLink(path) ? others.filter((other) => !pathsOf(other).every(isLink)) : [];
+    const [original] = realPath(path).flatMap((target) => ownersOf(target, originals));
     if (original !== undefined) return linksInto(basename(path), original);
     for (const link of linksIn(path)) {
       const [target] = realPath(link);
@@ -37,8 +38,7 @@ function pathsOf({ path, parts }: SubmissionSource): readonly string[] {
 }
 
 function ownersOf(target: string, submissions: readonly SubmissionSource[]): readonly string[] {
-  const holdsTarget = (path: string): boolean =>
-    !isLink(path) && realPath(path).some((place) => contains(place, target));
+  const holdsTarget = (path: string): boolean => realPath(path).some((place) => contains(place, target));
   return submissions.filter((source) => pathsOf(source).some(holdsTarget)).map(({ name }) => name);
 }
 

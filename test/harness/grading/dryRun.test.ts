@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dryRun, type DryRun } from '../../../harness/grading/dryRun.ts';
 import { grade } from '../../../harness/grading/grade.ts';
@@ -21,6 +21,22 @@ describe('a dry run', () => {
   beforeEach(() =>
     writeFileSync(at('roster.csv'), 'Name,Lab 1,Max,Lab 2,Max\nAna,9,10,,50\nBo,9,10,3,50\nCy,,10,,50\n'),
   );
+
+  it('withholds a link to a classmate in a class that is collected as links', async () => {
+    writeFiles(at('uploads'), { '1/node.py': '', '2/notes.txt': '' });
+    symlinkSync(at('uploads/1/node.py'), at('uploads/2/node.py'));
+    symlinkSync(at('uploads/1'), at('ana'));
+    symlinkSync(at('uploads/2'), at('bo'));
+    const { submissions } = await dryRun({
+      submissions: [at('ana'), at('bo')],
+      rubric: 'quorum',
+      out: at('out'),
+      unsafeNoSandbox: true,
+    });
+    const { isWithheld, why } = submissions[1]?.problems[0] ?? assert.fail();
+    assert.match(why, /link into another submission \(ana\)/);
+    assert.ok(isWithheld);
+  });
 
   it('shows owners, the scale, missing packages and the time, and neither runs nor leaves anything', async () => {
     const trace = `import fs from 'node:fs';\nfs.writeFileSync(${JSON.stringify(at('ran'))}, '');\n`;
