@@ -28,6 +28,7 @@ import { reconcile, shareOf } from './scoring/reconcile.ts';
 import { assignRubrics, workOf, type GradableSubmission } from './submissions/assignRubrics.ts';
 import { findSubmissions, type FoundClass } from './submissions/classDownload.ts';
 import { requirePaths, selectByName, type SubmissionSource } from './submissions/discover.ts';
+import { isFolder, namesIn } from './submissions/folders.ts';
 import { prepareSubmission, type PreparedSubmission } from './submissions/prepare.ts';
 import { withSubmitters } from './submissions/gradescopeExport.ts';
 import { layoutFor } from './submissions/program.ts';
@@ -97,7 +98,13 @@ export async function surveyClass(
   const layout = layoutFor(rubric);
   const found = await findSubmissions(options.submissions, { layout, out, scratch, single: forGradescope });
   const { submissions } = found;
-  if (submissions.length === 0) throw nothingToGrade(found);
+  // A lone empty folder is more likely a class that was not downloaded than a student's work.
+  const isEmptyClass =
+    !forGradescope &&
+    only === undefined &&
+    submissions.length === 1 &&
+    options.submissions.every((path) => isFolder(path) && namesIn(path).length === 0);
+  if (submissions.length === 0 || isEmptyClass) throw nothingToGrade(found);
   const named = only === undefined ? submissions : selectByName(only, submissions);
   const selected = shareOf(submissions, shard).filter((source) => named.includes(source));
   const stored = readGradebook(out);

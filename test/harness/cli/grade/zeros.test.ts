@@ -68,6 +68,13 @@ describe('grading programs that never run', () => {
       );
     });
 
+  it('fails for a class folder that is empty', async () => {
+    write({ 'class/.gitkeep': '' });
+    const { code, stderr } = await grade(at('class'));
+    assert.equal(code, 254);
+    assert.match(stderr, /nothing to grade/);
+  });
+
   it('fails for a single file, and says how to make it a submission', async () => {
     write({ 'node.py': '' });
     const { code, stderr } = await grade(at('node.py'));
