@@ -14,7 +14,7 @@ import { estimateFor, prepareClass, setUp, surveyClass, type GradeOptions, type 
 import { planOrSettle } from './gradeSubmission.ts';
 import { defaultJobs } from './jobs.ts';
 import { reconcile } from './scoring/reconcile.ts';
-import type { GradableSubmission } from './submissions/assignRubrics.ts';
+import { executesOwnFile, type GradableSubmission } from './submissions/assignRubrics.ts';
 import type { SubmissionSource } from './submissions/discover.ts';
 import { missingPackages, type MissingPackage } from './submissions/missingPackages.ts';
 import { programOf } from './submissions/program.ts';
@@ -64,6 +64,7 @@ export async function dryRun(options: GradeOptions): Promise<DryRun> {
   try {
     const survey = await surveyClass({ out, scratch }, rubric, options);
     const { pending } = await prepareClass(survey, scratch, rubric, sandbox.options, options);
+    if (pending.some(executesOwnFile)) requireWorkingMachine(dirname(scratch), { executes: true });
     const { found, selected, stored, roster } = survey;
     const keepsOthers = only !== undefined;
     const kept = keepsOthers ? (stored?.submissions ?? []) : [];

@@ -25,7 +25,12 @@ import { loadRubric } from './rubrics/select.ts';
 import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
 import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
 import { reconcile, shareOf } from './scoring/reconcile.ts';
-import { assignRubrics, workOf, type GradableSubmission } from './submissions/assignRubrics.ts';
+import {
+  assignRubrics,
+  executesOwnFile,
+  workOf,
+  type GradableSubmission,
+} from './submissions/assignRubrics.ts';
 import { findSubmissions, type FoundClass } from './submissions/classDownload.ts';
 import { requirePaths, selectByName, type SubmissionSource } from './submissions/discover.ts';
 import { isFolder, namesIn } from './submissions/folders.ts';
@@ -171,6 +176,7 @@ async function gradeInto(
   if (stored !== undefined) writeGradebook(out, { ...stored, unfinished });
 
   const { all, pending } = await prepareClass(survey, out, rubric, sandbox.options, options);
+  if (pending.some(executesOwnFile)) requireWorkingMachine(out, { executes: true });
   const grades = await gradeAll(pending, { out, deadline }, sandbox.options, options);
   const rubrics = all.map((submission) => submission.rubric);
   const upgraded = (stored?.submissions ?? []).map((old) => upgradeHash(old, rubrics));

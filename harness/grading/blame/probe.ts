@@ -14,9 +14,12 @@ interface Fault {
   readonly error: string;
 }
 
-/** Before a grading. `out` is the output folder, or the nearest one above it that exists. Throws UsageError. */
-export function requireWorkingMachine(out: string): void {
-  const fault = faultIn(out, true) ?? faultIn(tmpdir(), false);
+/**
+ * Before a grading. `out` is the output folder, or the nearest one above it that exists. `executes`: whether files in it
+ * will be executed. Throws UsageError.
+ */
+export function requireWorkingMachine(out: string, { executes = false } = {}): void {
+  const fault = faultIn(out, executes) ?? faultIn(tmpdir(), false);
   if (fault === undefined) return;
   const { step, folder, error } = fault;
   const another =
@@ -33,9 +36,9 @@ export function requireWorkingMachine(out: string): void {
 
 /** After a failed build or start, with its `account`. `out` is the output folder. */
 export function machineFaultAfter(account: string, out: string): Withholding | undefined {
-  // Few programs execute anything in the temporary folder, and many machines forbid it.
-  const wasDenied = /permission denied|\bEACCES\b/i.test(account) && account.includes(`${tmpdir()}/`);
-  const fault = faultIn(out, true) ?? faultIn(tmpdir(), wasDenied);
+  // Many machines forbid executing files in these folders, which matters only to a program that tries.
+  const wasDenied = /permission denied|\bEACCES\b|failed to map segment|code 126\b/i.test(account);
+  const fault = faultIn(out, wasDenied) ?? faultIn(tmpdir(), wasDenied && account.includes(`${tmpdir()}/`));
   if (fault === undefined) return undefined;
   if (fault.step === 'spawn') return machineFailed(fault.error, 'limit');
   return fault.step === 'space' ? diskFull(fault.folder) : unusableFolder(fault.folder, fault.error);

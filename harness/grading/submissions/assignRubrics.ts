@@ -51,3 +51,12 @@ export function workOf(submissions: readonly GradableSubmission[], workers: numb
     return [{ rubric, workers, language: simulatedLanguage(run) }];
   });
 }
+
+/** Whether one of its programs starts from a file of its own, such as `./run.sh`, and not from an installed command. */
+export function executesOwnFile({ folder, rubric, teacher, problem, withheld }: GradableSubmission): boolean {
+  if ((problem ?? withheld) !== undefined) return false;
+  return [...new Map(rubric.items.map((item) => [item.program, item])).values()].some((item) => {
+    const [command = ''] = orElse(() => programOf(folder, rubric, item, teacher?.folder).manifest.run, []);
+    return command.includes('/') && !command.startsWith('/');
+  });
+}

@@ -31,6 +31,17 @@ describe('a failure of the grading machine withholds the grade', () => {
     return spawnSync(program, args, { encoding: 'utf8' });
   }
 
+  /** Writes a submission with an executable run.sh, and returns its folder. */
+  function script(...run: readonly string[]): string {
+    mkdirSync(at('script'));
+    writeFileSync(at('script', 'run.sh'), '#!/bin/sh\n', { mode: 0o755 });
+    writeFileSync(
+      at('script', 'submission.json'),
+      JSON.stringify({ name: 'script', model: 'eventual', run }),
+    );
+    return at('script');
+  }
+
   /** The reason for withholding each submission. */
   function reasonsAfter(damage: string, ...words: readonly string[]): readonly string[] {
     const { status, stderr } = gradeAfter(damage, ...words);
@@ -62,11 +73,22 @@ describe('a failure of the grading machine withholds the grade', () => {
     ['size=1m', /the disk of \S+out is full.*Free some space/],
   ] as const)
     it(`by not starting, if the output folder is mounted with ${options}`, () => {
-      makeBrokenPrograms(folder(), folder(), ['right']);
-      const { status, stderr } = gradeAfter(`mount -t tmpfs -o ${options} out '${at('out')}'`, at('right'));
+      const { status, stderr } = gradeAfter(
+        `mount -t tmpfs -o ${options} out '${at('out')}'`,
+        script('./run.sh'),
+      );
       assert.equal(status, 254, stderr);
       assert.match(stderr, message);
     });
+
+  it('only of a program that executes its own file, if the output folder forbids that', () => {
+    makeBrokenPrograms(folder(), folder(), ['right', 'exits-at-start']);
+    const programs = [at('right'), at('exits-at-start'), script('sh', '-c', './run.sh {port}')];
+    const { stdout, stderr } = gradeAfter(`mount -t tmpfs -o noexec out '${at('out')}'`, ...programs);
+    assert.match(stdout, /^right +1 of 1$/m, stderr);
+    assert.match(stdout, /^exits-at-start +0 of 1$/m);
+    assert.match(stdout, /could not be written or run in \S+: script$/m);
+  });
 
   it('or repeats the trial, if the disk is full for a moment of it', () => {
     makeBrokenPrograms(folder(), folder(), ['right']);
