@@ -18,6 +18,7 @@ import { doubtAbout } from './failedImports.ts';
 import type { FailedProgram } from './failedProgram.ts';
 import { isHiddenModule, isUnmet, unmetDeclaration } from './needs.ts';
 import { explainsBuild, isCertainMistake } from './ownMistakes.ts';
+import { versionDoubt } from './versions.ts';
 
 /** What is known about a failure besides its account. What is unknown refutes nothing. */
 export interface Circumstances {
@@ -62,6 +63,8 @@ export function outsideCauseOf(
   const unmet = unmetDeclaration(program, complaints, stage === 'build');
   // A script whose interpreter is missing is reported as if it were missing itself.
   if (unmet?.startsWith('/') === true) return notInstalled(unmet);
+  const version = versionDoubt(account, program);
+  if (version !== undefined) return version;
   if (isCertainMistake(account, program)) return undefined;
   if (unmet !== undefined) return notInstalled(unmet);
   if (doubt !== undefined) return doubt;
@@ -82,7 +85,7 @@ function stands(
 ): boolean {
   const { kind, words } = complaint;
   if (program === undefined) return kind !== 'header';
-  if (kind === 'member' || kind === 'ruby') return false;
+  if (kind === 'member' || kind === 'ruby' || kind === 'java') return false;
   if (['header', 'tool', 'python', 'npm'].includes(kind)) return isUnmet(complaint, account, program);
   if (!isRepeatable) return true;
   if (kind === 'disk' && hadSpace) return false;
@@ -101,6 +104,7 @@ function withholdingFor({ kind, words }: Complaint): Withholding {
       return machineFailed(words, kind);
     case 'member':
       return absentMember(words);
+    case 'java':
     case 'ruby':
       return absentModule(words);
     case 'library':

@@ -49,6 +49,15 @@ export function absentMember(name: string): Withholding {
   return { why, cause: { kind: 'import', name } };
 }
 
+/** `name` includes the version, as in `Python 3.12`. */
+export function otherVersion(name: string): Withholding {
+  const why = {
+    en: `the program may need ${name}, and the grading machine has another version`,
+    es: `el programa puede necesitar ${name}, y la máquina de evaluación tiene otra versión`,
+  };
+  return { why, cause: { kind: 'import', name } };
+}
+
 export function diskFull(folder: string): Withholding {
   const why = {
     en: 'a disk of the grading machine was full',

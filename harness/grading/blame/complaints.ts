@@ -16,6 +16,7 @@ export interface Complaint {
     | 'tool'
     | 'python'
     | 'member'
+    | 'java'
     | 'ruby'
     | 'npm';
   /** The name of what is missing, or else the words of the complaint. */
@@ -62,8 +63,11 @@ const patterns: readonly Pattern[] = [
     /\b(?:env|make(?:\[\d+\])?): ['‘]?([\w.+-]+)['’]?: (?:No such file or directory|Command not found)/g,
   ],
   ['tool', /\bspawn(?:Sync)? ([\w.+-]+) ENOENT/g],
+  ['tool', /child_exception_type\(.*\s+FileNotFoundError: .*: '([\w.+-]+)'/g],
+  ['java', /\bpackage ([a-z]\w*(?:\.\w+)+) does not exist/g],
   ['python', /No module named '?(\w+(?:\.\w+)*)/g],
   ['member', /cannot import name '(\w+)' from '(\w+(?:\.\w+)*)'/g],
+  ['member', /AttributeError: module (?='[\w.]+' has no attribute '(\w+)')'([\w.]+)'/g],
   // A path that starts with a dot or a slash is that of the program's own file.
   ['ruby', /cannot load such file -- (\w[\w/-]*)/g],
   ['npm', /(?:Cannot find (?:module|package) '|Could not resolve ")((?:@[\w.-]+\/)?\w[\w.-]*)[/'"]/g],

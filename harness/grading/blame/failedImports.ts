@@ -16,6 +16,7 @@ const misspelledLengthMin = 4;
 /** Undefined if the complaint is of another kind, is false, or shows a mistake of the student's. */
 export function doubtAbout({ kind, words }: Complaint, program: FailedProgram): Withholding | undefined {
   if (kind === 'ruby') return isDoubtfulInRuby(words, program) ? absentModule(words) : undefined;
+  if (kind === 'java') return isDoubtfulInJava(words, program) ? absentModule(words) : undefined;
   if (kind !== 'python' && kind !== 'member') return undefined;
   const [top = '', ...parts] = words.split('.');
   if (!program.importsInPython(top) || isOwnModule(top, program)) return undefined;
@@ -31,6 +32,10 @@ function isDoubtfulInPython(name: string, program: FailedProgram): boolean {
   const isUsed = (own: string): boolean =>
     program.importsInPython(own) || program.spells(`.${own} import`) || program.spells(`${own}.py`);
   return !ownModules(program, '.py').some((own) => isMisspelling(name, own) && !isUsed(own));
+}
+
+function isDoubtfulInJava(name: string, program: FailedProgram): boolean {
+  return !name.startsWith('java.') && !program.spells(`package ${name};`);
 }
 
 function isDoubtfulInRuby(name: string, program: FailedProgram): boolean {

@@ -98,7 +98,7 @@ function missingForPython(folder: string, { run, env = {} }: Commands): readonly
 }
 
 /** A name on the PATH. Undefined for an interpreter that is given by its path, which may be the student's own file. */
-function interpreterOf([program = '']: Command): string | undefined {
+export function interpreterOf([program = '']: Command): string | undefined {
   const isInterpreter = /^(python|pypy)[\d.]*t?$/.test(basename(program));
   if (!isInterpreter) return 'python3';
   return program.includes('/') ? undefined : program;

@@ -23,6 +23,8 @@ const noName = (name: string, module: string): string =>
   `ImportError: cannot import name '${name}' from '${module}'`;
 const noGem = (name: string): string =>
   `node.rb:1:in 'require': cannot load such file -- ${name} (LoadError)`;
+const noFile = (name: string): string => `FileNotFoundError: [Errno 2] No such file or directory: '${name}'`;
+const badTypeScript = 'a.ts:1\nconst a: number;\n      ^\n\nSyntaxError: Missing initializer';
 const ruby = ['env', 'ruby', 'node.rb'] as const;
 const noSpace = 'OSError: [Errno 28] No space left on device';
 const declared = { 'requirements.txt': 'absent-helpers>=1' };
@@ -230,6 +232,51 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
         'File "build.py", line 2, in <module>\nsubprocess.CalledProcessError: Command died with <Signals.SIGKILL: 9>.',
     },
   ],
+  [
+    'a function of a later Python',
+    'import itertools.batched',
+    {
+      files: { 'node.py': 'import itertools' },
+      printed: "AttributeError: module 'itertools' has no attribute 'batched'",
+    },
+  ],
+  [
+    'an f-string of a later Python',
+    'import Python 3.12',
+    {
+      files: { 'node.py': '' },
+      run: ['./venv/bin/python', 'node.py'],
+      printed: `File "node.py", line 2\nSyntaxError: f-string: unmatched '['`,
+    },
+  ],
+  [
+    'a type alias of a later Python',
+    'import Python 3.12',
+    {
+      files: {},
+      run: ['./venv/bin/python', 'node.py'],
+      printed: 'type Term = int\n     ^^^^\nSyntaxError: invalid syntax',
+    },
+  ],
+  [
+    'TypeScript under an earlier Node',
+    'import Node.js 22',
+    { files: { 'a.ts': '' }, run: node, printed: `${badTypeScript}\nNode.js v20.19.0` },
+  ],
+  [
+    'a tool that Python starts',
+    'missing absent-tool',
+    { files: {}, printed: `raise child_exception_type(errno_num)\n${noFile('absent-tool')}` },
+  ],
+  [
+    'a Java library',
+    'import com.google.gson',
+    {
+      files: { 'Main.java': '' },
+      build: make,
+      printed: 'Main.java:1: error: package com.google.gson does not exist',
+    },
+  ],
 ];
 
 const broken: readonly (readonly [what: string, Failure])[] = [
@@ -384,6 +431,26 @@ const broken: readonly (readonly [what: string, Failure])[] = [
       printed: "node.c:3:1: error: expected ';'",
     },
   ],
+  [
+    'a syntax error under a Node that runs TypeScript',
+    { files: { 'a.ts': '' }, run: node, printed: `${badTypeScript}\nNode.js v24.1.0` },
+  ],
+  ['a file that Python does not find', { files: {}, printed: noFile('peers') }],
+  [
+    'a misspelled function',
+    {
+      files: { 'node.py': 'import json' },
+      printed: "AttributeError: module 'json' has no attribute 'laods'",
+    },
+  ],
+  [
+    'a misspelled package of Java',
+    {
+      files: { 'Main.java': '' },
+      build: make,
+      printed: 'Main.java:1: error: package java.utils does not exist',
+    },
+  ],
 ];
 
 describe('the blame for a failed build or start', () => {
@@ -410,6 +477,25 @@ describe('the blame for a failed build or start', () => {
     );
     return found && Object.values(found.cause).join(' ');
   }
+
+  it("is not the student's for an error of a package that is pinned to another release", () => {
+    mkdirSync(join(folder(), 'webby-3.1.4.dist-info'));
+    writeFileSync(join(folder(), 'webby-3.1.4.dist-info/METADATA'), 'Name: webby\nVersion: 3.1.4\n');
+    const causeWith = (pin: string, type: string): string | undefined =>
+      causeOf({
+        files: { 'requirements.txt': pin },
+        printed: `AttributeError: '${type}' object has no attribute 'first'`,
+      });
+    const saved = process.env;
+    process.env = { ...saved, PYTHONPATH: folder() };
+    try {
+      assert.equal(causeWith('webby==2.0.1', 'Webby'), 'import webby 2.0');
+      assert.equal(causeWith('webby==3.1.0', 'Webby'), undefined);
+      assert.equal(causeWith('webby==2.0.1', 'Log'), undefined);
+    } finally {
+      process.env = saved;
+    }
+  });
 
   for (const [what, cause, failure] of withheld)
     it(`is not the student's for ${what}`, () => assert.equal(causeOf(failure), cause));
