@@ -6,7 +6,7 @@ import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { variantName, writeVariant, type Variant } from '../../../../harness/grading/catalogue/variant.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
-import { deductions, harmfulIn, isCaught, rubricOf } from './rule.ts';
+import { deductions, harmfulIn, isCaught, losesPoints, rubricOf } from './rule.ts';
 
 const seed = process.env['ORDEAL_STYLE_SEED'] ?? '1';
 const pairsPerModel = 1;
@@ -18,6 +18,16 @@ describe('a sample of styles against mistakes', () => {
     const why = whyNotGradable(variant, writeVariant(variant, folder()));
     needs(context, why === undefined ? [] : [why]);
   }
+
+  it('crdt: rare gossip does not spare a program the updates of a long life', async function () {
+    const family = families.find(({ model }) => model === 'crdt')!;
+    const style = family.styles.find(({ name }) => name === 'gossip-30s')!;
+    const mistake = family.mistakes.find(({ name }) => name === 'share-wraps')!;
+    const rubric = rubricOf(family, 'sim', ['many-additions']);
+    needsMachineFor(this, { family, style });
+    assert.deepEqual(await deductions({ family, style }, rubric), []);
+    assert.equal(await losesPoints({ family, style, mistake }, rubric), true);
+  });
 
   for (const family of families) {
     const prng = createPrng(`styles/${seed}/${family.model}`);
