@@ -41,7 +41,8 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
     ...{ ...manifest, ...claim },
     ...(losesData && { durable: false }),
     ...(slowestMs > slowMs && { timeoutMs }),
-    ...(Object.keys(api).length > 0 && { api }),
+    // Even an empty mapping says that the program has this model's routes, so a rubric for another model keeps them.
+    api,
   };
   const notes = [
     ...(['write', 'read'] as const).flatMap((kind) => {

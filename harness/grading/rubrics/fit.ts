@@ -9,8 +9,8 @@ import { directedTestNamed } from '../../directed/index.ts';
 import { nodesDefault } from '../../targets/submission/asModel.ts';
 import { manifestProblems } from '../../targets/submission/manifest.ts';
 
-/** The models whose default routes are not those of the `key-value` profile. */
-const ownRoutes: readonly string[] = ['quorum', 'crdt'];
+/** The default profile of a model that stores registers. */
+const routesOf = (model: string): string => (model === 'quorum' ? 'quorum' : 'key-value');
 
 /** The fields that must change for the manifest to describe the same program under the model `name`. */
 export function fieldsUnderModel(manifest: Manifest, name: string): Partial<Manifest> {
@@ -25,10 +25,11 @@ export function fieldsUnderModel(manifest: Manifest, name: string): Partial<Mani
   );
   // A mapping lists only what differs from its own model's routes.
   const isMapped = typeof api === 'object' && transport === 'http' && proto === undefined;
-  const losesRoutes = isMapped && name === 'quorum' && !ownRoutes.includes(manifest.model);
+  const profile = routesOf(manifest.model);
+  const losesRoutes = isMapped && profile !== routesOf(name) && ![name, manifest.model].includes('crdt');
   return {
     ...(options && { options: Object.fromEntries(accepted) }),
-    ...(losesRoutes && { api: { profile: 'key-value', ...api } }),
+    ...(losesRoutes && { api: { profile, ...api } }),
   };
 }
 

@@ -177,6 +177,7 @@ describe('ordeal init with a compose file', () => {
       (change) => conclude(draft, { ...joined, ...change }).gap,
     );
     assert.deepEqual(gaps, [undefined, 'setup', 'setup']);
+    assert.deepEqual(conclude(draft, joined).manifest.api, {});
   });
 });
 

@@ -66,6 +66,18 @@ describe('the plan of an item', () => {
       await planTest(program);
     });
 
+    it("keeps its model's routes if it has an empty mapping, and not if it has none", async () => {
+      for (const [manifest, model, api] of [
+        [{ model: 'eventual', api: {} }, 'quorum', { profile: 'key-value' }],
+        [{ model: 'quorum', api: {} }, 'raft', { profile: 'quorum' }],
+        [{ model: 'eventual' }, 'quorum', undefined],
+      ] as const) {
+        submit(manifest);
+        const plan = await planOf(rubricOf({ model }), 'one');
+        assert.deepEqual([rulesIn(plan).api, plan.withheld], [api, undefined]);
+      }
+    });
+
     it('names the test that needs more nodes than it has ports', async () => {
       submit({ model: 'raft', ports });
       const item = { id: 'one', title: 'One', points: 1, tests: ['no-majority', 'minority-of-two'] };
