@@ -143,6 +143,7 @@ export interface Cause {
     | 'overload'
     | 'machine'
     | 'build'
+    | 'adapter'
     | 'link';
   readonly name?: string;
 }

@@ -12,6 +12,7 @@ import {
 } from '../contract/grading.ts';
 import type { Problem } from '../contract/results.ts';
 import { MissingManifest } from '../targets/submission/manifestFile.ts';
+import { OwnAdapter } from '../targets/submission/trust.ts';
 import { causeOfError } from './blame/blame.ts';
 import { waitForSpace } from '../runtime/process/diskSpace.ts';
 import { isMachineError } from './machineFailure.ts';
@@ -101,6 +102,7 @@ export function planOrSettle(
       const { why, cause } = causeOfError(studentMessage(error, name, folder));
       return withheldItem(item, why, cause);
     }
+    if (error instanceof OwnAdapter) return withheldItem(item, error.message, { kind: 'adapter' });
     if (!(error instanceof UsageError)) throw error;
     const mistake =
       error instanceof MissingManifest ? error.forModel(rulesFor(submission.rubric, item).model) : error;

@@ -32,8 +32,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
   },
   import: {
     remedy: {
-      en: 'If the course allows that package, install it and grade again. Otherwise enter the grade yourself',
-      es: 'Si el curso permite ese paquete, instálalo y vuelve a calificar. Si no, pon tú la nota',
+      en: 'If the course allows that package or version, install it and grade again. Otherwise enter the grade yourself',
+      es: 'Si el curso permite ese paquete o esa versión, instálalo y vuelve a calificar. Si no, pon tú la nota',
     },
   },
   disk: {
@@ -95,6 +95,12 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
     remedy: {
       en: 'Check whose work it is. Enter the grade yourself, or remove the link and grade again',
       es: 'Comprueba de quién es el trabajo. Pon tú la nota, o quita el enlace y vuelve a calificar',
+    },
+  },
+  adapter: {
+    remedy: {
+      en: 'Read the adapter. If you trust it, make it the "client" of a copy of the rubric, and grade this submission with that',
+      es: 'Lee el adaptador. Si confías en él, ponlo como "client" en una copia de la rúbrica y califica con ella esta entrega',
     },
   },
   machine: {

@@ -8,6 +8,9 @@ import { UsageError } from '../../contract/exit.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { isFile } from './manifestFile.ts';
 
+/** The submission relies on its own adapter. That is no evidence against its program: `init` writes such adapters. */
+export class OwnAdapter extends UsageError {}
+
 /** Whether the submission's own submission.json set this field. */
 function isSelfDeclared({ manifest, manifestFile, rules = {} }: Submission, field: keyof Manifest): boolean {
   return Boolean(manifest[field]) && manifestFile === undefined && rules[field] === undefined;
@@ -26,7 +29,7 @@ export function requireSandboxable(submission: Submission): void {
  */
 export function requireGradable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
-    throw new UsageError(
+    throw new OwnAdapter(
       `grading does not load an adapter supplied by the submission (${submission.manifest.client}), because that code would run inside the grader. Only the rubric can supply "client"`,
     );
   if (isSelfDeclared(submission, 'sharedFolder'))

@@ -38,6 +38,16 @@ describe('a dry run', () => {
     assert.ok(isWithheld);
   });
 
+  it('withholds a program that brings its own adapter, as a grading does', async () => {
+    const own = manifest({ run: ['node', 'node.mjs'], client: 'own.mjs' });
+    writeFiles(at('ana'), { 'submission.json': own, 'node.mjs': '', 'own.mjs': 'throw 1' });
+    const options = { submissions: [at('ana')], rubric: 'quorum', out: at('out'), unsafeNoSandbox: true };
+    assert.equal((await dryRun(options)).submissions[0]?.problems[0]?.isWithheld, true);
+    const { items } = (await grade(options)).submissions[0]!;
+    const results = new Set(items.map(({ status, cause }) => `${status} ${cause?.kind}`));
+    assert.deepEqual([...results], ['withheld adapter']);
+  });
+
   it('shows owners, the scale, missing packages and the time, and neither runs nor leaves anything', async () => {
     const trace = `import fs from 'node:fs';\nfs.writeFileSync(${JSON.stringify(at('ran'))}, '');\n`;
     const run = ['node', 'node.mjs', '{port}'];
