@@ -56,6 +56,13 @@ const campaignAtOnce = (key: string, cuts: readonly Step[]): readonly Step[] => 
   ...writeAtBoth(key, 2, 3),
 ];
 
+/** Under pre-vote, a node that knows a leader supports no candidate. A restart makes the paused voters forget theirs. */
+const restartPausedVoters: readonly Step[] = [
+  { start: 'kill', nodes: voters },
+  ...voters.map(resume),
+  { stop: 'kill' },
+];
+
 const restartVoters: readonly Step[] = [{ start: 'kill', nodes: voters }, { stop: 'kill' }];
 
 /**
@@ -65,9 +72,7 @@ const restartVoters: readonly Step[] = [{ start: 'kill', nodes: voters }, { stop
 const askAgainAfterRestart = (key: string, count: number): readonly Step[] => [
   ...settle(key),
   ...expireTimers,
-  { start: 'kill', nodes: voters },
-  ...voters.map(resume),
-  { stop: 'kill' },
+  ...restartPausedVoters,
   ...connect(...voters, 2),
   { hold: { node: 2, after: { direction: 'received', count } } },
   resume(2),
@@ -159,6 +164,18 @@ export const raftVoteTests: readonly DirectedTest[] = [
     invariants: ['election-safety', 'one-vote-per-term'],
     // A pre-vote, or a second voter, takes one more message.
     steps: [...depose(), ...askAgainAfterRestart('a', 1), ...askAgainAfterRestart('b', 2), heal, read('x')],
+  },
+  {
+    ...raftTest,
+    name: 'two-candidates-no-leader',
+    mistake: 'votes for two candidates in one term while it knows no leader',
+    invariants: ['election-safety', 'one-vote-per-term'],
+    steps: [
+      ...depose(),
+      ...campaignAtOnce('a', [...restartPausedVoters, ...separate(2, 3)]),
+      heal,
+      read('x'),
+    ],
   },
   {
     ...raftTest,

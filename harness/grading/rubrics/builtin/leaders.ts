@@ -97,6 +97,7 @@ const raftTests: Readonly<Record<string, readonly string[]>> = {
     'replaced-but-acknowledged',
     'two-candidates',
     'vote-forgotten',
+    'two-candidates-no-leader',
     'late-votes',
   ],
   durable: ['replaced-entries-return'],
