@@ -52,6 +52,7 @@ export const mistakesEs: ReadonlyMap<string, string> = new Map(
     'replaced-entries-return':
       'no guarda en disco el truncamiento de su log, de modo que las entradas descartadas vuelven tras un reinicio',
     'two-candidates': 'vota por dos candidatos en un mismo término',
+    'late-votes-no-leader': 'cuenta votos de un término anterior después de un nuevo prevoto',
     'two-candidates-no-leader':
       'vota por dos candidatos en un mismo término mientras no conoce a ningún líder',
     'vote-forgotten': 'no guarda su voto en disco, y vuelve a votar en el mismo término tras un reinicio',

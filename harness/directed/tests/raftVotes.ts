@@ -66,14 +66,31 @@ const restartPausedVoters: readonly Step[] = [
 const restartVoters: readonly Step[] = [{ start: 'kill', nodes: voters }, { stop: 'kill' }];
 
 /**
+ * Under pre-vote, the voters' support reaches the node while it is paused again. When it resumes, it campaigns in the next term
+ * without having heard what happened meanwhile.
+ */
+const supportInPause = (node: number): readonly Step[] => [
+  { start: 'partition', from: voters, to: [node], mode: 'hold', as: 'support' },
+  ...connect(node),
+  resume(node),
+  { wait: 30 },
+  { start: 'pause', nodes: [node], as: `${node}` },
+  rejoin('support'),
+  { wait: 30 },
+  { start: 'partition', nodes: [node], mode: 'drop', as: `${node}` },
+];
+
+/**
  * Node 2 is cut off after `count` messages. If the last was the deciding vote, it leads but has sent no entry, and node 3's log
  * is still up to date when it asks the restarted voters in the same term.
  */
-const askAgainAfterRestart = (key: string, count: number): readonly Step[] => [
+const askAgainAfterRestart = (key: string, count: number, before: readonly Step[] = []): readonly Step[] => [
   ...settle(key),
   ...expireTimers,
   ...restartPausedVoters,
-  ...connect(...voters, 2),
+  ...connect(...voters),
+  ...before,
+  ...connect(2),
   { hold: { node: 2, after: { direction: 'received', count } } },
   resume(2),
   vote,
@@ -135,6 +152,43 @@ const deliverVotesInPause = (key: string): readonly Step[] => [
   ...writeAtBoth(key, 1, 2),
 ];
 
+/**
+ * Under pre-vote, a candidate enters another term only with new support. Node 2, a candidate itself, gives node 3 that but
+ * no vote. Node 1's vote arrives after those two responses, and the others then elect a leader in the same term.
+ */
+const deliverVotesAfterPreVote = (key: string): readonly Step[] => [
+  ...settle(key),
+  ...expireTimers,
+  ...restartPausedVoters,
+  ...connect(...voters),
+  ...supportInPause(2),
+  ...supportInPause(3),
+  { wait: 'timeout' },
+  resume(2),
+  { wait: 30 },
+  { start: 'partition', from: voters, to: [3], mode: 'hold', as: 'votes' },
+  { start: 'partition', from: [2], to: voters, mode: 'drop', as: 'rival' },
+  ...connect(2, 3),
+  { hold: { node: 3, after: { direction: 'received', count: 2 } } },
+  resume(3),
+  vote,
+  { start: 'partition', from: [3], to: 'all', mode: 'drop', as: 'requests' },
+  { hold: null },
+  rejoin('votes'),
+  { wait: 30 },
+  isolate([3], '3'),
+  rejoin('requests'),
+  rejoin('rival'),
+  { stop: 'pause' },
+  ...connect(5),
+  write(key, 4, 'any'),
+  { renumber: 'leader' },
+  ...separate(1, 3),
+  ...connect(3),
+  ...writeAtBoth(key, 1, 3),
+  heal,
+];
+
 /** The leader keeps the voters' timers from expiring, so the node that cannot reach it is the only candidate. */
 const campaignBehindLeader = (node: number, as: string): readonly Step[] => [
   ...separate(1, node),
@@ -163,7 +217,14 @@ export const raftVoteTests: readonly DirectedTest[] = [
     mistake: 'does not persist its vote, and votes again in the same term after a restart',
     invariants: ['election-safety', 'one-vote-per-term'],
     // A pre-vote, or a second voter, takes one more message.
-    steps: [...depose(), ...askAgainAfterRestart('a', 1), ...askAgainAfterRestart('b', 2), heal, read('x')],
+    steps: [
+      ...depose(),
+      ...askAgainAfterRestart('a', 1),
+      ...askAgainAfterRestart('b', 2),
+      ...askAgainAfterRestart('c', 2, supportInPause(3)),
+      heal,
+      read('x'),
+    ],
   },
   {
     ...raftTest,
@@ -183,6 +244,14 @@ export const raftVoteTests: readonly DirectedTest[] = [
     mistake: 'counts votes from an earlier term',
     invariants: ['election-safety', 'leader-completeness'],
     steps: [...depose(), ...deliverVotesInPause('a'), ...deliverVotesLate('b'), read('x')],
+  },
+  {
+    ...raftTest,
+    name: 'late-votes-no-leader',
+    mistake: 'counts votes from an earlier term after a new pre-vote',
+    invariants: ['election-safety', 'leader-completeness'],
+    // Twice, because the order in which the candidate's threads run is left to chance.
+    steps: [...depose(), ...deliverVotesAfterPreVote('a'), ...deliverVotesAfterPreVote('b'), read('x')],
   },
   {
     ...raftTest,

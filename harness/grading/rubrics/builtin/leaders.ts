@@ -99,6 +99,7 @@ const raftTests: Readonly<Record<string, readonly string[]>> = {
     'vote-forgotten',
     'two-candidates-no-leader',
     'late-votes',
+    'late-votes-no-leader',
   ],
   durable: ['replaced-entries-return'],
 };
