@@ -26,6 +26,7 @@ import { EnvironmentPanel } from './panels/environment.tsx';
 import type { FactProps } from './panels/fact.tsx';
 import { Guide } from './panels/guide.tsx';
 import { Logs } from './panels/logs.tsx';
+import { Rounds } from './panels/rounds.tsx';
 import { Overview } from './panels/overview.tsx';
 import { headline, runFacts, VerdictHeader } from './panels/verdict.tsx';
 import { Violations } from './panels/violations.tsx';
@@ -103,6 +104,7 @@ export function renderPage(
       <Navigation valid={results.valid} headline={headline({ view, explanation })} sections={sections} />
       <main>
         <VerdictHeader view={view} explanation={explanation} facts={facts} isRun={isRun} />
+        <Rounds view={view} />
         {story}
         <Violations view={view} anomalies={anomalies} faults={faults} />
         {sections.nodes && <Nodes view={view} faults={faults} />}

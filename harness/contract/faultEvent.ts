@@ -80,7 +80,8 @@ export function decodeFaultEvent({ index, timeNs, f, value }: Op): FaultEvent {
   const fields = fieldsOf(value);
   const details = entryDetails(f, fields) ?? namedDetails(f, fields);
   const notStarted = 'notStarted' in fields ? stringsIn(fields['notStarted']) : undefined;
-  return { ...details, index, timeNs, problems: stringsIn(fields['problems']), notStarted };
+  // Spreading objects of so many shapes is several times slower.
+  return Object.assign(details, { index, timeNs, problems: stringsIn(fields['problems']), notStarted });
 }
 
 /** Decodes `start-FAULT`, `stop-FAULT` and `unavailable-FAULT`. */

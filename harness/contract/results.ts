@@ -85,9 +85,12 @@ export interface Problem {
   readonly suggestion?: JsonObject;
 }
 
-/** A broken invariant, or a crash in a simulated run. The history need not show it. */
+/** The kind of failure of a connected group that makes no progress. */
+export const stallKind = 'stall';
+
+/** A broken invariant, or a crash or stall in a simulated run. The history need not show it. */
 export interface InternalFailure {
-  /** `crash`, or the name of the invariant. */
+  /** `crash`, `stall`, or the name of the invariant. */
   readonly kind: string;
   readonly node: string;
   readonly timeNs: number;

@@ -8,7 +8,9 @@ import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
 import type { Trap, TrapReport } from './trap.ts';
+import type { InternalFailure } from './results.ts';
 import type { SampledStates } from './state.ts';
+import type { Watcher } from './watcher.ts';
 
 /** How a link treats messages from one node to another. The default delivers everything immediately. */
 export interface LinkRule {
@@ -222,6 +224,10 @@ export interface Run {
   readonly isProbing?: boolean;
   /** Set if it takes samples of the nodes' state. */
   readonly states?: SampledStates | undefined;
+  /** Set if it looks for stalls, which only a simulated run does. */
+  readonly watcher?: Watcher | undefined;
+  /** Set if it ended because the system made no progress. */
+  readonly stall?: InternalFailure | undefined;
 }
 
 /** A request that is repeated until some node accepts it (harness/run/firstWrite.ts). */

@@ -2,6 +2,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
 import type { Claim } from './claim.ts';
+import type { Redundancy } from './redundancy.ts';
 import type { DeclaredFault } from './schedule.ts';
 import type { RaftState } from './trace.ts';
 import type { WireRequest } from './wire.ts';
@@ -125,6 +126,11 @@ export interface System {
   /** Resolves options that depend on the cluster size. Throws `OptionsError` if they are invalid for that size. */
   sized?(options: OptionValues, nodes: number): OptionValues;
   claim(options: OptionValues): Claim;
+  /**
+   * The nodes that operations need, for each set of nodes on which keys are placed. Empty if success also depends on
+   * timing, or on which node happens to lead.
+   */
+  redundancy?(options: OptionValues, nodes: readonly NodeId[]): readonly Redundancy[];
   /** Set by the registry, because models do not depend on each other. */
   readonly front?: Front;
   /** Requests that change the membership of a running cluster. Absent if unsupported. */

@@ -17,7 +17,7 @@ import { surveyLeader, type Probe } from './leaderSurvey.ts';
 import { Patience } from './patience.ts';
 import { Script, type ScriptOptions } from './script.ts';
 import { aimOf, Situation, type Aim, type AttemptEnd } from './situation.ts';
-import { waitUntil, type Waits } from './waits.ts';
+import { waitUntil, type Waits } from '../run/waits.ts';
 
 export interface AttemptsOptions extends Pick<
   ScriptOptions,

@@ -12,7 +12,7 @@ import {
 import type { BreakpointReport } from '../contract/runtime.ts';
 import type { DirectedRun, Next } from '../run/director.ts';
 import type { RetryingOperation } from './retryingOperation.ts';
-import { waitUntil, type Waits } from './waits.ts';
+import { waitUntil, type Waits } from '../run/waits.ts';
 
 export interface InterruptionOptions {
   readonly run: DirectedRun;

@@ -6,7 +6,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { FirstWrite, WireOutcome } from '../contract/runtime.ts';
 import type { DirectedRun } from '../run/director.ts';
-import { waitUntil, type Waits } from './waits.ts';
+import { waitUntil, type Waits } from '../run/waits.ts';
 
 export type Probe = Pick<FirstWrite, 'request' | 'timeoutMs' | 'pauseMs' | 'isAccepted'>;
 

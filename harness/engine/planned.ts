@@ -1,6 +1,7 @@
 /** Builds the run of a plan, in the same way for every command and both runtimes. */
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
+import { roundsRun } from '../directed/rounds/roundsRun.ts';
 import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { settlingFor } from '../run/sessions.ts';
@@ -20,7 +21,7 @@ export function deadlineMsOf({ target, model, config, workload }: Plan): number 
 
 /** `clients` overrides how the target's clients behave. */
 export function runnerOf(
-  { target, config, model, workload, profile, hasLiteralFaults = false }: Plan,
+  { target, config, model, workload, profile, hasLiteralFaults = false, stalls, script }: Plan,
   clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead'> = {},
 ): Runner {
   const { state } = target;
@@ -31,9 +32,11 @@ export function runnerOf(
     profile,
     state,
     hasLiteralFaults,
+    stalls,
     ...target.runnerOptions?.(config),
     ...clients,
   };
+  if (script !== undefined) return roundsRun(script, options);
   const test = directedTestNamed(config.test ?? '');
   return test === undefined ? new Runner(options) : directedRun(test, options);
 }

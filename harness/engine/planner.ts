@@ -13,12 +13,14 @@ import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { describeTarget } from '../contract/target.ts';
+import type { RoundsScript } from '../directed/rounds/roundsDirector.ts';
 import { briefFaults, splitFaults } from '../faults/briefFaults.ts';
 import { losesPower } from '../faults/disk.ts';
 import { generateSchedule, withoutLeader, type ScheduleOptions } from '../faults/schedule.ts';
 import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
+import type { StallSearch } from '../run/runnerOptions.ts';
 import { optionsForWorkload, sizedFor } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
@@ -32,6 +34,9 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly target: SystemUnderTest<Model>;
   /** See `RunnerOptions`. */
   readonly hasLiteralFaults?: boolean;
+  readonly stalls?: StallSearch | undefined;
+  /** Set if rounds drive the run, instead of the schedule. */
+  readonly script?: RoundsScript;
 }
 
 /** The user's settings, and those that only Ordeal supplies. */

@@ -3,13 +3,14 @@
  *
  * 1. A program that could not be tested is unknown, whatever its history shows.
  * 2. A failure inside the cluster is a violation. It is named first, since it is nearer to the mistake than its effects.
+ *    Only a stall yields to a violation in the history.
  * 3. A violation in the history stands, even if the run was cut short.
  * 4. A pass needs every deciding checker to hold, and no gap in the evidence (evidence/).
  */
 import { outcomesOf } from '../checkers/stats.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Recorded } from '../contract/recorded.ts';
-import type { Problem, Results } from '../contract/results.ts';
+import { stallKind, type Problem, type Results } from '../contract/results.ts';
 import type { System } from '../contract/system.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { History } from '../history/columns/history.ts';
@@ -34,7 +35,11 @@ export type JudgeEffort = Pick<CheckRunInput, 'budget' | 'isBrief'>;
 export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Results {
   const { problem, failure, linkCounts, interrupted = false } = recorded;
   if (problem !== undefined) return untested(plan, recorded, problem, effort);
-  const results = withFailure(withSamples(checkHistory(plan, recorded, effort), recorded), failure);
+  const checked = withSamples(checkHistory(plan, recorded, effort), recorded);
+  const results =
+    failure?.kind === stallKind && checked.valid === false
+      ? { ...checked, warnings: [...checked.warnings, `the system also stalled: ${failure.explanation}`] }
+      : withFailure(checked, failure);
   if (linkCounts === undefined) return results;
   return plan.target?.extendResults?.(results, { config: plan.config, interrupted }) ?? results;
 }

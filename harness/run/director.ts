@@ -8,6 +8,7 @@ import type { BreakpointReport, FirstWrite } from '../contract/runtime.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { LeaderWatch } from './leader/leaderWatch.ts';
+import type { ProgressCheck } from './progress/progressCheck.ts';
 import type { RuntimePort } from './runtimePort.ts';
 
 /** When to dispatch again if nothing happens earlier, or `done` if there is no more work. */
@@ -17,10 +18,10 @@ export interface Director {
   /** Performs all work that is currently possible. */
   dispatch(nowNs: number): Next;
   /** Receives each history event as it is recorded. */
-  handle(op: Op): void;
+  handle?(op: Op): void;
   /** Returns what to record for an operation that has completed. It may only say less than `completion` does. */
-  amend(invocation: Op, completion: Completion, nowNs: number): Completion;
-  onBreakpoint(report: BreakpointReport): void;
+  amend?(invocation: Op, completion: Completion, nowNs: number): Completion;
+  onBreakpoint?(report: BreakpointReport): void;
   /** Called before healing, also if the time limit or an interrupt came before it was done. */
   onEnd?(isInterrupted: boolean): void;
   /** Describes what it could not cover. */
@@ -34,6 +35,7 @@ export interface DirectedRun {
   readonly port: RuntimePort;
   readonly clients: ClientPool;
   readonly faults: DirectedFaults;
+  readonly progress: ProgressCheck;
   /** Requests outside the history. */
   readonly requests: BackgroundRequests;
   /** The nodes, without the proxies in front of them. */
@@ -52,6 +54,8 @@ export interface DirectedFaults {
   readonly isBusy: boolean;
   /** Until when it is worth waiting for the nodes that are restarting; in the past if there is none. */
   readonly restartsDueNs: number;
+  /** The nodes that failed to start. */
+  readonly down: readonly NodeId[];
   readonly leaderWatch: LeaderWatch;
   /** Starts a fault now. It lasts until `stop`. */
   inject(fault: string, params: ScheduleEntry['params']): void;

@@ -52,8 +52,16 @@ export function firstWriteOf(options: FirstWriteOptions): FirstWrite | undefined
   };
 }
 
+/** Like the first write, but one that can be repeated at will. */
+export function separateWriteOf(
+  options: Pick<FirstWriteOptions, 'workload' | 'profile'>,
+): Action | undefined {
+  const action = probeOf(options);
+  return action?.kind === 'acquire' ? undefined : action;
+}
+
 /** Undefined if the workload has no write that a separate key would keep apart from its data. */
-function probeOf({ workload, profile }: FirstWriteOptions): Action | undefined {
+function probeOf({ workload, profile }: Pick<FirstWriteOptions, 'workload' | 'profile'>): Action | undefined {
   const service = serviceOf(profile);
   const needed = workload.needs.find((kinds) => kinds.every((kind) => service.supports(kind))) ?? [];
   const writes: readonly Action[] = [

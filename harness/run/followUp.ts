@@ -9,7 +9,8 @@ import type { Roster } from '../contract/roster.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { Next } from './director.ts';
-import type { RunTimings } from './runnerOptions.ts';
+import type { ProgressCheck } from './progress/progressCheck.ts';
+import type { RunTimings, StallSearch } from './runnerOptions.ts';
 import type { RuntimePort } from './runtimePort.ts';
 
 /** A run whose faults are healed and whose final reads are over. */
@@ -17,6 +18,8 @@ export interface FinishedRun {
   readonly port: RuntimePort;
   readonly clients: ClientPool;
   readonly requests: BackgroundRequests;
+  readonly progress: ProgressCheck;
+  readonly stalls: StallSearch | undefined;
   readonly workload: Workload;
   readonly profile: ApiProfile;
   readonly roster: Roster;

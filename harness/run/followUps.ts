@@ -7,13 +7,14 @@ import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { Next } from './director.ts';
 import type { FinishedRun, FollowUp, Step } from './followUp.ts';
 import { lateWrites } from './lateWrites.ts';
+import { finalDemand } from './progress/finalDemand.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
 import { replicaReads } from './replicaReads.ts';
 import { surveyMs } from './replicaSurvey.ts';
 import { recoveryWriteMs, type RunTimings } from './runnerOptions.ts';
 
-/** The write comes last, because it could repair what the reads should show. */
-const followUps: readonly FollowUp[] = [lateWrites, replicaReads, recoveryWrite];
+/** The writes come last, because they could repair what the reads should show. */
+const followUps: readonly FollowUp[] = [lateWrites, replicaReads, recoveryWrite, finalDemand];
 
 /** The longest that all of them can take. `behindProxy` is the timing of replicas that may be read directly. */
 export function followUpsMs(timings: RunTimings, behindProxy: ConvergenceTiming | undefined): number {

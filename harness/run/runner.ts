@@ -32,6 +32,7 @@ import type { Director, Next } from './director.ts';
 import { firstWriteOf } from './firstWrite.ts';
 import { FollowUps, followUpsMs } from './followUps.ts';
 import { Overtime } from './overtime.ts';
+import { ProgressCheck } from './progress/progressCheck.ts';
 import { probeOf, Recovery } from './recovery.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { checksFinalState, sessionsFor, settlingFor } from './sessions.ts';
@@ -43,6 +44,8 @@ export class Runner implements Run {
   readonly firstWrite: FirstWrite | undefined;
   readonly followUpsMs: number;
   readonly states: StateWatch | undefined;
+  readonly watcher: Run['watcher'];
+  private readonly progress: ProgressCheck;
   private readonly statePolls: StatePolls | undefined;
   private readonly options: RunnerOptions;
   private readonly config: RunConfig;
@@ -86,7 +89,10 @@ export class Runner implements Run {
       hidesReplicas && this.settling !== undefined ? proxiesEvent(fronts, leaderless) : undefined;
     this.requests = requests;
     this.firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
-    this.followUpsMs = followUpsMs(this.timings, isProxied ? this.settling : undefined);
+    this.progress = new ProgressCheck({ ...options, port, requests, profile, timings: this.timings });
+    this.watcher = options.stalls && this.progress.watch;
+    const demandMs = options.stalls?.atEnd === undefined ? 0 : 2 * this.progress.limitMs;
+    this.followUpsMs = followUpsMs(this.timings, isProxied ? this.settling : undefined) + demandMs;
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
     this.clients = new ClientPool({
       config,
@@ -102,7 +108,7 @@ export class Runner implements Run {
       operationTimeoutMs,
       prng: createPrng(config.seed).fork('run'),
       record: (op) => this.recordOperation(op),
-      amend: (call, completion, nowNs) => this.director?.amend(call, completion, nowNs) ?? completion,
+      amend: (call, completion, nowNs) => this.director?.amend?.(call, completion, nowNs) ?? completion,
       onWrite: (node, isAccepted) => this.faults.leaderWatch.onWrite(node, isAccepted),
       send,
       setTimer: (thread, atNs) => port.timers.set(thread, atNs),
@@ -142,9 +148,10 @@ export class Runner implements Run {
   }
 
   private createDirector(fronts: readonly NodeId[], entrances: readonly NodeId[]): Director | undefined {
-    const { port, clients, faults, requests, settling, firstWrite } = this;
+    const { port, clients, faults, requests, settling, firstWrite, progress } = this;
     const members = faults.nodes.filter((node) => !fronts.includes(node));
-    return this.options.lead?.({ port, clients, faults, requests, members, entrances, settling, firstWrite });
+    const run = { port, clients, faults, requests, members, entrances, settling, firstWrite, progress };
+    return this.options.lead?.(run);
   }
 
   private recordOperation(op: Op): void {
@@ -152,7 +159,7 @@ export class Runner implements Run {
     this.history.push(op);
     this.states?.onOperation(op, this.port.nowNs);
     if (this.director === undefined) this.faults.observe(op);
-    else this.director.handle(op);
+    else this.director.handle?.(op);
   }
 
   private watchStates(fronts: readonly NodeId[]): StateWatch | undefined {
@@ -162,6 +169,7 @@ export class Runner implements Run {
       source,
       nodes: () => entrances ?? this.faults.nodes.filter((node) => !fronts.includes(node)),
       onRaft: (node, raft) => this.faults.leaderWatch.onSample(node, raft),
+      onView: (node, view) => this.progress.watch.onView(node, view),
     });
   }
 
@@ -184,6 +192,10 @@ export class Runner implements Run {
   /** Whether the first pass of the final reads is over. */
   get isFollowingUp(): boolean {
     return this.followUps !== undefined;
+  }
+
+  get stall(): Run['stall'] {
+    return this.progress.stall;
   }
 
   get isProbing(): boolean {
@@ -236,7 +248,7 @@ export class Runner implements Run {
         return this.faults.onTrap(report);
       case 'breakpoint-set':
       case 'message':
-        return this.director?.onBreakpoint(report);
+        return this.director?.onBreakpoint?.(report);
       case 'interrupt':
         this.interrupted = true;
         this.faults.onInterrupt();
@@ -302,7 +314,7 @@ export class Runner implements Run {
       case 'warm-up':
       case 'faults':
         return this.scheduleNext((this.director ?? this.clients).dispatch(this.port.nowNs), () =>
-          this.heal(),
+          this.stall === undefined ? this.heal() : this.finish(),
         );
       case 'final-reads':
         if (this.followUps !== undefined)
@@ -366,6 +378,8 @@ export class Runner implements Run {
     port.timers.set('phase', null);
     this.followUps = new FollowUps({
       ...{ port, clients, requests, workload, profile, roster, settling, timings, history, hasFinalReads },
+      progress: this.progress,
+      stalls: this.options.stalls,
       levels:
         config.guarantee === null ? (model.claim?.(config.options).guarantees ?? []) : [config.guarantee],
       writeOrder: model.claim?.(config.options).writeOrder,

@@ -23,7 +23,7 @@ export interface RunnerOptions {
     readonly rolesAt?: NonNullable<System['rolesAt']>;
     /** How to change its membership, if that is supported. */
     readonly membership?: MembershipRequests;
-  };
+  } & Pick<System, 'redundancy' | 'failoverTimeoutMs'>;
   /** The node that the program is told to make its first leader. */
   readonly leader?: NodeId;
   /** For scenarios without `observesNodes`, whose failures depend on it: faults guess the leader, and wait for restarts. */
@@ -41,6 +41,16 @@ export interface RunnerOptions {
   readonly sampling?: 'polled' | 'reported';
   /** Drives the run until healing, in place of the workload's generator and the schedule. */
   readonly lead?: (run: DirectedRun) => Director;
+  /** Set only in virtual time. */
+  readonly stalls?: StallSearch | undefined;
+}
+
+/** How a run looks for stalls (progress/progressCheck.ts). */
+export interface StallSearch {
+  /** When the healed cluster has to accept a write after the final reads. By default, only a director demands progress. */
+  readonly atEnd?: 'if-stuck' | 'always';
+  /** Gives up early. Shrinking uses that for its attempts, and confirms its result without it. */
+  readonly isHurried?: boolean;
 }
 
 export interface RunTimings {

@@ -7,7 +7,6 @@ import type { Prng } from '../../harness/base/prng.ts';
 import type { Front, OptionValues, System } from '../../harness/contract/system.ts';
 import type { Display } from './display.ts';
 import type { Protocol, ProtocolCore } from './protocol.ts';
-import type { Redundancy } from '../../harness/contract/redundancy.ts';
 import type { Json } from '../../harness/base/json.ts';
 import type { WireResponse, WireRequest } from '../../harness/contract/wire.ts';
 
@@ -96,11 +95,6 @@ export interface NodeModel<P extends Protocol = Protocol> extends System {
    * (harness/contract/latency.ts).
    */
   stores?(message: P['message']): boolean;
-  /**
-   * The nodes that operations need, for each set of nodes on which keys are placed. Empty if success also depends on
-   * timing, or on which node happens to lead.
-   */
-  redundancy?(options: OptionValues, nodes: readonly NodeId[]): readonly Redundancy[];
   toWireResponse(response: P['response']): WireResponse;
   /** The leader according to this status, or null for leaderless models. Served as `GET /leader`. */
   leader(status: P['status']): { readonly leader: NodeId | null; readonly term: number } | null;

@@ -1,8 +1,9 @@
 /**
  * Shows why the program could not be tested: the requests that it did not handle, or its output if it failed to
- * start.
+ * start. For a stall, it shows the nodes' states and the messages that kept repeating.
  */
 import type { JSX } from 'preact';
+import { stallKind } from '../../harness/contract/results.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
 
@@ -10,7 +11,9 @@ const lineLengthMax = 1000;
 
 /** The first line is already in the header. */
 export function ProblemText({ view: { results } }: { readonly view: HistoryView }): JSX.Element | null {
-  const [, ...lines] = results.problem?.explanation.split('\n') ?? [];
+  const { problem, internalFailure: failure } = results;
+  const stall = failure?.kind === stallKind ? failure : undefined;
+  const [, ...lines] = (problem ?? stall)?.explanation.split('\n') ?? [];
   return lines.length === 0 ? null : (
     <figure class="printed problem">
       <pre>{lines.map((line) => visible(line, lineLengthMax)).join('\n')}</pre>

@@ -1,7 +1,7 @@
 /** The header of the report: the verdict, what was tested, and how to reproduce the run. */
 import type { JSX } from 'preact';
 import type { Explanation } from '../../harness/contract/explanation.ts';
-import type { Results } from '../../harness/contract/results.ts';
+import { stallKind, type Results } from '../../harness/contract/results.ts';
 import { describeTarget } from '../../harness/contract/target.ts';
 import type { Validity } from '../../harness/contract/verdict.ts';
 import { applicableClaim } from '../data/claim.ts';
@@ -172,6 +172,7 @@ export function headline({ view: { results }, explanation }: VerdictProps): stri
   const { ok, fail, info } = results.operations;
   if (explanation) return visible(explanation.headline);
   const failure = results.internalFailure;
+  if (failure?.kind === stallKind) return 'The system stalled';
   if (failure)
     return visible(
       failure.kind === 'crash' ? `${failure.node} crashed` : `Invariant violated: ${failure.kind}`,
@@ -187,6 +188,8 @@ export function headline({ view: { results }, explanation }: VerdictProps): stri
 function leadOf({ results, bands }: HistoryView, isRun: boolean): string {
   // This reason starts with the program's name, which must not be capitalised.
   if (results.problem !== undefined) return `${visible(results.reasons[0] ?? '', 300)}.`;
+  if (results.internalFailure?.kind === stallKind)
+    return `${visible(results.internalFailure.explanation.split('\n', 1)[0]!, 600)}.`;
   if (results.internalFailure)
     return visible(results.internalFailure.explanation.replaceAll(/\n\s*/g, ' '), 600);
   const [gap] = results.valid === 'unknown' ? (results.gaps ?? []) : [];

@@ -1,9 +1,8 @@
 /** Turns options into a campaign, and a failed trial into the command that reproduces it. */
 import type { System } from '../../contract/system.ts';
 import { flagArgs } from '../../text/flags.ts';
-import { simProfiles, type SimProfile } from './trials/profiles.ts';
+import { rotationOf } from './rotation.ts';
 import type { Campaign } from './trials/trialPlan.ts';
-import { choose } from '../../text/choice.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { withoutFile } from '../../latency/file.ts';
 import { planRun } from '../plan.ts';
@@ -127,16 +126,7 @@ export function campaignFor<Model extends System>(
     ...(schedule !== undefined && { entries: config.schedule }),
   };
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
-  if (flags.profile !== undefined)
-    return { target, settings, ...bursts, profiles: [choose('profile', simProfiles, flags.profile)] };
-  // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
-  const isIdle = ({ name }: SimProfile): boolean =>
-    name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
-  const profiles = simProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
-  // Invariants show at once what a misplaced message has done, and a slow program gets few seeds.
-  const isRevealing = ({ name }: SimProfile): boolean =>
-    name === 'messages' && flags.isSlow === true && target.state?.raft !== undefined;
-  return { target, settings, ...bursts, profiles: [...profiles, ...profiles.filter(isRevealing)] };
+  return { target, settings, ...bursts, profiles: rotationOf({ target, model, config }, flags) };
 }
 
 /** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */

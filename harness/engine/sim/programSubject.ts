@@ -11,6 +11,7 @@ import { Watchdog } from '../../runtime/guest/watchdog.ts';
 import { quietPersonality } from '../../runtime/sim/personality.ts';
 import type { RunSetup, Simulated } from '../../runtime/sim/simulation.ts';
 import { planTrial, type TrialPlan } from './trials/trialPlan.ts';
+import { timedProfiles } from './trials/profiles.ts';
 import { runSetupOf } from './trials/trial.ts';
 import { runnerOf } from '../planned.ts';
 import type { CampaignOptions } from './campaign.ts';
@@ -62,7 +63,8 @@ async function requireWorking(
   campaign: SimSubject['campaign'],
   simulate: (plan: TrialPlan, setup: RunSetup) => Promise<Simulated>,
 ): Promise<void> {
-  const { target, profiles } = campaign;
+  const { target } = campaign;
+  const profiles = [...campaign.profiles, ...timedProfiles].filter((one) => timedProfiles.includes(one));
   const settings = { ...campaign.settings, ...firstRun };
   const plan = { ...planTrial({ target, profiles, settings }, 0), personality: quietPersonality };
   const setup = runSetupOf(plan);

@@ -3,11 +3,12 @@ import type { System } from '../../contract/system.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError, stackOf, UsageError } from '../../contract/exit.ts';
+import { stallKind } from '../../contract/results.ts';
 import type { SimTrace } from '../../contract/trace.ts';
 import { sessionsFor } from '../../run/sessions.ts';
 import type { Constraints } from './trials/reductions.ts';
 import { planScenario, recordSeed, type Scenario } from './trials/scenario.ts';
-import { shrink, type Attempt } from './trials/shrink.ts';
+import { shrink, shrinkHurried, type Attempt } from './trials/shrink.ts';
 import type { Simulated } from '../../runtime/sim/simulation.ts';
 import { Trace } from '../../runtime/sim/trace.ts';
 import { planTrial, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
@@ -46,8 +47,10 @@ export interface RecordedRun extends Recorded, SimTrace {
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
-function costOf({ campaign, options }: SimSubject, { steps }: Simulated): number {
+function costOf({ campaign, options }: SimSubject, { steps }: Simulated, { rounds }: Scenario): number {
   if (campaign.target.isSimulatable) return steps;
+  // Rounds spend most of their steps on timers, which cost far less than requests.
+  if (rounds !== undefined) return options.isSlow === true ? 2000 + 3 * steps : 3 * steps;
   return options.isSlow === true ? 6000 + 30 * steps : 10 * steps;
 }
 
@@ -130,18 +133,25 @@ export async function shrinkSeed<Model extends System>(
   const { plan, scenarioOf } = recordSeed(campaign, seed);
   const original = await subject.simulate(plan);
   const wanted = signatureOf(trialOf(plan, original));
-  const attempt = async (scenario: Scenario): Promise<Attempt> => {
-    const candidate = planScenario(campaign, scenario);
+  const attempt = async (scenario: Scenario, isHurried = false): Promise<Attempt> => {
+    const planned = planScenario(campaign, scenario);
+    const candidate = { ...planned, stalls: planned.stalls && { ...planned.stalls, isHurried } };
     const simulated = await subject.simulate(candidate);
+    const { history, failure } = simulated;
     const hasFailed = signatureOf(trialOf(candidate, simulated)) === wanted;
-    return { hasFailed, history: simulated.history, steps: costOf(subject, simulated) };
+    return { hasFailed, history, failedNs: failure?.timeNs, steps: costOf(subject, simulated, scenario) };
   };
-  const scripted = scenarioOf(original.history);
+  const isStall = wanted === stallKind;
+  const scripted = {
+    ...scenarioOf(original.history),
+    ...(isStall && !plan.script && { demandsProgress: true }),
+  };
   if (campaign.test !== undefined) return scripted;
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
-  const reproduces = (await attempt(scripted)).hasFailed;
+  const reproduces = scripted.operations === null || (await attempt(scripted)).hasFailed;
   const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
-  return shrink({ scenario, history: original.history }, constraintsOf(campaign, plan), attempt, budget);
+  const failing = { scenario, history: original.history, failedNs: original.failure?.timeNs };
+  return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);
 }
 
 /** Two crashes are the same kind of failure only if their messages match, apart from numbers. */

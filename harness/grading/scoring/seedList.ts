@@ -3,6 +3,7 @@
  * of many, so a few without a verdict are set aside, and the others must pass as a campaign of their own.
  */
 import { textIn } from '../../contract/grading.ts';
+import { stallKind } from '../../contract/results.ts';
 import { Tally } from '../../engine/sim/trials/tally.ts';
 import type { SimFinding } from '../simulation/tasks.ts';
 
@@ -20,7 +21,9 @@ const cutShortMax = 3;
 
 /** The verdict, if the runs so far make the remaining ones needless. */
 export function earlyVerdictOf(findings: readonly Finding[]): ListVerdict | undefined {
-  const violated = findings.findIndex(({ outcome }) => outcome === 'violated');
+  const violated = findings.findIndex(
+    ({ outcome, trial }) => outcome === 'violated' || trial.kind === stallKind,
+  );
   if (violated >= 0) return { kind: 'failed', at: violated };
   const cutShort = findings.filter((finding) => finding.cutShort !== undefined);
   return cutShort.length >= cutShortMax ? undecidedBy(cutShort[0]!, findings) : undefined;

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { HarnessError } from '../../contract/exit.ts';
-import type { Results } from '../../contract/results.ts';
+import { stallKind, type Results } from '../../contract/results.ts';
 import { selectsProgram, withDefaults } from '../../engine/sim/campaign.ts';
 import { writeRunFolder } from '../../engine/sim/failureFolder.ts';
 import { programSubject } from '../../engine/sim/programSubject.ts';
@@ -36,7 +36,8 @@ serveSubjects(open, async (subject, task): Promise<SimFinding> => {
   if (task.storeIn === undefined) return finding;
   // Without a sandbox, a simulated Python program writes to the real disk.
   if (isFull(tmpdir())) throw new HarnessError("the grading machine's temporary folder is full");
-  const budget = finding.outcome === 'violated' ? shrinkBudget : noShrinking;
+  const budget =
+    finding.outcome === 'violated' || finding.trial.kind === stallKind ? shrinkBudget : noShrinking;
   const run = await record(subject, await shrinkSeed(subject, task.seed, budget));
   const folder = await writeRunFolder(subject.campaign, options, run, { out: task.storeIn });
   if (finding.outcome !== 'violated') return { ...finding, folder };

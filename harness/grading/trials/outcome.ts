@@ -1,7 +1,8 @@
 /** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
+import { stallAdvice } from '../../../reports/grade/stall.ts';
 import { gapInSpanish } from '../../../reports/story/gapsEs.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
-import type { Problem, Results } from '../../contract/results.ts';
+import { stallKind, type Problem, type Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
 import { returnsData } from '../../results/evidence/successes.ts';
 import { isOnlyUnavailable } from '../../results/unavailability.ts';
@@ -82,6 +83,8 @@ export function simulatedOutcomeOf(
   }
   if (standing === 'held') return { outcome: 'held' };
   const why = whyOf(results);
+  // It costs the item's points (scoring/seedList.ts), but breaks none of its guarantees.
+  if (failure?.kind === stallKind) return { outcome: 'vacuous', ...stallAdvice, isUnavailable: true };
   if (standing === 'violated') return { outcome: 'violated', why };
   // A seed is too short to be held to the minimum of a real run. It counts against a program that did not recover.
   return standing === 'stuck'

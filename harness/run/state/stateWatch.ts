@@ -6,8 +6,14 @@ import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
-import type { SampledStates, StateFindings, StateSource } from '../../contract/state.ts';
+import {
+  raftSummary,
+  type SampledStates,
+  type StateFindings,
+  type StateSource,
+} from '../../contract/state.ts';
 import type { RaftState } from '../../contract/trace.ts';
+import type { NodeView, Watcher } from '../../contract/watcher.ts';
 import { RaftCheck, type RaftVerdict } from '../../checkers/raft/raftCheck.ts';
 import { Progress } from './progress.ts';
 import { StateLog } from './stateLog.ts';
@@ -16,6 +22,7 @@ export interface StateWatchOptions {
   readonly source: StateSource;
   readonly nodes: () => readonly NodeId[];
   readonly onRaft: (node: NodeId, raft: RaftState) => void;
+  readonly onView?: Watcher['onView'];
 }
 
 const problemsMax = 8;
@@ -26,6 +33,7 @@ export class StateWatch implements SampledStates {
   readonly source: StateSource;
   readonly nodes: () => readonly NodeId[];
   private readonly onRaft: StateWatchOptions['onRaft'];
+  private readonly onView: StateWatchOptions['onView'];
   private readonly log = new StateLog();
   private readonly check = new RaftCheck();
   private readonly progress = new Progress();
@@ -35,10 +43,11 @@ export class StateWatch implements SampledStates {
   /** Why the last request failed. Faults also make requests fail, so it matters only if none succeeds. */
   private failure = 'no request completed';
 
-  constructor({ source, nodes, onRaft }: StateWatchOptions) {
+  constructor({ source, nodes, onRaft, onView }: StateWatchOptions) {
     this.source = source;
     this.nodes = nodes;
     this.onRaft = onRaft;
+    this.onView = onView;
   }
 
   add({ outcome, ...sample }: StateSample, timeNs: number): void {
@@ -49,6 +58,7 @@ export class StateWatch implements SampledStates {
     this.lives.set(node, life);
     const reading = this.source.raft?.read(state);
     this.log.add(timeNs, node, life, state, reading?.raft);
+    this.onView?.(node, viewOf(state, reading?.raft));
     if (reading === undefined) return;
     for (const problem of reading.problems ?? []) this.note(problem);
     this.check.add({ ...sample, ...reading, timeNs });
@@ -128,6 +138,14 @@ export class StateWatch implements SampledStates {
   private note(problem: string): void {
     if (this.problems.size < problemsMax) this.problems.add(problem);
   }
+}
+
+function viewOf(state: JsonObject, raft: RaftState = {}): NodeView {
+  return {
+    isLeader: raft.role === 'leader',
+    term: raft.term ?? 0,
+    describe: () => raftSummary(raft) || JSON.stringify(state),
+  };
 }
 
 function remarksOn(

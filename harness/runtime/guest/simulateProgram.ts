@@ -99,8 +99,9 @@ export class ProgramSimulator {
         loop.onArrival(from, to, message);
         sampler?.soon(to);
       };
-    const eventsMax = (): number =>
-      eventsPerSecondMax * Math.max(8, config.timeLimitSeconds, scheduler.nowUs / 1e6);
+    // The time limit of rounds, which watch the cluster from the start, is far beyond their end.
+    const plannedSeconds = run.watcher?.isWatching === true ? 0 : config.timeLimitSeconds;
+    const eventsMax = (): number => eventsPerSecondMax * Math.max(8, plannedSeconds, scheduler.nowUs / 1e6);
     const step = (): boolean => {
       if (simulation.isOver || loop.explanation !== undefined || scheduler.count > eventsMax()) return false;
       simulation.step();
@@ -155,7 +156,9 @@ function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
   if (run.states === undefined || result.history.length === 0) return result;
   const { states, failure, ...sampled } = run.states.findings();
   trace?.sampled(states);
-  return { ...result, failure: result.failure ?? failure, sampled };
+  // It may be what caused a stall.
+  const first = run.stall === undefined ? (result.failure ?? failure) : (failure ?? result.failure);
+  return { ...result, failure: first, sampled };
 }
 
 function isPowerLoss({ fault }: ScheduleEntry): boolean {

@@ -26,6 +26,8 @@ interface Sampled {
 }
 
 const intervalUs = 100_000;
+/** A run that watches the cluster spends most of its time waiting for timeouts, during which nothing changes. */
+const watchedIntervalUs = 500_000;
 /** Time for a node to handle a message, and the pause before another try at a node that is pre-empted. */
 const delayUs = 1000;
 const timeoutMs = 250;
@@ -46,12 +48,15 @@ export class StateSampler {
 
   /** A peer's message has arrived at the node, or it has started. */
   soon(node: NodeId): void {
-    if (this.setup.isAtomic) this.schedule(this.nodes.get(node), delayUs);
+    const { isAtomic, simulation } = this.setup;
+    if (isAtomic && simulation.feed?.watcher.isOverdue !== true) this.schedule(this.nodes.get(node), delayUs);
   }
 
   private readonly onTimer = (): void => {
     for (const sampled of this.nodes.values()) this.schedule(sampled, 0);
-    this.setup.simulation.scheduler.after(intervalUs, this.onTimer);
+    const { isAtomic, simulation } = this.setup;
+    const isWatched = isAtomic && simulation.feed?.watcher.isWatching === true;
+    simulation.scheduler.after(isWatched ? watchedIntervalUs : intervalUs, this.onTimer);
   };
 
   private schedule(sampled: Sampled | undefined, inUs: number): void {

@@ -32,7 +32,7 @@ export interface NetworkConditions {
    * only if such a time comes (Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchrony, 1988).
    */
   readonly quietFromMs?: number;
-  /** The run will set traps, so every message is decoded and counted from the start. */
+  /** The run will set traps or watch for kinds of message, so every message is decoded and counted from the start. */
   readonly hasTraps?: true;
 }
 
@@ -52,6 +52,12 @@ export type OnFault = (
   what: 'held' | 'dropped' | 'duplicated',
   message: unknown,
 ) => void;
+
+export interface NetworkWatcher {
+  /** Called only if the network has traps. */
+  onSend(from: NodeId, to: NodeId, kind: string): void;
+  readonly onArrival: Deliver;
+}
 
 /** The content of a message that is only bytes to the network. */
 export class Opaque {
@@ -111,6 +117,7 @@ export class SimNetwork {
   flights: Flights | undefined;
   /** Called for each message that arrives. */
   onArrival: Deliver | undefined;
+  watcher: NetworkWatcher | undefined;
   onRule: ((from: NodeId, to: NodeId, rule: LinkRule) => void) | undefined;
 
   constructor(
@@ -137,7 +144,10 @@ export class SimNetwork {
   dispatch(from: NodeId, to: NodeId, content: unknown, arrive: Deliver, leg: Leg = 'other'): void {
     const link = this.link(from, to);
     const kind = this.traps && trappedKindOf(content);
-    if (kind !== undefined) this.traps?.onSend({ kind, from, to });
+    if (kind !== undefined) {
+      this.traps?.onSend({ kind, from, to });
+      this.watcher?.onSend(from, to, kind);
+    }
     const packet: Packet = { link, content, leg, sentUs: this.scheduler.nowUs, arrive, kind };
     const { prng, rule } = link;
     if (this.scheduler.nowUs >= this.quietFromUs) this.stabilize();
@@ -217,6 +227,7 @@ export class SimNetwork {
       if (this.gate !== null && isMessage(content))
         this.gate.count(link.from, link.to, { name: nameOf(content) });
       if (this.onArrival !== undefined && isMessage(content)) this.onArrival(link.from, link.to, content);
+      if (isMessage(content)) this.watcher?.onArrival(link.from, link.to, content);
       this.record('arrived', packet);
       packet.arrive(link.from, link.to, content);
       return;

@@ -17,6 +17,8 @@ import type { Trace } from './trace.ts';
 import { TraceHash } from './traceHash.ts';
 import type { VirtualCluster } from './virtualCluster.ts';
 import { SimDriver } from './simDriver.ts';
+import { WatcherFeed } from './watcherFeed.ts';
+import type { NodeView } from '../../contract/watcher.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 
 export interface RunSetup {
@@ -67,13 +69,19 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   steps = 0;
   failure: InternalFailure | null = null;
   readonly cluster: Cluster;
+  readonly feed: WatcherFeed | undefined;
+  private readonly run: Run;
   private readonly limitMs: number;
   private readonly driver: SimDriver;
 
   constructor(setup: RunSetup, createCluster: (simulation: Simulation) => Cluster) {
     const { run, limitMs, trace, isUnmonitored } = setup;
     this.limitMs = limitMs;
+    this.run = run;
+    this.feed =
+      run.watcher && new WatcherFeed(run.watcher, this.scheduler, () => this.report({ kind: 'wake' }));
     this.cluster = createCluster(this);
+    this.cluster.network.watcher = this.feed;
     this.driver = new SimDriver(run, this.cluster, this.scheduler, (op) => {
       if (isUnmonitored !== true) this.hash.value(op, 4);
     });
@@ -118,7 +126,8 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   }
 
   result(): Simulated {
-    const { driver, failure, steps } = this;
+    const { driver, steps } = this;
+    const failure = this.failure ?? this.run.stall ?? null;
     const { history, nowNs: timeNs } = driver;
     const probes = Object.fromEntries(this.probes);
     return { history, failure, probes, steps, hash: this.hash.digest(), timeNs };
@@ -140,10 +149,21 @@ export function simulate(setup: SimulationSetup): Simulated {
   return simulation.result();
 }
 
+function viewOf(model: NodeModel, node: NodeId, status: unknown): NodeView {
+  const known = model.leader(status);
+  return {
+    isLeader: known?.leader === node,
+    term: known?.term ?? 0,
+    describe: () => model.describe?.status(status) ?? JSON.stringify(status),
+  };
+}
+
 /** Counts and hashes the steps of protocol cores, and checks their invariants. */
 class Monitor implements ClusterObserver {
   private watch: InvariantWatch | null;
   private readonly simulation: Simulation;
+  private readonly model: NodeModel;
+  private readonly fronts: readonly NodeId[];
   private readonly trace: Trace | undefined;
   private readonly onStatus: SimulationSetup['onStatus'];
 
@@ -151,7 +171,9 @@ class Monitor implements ClusterObserver {
     { model, options, nodes, isUnmonitored, trace, onStatus }: SimulationSetup,
     simulation: Simulation,
   ) {
-    this.watch = isUnmonitored ? null : watchInvariants(model, rosterOf(model, options, nodes.length).fronts);
+    this.model = model;
+    this.fronts = rosterOf(model, options, nodes.length).fronts;
+    this.watch = isUnmonitored ? null : watchInvariants(model, this.fronts);
     this.simulation = simulation;
     this.trace = trace;
     this.onStatus = onStatus;
@@ -171,6 +193,7 @@ class Monitor implements ClusterObserver {
     if (this.simulation.failure !== null || this.watch === null) return;
     this.trace?.state(node, status);
     this.onStatus?.(node, incarnation, status);
+    if (!this.fronts.includes(node)) this.simulation.feed?.onView(node, viewOf(this.model, node, status));
     const violation = this.watch(node, incarnation, status);
     if (violation !== null) this.simulation.fail(violation.name, node, violation.explanation);
   }

@@ -12,6 +12,7 @@ import { messageFault } from '../../../faults/triggered.ts';
 import type { NetworkConditions } from '../../../runtime/sim/network.ts';
 import type { Personality } from '../../../runtime/sim/personality.ts';
 import type { ScheduleEntry } from '../../../contract/schedule.ts';
+import { roundsProfile } from './roundsProfile.ts';
 import { withTraps } from './trapEntries.ts';
 
 /** The parameters of a run that the seed picks, unless the command line sets them. */
@@ -21,8 +22,8 @@ export interface RunParameters {
   readonly faultIntervalSeconds: number;
   /** Operations per second. */
   readonly rate: number;
-  /** Concurrent clients. */
-  readonly concurrency: number;
+  /** Concurrent clients, in all or for each node. */
+  readonly concurrency: number | `${number}n`;
   readonly personality: Personality;
 }
 
@@ -151,8 +152,17 @@ const messages: SimProfile = {
   tune: (entries, prng, options) => withTraps(shortenKills(entries, prng), prng, options),
 };
 
-/** All profiles. A campaign rotates, in this order, through those that its model supports. */
-export const simProfiles: readonly SimProfile[] = [swarm, crash, partition, slow, leaders, members, messages];
+/** The profiles whose faults follow a schedule. */
+export const timedProfiles: readonly SimProfile[] = [
+  swarm,
+  crash,
+  partition,
+  slow,
+  leaders,
+  members,
+  messages,
+];
+export const simProfiles: readonly SimProfile[] = [...timedProfiles, roundsProfile];
 
 const fastClient = { minUs: 100, meanUs: 300, tailRatio: 0 };
 const slowClient = { minUs: 200, meanUs: 2_000, tailRatio: 0.01 };

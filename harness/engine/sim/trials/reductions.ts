@@ -12,6 +12,8 @@ import { restartAll } from '../../../faults/restartAll.ts';
 export interface Current {
   readonly scenario: Scenario;
   readonly history: readonly Op[];
+  /** When it failed, if that was inside the cluster. */
+  readonly failedNs?: number | undefined;
 }
 
 export interface Constraints {
@@ -46,7 +48,7 @@ export function* endEarlier(current: Current): Iterable<Scenario> {
 }
 
 /** Delta debugging (Zeller and Hildebrandt 2002): removes the whole list, then halves, quarters and so on. */
-function* deltaDebug<Item>(
+export function* deltaDebug<Item>(
   itemsOf: () => readonly Item[],
   keep: (items: readonly Item[]) => Scenario,
 ): Iterable<Scenario> {
@@ -128,7 +130,8 @@ export function* fewerNodes({ scenario }: Current, { sizes, entrances }: Constra
 
 export function* lessNoise(current: Current): Iterable<Scenario> {
   if (current.scenario.hasFinalReads) yield { ...current.scenario, hasFinalReads: false };
-  if (!current.scenario.hasQuietNetwork) yield { ...current.scenario, hasQuietNetwork: true };
+  const { hasQuietNetwork, rounds } = current.scenario;
+  if (!hasQuietNetwork && rounds === undefined) yield { ...current.scenario, hasQuietNetwork: true };
 }
 
 /**

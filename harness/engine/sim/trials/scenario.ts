@@ -2,6 +2,7 @@
 import type { System } from '../../../contract/system.ts';
 import { choose } from '../../../text/choice.ts';
 import type { Op } from '../../../contract/event.ts';
+import type { Round } from '../../../contract/round.ts';
 import type { ScheduleEntry } from '../../../contract/schedule.ts';
 import { asTriggered } from '../../../faults/triggered.ts';
 import type { Invocation } from '../../../generator/generator.ts';
@@ -11,7 +12,8 @@ import { quietNetwork } from '../../../runtime/sim/network.ts';
 import { sessionIn } from '../session/parse.ts';
 import type { TimedMove } from '../session/session.ts';
 import { planSession } from '../session/sessionPlan.ts';
-import { simProfiles } from './profiles.ts';
+import { timedProfiles } from './profiles.ts';
+import { roundsProfile } from './roundsProfile.ts';
 import { planTrial, type Campaign, type TrialPlan } from './trialPlan.ts';
 
 export interface Scenario {
@@ -34,6 +36,10 @@ export interface Scenario {
   readonly hasQuietNetwork: boolean;
   /** Whether faults take keys out of use (generator/sparedKeys.ts). Absent in scenarios from before they did. */
   readonly sparesKeys?: boolean;
+  /** They replace the schedule and the operations. */
+  readonly rounds?: readonly Round[];
+  /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
+  readonly demandsProgress?: boolean;
   /** What a person did in the playground. They replace the schedule and the operations. */
   readonly moves?: readonly TimedMove[];
 }
@@ -72,6 +78,11 @@ export function recordSeed<Model extends System>(
       observesNodes: true,
       hasQuietNetwork: false,
       sparesKeys: true,
+      ...(plan.script && {
+        rounds: plan.script.rounds,
+        operations: null,
+        timeLimitMs: 1000 * (campaign.settings.timeLimit ?? 1),
+      }),
     }),
   };
 }
@@ -86,24 +97,23 @@ export function planScenario<Model extends System>(
   // A directed test is its own script.
   if (campaign.test !== undefined) return planTrial(campaign, seed);
   const timeLimit = scenario.timeLimitMs / 1000;
-  const settings = {
-    ...campaign.settings,
-    nodes,
-    concurrency,
-    rate: rate ?? 0,
-    timeLimit,
-    entries: schedule,
-  };
-  const profiles = [choose('profile', simProfiles, scenario.profile)];
+  const { rounds, hasFinalReads } = scenario;
+  const timed = rounds === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
+  const settings = { ...campaign.settings, nodes, timeLimit, ...timed };
+  const profiles = [
+    rounds === undefined ? choose('profile', timedProfiles, scenario.profile) : roundsProfile,
+  ];
   const plan = planTrial({ ...campaign, settings, profiles }, seed);
   const { workload, personality, prng } = plan;
   return {
     ...plan,
+    ...(rounds !== undefined && { script: { rounds, hasEnding: hasFinalReads } }),
+    ...(scenario.demandsProgress === true && plan.stalls && { stalls: { atEnd: 'always' } }),
     workload: {
       ...workload,
       keepsKeys: workload.keepsKeys === true || scenario.sparesKeys !== true,
       ...(operations !== null && { generator: () => scripted(operations, workload.precondition) }),
-      ...(!scenario.hasFinalReads && { finalGenerator: () => exhausted }),
+      ...(!hasFinalReads && { finalGenerator: () => exhausted }),
     },
     personality: scenario.hasQuietNetwork
       ? { ...personality, network: { ...personality.network, ...quietNetwork } }

@@ -5,7 +5,6 @@
  * nothing that was removed. Later rounds therefore retry each candidate with other random timings. The budget counts attempts
  * and simulated steps, never time, so the result is the same on every machine.
  */
-import type { Op } from '../../../contract/event.ts';
 import {
   directRequests,
   endEarlier,
@@ -22,12 +21,12 @@ import {
   type Current,
   type Reduction,
 } from './reductions.ts';
+import { endAtFailure, fewerRounds, simplerRounds } from './roundReductions.ts';
 import type { Scenario } from './scenario.ts';
 
-export interface Attempt {
+export interface Attempt extends Omit<Current, 'scenario'> {
   /** It failed in the same way as the original. */
   readonly hasFailed: boolean;
-  readonly history: readonly Op[];
   /** Its cost, in the unit of the budget's `steps`. */
   readonly steps: number;
 }
@@ -38,7 +37,7 @@ export interface ShrinkBudget {
 }
 
 /** The reductions that speed up later attempts the most come first. */
-const reductions: readonly Reduction[] = [
+const timedReductions: readonly Reduction[] = [
   endEarlier,
   lessNoise,
   fewerKeys,
@@ -50,6 +49,14 @@ const reductions: readonly Reduction[] = [
   fewerOperations,
   shorterPauses,
   fewerClients,
+];
+
+const roundReductions: readonly Reduction[] = [
+  endAtFailure,
+  lessNoise,
+  fewerNodes,
+  fewerRounds,
+  simplerRounds,
 ];
 
 /** How many other timings each candidate gets. A round is repeated while it makes progress. */
@@ -64,6 +71,7 @@ export async function shrink(
   const current = { ...failing };
   let { attempts, steps } = budget;
   let lastTiming = 0;
+  const reductions = failing.scenario.rounds === undefined ? timedReductions : roundReductions;
 
   /** Returns false once the budget is spent. */
   async function consider(candidate: Scenario, retries: number): Promise<boolean> {
@@ -74,7 +82,7 @@ export async function shrink(
       attempts -= 1;
       steps -= result.steps;
       if (!result.hasFailed) continue;
-      Object.assign(current, { scenario, history: result.history });
+      Object.assign(current, { scenario, history: result.history, failedNs: result.failedNs });
       break;
     }
     return true;
@@ -94,6 +102,30 @@ export async function shrink(
   return current.scenario;
 }
 
+/**
+ * Shrinks a stall. Proving one takes long, so the attempts give up early, and may mistake a slow recovery for it. The result
+ * is one of the scenarios that they accepted, and stalls without that hurry.
+ */
+export async function shrinkHurried(
+  failing: Current,
+  constraints: Constraints,
+  attempt: (scenario: Scenario, isHurried: boolean) => Promise<Attempt>,
+  budget: ShrinkBudget,
+): Promise<Scenario> {
+  const accepted: Scenario[] = [];
+  const hurried = async (scenario: Scenario): Promise<Attempt> => {
+    const result = await attempt(scenario, true);
+    if (result.hasFailed) accepted.push(scenario);
+    return result;
+  };
+  await shrink(failing, constraints, hurried, budget);
+  for (let back = 1; back <= accepted.length; back *= 2) {
+    const scenario = accepted.at(-back)!;
+    if ((await attempt(scenario, false)).hasFailed) return scenario;
+  }
+  return failing.scenario;
+}
+
 /** Every second timing also retargets the faults, since the cluster or its leader may have changed. */
 function retimed(scenario: Scenario, timing: number): Scenario {
   const retargeted = scenario.schedule.map((entry) => ({ ...entry, seed: `${timing}/${entry.id}` }));
@@ -101,5 +133,6 @@ function retimed(scenario: Scenario, timing: number): Scenario {
 }
 
 function sizeOf({ scenario, history }: Current): number {
-  return scenario.nodes + scenario.schedule.length + history.filter(({ type }) => type === 'invoke').length;
+  const { nodes, schedule, rounds = [] } = scenario;
+  return nodes + schedule.length + rounds.length + history.filter(({ type }) => type === 'invoke').length;
 }

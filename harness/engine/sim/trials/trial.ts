@@ -97,8 +97,11 @@ export function judgeTrial(plan: JudgedPlan, recorded: Recorded): Results {
 export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTrial(plan, simulated)): Trial {
   const { history, hash, probes, sampled } = simulated;
   const events = faultEventsIn(history);
-  // A directed test that is not about the leader need not know it.
-  const aims = plan.config.test === undefined ? events : events.filter(({ kind }) => kind !== 'start');
+  // Rounds, and a directed test that is not about the leader, need not know it.
+  const aims =
+    plan.config.test === undefined && plan.script === undefined
+      ? events
+      : events.filter(({ kind }) => kind !== 'start');
   const caveats = [
     ...events.flatMap(hiddenReplicaWarnings),
     ...unknownLeaderWarnings(aims),

@@ -15,6 +15,9 @@ import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../plan.ts';
 import type { Session } from '../session/session.ts';
 import type { SimProfile } from './profiles.ts';
+import { randomRounds } from './randomRounds.ts';
+import { networkFor, roundCount, roundsProfile } from './roundsProfile.ts';
+import { claimsToSurvive } from '../../../faults/survival.ts';
 import { faultyPhase } from '../../../faults/schedule.ts';
 import { isTrap } from '../../../faults/triggered.ts';
 import { atTimes, burstTimesNs } from '../../../generator/bursts.ts';
@@ -69,6 +72,11 @@ const burstRate = 10;
  */
 const shrunkClusterShare = 0.5;
 
+/** Progress cannot be demanded in these seeds of rounds, since the members are then unknown. */
+const changingMembersShare = 0.15;
+/** Far longer than a round takes on average. It only stops a run that hangs. */
+const roundSecondsMax = 60;
+
 export function profileOf({ profiles }: Campaign<System>, seed: number): SimProfile {
   const profile = profiles[seed % profiles.length];
   if (profile === undefined) throw new RangeError('there are no profiles');
@@ -76,8 +84,42 @@ export function profileOf({ profiles }: Campaign<System>, seed: number): SimProf
 }
 
 export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
-  const { target, settings, burstSeconds, test, flaw } = campaign;
-  if (test !== undefined) return planTest(target, test, seed);
+  if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
+  if (profileOf(campaign, seed) === roundsProfile) return planRounds(campaign, seed);
+  const plan = planProfile(campaign, seed);
+  const mustRecover = plan.config.faults.every((fault) => claimsToSurvive(plan, fault));
+  return mustRecover ? { ...plan, stalls: { atEnd: 'if-stuck' } } : plan;
+}
+
+function planRounds<Model extends System>(
+  { burstSeconds: _, ...campaign }: Campaign<Model>,
+  seed: number,
+): TrialPlan<Model> {
+  const { target, settings } = campaign;
+  const prng = createPrng(`rounds/${seed}`);
+  const count = roundCount(settings.timeLimit ?? 0);
+  const wantsChanges = prng.chance(changingMembersShare) && target.model.membership !== undefined;
+  const open = {
+    // Two majorities of an even number of nodes come apart soonest.
+    ...(wantsChanges && { nodes: prng.pick([3, 4, 4, 4]) }),
+    ...settings,
+    timeLimit: count * roundSecondsMax,
+  };
+  const plan = planProfile({ ...campaign, settings: open }, seed);
+  const { config, model, personality } = plan;
+  const changesMembers = wantsChanges && model.survives(config.options).includes('members');
+  const rounds = randomRounds(prng.fork('rounds'), { ...config, count, changesMembers });
+  const network = networkFor(target, personality.network, prng);
+  return {
+    ...plan,
+    personality: { ...personality, network },
+    stalls: {},
+    script: { rounds, hasEnding: true },
+  };
+}
+
+function planProfile<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
+  const { target, settings, burstSeconds, flaw } = campaign;
   const simProfile = profileOf(campaign, seed);
   const prng = createPrng(`sim/${seed}/${simProfile.name}`);
   const { personality, faults, faultIntervalSeconds, ...drawn } = simProfile.generate(prng.fork('character'));

@@ -1,5 +1,5 @@
 /** Lets a director be written as straight-line code: a generator that yields whenever it has to wait. */
-import type { Next } from '../run/director.ts';
+import type { Next } from './director.ts';
 
 export type Waits<Result = void> = Generator<Exclude<Next, 'done'>, Result>;
 

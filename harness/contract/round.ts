@@ -1,0 +1,58 @@
+/**
+ * A round connects a group of nodes, waits until it can serve, sends a few operations, and ends after a few messages. Its
+ * steps end on what the system does, so the same rounds suit fast and slow programs.
+ */
+import type { NodeId } from '../base/ids.ts';
+
+/**
+ * Groups are relative to the last leader, so that a round keeps its meaning when an earlier one is removed. Without a
+ * leader, the node that got the last operations takes its place.
+ * - `others`: a majority without the leader.
+ * - `majority`: any majority.
+ * - `minority`: the largest minority with the leader.
+ * - `rest`: the nodes that the previous round left out.
+ */
+export type GroupKind = 'others' | 'majority' | 'minority' | 'rest' | 'all';
+
+/** What happens to the nodes outside the group: their messages to and from it are held or dropped, or they do not run. */
+export type Absence = 'hold' | 'drop' | 'pause' | 'kill';
+
+/** The fields are in the order in which they act. An absent one does nothing. */
+export interface Round {
+  /** The seed of its choices of nodes and operations. */
+  readonly pick: number;
+  readonly group: GroupKind;
+  readonly absence: Absence;
+  /** A member of the group is killed, and starts again at once: the leader, if it is one. */
+  readonly restarts?: boolean;
+  /** Writes at the last leader, which may just have been cut off. */
+  readonly earlyWrites?: number;
+  /** Requests to the last leader to remove or add a member. */
+  readonly earlyChanges?: number;
+  /** Goes on after the group's first message, which may be in the middle of an election. */
+  readonly isHasty?: boolean;
+  /** How many messages arrive before the operations. */
+  readonly messagesBefore?: number;
+  readonly changes?: number;
+  readonly writes?: number;
+  /** Waits for the responses to those writes. */
+  readonly awaitsWrites?: boolean;
+  readonly messagesAfter?: number;
+  /** A read at every node that may believe that it leads. */
+  readonly reads?: boolean;
+  /** The group has to accept a write, if the system claims that it can. Removed members are taken back instead. */
+  readonly demands?: boolean;
+}
+
+/** The names of the nemesis events that tell the rounds of a history. */
+export const roundEvents = { start: 'round', leader: 'round-leader', change: 'round-change' } as const;
+
+/** The value of a round's first event. */
+export interface RoundStart {
+  /** From 1. */
+  readonly number: number;
+  readonly group: readonly NodeId[];
+  readonly absent: readonly NodeId[];
+  readonly absence: Absence;
+  readonly restarted?: NodeId;
+}

@@ -1,0 +1,23 @@
+/** What a run can see of the inside of its cluster. Only the simulator shows it, and only while the run asks. */
+import type { NodeId } from '../base/ids.ts';
+
+/** A node's own view of itself. */
+export interface NodeView {
+  /** False also if its state does not tell. */
+  readonly isLeader: boolean;
+  readonly term: number;
+  /** Its state on one line. */
+  readonly describe: () => string;
+}
+
+/** These events are too frequent to be reports. Each method returns true if the run now wants a `wake` report. */
+export interface Watcher {
+  /** Whether it wants to hear of messages. */
+  readonly isWatching: boolean;
+  /** It has long been waiting for progress, so the state need not be sampled after each message. */
+  readonly isOverdue: boolean;
+  /** Called only if the network tells the kinds of messages apart. */
+  onSend(from: NodeId, to: NodeId, kind: string): boolean;
+  onArrival(from: NodeId, to: NodeId, text: () => string): boolean;
+  onView(node: NodeId, view: NodeView): boolean;
+}

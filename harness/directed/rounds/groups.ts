@@ -1,0 +1,87 @@
+/** Chooses the group of each round, and keeps the other nodes away from it by ordinary faults. */
+import type { NodeId } from '../../base/ids.ts';
+import type { Prng } from '../../base/prng.ts';
+import type { Absence, GroupKind } from '../../contract/round.ts';
+import type { DirectedRun } from '../../run/director.ts';
+import { waitUntil, type Waits } from '../../run/waits.ts';
+
+export const faultOfAbsence: Readonly<Record<Absence, string>> = {
+  hold: 'partition',
+  drop: 'partition',
+  pause: 'pause',
+  kill: 'kill',
+};
+
+export class Groups {
+  /** The nodes outside the current group. */
+  absent: readonly NodeId[] = [];
+  private absence: Absence = 'hold';
+  private readonly run: DirectedRun;
+
+  constructor(run: DirectedRun) {
+    this.run = run;
+  }
+
+  get current(): readonly NodeId[] {
+    return this.run.members.filter((node) => !this.absent.includes(node));
+  }
+
+  get majority(): number {
+    return Math.floor(this.run.members.length / 2) + 1;
+  }
+
+  isDown(node: NodeId): boolean {
+    return this.absence === 'kill' && this.absent.includes(node);
+  }
+
+  /** Whether a member may still be starting. */
+  get isStarting(): boolean {
+    return this.run.faults.restartsDueNs > 0;
+  }
+
+  /** Never empty. */
+  choose(kind: GroupKind, leader: NodeId, prng: Prng): readonly NodeId[] {
+    const { majority, absent } = this;
+    const { members } = this.run;
+    const shuffled = prng.shuffle(members);
+    const others = shuffled.filter((node) => node !== leader);
+    const chosen = {
+      others: others.slice(0, majority),
+      majority: shuffled.slice(0, majority),
+      minority: [leader, ...others].slice(0, majority - 1),
+      rest: absent,
+      all: members,
+    }[kind];
+    return chosen.length === 0 ? members : members.filter((node) => chosen.includes(node));
+  }
+
+  /** The new fault starts before the old one ends, so that no message slips through in between. */
+  *leaveOut(absent: readonly NodeId[], absence: Absence): Waits {
+    const { faults, progress } = this.run;
+    if (absence === this.absence && absent.join() === this.absent.join()) return;
+    const fault = faultOfAbsence[absence];
+    if (absent.length > 0)
+      faults.inject(fault, { nodes: absent, ...(fault === 'partition' && { mode: absence }) });
+    yield* this.takeEffect();
+    if (absence === 'kill') for (const node of absent) progress.watch.onKilled(node);
+    if (this.absent.length > 0) faults.stop(faultOfAbsence[this.absence], true);
+    this.absent = absent;
+    this.absence = absence;
+    yield* this.takeEffect();
+  }
+
+  *restart(node: NodeId): Waits {
+    const { faults, progress } = this.run;
+    faults.inject('kill', { nodes: [node], as: 'restart' });
+    yield* this.takeEffect();
+    progress.watch.onKilled(node);
+    faults.stop('kill', false, 'restart');
+    yield* this.takeEffect();
+  }
+
+  private *takeEffect(): Waits {
+    const { port, faults } = this.run;
+    yield* waitUntil(port, () => !faults.isBusy);
+    yield* waitUntil(port, () => !this.isStarting, faults.restartsDueNs);
+  }
+}

@@ -1,0 +1,259 @@
+/** Drives a run through its rounds, from a cluster that serves to one that is whole again. */
+import type { NodeId } from '../../base/ids.ts';
+import { createPrng, type Prng } from '../../base/prng.ts';
+import { testsReferenceModel } from '../../contract/config.ts';
+import type { Op } from '../../contract/event.ts';
+import { roundEvents, type Round, type RoundStart } from '../../contract/round.ts';
+import type { DirectedRun, Director, Next } from '../../run/director.ts';
+import type { RunnerOptions } from '../../run/runnerOptions.ts';
+import type { Waits } from '../../run/waits.ts';
+import { Groups } from './groups.ts';
+import { MemberRequests } from './memberRequests.ts';
+import type { Operations, Order } from './operations.ts';
+
+export interface RoundsScript {
+  readonly rounds: readonly Round[];
+  /** Whether the whole cluster then has to serve. That is evidence for a pass, which a shrunk failure may not need. */
+  readonly hasEnding: boolean;
+}
+
+/** The limits of the waits, as multiples of the system's pace. */
+const paces = {
+  start: 30,
+  election: 4,
+  operation: 4,
+  firstMessage: 1,
+  messages: 0.2,
+  responses: 0.5,
+  calm: 3,
+} as const;
+/** Enough to include a write and a few heartbeats. */
+const calmMessagesPerNode = 8;
+const endingOperationsMax = 12;
+/** The share of a round's writes that may be compare-and-sets. */
+const anyUpdateShare = 0.25;
+
+export class RoundsDirector implements Director {
+  readonly warnings: readonly string[] = [];
+  private readonly run: DirectedRun;
+  private readonly options: RunnerOptions;
+  private readonly operations: Operations;
+  private readonly groups: Groups;
+  private readonly members: MemberRequests | undefined;
+  private readonly waits: Waits;
+  /** The last node that was seen to lead or to serve. */
+  private leader: NodeId;
+  /** A system that has never accepted a probe may just not understand it. */
+  private hasServed = false;
+  /** That of the current round. */
+  private prng: Prng = createPrng('rounds');
+
+  constructor(script: RoundsScript, run: DirectedRun, operations: Operations, options: RunnerOptions) {
+    const { membership } = options.model;
+    this.run = run;
+    this.options = options;
+    this.operations = operations;
+    this.groups = new Groups(run);
+    this.members = membership && new MemberRequests(run, membership);
+    this.leader = run.members[0]!;
+    this.waits = this.steps(script);
+    run.progress.watch.isWatching = true;
+  }
+
+  dispatch(): Next {
+    return this.waits.next().value ?? 'done';
+  }
+
+  onEnd(): void {
+    this.operations.release();
+    this.run.progress.watch.isWatching = false;
+  }
+
+  private *steps({ rounds, hasEnding }: RoundsScript): Waits {
+    yield* this.begin();
+    for (const [index, round] of rounds.entries()) {
+      this.prng = createPrng(round.pick);
+      yield* this.connect(round, index + 1);
+      // A node may wait for its peers before it listens. No fault can be aimed at it until then.
+      if (this.groups.isStarting) break;
+      yield* this.play(round);
+      if (this.run.progress.stall !== undefined) return;
+    }
+    if (hasEnding) yield* this.end(rounds.length + 1);
+  }
+
+  private *begin(): Waits {
+    const { progress, members } = this.run;
+    const { watch } = progress;
+    const server = yield* progress.awaitService(members, this.ms(paces.start));
+    this.hasServed = server !== undefined;
+    if (!progress.canProbe) yield* watch.until(() => watch.hasRoles, this.ms(paces.election));
+    if (!watch.hasRoles && !testsReferenceModel(this.options.config)) {
+      watch.traffic.startLearning();
+      yield* progress.awaitService(members, this.ms(paces.responses));
+      yield* watch.messages(calmMessagesPerNode * members.length, this.ms(paces.calm));
+      watch.traffic.endLearning();
+    }
+    this.follow(server);
+  }
+
+  private *connect({ group: kind, absence, restarts }: Round, number: number): Waits {
+    const { groups, prng } = this;
+    const { clients, port, members } = this.run;
+    const group = groups.choose(kind, this.leader, prng);
+    const absent = members.filter((node) => !group.includes(node));
+    const member = prng.pick(group);
+    const restarted = group.includes(this.leader) ? this.leader : member;
+    const start: RoundStart = { number, group, absent, absence, ...(restarts === true && { restarted }) };
+    this.reportLeaders();
+    clients.recordNemesis({ f: roundEvents.start, value: { ...start } }, port.nowNs);
+    yield* groups.leaveOut(absent, absence);
+    if (restarts === true && !groups.isStarting) yield* groups.restart(restarted);
+  }
+
+  private *play(round: Round): Waits {
+    const { progress } = this.run;
+    const { watch } = progress;
+    this.write(round.earlyWrites);
+    this.changeMembers(round.earlyChanges);
+
+    if (round.isHasty === true) yield* watch.messages(1, this.ms(paces.firstMessage));
+    const server = round.isHasty === true ? undefined : yield* this.awaitLeader();
+    if (progress.stall !== undefined) return;
+    yield* watch.messages(round.messagesBefore ?? 0, this.ms(paces.messages));
+
+    if (this.follow(server)) {
+      this.changeMembers(round.changes);
+      const writes = this.write(round.writes);
+      if (round.awaitsWrites === true) yield* this.responses(writes, paces.responses);
+      yield* watch.messages(round.messagesAfter ?? 0, this.ms(paces.messages));
+    }
+    if (round.reads === true) yield* this.read();
+    if (round.demands !== true) return;
+    if (this.members !== undefined) yield* this.members.restore();
+    if (this.mustServe) this.follow(yield* this.awaitService());
+  }
+
+  /** Reconnects all nodes, and lets each kind of operation succeed, so that the run has something to check. */
+  private *end(number: number): Waits {
+    const { operations } = this;
+    yield* this.connect({ pick: 0, group: 'all', absence: 'hold' }, number);
+    if (this.members !== undefined) yield* this.members.restore();
+    this.follow(yield* this.awaitLeader());
+    if (this.run.progress.stall === undefined) this.follow(yield* this.awaitService());
+    if (this.run.progress.stall !== undefined) return;
+    // A write would hide what the replicas have lost or disagree on, so there is one only if none has succeeded.
+    for (let left = endingOperationsMax; left > 0 && operations.unsuccessful.length > 0; left--) {
+      const isMissing: Order['suits'] = ({ f }) => operations.unsuccessful.includes(f);
+      const invocation = this.invoke(this.leader, left % 2 === 0 ? operations.isRead : isMissing);
+      yield* this.responses([invocation], paces.operation);
+    }
+  }
+
+  private get mustServe(): boolean {
+    const { groups, members, run } = this;
+    const isWhole = members?.isUnchanged !== false && !groups.isStarting && run.faults.down.length === 0;
+    return this.hasServed && isWhole && run.progress.isDemandedOf(groups.current);
+  }
+
+  private get isLeaderless(): boolean {
+    return this.options.model.leaderless === true && !this.run.progress.watch.seesLeaders;
+  }
+
+  /** Probes are the last resort: the deepest bugs need a leader that has not yet written in its term. */
+  private *awaitLeader(): Waits<NodeId | undefined> {
+    const { progress, port } = this.run;
+    const { watch } = progress;
+    const { current: group, majority } = this.groups;
+    const isTooSmall = group.length < majority && this.members?.isUnchanged !== false;
+    if (this.isLeaderless || isTooSmall) return undefined;
+    const sinceMs = port.elapsedMs();
+    if (watch.seesLeaders)
+      yield* watch.until(() => watch.leaderOf(group) !== undefined, this.ms(paces.election));
+    const leader = watch.leaderOf(group);
+    if (leader === undefined)
+      return watch.seesLeaders && !this.mustServe ? undefined : yield* this.awaitService(sinceMs);
+    progress.onServed(port.elapsedMs() - sinceMs, leader !== this.leader);
+    return undefined;
+  }
+
+  private *awaitService(sinceMs = this.run.port.elapsedMs()): Waits<NodeId | undefined> {
+    const { progress, port } = this.run;
+    const group = this.groups.current;
+    const server = yield* this.mustServe
+      ? progress.demand(group)
+      : progress.awaitService(group, this.ms(paces.election));
+    if (server !== undefined) progress.onServed(port.elapsedMs() - sinceMs, false);
+    return server;
+  }
+
+  /** Moves on to the group's leader, or else to the node that served. Returns false if the group has to elect one first. */
+  private follow(server: NodeId | undefined): boolean {
+    const { clients, port, progress } = this.run;
+    const { watch } = progress;
+    const group = this.groups.current;
+    const seen = watch.leaderOf(group);
+    const leader = seen ?? group.find((node) => node === server);
+    if (leader === undefined && watch.seesLeaders) return false;
+    this.leader = leader ?? this.prng.pick(group);
+    if (seen !== undefined && watch.hasRoles) {
+      const value = { node: seen, term: watch.views.get(seen)!.term };
+      clients.recordNemesis({ f: roundEvents.leader, value }, port.nowNs);
+    }
+    return true;
+  }
+
+  /** The start of a fault records whether it hit the leader. A program's samples have told that already. */
+  private reportLeaders(): void {
+    const { faults, progress } = this.run;
+    if (!testsReferenceModel(this.options.config)) return;
+    for (const [node, { isLeader, term }] of progress.watch.views)
+      if (isLeader === true) faults.leaderWatch.onSample(node, { role: 'leader', term });
+  }
+
+  private changeMembers(count = 0): void {
+    const { leader, groups } = this;
+    if (count === 0) return;
+    const unreachable = groups.absent.includes(leader) ? groups.current : groups.absent;
+    this.members?.change(leader, count, unreachable, this.prng);
+  }
+
+  /** Without a leader, the writes after the first race with it from other nodes. */
+  private write(count = 0): readonly (Op | undefined)[] {
+    const { operations, prng } = this;
+    return Array.from({ length: count }, (_, index) => {
+      const node = index > 0 && this.isLeaderless ? prng.pick(this.groups.current) : this.leader;
+      return this.invoke(node, prng.chance(anyUpdateShare) ? operations.isUpdate : operations.isWrite);
+    });
+  }
+
+  /** The reads of leaders stay open, so that they can meet the messages that the next round releases. */
+  private *read(): Waits {
+    const { members, progress } = this.run;
+    const { isRead } = this.operations;
+    if (progress.watch.seesLeaders) for (const node of progress.watch.claimants) this.invoke(node, isRead);
+    else
+      for (const node of this.prng.shuffle(members))
+        yield* this.responses([this.invoke(node, isRead)], paces.messages);
+  }
+
+  private invoke(wanted: NodeId, suits: Order['suits']): Op | undefined {
+    const { run, prng, operations } = this;
+    const { profile, timings } = this.options;
+    const reachable = run.entrances.includes(wanted) ? wanted : prng.pick(run.entrances);
+    const node =
+      profile?.writesAtFirst === true && suits !== operations.isRead ? run.entrances[0]! : reachable;
+    if (this.groups.isDown(node)) return undefined;
+    const timeoutMs = Math.max(timings?.attemptTimeoutMs ?? 0, this.ms(paces.operation));
+    return operations.invoke(run, { node, suits, timeoutMs, prng });
+  }
+
+  private responses(invocations: readonly (Op | undefined)[], limit: number): Waits {
+    const areComplete = (): boolean => !invocations.some((one) => this.operations.isOpen(one));
+    return this.run.progress.watch.until(areComplete, this.ms(limit));
+  }
+
+  private ms(multiple: number): number {
+    return multiple * this.run.progress.paceMs;
+  }
+}

@@ -1,0 +1,59 @@
+/** Shares the seeds of a campaign among the profiles. */
+import { UsageError } from '../../contract/exit.ts';
+import { choose } from '../../text/choice.ts';
+import { flagArgs } from '../../text/flags.ts';
+import type { Plan } from '../plan.ts';
+import type { CampaignOptions } from './campaign.ts';
+import { simProfiles, timedProfiles, type SimProfile } from './trials/profiles.ts';
+import { roundsProfile } from './trials/roundsProfile.ts';
+
+type Planned = Pick<Plan, 'target' | 'model' | 'config'>;
+
+/** The flags that say when operations and faults happen, which rounds decide by themselves. */
+const timingFlags = [
+  'faults',
+  'faultInterval',
+  'schedule',
+  'rate',
+  'concurrency',
+  'challenge',
+  'latency',
+] as const;
+
+/** The profiles that consecutive seeds use in turn. Throws UsageError. */
+export function rotationOf(planned: Planned, flags: CampaignOptions): readonly SimProfile[] {
+  const timing = flagArgs(flags, timingFlags);
+  if (flags.profile !== undefined) {
+    const profile = choose('profile', simProfiles, flags.profile);
+    if (profile === roundsProfile && timing.length > 0)
+      throw new UsageError(
+        `the profile rounds times its own operations and faults: omit ${timing.join(' ')}, or choose another profile`,
+      );
+    return [profile];
+  }
+  const timed = timedRotationOf(planned, flags);
+  if (timing.length > 0 || planned.config.nodes < 2) return timed;
+  const count = roundsPerTimedSeed(planned);
+  if (count === 0) return [...timed, roundsProfile];
+  return timed.flatMap((profile) => [profile, ...Array<SimProfile>(count).fill(roundsProfile)]);
+}
+
+/** By the finds per CPU second in harness/docs/performance.md. With 0, rounds get one turn like any other profile. */
+function roundsPerTimedSeed({ model, config }: Planned): number {
+  const hasElections = (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
+  return hasElections ? 3 : 0;
+}
+
+function timedRotationOf(
+  { target, model, config }: Planned,
+  { isSlow }: CampaignOptions,
+): readonly SimProfile[] {
+  // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
+  const isIdle = ({ name }: SimProfile): boolean =>
+    name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
+  const profiles = timedProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
+  // Invariants show at once what a misplaced message has done, and a slow program gets few seeds.
+  const isRevealing = ({ name }: SimProfile): boolean =>
+    name === 'messages' && isSlow === true && target.state?.raft !== undefined;
+  return [...profiles, ...profiles.filter(isRevealing)];
+}

@@ -1,0 +1,26 @@
+/** Which groups of nodes a system claims to work with. In case of doubt it claims nothing, since a stall is a violation. */
+import type { NodeId } from '../../base/ids.ts';
+import { testsReferenceModel } from '../../contract/config.ts';
+import { rosterOf } from '../../contract/roster.ts';
+import type { RunnerOptions } from '../runnerOptions.ts';
+
+/** The group's members reach each other and the proxies, and no other node. */
+export function claimsProgress(
+  { model, config, profile }: Pick<RunnerOptions, 'model' | 'config' | 'profile'>,
+  group: readonly NodeId[],
+): boolean {
+  const { nodes } = rosterOf(model, config.options, config.nodes);
+  const placements = model.redundancy?.(config.options, nodes) ?? [];
+  if (placements.length === 0) return false;
+  const failsOver = (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
+  // Its clients could not follow a new leader.
+  if (failsOver && profile?.writesAtFirst === true) return false;
+  if (nodes.every((node) => group.includes(node))) return true;
+
+  // A program may give a key's replicas, or the part of a fixed leader, to other nodes than its model does.
+  const hasFixedLeader = (model.leaderless !== true && !failsOver) || profile?.writesAtFirst === true;
+  if (!testsReferenceModel(config) && (hasFixedLeader || placements.length > 1)) return false;
+  // A write may have to read first.
+  const needs = placements.flatMap(({ read, write }) => [...read, ...write]);
+  return needs.every(({ count, of }) => of.filter((node) => group.includes(node)).length >= count);
+}

@@ -1,0 +1,85 @@
+/** Follows the messages and the nodes' states in a simulated cluster, so that a run can wait for them. */
+import type { NodeId } from '../../base/ids.ts';
+import type { NodeView, Watcher } from '../../contract/watcher.ts';
+import type { RuntimePort } from '../runtimePort.ts';
+import { waitUntil, type Waits } from '../waits.ts';
+import type { RepeatedMessages } from './repeatedMessages.ts';
+import { TrafficLeader } from './trafficLeader.ts';
+
+export class ClusterWatch implements Watcher {
+  isWatching = false;
+  /** Whether the nodes say which of them leads. */
+  hasRoles = false;
+  /** Receives the messages while it is set. */
+  repeated: RepeatedMessages | undefined;
+  readonly traffic = new TrafficLeader();
+  readonly views = new Map<NodeId, NodeView>();
+  private readonly port: RuntimePort;
+  private arrivals = 0;
+  private awaited: (() => boolean) | undefined;
+
+  constructor(port: RuntimePort) {
+    this.port = port;
+  }
+
+  get isOverdue(): boolean {
+    return this.repeated !== undefined;
+  }
+
+  get seesLeaders(): boolean {
+    return this.hasRoles || this.traffic.hasLearned;
+  }
+
+  /** The nodes that believe that they lead. */
+  get claimants(): readonly NodeId[] {
+    if (!this.hasRoles) return [...this.traffic.claimants];
+    return [...this.views].filter(([, { isLeader }]) => isLeader).map(([node]) => node);
+  }
+
+  /** The member that leads in the highest term that any member knows. */
+  leaderOf(group: readonly NodeId[]): NodeId | undefined {
+    const { views, traffic } = this;
+    if (!this.hasRoles) return group.find((node) => node === traffic.newest && traffic.claimants.has(node));
+    let highest = 0;
+    for (const node of group) highest = Math.max(highest, views.get(node)?.term ?? 0);
+    return group.find((node) => views.get(node)?.isLeader === true && views.get(node)?.term === highest);
+  }
+
+  onKilled(node: NodeId): void {
+    this.views.delete(node);
+    this.traffic.claimants.delete(node);
+  }
+
+  *until(condition: () => boolean, limitMs: number): Waits {
+    this.awaited = condition;
+    yield* waitUntil(this.port, condition, this.port.inMs(Math.ceil(limitMs)));
+    this.awaited = undefined;
+  }
+
+  /** Waits until this many more messages have arrived. */
+  *messages(count: number, limitMs: number): Waits {
+    const total = this.arrivals + count;
+    yield* this.until(() => this.arrivals >= total, limitMs);
+  }
+
+  onSend(from: NodeId, to: NodeId, kind: string): boolean {
+    this.traffic.onSend(from, to, kind);
+    return this.isDue;
+  }
+
+  onArrival(from: NodeId, to: NodeId, text: () => string): boolean {
+    this.arrivals++;
+    this.repeated?.add(from, to, text());
+    return this.isDue;
+  }
+
+  onView(node: NodeId, view: NodeView): boolean {
+    this.hasRoles ||= view.isLeader === true;
+    this.views.set(node, view);
+    return this.isDue;
+  }
+
+  private get isDue(): boolean {
+    return this.awaited?.() === true;
+  }
+}

@@ -1,0 +1,41 @@
+/** Writes that find out whether a group of nodes serves. They have a key of their own, and are not part of the history. */
+import type { NodeId } from '../../base/ids.ts';
+import { attemptOutcome } from '../../client/outcome.ts';
+import { toWire } from '../../client/profile.ts';
+import type { Action } from '../../contract/action.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
+import type { BackgroundRequests } from '../backgroundRequests.ts';
+
+export interface ProbesOptions {
+  readonly requests: BackgroundRequests;
+  readonly profile: ApiProfile;
+  readonly action: Action;
+  /** Tells these probes from earlier ones that are still open. */
+  readonly name: string;
+}
+
+export class Probes {
+  /** The first node that accepted one. */
+  servedBy: NodeId | undefined;
+  /** The last error from each node. */
+  readonly errors = new Map<NodeId, string>();
+  private readonly options: ProbesOptions;
+
+  constructor(options: ProbesOptions) {
+    this.options = options;
+  }
+
+  /** Does nothing while the node has yet to respond to the previous one. */
+  send(node: NodeId, timeoutMs: number, nowNs: number): void {
+    const { requests, profile, action, name } = this.options;
+    const onOutcome = (outcome: WireOutcome): void => {
+      const attempt = attemptOutcome(profile, action, outcome);
+      // A node that rejects the write on its merits, for example because the key exists, has served it.
+      if (attempt.kind === 'ok' || (attempt.kind === 'noEffect' && attempt.decided)) this.servedBy ??= node;
+      else this.errors.set(node, attempt.error);
+    };
+    const request = toWire(profile, action);
+    requests.request({ purpose: `${name} ${node}`, node, request, timeoutMs, onOutcome }, nowNs);
+  }
+}

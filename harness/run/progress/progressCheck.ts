@@ -1,0 +1,166 @@
+/**
+ * Decides whether a connected group has stalled. No finite wait proves that, so the limit is a generous multiple of the
+ * system's own pace. It is used only in virtual time, where a busy machine cannot use the limit up.
+ */
+import type { NodeId } from '../../base/ids.ts';
+import { listed } from '../../checkers/describe.ts';
+import type { Action } from '../../contract/action.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
+import { testsReferenceModel } from '../../contract/config.ts';
+import { paceOf, slowestMsOf } from '../../contract/pace.ts';
+import { stallKind, type InternalFailure } from '../../contract/results.ts';
+import { rosterOf, type Roster } from '../../contract/roster.ts';
+import type { BackgroundRequests } from '../backgroundRequests.ts';
+import { separateWriteOf } from '../firstWrite.ts';
+import type { RunnerOptions, RunTimings } from '../runnerOptions.ts';
+import type { RuntimePort } from '../runtimePort.ts';
+import type { Waits } from '../waits.ts';
+import { claimsProgress } from './claimedProgress.ts';
+import { ClusterWatch } from './clusterWatch.ts';
+import { Probes } from './probes.ts';
+import { RepeatedMessages } from './repeatedMessages.ts';
+
+export interface ProgressCheckOptions extends RunnerOptions {
+  readonly port: RuntimePort;
+  readonly requests: BackgroundRequests;
+  readonly profile: ApiProfile;
+  readonly timings: RunTimings;
+}
+
+/** The pace of a system until it has shown a slower one. */
+const assumedPaceMs = { withLeader: 1000, leaderless: 250 };
+/** If every second election fails, this many fail in a row once in a million times. */
+const pacesMax = 20;
+/** A program may have timers that no earlier wait has shown, such as a back-off between connections. */
+const programLimitMinMs = 60_000;
+/** Until a program has replaced a leader, its election timeout is unknown. */
+const unmeasuredLimitMs = 150_000;
+/** The share of the limit that a hurried check waits. */
+const hurriedShare = 0.125;
+const probesPerPace = 3;
+/** After this many paces, what remains of the faults has arrived, and the messages are those of the stall. */
+const usualPaces = 2;
+const stateLengthMax = 200;
+
+export class ProgressCheck {
+  readonly watch: ClusterWatch;
+  /** The longest that the system is known to need before it serves again. */
+  paceMs: number;
+  /** Once it is set, the run is over. */
+  stall: InternalFailure | undefined;
+  private readonly options: ProgressCheckOptions;
+  private readonly roster: Roster;
+  private readonly action: Action | undefined;
+  private isPaceKnown: boolean;
+  private waits = 0;
+
+  constructor(options: ProgressCheckOptions) {
+    const { port, model, config } = options;
+    this.options = options;
+    this.watch = new ClusterWatch(port);
+    this.roster = rosterOf(model, config.options, config.nodes);
+    this.action = separateWriteOf(options);
+    const failoverMs = model.failoverTimeoutMs?.(config.options) ?? null;
+    const assumedMs = model.leaderless === true ? assumedPaceMs.leaderless : assumedPaceMs.withLeader;
+    const { convergenceSeconds: _, ...pace } = paceOf(config) ?? {};
+    // A reference model draws its timeouts from up to twice its option.
+    this.paceMs =
+      testsReferenceModel(config) && failoverMs !== null
+        ? 2 * failoverMs
+        : Math.max(assumedMs, slowestMsOf(pace));
+    this.isPaceKnown = failoverMs === null || pace.failoverSeconds !== undefined;
+  }
+
+  get canProbe(): boolean {
+    return this.action !== undefined;
+  }
+
+  /** How long a group may take to serve. */
+  get limitMs(): number {
+    const { config, stalls } = this.options;
+    const pacedMs = pacesMax * Math.max(this.paceMs, assumedPaceMs.withLeader);
+    const leastMs = this.isPaceKnown ? programLimitMinMs : unmeasuredLimitMs;
+    const limitMs = testsReferenceModel(config) ? pacedMs : Math.max(pacedMs, leastMs);
+    return stalls?.isHurried === true ? Math.ceil(hurriedShare * limitMs) : limitMs;
+  }
+
+  isDemandedOf(group: readonly NodeId[]): boolean {
+    return this.canProbe && claimsProgress(this.options, group);
+  }
+
+  /** Learns from the time that a group took to serve. */
+  onServed(tookMs: number, isAfterFailover: boolean): void {
+    if (testsReferenceModel(this.options.config)) return;
+    this.paceMs = Math.max(this.paceMs, Math.ceil(tookMs));
+    this.isPaceKnown ||= isAfterFailover;
+  }
+
+  /** Returns the node that accepted a write within the limit, if any did. */
+  *awaitService(group: readonly NodeId[], limitMs: number): Waits<NodeId | undefined> {
+    if (!this.canProbe) return undefined;
+    const probes = this.newProbes();
+    yield* this.probe(probes, group, limitMs);
+    return probes.servedBy;
+  }
+
+  /** Like `awaitService`, but sets `stall` if no node accepts. Progress must be demanded of the group. */
+  *demand(group: readonly NodeId[]): Waits<NodeId | undefined> {
+    const { watch, limitMs } = this;
+    const probes = this.newProbes();
+    const repeated = new RepeatedMessages();
+    watch.isWatching = true;
+    yield* this.probe(probes, group, usualPaces * this.paceMs);
+    watch.repeated = repeated;
+    yield* this.probe(probes, group, limitMs - usualPaces * this.paceMs);
+    watch.repeated = undefined;
+    if (probes.servedBy === undefined) this.stall = this.stallOf(group, probes, repeated);
+    return probes.servedBy;
+  }
+
+  private newProbes(): Probes {
+    const { requests, profile } = this.options;
+    return new Probes({ requests, profile, action: this.action!, name: `progress ${this.waits++}` });
+  }
+
+  /** A group whose leaders last only a moment is not stalled, so each new leader is asked at once. */
+  private *probe(probes: Probes, group: readonly NodeId[], limitMs: number): Waits {
+    const { watch } = this;
+    const { port, timings } = this.options;
+    const startMs = port.elapsedMs();
+    for (let spentMs = 0; probes.servedBy === undefined && spentMs < limitMs;) {
+      // The timeouts grow, so that a slow response is heard in the end, and a lost one does not use up the limit.
+      const timeoutMs = Math.max(timings.attemptTimeoutMs, this.paceMs, 2 * spentMs);
+      for (const node of this.entrancesOf(group)) probes.send(node, timeoutMs, port.nowNs);
+      const leader = watch.leaderOf(group);
+      const isDue = (): boolean =>
+        probes.servedBy !== undefined || (watch.leaderOf(group) ?? leader) !== leader;
+      yield* watch.until(isDue, this.paceMs / probesPerPace);
+      spentMs = port.elapsedMs() - startMs;
+    }
+  }
+
+  private entrancesOf(group: readonly NodeId[]): readonly NodeId[] {
+    const { entrances, isProxied } = this.roster;
+    if (this.options.profile.writesAtFirst === true) return entrances.slice(0, 1);
+    return isProxied ? entrances : group;
+  }
+
+  private stallOf(group: readonly NodeId[], { errors }: Probes, repeated: RepeatedMessages): InternalFailure {
+    const seconds = Math.round(this.limitMs / 1000);
+    const although = group.length === 1 ? 'it needs no other node' : 'they were connected to each other';
+    const lines = [`${listed(group, 'and')} accepted no write for ${seconds} s, although ${although}`];
+    for (const node of this.roster.all) {
+      const facts = [
+        this.roster.nodes.includes(node) && !group.includes(node) && 'outside the group',
+        this.watch.views.get(node)?.describe().slice(0, stateLengthMax),
+        errors.has(node) && `last write: ${errors.get(node)}`,
+      ].filter(Boolean);
+      if (facts.length > 0) lines.push(`${node}: ${facts.join('; ')}`);
+    }
+    const repeats = repeated.lines();
+    if (repeated.isEmpty) lines.push('no more messages arrived');
+    else if (repeats.length > 0) lines.push('messages that kept repeating:', ...repeats);
+    const node = this.watch.leaderOf(group) ?? group[0]!;
+    return { kind: stallKind, node, timeNs: this.options.port.nowNs, explanation: lines.join('\n') };
+  }
+}
