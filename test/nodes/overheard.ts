@@ -1,10 +1,10 @@
 /** Captures the messages of simulated runs, for every model across workloads, options and fault profiles. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { prepareCampaign, runTrial } from '../../harness/engine/sim/trials/trial.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { Effects, Protocol } from '../../nodes/kernel/protocol.ts';
 import { withModel } from './withModel.ts';
+import { timedCampaignOf } from '../timedCampaign.ts';
 
 export type Message = Readonly<Record<string, unknown>> & { readonly type: string };
 type Listener = (model: NodeModel, message: Message) => void;
@@ -72,7 +72,7 @@ export async function captureMessages(model: NodeModel, listen: Listener): Promi
   const chosen = settings[model.name];
   assert(chosen !== undefined, `no settings are listed for ${model.name}`);
   for (const [at, [workload, ...set]] of chosen.entries()) {
-    const campaign = campaignOf({ model: model.name, workload, set, timeLimit: 1.5 });
+    const campaign = timedCampaignOf({ model: model.name, workload, set, timeLimit: 1.5 });
     await prepareCampaign(campaign);
     for (let turn = 0; turn < seedsPerSetting; turn++) {
       const seed = at * seedsPerSetting + turn;

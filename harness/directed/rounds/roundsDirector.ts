@@ -95,6 +95,9 @@ export class RoundsDirector implements Director {
       watch.traffic.endLearning();
     }
     this.follow(server);
+    // Its first operation, such as opening the accounts, is needed by all others.
+    if (this.options.workload.precondition !== undefined)
+      yield* this.responses(this.write(1), paces.operation);
   }
 
   private *connect({ group: kind, absence, restarts }: Round, number: number): Waits {

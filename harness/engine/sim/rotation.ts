@@ -39,9 +39,10 @@ export function rotationOf(planned: Planned, flags: CampaignOptions): readonly S
 }
 
 /** By the finds per CPU second in harness/docs/performance.md. With 0, rounds get one turn like any other profile. */
-function roundsPerTimedSeed({ model, config }: Planned): number {
+function roundsPerTimedSeed({ target, model, config }: Planned): number {
   const hasElections = (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
-  return hasElections ? 3 : 0;
+  if (hasElections) return 3;
+  return target.isSimulatable ? 1 : 0;
 }
 
 function timedRotationOf(

@@ -15,11 +15,11 @@ export function claimsProgress(
   const failsOver = (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
   // Its clients could not follow a new leader.
   if (failsOver && profile?.writesAtFirst === true) return false;
-  if (nodes.every((node) => group.includes(node))) return true;
 
   // A program may give a key's replicas, or the part of a fixed leader, to other nodes than its model does.
   const hasFixedLeader = (model.leaderless !== true && !failsOver) || profile?.writesAtFirst === true;
-  if (!testsReferenceModel(config) && (hasFixedLeader || placements.length > 1)) return false;
+  const hasUnknownRoles = !testsReferenceModel(config) && (hasFixedLeader || placements.length > 1);
+  if (hasUnknownRoles && group.length < nodes.length) return false;
   // A write may have to read first.
   const needs = placements.flatMap(({ read, write }) => [...read, ...write]);
   return needs.every(({ count, of }) => of.filter((node) => group.includes(node)).length >= count);

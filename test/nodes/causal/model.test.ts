@@ -1,10 +1,10 @@
 /** The model's claims, and simulated clusters under faults. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../../harness/engine/sim/trials/trial.ts';
 import { causal } from '../../../nodes/causal/model.ts';
 import { models } from '../../../nodes/index.ts';
 import { defaultOptions } from '../../../harness/contract/options.ts';
+import { timedCampaignOf } from '../../timedCampaign.ts';
 
 describe('the causal model', () => {
   it('claims causal convergence for both sticky and roaming sessions', () => {
@@ -48,7 +48,7 @@ describe('causal clusters', () => {
       for (const workload of ['register', 'session']) {
         for (let seed = 1; seed <= 10; seed++) {
           const flags = { model: 'causal', workload, set: [`sessions=${sessions}`], timeLimit: 8 };
-          const { kind, explanation, unknown, probes } = runTrial(campaignOf(flags), seed);
+          const { kind, explanation, unknown, probes } = runTrial(timedCampaignOf(flags), seed);
           assert.deepEqual([kind, unknown], [null, null], `${sessions} ${workload} ${seed}: ${explanation}`);
           for (const probe of Object.keys(probes)) reached.add(probe);
         }

@@ -8,13 +8,14 @@ import type { Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { withModel } from '../withModel.ts';
+import { timedCampaignOf } from '../../timedCampaign.ts';
 
 const model = eventual as unknown as NodeModel;
 
 function campaignOn(workload: string, more: Partial<CampaignOptions>): Campaign {
-  return campaignOf({ model: 'eventual', workload, timeLimit: 6, set: [], ...more });
+  return timedCampaignOf({ model: 'eventual', workload, timeLimit: 6, set: [], ...more });
 }
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];

@@ -2,14 +2,15 @@
  * The simulator refutes the guarantees that leader-follower does not claim. Its planted bugs are in ../pinnedBugs.ts.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
 import type { Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { timedCampaignOf } from '../../timedCampaign.ts';
 
 const failover = 'failover=highest-log';
 
 function campaign(flags: Partial<CampaignOptions>): Campaign {
-  return campaignOf({ model: 'leader-follower', set: [], timeLimit: 5, ...flags });
+  return timedCampaignOf({ model: 'leader-follower', set: [], timeLimit: 5, ...flags });
 }
 
 /** The first failing trial among the first `seeds` seeds, or null. */

@@ -3,12 +3,13 @@
  * are refuted. The planted bugs are in ../pinnedBugs.ts.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
 import type { Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { timedCampaignOf } from '../../timedCampaign.ts';
 
 function campaign(flags: Partial<CampaignOptions>): Campaign {
-  return campaignOf({ model: 'raft', timeLimit: 4, ...flags, set: ['proxy=on', ...(flags.set ?? [])] });
+  return timedCampaignOf({ model: 'raft', timeLimit: 4, ...flags, set: ['proxy=on', ...(flags.set ?? [])] });
 }
 
 function firstFailure(what: Campaign, seeds: number): Trial | null {
@@ -24,7 +25,7 @@ const failover = 'failover=highest-log';
 describe('proxies', () => {
   it('must be enabled to plant a proxy bug', () => {
     assert.throws(
-      () => campaignOf({ model: 'raft', set: [], timeLimit: 4, bug: 'retries-unsafe' }),
+      () => timedCampaignOf({ model: 'raft', set: [], timeLimit: 4, bug: 'retries-unsafe' }),
       /proxy=on/,
     );
   });

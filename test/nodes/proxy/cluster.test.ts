@@ -1,6 +1,5 @@
 /** Clients are still served when one proxy dies, both in the simulator and over real sockets. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
 import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
 import { simulatePlan, judgeTrial } from '../../../harness/engine/sim/trials/trial.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
@@ -12,10 +11,11 @@ import { rosterOf } from '../../../harness/contract/roster.ts';
 import { processConfigOf } from '../../../nodes/kernel/processConfig.ts';
 import { eventually } from '../../eventually.ts';
 import { MemoryDisk } from '../host/memoryDisk.ts';
+import { timedCampaignOf } from '../../timedCampaign.ts';
 
 describe('proxies in a cluster', () => {
   it('clients fail over to the other proxy when one dies', () => {
-    const campaign = campaignOf({
+    const campaign = timedCampaignOf({
       model: 'raft',
       nodes: 3,
       set: ['proxy=on'],

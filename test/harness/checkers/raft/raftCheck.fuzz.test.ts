@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import type { NodeId } from '../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import type { NodeState, RaftState } from '../../../../harness/contract/trace.ts';
-import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
 import { simulatePlan } from '../../../../harness/engine/sim/trials/trial.ts';
 import { planTrial } from '../../../../harness/engine/sim/trials/trialPlan.ts';
 import { invariantNames } from '../../../../harness/checkers/raft/finding.ts';
 import { RaftCheck, type RaftVerdict } from '../../../../harness/checkers/raft/raftCheck.ts';
 import { Trace } from '../../../../harness/runtime/sim/trace.ts';
+import { timedCampaignOf } from '../../../timedCampaign.ts';
 
 describe('the check, on the states of the simulated reference model', () => {
   interface Sample extends NodeState {
@@ -16,7 +16,7 @@ describe('the check, on the states of the simulated reference model', () => {
   }
 
   function samplesOf(seed: number): readonly Sample[] {
-    const plan = planTrial(campaignOf({ model: 'raft', set: [], timeLimit: 4 }), seed);
+    const plan = planTrial(timedCampaignOf({ model: 'raft', set: [], timeLimit: 4 }), seed);
     const lives: Sample[] = [];
     // The trace does not say when a node restarted, but its core is created again.
     const incarnations = new Map<string, number>();

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
 import { Tally, validityOf, type Summary } from '../../../../harness/engine/sim/trials/tally.ts';
 import { runTrial } from '../../../../harness/engine/sim/trials/trial.ts';
 import { CampaignEvidence } from '../../../../harness/results/evidence/campaign.ts';
+import { timedCampaignOf } from '../../../timedCampaign.ts';
 
 function summaryOf(flags: Partial<CampaignOptions>, seeds = 5): Summary {
-  const campaign = campaignOf({ model: 'crdt', set: [], timeLimit: 3, ...flags });
+  const campaign = timedCampaignOf({ model: 'crdt', set: [], timeLimit: 3, ...flags });
   const tally = new Tally();
   for (let seed = 1; seed <= seeds; seed++) tally.add(runTrial(campaign, seed));
   return tally.summary();

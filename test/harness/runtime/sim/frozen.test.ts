@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
-import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
 import { runTrial } from '../../../../harness/engine/sim/trials/trial.ts';
 import { withModel } from '../../../nodes/withModel.ts';
+import { timedCampaignOf } from '../../../timedCampaign.ts';
 
 function freeze(value: unknown): void {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return;
@@ -31,7 +31,7 @@ function frozen(model: NodeModel): NodeModel {
 
 describe('messages in the simulator', () => {
   it('are never mutated after they are sent', () => {
-    const campaign = campaignOf({ model: 'raft', set: ['snapshotEntries=4'], timeLimit: 3 });
+    const campaign = timedCampaignOf({ model: 'raft', set: ['snapshotEntries=4'], timeLimit: 3 });
     const model = frozen(campaign.target.model);
     for (const seed of [1, 2, 3, 4, 5]) {
       const trial = runTrial(withModel(campaign, model), seed);

@@ -1,13 +1,14 @@
 /** Random membership changes: a correct Raft passes, and one that allows two changes at once is caught. */
 import assert from 'node:assert/strict';
-import { campaignOf, type CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
 import { planTrial, profileOf } from '../../../../harness/engine/sim/trials/trialPlan.ts';
 import { runTrial, simulatePlan, type Trial } from '../../../../harness/engine/sim/trials/trial.ts';
+import { timedCampaignOf } from '../../../timedCampaign.ts';
 
 const members: CampaignOptions = { model: 'raft', set: [], profile: 'members', timeLimit: 8 };
 
 function trials(flags: Partial<CampaignOptions>, seeds: readonly number[]): readonly Trial[] {
-  const campaign = campaignOf({ ...members, ...flags });
+  const campaign = timedCampaignOf({ ...members, ...flags });
   return seeds.map((seed) => runTrial(campaign, seed));
 }
 
@@ -34,7 +35,7 @@ describe('random membership changes', () => {
   }
 
   it('are confirmed by the cluster, and end at the original cluster size', () => {
-    const campaign = campaignOf(members);
+    const campaign = timedCampaignOf(members);
     let [changes, losses] = [0, 0];
     for (const seed of [1, 2, 3]) {
       const plan = planTrial(campaign, seed);
@@ -52,7 +53,7 @@ describe('random membership changes', () => {
 
   it('are in the profile rotation only for models that support them', () => {
     const turns = (model: string): Set<string> => {
-      const campaign = campaignOf({ model, set: [], timeLimit: 3 });
+      const campaign = timedCampaignOf({ model, set: [], timeLimit: 3 });
       return new Set(Array.from({ length: 12 }, (_, seed) => profileOf(campaign, seed).name));
     };
     assert(turns('raft').has('members'));

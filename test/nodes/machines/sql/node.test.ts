@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
 import { processProgram } from '../../../../harness/build/processes.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { runTrial } from '../../../../harness/engine/sim/trials/trial.ts';
@@ -17,6 +16,7 @@ import type { RaftProtocol } from '../../../../nodes/raft/messages.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { eventually } from '../../../eventually.ts';
 import { MemoryDisk } from '../../host/memoryDisk.ts';
+import { timedCampaignOf } from '../../../timedCampaign.ts';
 
 const options = { machine: 'sql', snapshotEntries: 4 };
 
@@ -159,7 +159,7 @@ describe('SQL clusters', () => {
   for (const model of ['raft', 'leader-follower']) {
     for (const workload of ['bank', 'register', 'session']) {
       it(`${model} upholds its claims on the ${workload} workload`, () => {
-        const campaign = campaignOf({ model, workload, set: ['machine=sql'], timeLimit: 3 });
+        const campaign = timedCampaignOf({ model, workload, set: ['machine=sql'], timeLimit: 3 });
         let operations = 0;
         for (const seed of [1, 2]) {
           const trial = runTrial(campaign, seed);
@@ -173,7 +173,7 @@ describe('SQL clusters', () => {
 
   it('reject key–value workloads and proxies', () => {
     const planned = (workload: string, ...set: string[]): unknown =>
-      campaignOf({ model: 'raft', workload, set: ['machine=sql', ...set], timeLimit: 3 });
+      timedCampaignOf({ model: 'raft', workload, set: ['machine=sql', ...set], timeLimit: 3 });
     assert.throws(() => planned('append'), UsageError);
     assert.throws(() => planned('bank', 'proxy=on'), /proxies support only the key–value store/);
     for (const model of [raft, leaderFollower])

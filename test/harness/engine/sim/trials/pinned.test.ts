@@ -3,9 +3,9 @@
  * deliberately changes a protocol, a random draw or a text recorded in histories updates the hash and says why.
  */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../../../harness/engine/sim/campaign.ts';
 import { Tally } from '../../../../../harness/engine/sim/trials/tally.ts';
 import { runTrial } from '../../../../../harness/engine/sim/trials/trial.ts';
+import { timedCampaignOf } from '../../../../timedCampaign.ts';
 
 const pinned = {
   raft: '5e374a738dad20de',
@@ -21,7 +21,7 @@ const seeds = 12;
 describe('seeds of earlier releases', () => {
   for (const [model, hash] of Object.entries(pinned))
     it(`reproduce the same runs of ${model}`, () => {
-      const all = campaignOf({ model, set: [], timeLimit: 8 });
+      const all = timedCampaignOf({ model, set: [], timeLimit: 8 });
       // A seed's command names its profile, so later profiles may join the rotation.
       const campaign = { ...all, profiles: all.profiles.filter(({ name }) => name !== 'messages') };
       const tally = new Tally();

@@ -1,16 +1,17 @@
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../../../harness/base/prng.ts';
-import { campaignOf, type CampaignOptions } from '../../../../../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../../../../../harness/engine/sim/campaign.ts';
 import { record, shrinkSeed, type SimSubject } from '../../../../../harness/engine/sim/serve.ts';
 import { recordSeed } from '../../../../../harness/engine/sim/trials/scenario.ts';
 import { simulatePlan } from '../../../../../harness/engine/sim/trials/trial.ts';
 import { workloads } from '../../../../../workloads/index.ts';
 import type { NodeModel } from '../../../../../nodes/kernel/model.ts';
+import { timedCampaignOf } from '../../../../timedCampaign.ts';
 
 function subjectOf(given: Partial<CampaignOptions>): SimSubject<NodeModel> & { attempts: number } {
   const options = { set: [], timeLimit: 3, ...given };
   const subject: ReturnType<typeof subjectOf> = {
-    campaign: campaignOf(options),
+    campaign: timedCampaignOf(options),
     options,
     attempts: 0,
     simulate: (plan, trace) => (subject.attempts++, simulatePlan(plan, trace)),

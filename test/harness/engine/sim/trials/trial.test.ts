@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../../../harness/base/prng.ts';
 import {
-  campaignOf,
+  timedCampaignOf,
   simReproLine,
   type CampaignOptions,
 } from '../../../../../harness/engine/sim/campaign.ts';
@@ -15,9 +15,10 @@ import {
   runTrial,
   type Trial,
 } from '../../../../../harness/engine/sim/trials/trial.ts';
+import { timedCampaignOf } from '../../../../timedCampaign.ts';
 
 const flags: CampaignOptions = { model: 'raft', set: [], timeLimit: 3 };
-const campaign = campaignOf(flags);
+const campaign = timedCampaignOf(flags);
 const seeds = [1, 2, 3, 4, 5];
 
 describe('a trial', () => {
@@ -36,21 +37,21 @@ describe('a trial', () => {
   });
 
   it('has a verdict even on a network too slow for clients, because the network recovers', () => {
-    const long = campaignOf({ ...flags, timeLimit: 8 });
+    const long = timedCampaignOf({ ...flags, timeLimit: 8 });
     for (const seed of [513432, 810771]) assert.equal(runTrial(long, seed).unknown, null);
   });
 
   it('is unchanged when its repro line names the profile explicitly', () => {
     for (const seed of seeds) {
       const profile = profileOf(campaign, seed).name;
-      const alone = runTrial(campaignOf({ ...flags, profile }), seed);
+      const alone = runTrial(timedCampaignOf({ ...flags, profile }), seed);
       assert.equal(alone.hash, runTrial(campaign, seed).hash);
     }
   });
 
   for (const flaw of ['early-output', 'lossy-disk'] as const) {
     it(`detects lost data if the host breaks its laws: ${flaw}`, () => {
-      const crashes = campaignOf({ ...flags, profile: 'crash' });
+      const crashes = timedCampaignOf({ ...flags, profile: 'crash' });
       const kinds = Array.from({ length: 30 }, (_, at) => runTrial({ ...crashes, flaw }, at).kind);
       assert(kinds.some((kind) => kind !== null));
     });
@@ -58,7 +59,7 @@ describe('a trial', () => {
 
   describe('when disks are damaged', () => {
     const plan = (faults: string): Campaign =>
-      campaignOf({ ...flags, faults, faultInterval: 0.5, profile: 'crash' });
+      timedCampaignOf({ ...flags, faults, faultInterval: 0.5, profile: 'crash' });
     const kinds = (of: Campaign): (string | null)[] => [1, 2, 3, 4].map((seed) => runTrial(of, seed).kind);
 
     it('detects outputs that are sent before they are durable', () => {
@@ -77,7 +78,7 @@ describe('a trial', () => {
 
   it('finds that wall-clock timestamps violate linearizability under clock faults', () => {
     const plan = (timestamps: string): Campaign =>
-      campaignOf({
+      timedCampaignOf({
         ...flags,
         model: 'quorum',
         set: [`timestamps=${timestamps}`],
@@ -91,7 +92,12 @@ describe('a trial', () => {
   });
 
   it('finds a planted bug, and explains the violation', () => {
-    const planted = campaignOf({ ...flags, bug: 'ack-before-commit', profile: 'partition', timeLimit: 8 });
+    const planted = timedCampaignOf({
+      ...flags,
+      bug: 'ack-before-commit',
+      profile: 'partition',
+      timeLimit: 8,
+    });
     const failures = Array.from({ length: 10 }, (_, seed) => runTrial(planted, seed)).filter(
       ({ kind }) => kind !== null,
     );
@@ -114,7 +120,7 @@ describe('a plan', () => {
   });
 
   it('has crashes that are mostly shorter than an election, and sometimes hit all nodes at once', () => {
-    const crashes = campaignOf({ ...flags, profile: 'crash' });
+    const crashes = timedCampaignOf({ ...flags, profile: 'crash' });
     const entries = seeds.flatMap((seed) => planTrial(crashes, seed).config.schedule);
     const short = entries.filter(({ durationMs }) => durationMs <= 150);
     assert(short.length > entries.length / 2);
@@ -122,7 +128,7 @@ describe('a plan', () => {
   });
 
   it('uses the given options, and leaves the rest to the seed', () => {
-    const given = campaignOf({
+    const given = timedCampaignOf({
       ...flags,
       nodes: 4,
       rate: 7,
@@ -143,7 +149,7 @@ describe('a plan', () => {
   });
 
   it('uses the requested network, and is otherwise unchanged', () => {
-    const there = campaignOf({ ...flags, latency: 'LAN' });
+    const there = timedCampaignOf({ ...flags, latency: 'LAN' });
     for (const seed of seeds) {
       const { config, personality } = planTrial(there, seed);
       const baseline = planTrial(campaign, seed);
@@ -225,7 +231,7 @@ describe('the tally', () => {
 
 describe('an abandoned run', () => {
   function abandoned(bug?: string): ReturnType<typeof trialOf> {
-    const planted = campaignOf({ ...flags, ...(bug && { bug }), profile: 'partition', timeLimit: 8 });
+    const planted = timedCampaignOf({ ...flags, ...(bug && { bug }), profile: 'partition', timeLimit: 8 });
     const plan = planTrial(planted, 2);
     return trialOf(plan, { ...simulatePlan(plan), abandoned: 'too many messages' });
   }

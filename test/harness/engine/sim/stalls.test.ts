@@ -1,0 +1,71 @@
+/** Rounds and stalls of Python programs. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { simulate } from '../../../../harness/engine/sim/simulate.ts';
+import { above, replace, type Edit } from '../../../../harness/grading/catalogue/edits.ts';
+import { families } from '../../../../harness/grading/catalogue/index.ts';
+import { writeVariant } from '../../../../harness/grading/catalogue/variant.ts';
+import { runPaths } from '../../../../harness/store/runFolder.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { needs } from '../../../programs.ts';
+import { missingPython } from '../../runtime/guest/python/running.ts';
+
+describe('a Python Raft in virtual time', function () {
+  this.timeout(400_000);
+  before(function () {
+    needs(this, missingPython());
+  });
+  const folder = temporaryFolder();
+  const family = families.find(({ model }) => model === 'raft')!;
+  const rounds = { seed: 1, seeds: 1, jobs: 1, nodes: 3, profile: 'rounds' };
+  /** Its nodes poll rarely, which makes a virtual minute cheap. */
+  const raftWith = (edit: Edit, hasState = false): string => {
+    const edits = [replace('TICK_SECONDS = 0.02', 'TICK_SECONDS = 0.2'), edit];
+    return writeVariant({ family, hasState, style: { name: 'edited', description: '', edits } }, folder());
+  };
+
+  it('stalls if a candidate never campaigns again, and the report shows the states', async () => {
+    const neverRetries = replace(
+      'elif time.monotonic() >',
+      'elif node.role == "follower" and time.monotonic() >',
+    );
+    const submission = raftWith(neverRetries, true);
+    const { failures } = await simulate({ ...rounds, seeds: 2, submission, store: true, out: folder() });
+    assert.equal(failures[0]?.kind, 'stall');
+    assert.match(failures[0].explanation, /n\d: candidate, term \d+.*last write: 421/);
+    assert.match(failures[0].explanation, /no more messages arrived/);
+    const page = readFileSync(runPaths(failures[0].folder!).report, 'utf8');
+    assert.match(page, /<h1>The system stalled<\/h1>.*n\d: candidate.*<h2>Rounds<\/h2>/s);
+  });
+
+  it('does not stall with election timeouts of 10 to 20 s that it has not declared', async () => {
+    const submission = raftWith(replace('(0.6, 1.2)', '(10, 20)'));
+    assert.equal((await simulate({ ...rounds, submission })).valid, true);
+  });
+
+  for (const [delay, kinds] of [
+    [1e6, ['stall']],
+    [50, []],
+  ] as const)
+    it(`${kinds.length > 0 ? 'stalls' : 'does not stall'} under timed faults if it waits ${delay} s after a restart`, async () => {
+      const submission = raftWith(
+        above('spawn(watch_leader)', `node.election_time += ${delay} if node.term else 0`),
+      );
+      const options = {
+        ...rounds,
+        submission,
+        profile: 'crash',
+        faults: 'restart-all',
+        store: true,
+        out: folder(),
+      };
+      const { failures, unknown } = await simulate(options);
+      assert.deepEqual(
+        failures.map(({ kind }) => kind),
+        kinds,
+      );
+      assert.equal(unknown, 1 - kinds.length);
+      for (const { folder: replay } of failures)
+        assert.equal((await simulate({ replay: replay!, store: false })).failures[0]?.kind, 'stall');
+    });
+});

@@ -1,0 +1,8 @@
+import { campaignOf, type CampaignOptions } from '../harness/engine/sim/campaign.ts';
+import type { Campaign } from '../harness/engine/sim/trials/trialPlan.ts';
+
+/** A campaign whose seeds all have a schedule and a steady load, for tests that rely on those. */
+export function timedCampaignOf(options: CampaignOptions): Campaign {
+  const campaign = campaignOf(options);
+  return { ...campaign, profiles: campaign.profiles.filter(({ name }) => name !== 'rounds') };
+}
