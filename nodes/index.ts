@@ -11,6 +11,8 @@ import { transportOf } from '../harness/contract/transport.ts';
 import { proxy } from './proxy/model.ts';
 import { raft } from './raft/model.ts';
 
+export { plantableBugs } from './kernel/processConfig.ts';
+
 /**
  * Erases a model's protocol type. This is sound as long as a model's requests, statuses and records are passed back
  * only to that model, which holds because each host runs a single model.

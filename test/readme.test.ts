@@ -193,6 +193,8 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   if (command === 'jepsen' && isRun) return runCommand([...seeded, '--time-limit', '3', '--out', out]);
   if (command === 'bench-harness') return runCommand([...args, '--rounds', '1', '--seconds', '2']);
   if (command === 'bench-checkers') return runCommand([...args, '--only', 'cas-30', '--rounds', '1']);
+  if (args.includes('--first-failure'))
+    return runCommand([...args, '--bug', 'ack-before-commit', '--starts', '1', '--budget', '0.1']);
   if (command === 'bench-sim') return runCommand([...args, '--seeds', '10', '--rounds', '1']);
   if (command === 'bench') return startThenInterrupt([...args, '--out', out], ' measured');
   if (command === 'sim') return runCommand([...seeded, '--seeds', '10', '--no-shrink']);

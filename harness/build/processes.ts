@@ -59,6 +59,11 @@ export function benchJobProgram(): Promise<string> {
   return jobProgram('harness/bench/simulated/benchSimMain');
 }
 
+/** The path of the program that times the search for planted bugs. */
+export function searchJobProgram(): Promise<string> {
+  return jobProgram('harness/bench/self/firstFailure/searchMain');
+}
+
 /** The path of the program that runs the trials of a grading in virtual time. */
 export function gradeJobProgram(): Promise<string> {
   return jobProgram('harness/grading/simulation/gradeSimMain');

@@ -45,6 +45,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
       'runtime/guest/isolated/wardenMain',
       'grading/simulation/gradeSimMain',
       'bench/simulated/benchSimMain',
+      'bench/self/firstFailure/searchMain',
     ].map((name) => `harness/${name}.ts`),
     entryNames: '[name]',
     // The package never compiles at run time.

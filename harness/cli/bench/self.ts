@@ -1,18 +1,21 @@
 /** The commands that benchmark Ordeal itself. Each loads its measuring code only when it runs. */
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { plural, aligned } from '../../../reports/data/format.ts';
 import type { RoundRequest } from '../../bench/self/checkers/benchCase.ts';
 import type { CheckersSettings } from '../../bench/self/checkers/benchCheckers.ts';
 import { benchCases } from '../../bench/self/checkers/cases.ts';
 import { measure } from '../../bench/self/checkers/round.ts';
 import { describeGrowth, describeOutputCost, duration, tableOf } from '../../bench/self/checkers/table.ts';
+import type { FirstFailureSettings } from '../../bench/self/firstFailure/benchFirstFailure.ts';
+import { bugRow, firstFailureLines } from '../../bench/self/firstFailure/table.ts';
 import type { HarnessRound, HarnessSettings } from '../../bench/self/harness.ts';
 import type { MaelstromBenchSettings, MaelstromBenchSummary } from '../../bench/self/maelstrom.ts';
 import type { PorcupineRound, PorcupineSettings } from '../../bench/self/porcupine.ts';
 import type { SimBenchSummary } from '../../bench/self/sim.ts';
 import type { Times } from '../../bench/self/timedProcess.ts';
-import { exitCodes, HarnessError, Interrupted } from '../../contract/exit.ts';
-import { wholeNumber } from '../flagValues.ts';
+import { searchJobProgram } from '../../build/processes.ts';
+import { exitCodes, HarnessError, Interrupted, UsageError } from '../../contract/exit.ts';
+import { seconds, wholeNumber } from '../flagValues.ts';
 import { ownCommand } from '../ownCommand.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 
@@ -207,27 +210,75 @@ export function benchSimCommand(): Command {
   const onRound = (round: SimBenchSummary): void => progress(describe(round));
   return selfCommand(
     'sim',
-    'measure how many seeds the simulator runs and checks per minute on one core',
+    'measure how many seeds the simulator runs and checks per minute on one core, or how soon it finds planted bugs',
     '--seeds 100 --rounds 5',
     '--seeds 200 -- --submission test/submissions/maelstrom-counter',
+    '--first-failure --model raft',
+    '--first-failure --model quorum --profile all --budget 1',
   )
     .argument('[flags...]', 'flags (after --) that select a program to time in simulated and real runs')
     .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
     .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
-    .action(async (flags: readonly string[], { json, seeds, rounds }: Counts<'seeds' | 'rounds'>) => {
-      const { benchSim, speedUpTarget } = await import('../../bench/self/sim.ts');
-      const program = flags.length > 0 && { program: { flags, jepsen: ownCommand('jepsen') } };
-      const summary = await interruptibly((signal) =>
-        benchSim({ sim: ownCommand('sim'), ...program, seeds, rounds, signal, onRound }),
-      );
-      const { seedsPerMinute, seedsPerMinuteAim, realRunsPerMinute: real } = summary;
-      const target =
-        real === undefined
-          ? `the target is ${seedsPerMinuteAim} per minute on an idle core`
-          : `${Math.round(seedsPerMinute / real)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpTarget} times`;
-      print(json, summary, [
-        describe(summary),
-        `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${target}`,
-      ]);
-    });
+    .option('--first-failure', 'measure the CPU time to the first failure of each planted bug instead')
+    .addOption(searchOption('--model <names>', 'comma-separated models (default: all)'))
+    .addOption(searchOption('--bug <names>', 'comma-separated bugs (default: all)'))
+    .addOption(searchOption('--profile <names>', "measure each of these profiles, or 'all', on its own"))
+    .addOption(
+      searchOption('--starts <n>', 'starting seeds for each bug').argParser(wholeNumber(1, 100)).default(5),
+    )
+    .addOption(
+      searchOption('--seed <n>', 'the first starting seed').argParser(wholeNumber(0, 100_000_000)).default(1),
+    )
+    .addOption(
+      searchOption('--budget <seconds>', 'CPU time for each bug and starting seed')
+        .argParser(seconds(3600))
+        .default(5),
+    )
+    .action(
+      async (flags: readonly string[], given: Counts<'seeds' | 'rounds'> & SearchFlags, command: Command) => {
+        if (given.firstFailure) return printFirstFailures(given, command);
+        const { json, seeds, rounds } = given;
+        const { benchSim, speedUpTarget } = await import('../../bench/self/sim.ts');
+        const program = flags.length > 0 && { program: { flags, jepsen: ownCommand('jepsen') } };
+        const summary = await interruptibly((signal) =>
+          benchSim({ sim: ownCommand('sim'), ...program, seeds, rounds, signal, onRound }),
+        );
+        const { seedsPerMinute, seedsPerMinuteAim, realRunsPerMinute: real } = summary;
+        const target =
+          real === undefined
+            ? `the target is ${seedsPerMinuteAim} per minute on an idle core`
+            : `${Math.round(seedsPerMinute / real)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpTarget} times`;
+        print(json, summary, [
+          describe(summary),
+          `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${target}`,
+        ]);
+      },
+    );
+}
+
+interface SearchFlags extends Flags<FirstFailureSettings, 'model' | 'bug' | 'profile' | 'starts' | 'seed'> {
+  readonly firstFailure?: boolean;
+  readonly budget: number;
+}
+
+function searchOption(flags: string, description: string): Option {
+  return new Option(flags, description).implies({ firstFailure: true });
+}
+
+async function printFirstFailures({ json, budget, ...flags }: SearchFlags, command: Command): Promise<void> {
+  const unused = ['seeds', 'rounds'].filter((name) => command.getOptionValueSource(name) === 'cli');
+  const omit = [...unused.map((name) => `--${name}`), ...command.args];
+  if (omit.length > 0)
+    throw new UsageError(`--first-failure runs reference models until they fail: omit ${omit.join(' ')}`);
+  const { benchFirstFailure } = await import('../../bench/self/firstFailure/benchFirstFailure.ts');
+  const summary = await interruptibly((signal) =>
+    benchFirstFailure({
+      ...flags,
+      program: searchJobProgram,
+      budgetMs: 1000 * budget,
+      signal,
+      onBug: (bug) => progress(bugRow(bug).join('  ')),
+    }),
+  );
+  print(json, summary, firstFailureLines(summary));
 }

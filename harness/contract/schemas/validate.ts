@@ -5,6 +5,7 @@
 import { Ajv, type ValidateFunction } from 'ajv';
 import benchSchema from './bench.schema.json' with { type: 'json' };
 import benchCheckersSchema from './benchCheckers.schema.json' with { type: 'json' };
+import benchFirstFailureSchema from './benchFirstFailure.schema.json' with { type: 'json' };
 import benchHarnessSchema from './benchHarness.schema.json' with { type: 'json' };
 import benchMaelstromSchema from './benchMaelstrom.schema.json' with { type: 'json' };
 import benchPorcupineSchema from './benchPorcupine.schema.json' with { type: 'json' };
@@ -29,6 +30,7 @@ import { describeErrors } from './describeErrors.ts';
 const schemas = {
   bench: benchSchema,
   benchCheckers: benchCheckersSchema,
+  benchFirstFailure: benchFirstFailureSchema,
   benchHarness: benchHarnessSchema,
   benchMaelstrom: benchMaelstromSchema,
   benchPorcupine: benchPorcupineSchema,
