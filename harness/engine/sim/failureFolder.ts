@@ -56,6 +56,8 @@ export async function writeRunFolder(
   folder.writeStates(run.states);
   const stored: ScenarioFile = { version: 1, options: portableOptions(options, run), scenario };
   writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
+  const { entries } = campaign.settings;
+  if (entries) writeAtomically(originalSchedulePath(paths.folder), `${JSON.stringify(entries, null, 2)}\n`);
 
   const judged = resultsOf(plan, run);
   const results = {
@@ -105,7 +107,12 @@ function writeLines(file: string, values: readonly object[]): void {
   writeAtomically(file, values.map((value) => `${JSON.stringify(value)}\n`).join(''));
 }
 
-function scenarioPath(folder: string): string {
+/** The campaign's `--schedule`, without which the original seed could not be run again. */
+export function originalSchedulePath(folder: string): string {
+  return join(folder, 'original-schedule.json');
+}
+
+export function scenarioPath(folder: string): string {
   return join(folder, 'scenario.json');
 }
 
