@@ -197,7 +197,7 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
     return runCommand([...args, '--bug', 'ack-before-commit', '--starts', '1', '--budget', '0.1']);
   if (command === 'bench-sim') return runCommand([...args, '--seeds', '10', '--rounds', '1']);
   if (command === 'bench') return startThenInterrupt([...args, '--out', out], ' measured');
-  if (command === 'sim') return runCommand([...seeded, '--seeds', '10', '--no-shrink']);
+  if (command === 'sim') return runCommand([...seeded, '--seeds', '10', '--no-store']);
   if (command === 'check' && args.some((word) => word.startsWith('runs/'))) return runThenCheck(args, out);
   if (command === 'node' || command === 'cluster') return startThenInterrupt(args, 'curl');
   return runCommand(args);

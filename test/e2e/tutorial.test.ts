@@ -35,8 +35,8 @@ const python: Path = {
   fence: 'python',
   file: 'node.py',
   apply: applyPythonBlock,
-  // Shrinking takes up to a minute in Python, and only a shrunk failure gets a cause.
-  simFlags: ['--no-shrink'],
+  // Shrinking takes up to a minute in Python, and only a stored failure gets a cause.
+  simFlags: ['--no-store'],
   blur: (output) => output.replace(/^✗ \d+ (of \d+ seeds failed)[^]*/m, '✗ N $1'),
 };
 

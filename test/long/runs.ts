@@ -17,7 +17,7 @@ export interface SimSummary {
 
 /** Throws if it printed nothing. */
 export async function simulate(args: readonly string[], limitSeconds: number): Promise<SimSummary> {
-  const { code, stdout, stderr } = await npmRun('sim', ['--json', '--no-shrink', ...args], limitSeconds);
+  const { code, stdout, stderr } = await npmRun('sim', ['--json', '--no-store', ...args], limitSeconds);
   if (stdout === '') throw new Error(`sim ended with ${code}: ${stderr.slice(-400)}`);
   return JSON.parse(stdout) as SimSummary;
 }

@@ -40,7 +40,7 @@ const seedsPerMinuteAim = 4000;
 const referenceFlags = '--model raft --nodes 5 --time-limit 8 --seed 1 --jobs 1 --json'.split(' ');
 
 /** A program gets its default seeds on one core, and real runs of 20 s at a rate that slow programs can serve. */
-const programFlags = '--seed 1 --jobs 1 --no-shrink --json'.split(' ');
+const programFlags = '--seed 1 --jobs 1 --no-store --json'.split(' ');
 const realFlags = '--rate 30 --time-limit 20 --seed 1 --json'.split(' ');
 /** Simulated seeds per real run. */
 export const speedUpTarget = 35;

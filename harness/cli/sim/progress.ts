@@ -7,7 +7,7 @@ const clearLine = '\r\x1b[K';
 
 export function progressPrinter(
   options: SimOptions,
-): Pick<SimOptions, 'onProgress' | 'onTestProgress' | 'onShrink' | 'onWarning'> {
+): Pick<SimOptions, 'onProgress' | 'onTestProgress' | 'onShrink' | 'onRetry' | 'onWarning'> {
   const print = (line: string): void => {
     clearProgress();
     process.stderr.write(`${line}\n`);
@@ -18,6 +18,7 @@ export function progressPrinter(
       if (process.stderr.isTTY) process.stderr.write(`${clearLine}${done}/${count} tests`);
     },
     onShrink: (seed) => print(`shrinking seed ${seed} (Ctrl-C skips this)`),
+    onRetry: () => print('the stored scenario did not fail; trying other timings (--exact skips this)'),
     onWarning: (warning) => print(`warning: ${legible(warning)}`),
   };
 }

@@ -3,6 +3,7 @@ import { Command } from 'commander';
 import { namesOf } from '../../text/choice.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
 import { simDefaults } from '../../engine/sim/campaign.ts';
+import { isFolderOfRuns } from '../../engine/sim/replay/storedFailures.ts';
 import { mergeShards, readShard } from '../../engine/sim/shards.ts';
 import { simBounds, simSecondsMax, simulate, type SimOptions } from '../../engine/sim/simulate.ts';
 import { simProfiles } from '../../engine/sim/trials/profiles.ts';
@@ -15,6 +16,7 @@ import { shardOption } from '../shard.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { clearProgress, progressPrinter } from './progress.ts';
+import { printSuite } from './suite.ts';
 import { printCampaign } from './summary.ts';
 import { printTests } from './tests.ts';
 
@@ -50,7 +52,11 @@ export function simCommand(): Command {
     .option('--profile <name>', `mix of faults: ${namesOf(simProfiles)} (default: each in turn)`)
     .option('--jobs <n>', 'worker processes (default: one per core)', wholeNumber(...simBounds.jobs))
     .addOption(shardOption('run only part i of n; combine the parts with merge'))
-    .option('--replay <path>', 'repeat a run folder or a scenario file with the current code')
+    .option(
+      '--replay <path>',
+      'test the current code against a run folder, a scenario file or a folder of runs',
+    )
+    .option('--exact', 'with --replay: do not try the original seed and other timings after a pass')
     .optionsGroup('Workload:')
     .option('--workload <name>', "client workload (default: the model's)")
     .option('--test <name>', "run a directed test or sweep instead, or 'all' that apply")
@@ -82,16 +88,22 @@ export function simCommand(): Command {
       seconds(simSecondsMax),
     )
     .option('--schedule <file>', 'load the fault schedule from a file')
-    .option('--latency <network>', 'latency between nodes, such as 5ms, wan or a file (default: random)')
-    .optionsGroup('Output:')
-    .option('--out <folder>', 'where to store the first failure (default: runs)')
-    .option('--no-shrink', 'do not shrink or store the first failure')
-    .option('--json', 'print the summary as JSON')
+    .option('--latency <network>', 'latency between nodes, such as 5ms, wan or a file (default: random)');
+  addOutputFlags(command)
     .addHelpText('after', `\n${examples}`)
     .action(simulateCampaign)
     .hook('postAction', noteUnrevealedBug);
   // Flags after `merge` belong to that subcommand.
   return forwardingFlags(command).enablePositionalOptions().addCommand(mergeCommand());
+}
+
+function addOutputFlags(command: Command): Command {
+  return command
+    .optionsGroup('Output:')
+    .option('--out <folder>', 'where to store the first failure (default: runs)')
+    .option('--no-shrink', 'store the first failure without shrinking it')
+    .option('--no-store', 'do not shrink or store the first failure')
+    .option('--json', 'print the summary as JSON');
 }
 
 const examples = `Examples:
@@ -100,6 +112,7 @@ const examples = `Examples:
   npm run sim -- --submission test/submissions/quorum-node-forgets
   npm run sim -- --submission test/submissions/quorum-python-wrong --test all
   npm run sim -- --replay runs/latest
+  npm run sim -- --replay runs
   npm run -s sim -- --model raft --seeds 9000 --seed 1 --shard 1/3 --json >1.json
   npm run sim -- merge 1.json 2.json 3.json
 
@@ -124,6 +137,8 @@ async function simulateCampaign(_path: unknown, given: Flags, command: Command):
     clearProgress();
   };
   if (flags.test !== undefined) return printTests(running, json).finally(release);
+  if (flags.replay !== undefined && isFolderOfRuns(flags.replay))
+    return printSuite(flags.replay, running, json).finally(release);
   printCampaign(await simulate(running).finally(release), json);
   if (signal.aborted) process.exitCode = exitCodes.interrupted;
 }

@@ -2,10 +2,12 @@
 import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
+import type { Validity } from '../../contract/verdict.ts';
 import type { PlaygroundReplay, ShrunkFailure, SimFailure, SimResult } from '../../engine/sim/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { spelled } from '../spelling.ts';
 import { explanationLines, marked } from '../summary.ts';
+import { replayHeadline, triedLines } from './tried.ts';
 
 /** `--json` lists all failures. */
 const failuresShown = 5;
@@ -13,24 +15,27 @@ const failuresShown = 5;
 /** Also sets the exit code. */
 export function printCampaign(result: SimResult, isJson: boolean): void {
   process.stdout.write(isJson ? `${campaignJson(result)}\n` : campaignSummary(withSpelling(result)));
-  const { valid } = result;
-  process.exitCode = valid === 'unknown' ? exitCodes.unknown : valid ? exitCodes.valid : exitCodes.invalid;
+  process.exitCode = exitCodeOf(result.valid);
+}
+
+export function exitCodeOf(valid: Validity): number {
+  return valid === 'unknown' ? exitCodes.unknown : valid ? exitCodes.valid : exitCodes.invalid;
 }
 
 export function campaignJson(result: SimResult): string {
-  return JSON.stringify({
-    ...withSpelling(result),
-    valid: undefined,
-    firstUnknown: undefined,
-    unknownRepro: undefined,
-  });
+  return JSON.stringify(campaignFields(result));
+}
+
+export function campaignFields(result: SimResult): object {
+  return { ...withSpelling(result), valid: undefined, firstUnknown: undefined, unknownRepro: undefined };
 }
 
 function withSpelling(result: SimResult): SimResult {
-  const failures = result.failures.map(({ shrunk, ...failure }) => ({
+  const failures = result.failures.map(({ shrunk, unshrunk, ...failure }) => ({
     ...failure,
     repro: spelled(failure.repro),
     ...(shrunk && { shrunk: { ...shrunk, repro: spelled(shrunk.repro) } }),
+    ...(unshrunk && { unshrunk: { ...unshrunk, repro: spelled(unshrunk.repro) } }),
   }));
   return { ...result, failures };
 }
@@ -41,6 +46,7 @@ export function campaignSummary(result: SimResult): string {
   const { seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, notInjected, caveats } =
     result;
   const details = [
+    ...(result.replay ? triedLines(result.replay).map((line) => `  ${line}`) : []),
     ...failures
       .slice(0, failuresShown)
       .flatMap((failure) => [
@@ -63,7 +69,9 @@ export function campaignSummary(result: SimResult): string {
     ...(unknown > 0 ? [`${unknown} unknown`] : []),
     ...(vacuous > 0 ? [`${vacuous} with nothing to check`] : []),
   ];
-  const lines = [...details, `  ${counts.join(', ')}`, ...failures.flatMap(shrunkLines), `hash ${hash}`, ''];
+  const totals = result.replay ? [] : [`  ${counts.join(', ')}`];
+  const stored = failures.flatMap((failure) => storedLines(failure, result));
+  const lines = [...details, ...totals, ...stored, `hash ${hash}`, ''];
   // Explanations quote the program, which may print terminal escapes.
   return `${headline(result)}\n${legible(lines.join('\n'))}`;
 }
@@ -83,17 +91,25 @@ function playgroundSummary({ operations, hash }: SimResult, replay: PlaygroundRe
   return `${marked(valid, legible(verdict))}\n${legible(lines.join('\n'))}`;
 }
 
-function shrunkLines({ seed, folder, shrunk, explanation }: SimFailure): readonly string[] {
-  if (folder === undefined || shrunk === undefined) return [];
-  const { faults, operations, nodes, repro } = shrunk;
-  const proof = shrunk.explanation === explanation ? [] : shrunk.explanation.split('\n');
-  const details = shrunk.diagnosis === undefined ? proof : diagnosisLines(shrunk.diagnosis);
+function storedLines(failure: SimFailure, { replay }: SimResult): readonly string[] {
+  const { seed, folder, shrunk, unshrunk, explanation } = failure;
+  const stored = shrunk ?? unshrunk;
+  if (folder === undefined || stored === undefined) return [];
+  const { diagnosis, repro } = stored;
+  const proof = stored.explanation === explanation ? [] : stored.explanation.split('\n');
+  const details = diagnosis === undefined ? proof : diagnosisLines(diagnosis);
+  const ofSeed = `Seed ${seed}, ${shrunk ? 'shrunk to' : 'not shrunk, has'}`;
   return [
     '',
-    `Seed ${seed}, shrunk to ${plural(faults, 'fault')} and ${plural(operations, 'operation')} on ${plural(nodes, 'node')}:`,
+    `${replay ? 'The failing run has' : ofSeed} ${sizeText(stored)}:`,
     ...[...details, `report  ${runPaths(folder).report}`, `replay  ${repro}`].map((line) => `  ${line}`),
     '',
   ];
+}
+
+function sizeText({ faults, operations, finalOperations = 0, nodes }: ShrunkFailure): string {
+  const size = `${plural(faults, 'fault')} and ${plural(operations - finalOperations, 'operation')} on ${plural(nodes, 'node')}`;
+  return finalOperations === 0 ? size : `${size}, followed by the final reads`;
 }
 
 /** Values come from the system under test, and may contain terminal escapes. */
@@ -116,6 +132,7 @@ export function whyUnknown({ firstUnknown, unknownRepro, gaps, failures }: SimRe
 function headline(result: SimResult): string {
   const { valid, failures, seeds, vacuous } = result;
   if (valid === 'unknown') return marked(valid, `verdict unknown: ${whyUnknown(result)[0]}`);
+  if (result.replay) return marked(valid, replayHeadline(result.replay));
   return valid
     ? marked(valid, `no violation found in ${plural(seeds - vacuous, 'seed')}`)
     : marked(valid, `${failures.length} of ${plural(seeds, 'seed')} failed`);

@@ -30,16 +30,17 @@ export async function printTests(options: SimOptions, isJson: boolean): Promise<
 function testText(title: string, result: TestResult): string {
   const { valid, seeds, failures, caveats, test } = result;
   const [first] = failures;
+  const diagnosis = (first?.shrunk ?? first?.unshrunk)?.diagnosis;
   const details =
     first === undefined
       ? [...whyUnknown(result), ...caveats.map((caveat) => `warning: ${caveat}`)]
       : [
-          ...(first.shrunk?.diagnosis === undefined
+          ...(diagnosis === undefined
             ? [
                 `${first.kind}: ${first.explanation}`,
                 `This test catches a program that ${directedTestNamed(test)?.mistake}.`,
               ]
-            : diagnosisLines(first.shrunk.diagnosis)),
+            : diagnosisLines(diagnosis)),
           ...(seeds > 1 ? [`${failures.length} of ${plural(seeds, 'seed')} failed`] : []),
           ...(first.folder === undefined ? [] : [`report  ${runPaths(first.folder).report}`]),
           `repeat  ${spelled(first.repro)}`,

@@ -18,6 +18,7 @@ import historySchema from './history.schema.json' with { type: 'json' };
 import mappingSchema from './mapping.schema.json' with { type: 'json' };
 import messageSchema from './message.schema.json' with { type: 'json' };
 import nodeStateSchema from './nodeState.schema.json' with { type: 'json' };
+import replaySuiteSchema from './replaySuite.schema.json' with { type: 'json' };
 import resultsSchema from './results.schema.json' with { type: 'json' };
 import rubricSchema from './rubric.schema.json' with { type: 'json' };
 import scenarioSchema from './scenario.schema.json' with { type: 'json' };
@@ -43,6 +44,7 @@ const schemas = {
   mapping: mappingSchema,
   message: messageSchema,
   nodeState: nodeStateSchema,
+  replaySuite: replaySuiteSchema,
   results: resultsSchema,
   rubric: rubricSchema,
   scenario: scenarioSchema,

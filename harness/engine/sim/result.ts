@@ -2,7 +2,7 @@
 import type { Explanation } from '../../contract/explanation.ts';
 import type { Results } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
-import { validityOf, type Summary } from './trials/tally.ts';
+import { Tally, validityOf, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
 
@@ -14,15 +14,19 @@ export interface SeedRange {
 export interface SimFailure extends Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation'> {
   /** The command that reproduces it. */
   readonly repro: string;
-  /** Only for the first failure: the run folder of its shrunk form. */
+  /** Only for the first failure: its run folder. */
   readonly folder?: string;
   readonly shrunk?: ShrunkFailure;
+  /** Instead of `shrunk`, if the folder holds the whole seed. */
+  readonly unshrunk?: ShrunkFailure;
 }
 
 export interface ShrunkFailure {
   readonly nodes: number;
   readonly faults: number;
   readonly operations: number;
+  /** Those of them that Ordeal added after the scenario's own, such as final reads. */
+  readonly finalOperations?: number;
   readonly explanation: string;
   /** The explanation in its report. Absent after a crash or a broken invariant, which need not show in the history. */
   readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows'>;
@@ -35,6 +39,21 @@ export interface PlaygroundReplay
   extends Pick<Results, 'valid' | 'reasons' | 'warnings'>, Pick<ShrunkFailure, 'diagnosis' | 'repro'> {
   readonly folder: string;
   readonly moves: number;
+}
+
+/** What a replay ran. It stops after the scenario if that fails. */
+export interface Replay {
+  /** The seed that the scenario came from. */
+  readonly seed: number;
+  readonly tried: readonly ReplayStage[];
+}
+
+export interface ReplayStage extends Pick<Summary, 'unknown' | 'vacuous'> {
+  /** The stored scenario, other timings of it, the original seed, or other timings of that. */
+  readonly what: 'scenario' | 'timings' | 'seed' | 'seed-timings';
+  readonly runs: number;
+  /** The kind of failure that ended the stage; null if there was none. */
+  readonly failure: string | null;
 }
 
 /** The data that `mergeShards` needs from one part of a campaign. */
@@ -60,6 +79,7 @@ export interface SimResult extends Omit<Summary, 'failures'> {
   readonly unknownRepro?: string;
   readonly shard?: SimShard;
   readonly playground?: PlaygroundReplay;
+  readonly replay?: Replay;
 }
 
 export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {
@@ -80,4 +100,14 @@ export function simResultOf(summary: Summary, seedsPerMinute: number, options: C
     seedsPerMinute,
     ...(unknownRepro !== undefined && { unknownRepro }),
   };
+}
+
+export function summaryOf(trials: readonly Trial[]): Summary {
+  const tally = new Tally();
+  for (const trial of trials) tally.add(trial);
+  return tally.summary();
+}
+
+export function perMinute(seeds: number, sinceMs: number): number {
+  return Math.round((seeds / (performance.now() - sinceMs)) * 60_000);
 }

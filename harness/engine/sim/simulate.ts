@@ -1,30 +1,19 @@
 /** Runs a campaign: many seeds in virtual time, each checked like a real run. */
 import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { en } from '../../../reports/story/en.ts';
 import { codeIdentity } from '../../build/identity.ts';
-import { messageOf, UsageError } from '../../contract/exit.ts';
-import type { Results } from '../../contract/results.ts';
-import { runPaths } from '../../store/runFolder.ts';
-import { explainStored } from '../explainStored.ts';
+import { UsageError } from '../../contract/exit.ts';
 import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simDefaults, type CampaignOptions } from './campaign.ts';
-import {
-  simResultOf,
-  type SeedRange,
-  type ShrunkFailure,
-  type SimFailure,
-  type SimResult,
-} from './result.ts';
+import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { seedsOfShard } from './shards.ts';
-import { readScenario, replayLine, writeRunFolder, type Storage } from './failureFolder.ts';
-import type { RecordedRun } from './serve.ts';
+import { storeFirstFinding } from './findings.ts';
+import { replayScenario, type ReplayOptions } from './replay/replay.ts';
 import { Workers } from './workers.ts';
 
 /** The flags of `sim` in camel case, plus `signal` and `onProgress`. */
-export interface SimOptions extends Partial<CampaignOptions> {
+export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   /** How many seeds to run. */
   readonly seeds?: number;
   /** The first seed; random by default. */
@@ -33,21 +22,10 @@ export interface SimOptions extends Partial<CampaignOptions> {
   readonly jobs?: number;
   /** Run only part `number` (from 1) of `of`. Needs `seed`. */
   readonly shard?: { readonly number: number; readonly of: number };
-  /** Shrink the first failure and store it as a run folder. Ignored for a shard. */
-  readonly shrink?: boolean;
-  /** The parent of that folder. */
-  readonly out?: string;
-  /** Run the scenario of this run folder or file instead of seeds. */
+  /** Run the scenario of this run folder or file instead of seeds. For a folder of runs, call `replaySuite`. */
   readonly replay?: string;
-  /** Adapts a stored command to how the user started Ordeal. */
-  readonly spell?: (command: string) => string;
-  /** Stops the campaign. The result then covers the seeds that have finished. */
-  readonly signal?: AbortSignal;
   readonly onProgress?: (progress: SimProgress) => void;
   readonly onTestProgress?: (done: number, count: number) => void;
-  readonly onShrink?: (seed: number) => void;
-  /** Called with each assumption, and if the first failure could not be shrunk or stored. The result is still valid. */
-  readonly onWarning?: (warning: string) => void;
 }
 
 /** Reported once before the first seed, and after every seed. */
@@ -75,9 +53,6 @@ export const simSecondsMax = 3600;
 
 /** As many as the summary shows. Unless `seeds` is given, the campaign of a slow program stops there. */
 const enoughFailures = 5;
-
-/** Failures that cannot be run a second time. */
-const unshrinkable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
 
 /** Rejects with UsageError for invalid options. A violation is a result, not an error. */
 export async function simulate(options: SimOptions): Promise<SimResult> {
@@ -141,116 +116,6 @@ function inSeedOrder(first: number, add: (trial: Trial) => void): (trial: Trial)
       add(due);
     }
   };
-}
-
-/** Shrinks and stores the first failure. Without one, stores the first seed that was abandoned, as it is. */
-export async function storeFirstFinding(
-  result: SimResult,
-  workers: Workers,
-  options: SimOptions,
-): Promise<SimResult> {
-  const { shrink, signal, onShrink, onWarning } = options;
-  const { failures, firstUnknown } = result;
-  const [first, ...others] = failures;
-  if (shrink !== true || unshrinkable.has(first?.kind ?? '') || signal?.aborted) return result;
-  try {
-    if (first !== undefined) {
-      if (workers.campaign.test === undefined) onShrink?.(first.seed);
-      const run = await workers.record({ kind: 'shrink', seed: first.seed });
-      return run
-        ? { ...result, failures: [await storeFailure(first, run, workers, options), ...others] }
-        : result;
-    }
-    const run =
-      firstUnknown?.isAbandoned && (await workers.record({ kind: 'record', seed: firstUnknown.seed }));
-    if (!run) return result;
-    const folder = await writeRunFolder(workers.campaign, workers.options, run, options);
-    return { ...result, firstUnknown: { ...firstUnknown, folder } };
-  } catch (error) {
-    // Whatever went wrong here, the failures that were found stand.
-    onWarning?.(`seed ${(first ?? firstUnknown)?.seed} was not shrunk: ${messageOf(error)}`);
-    return result;
-  }
-}
-
-/** Runs the current code, so a fixed program passes. A run that still fails is stored again, with its new logs. */
-function replayScenario(path: string, options: SimOptions): Promise<SimResult> {
-  const { options: stored, scenario } = readScenario(path);
-  const flags = { ...stored, ...(options.isolation && { isolation: options.isolation }) };
-  return Workers.use(flags, options.signal, async (workers) => {
-    const startedMs = performance.now();
-    const run = await workers.record({ kind: 'replay', scenario });
-    const tally = new Tally();
-    if (run !== undefined) tally.add(run.trial);
-    const result = simResultOf(tally.summary(), perMinute(tally.seeds, startedMs), flags);
-    if (run?.scenario.moves !== undefined) return storeSession(result, run, workers, options);
-    const [failure] = result.failures;
-    if (run === undefined || failure === undefined) return result;
-    const found = { ...failure, repro: replayLine(path) };
-    const kept = await storeFailure(found, run, workers, options).catch((error: unknown) => {
-      options.onWarning?.(`the run was not stored: ${messageOf(error)}`);
-      return found;
-    });
-    return { ...result, failures: [kept] };
-  });
-}
-
-async function storeFailure(
-  failure: SimFailure,
-  run: RecordedRun,
-  workers: Workers,
-  storage: Storage,
-): Promise<SimFailure> {
-  const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
-  const { operations, explanation } = run.trial;
-  const { nodes, schedule } = run.scenario;
-  const diagnosis = diagnosisOf(run, folder, resultsIn(folder));
-  return {
-    ...failure,
-    folder,
-    shrunk: {
-      nodes,
-      faults: schedule.length,
-      operations,
-      explanation,
-      ...(diagnosis && { diagnosis }),
-      repro: replayLine(folder),
-    },
-  };
-}
-
-/** A session is one run, so the verdict is that of its folder. The evidence that a campaign needs does not apply. */
-async function storeSession(
-  { unknownRepro: _, ...result }: SimResult,
-  run: RecordedRun,
-  workers: Workers,
-  storage: Storage,
-): Promise<SimResult> {
-  const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
-  const results = resultsIn(folder);
-  const { valid, reasons, warnings, repro, gaps = [] } = results;
-  const diagnosis = valid === false ? diagnosisOf(run, folder, results) : undefined;
-  const moves = run.scenario.moves?.length ?? 0;
-  return {
-    ...result,
-    valid,
-    gaps,
-    failures: result.failures.map((failure) => ({ ...failure, repro, folder })),
-    playground: { valid, reasons, warnings, folder, moves, repro, ...(diagnosis && { diagnosis }) },
-  };
-}
-
-function resultsIn(folder: string): Results {
-  return JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
-}
-
-function diagnosisOf(run: RecordedRun, folder: string, results: Results): ShrunkFailure['diagnosis'] {
-  const explained = run.failure === null ? explainStored(en, folder, run.history, results, run) : undefined;
-  return explained && { headline: explained.headline, what: explained.what, rows: explained.rows };
-}
-
-export function perMinute(seeds: number, sinceMs: number): number {
-  return Math.round((seeds / (performance.now() - sinceMs)) * 60_000);
 }
 
 export function validate(options: SimOptions): void {

@@ -2,8 +2,9 @@
 import { availableParallelism } from 'node:os';
 import { UsageError } from '../../contract/exit.ts';
 import { flagArgs } from '../../text/flags.ts';
-import { simResultOf, type SimResult } from './result.ts';
-import { perMinute, storeFirstFinding, validate, type SimOptions } from './simulate.ts';
+import { storeFirstFinding } from './findings.ts';
+import { perMinute, simResultOf, type SimResult } from './result.ts';
+import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
 import { Workers } from './workers.ts';
 

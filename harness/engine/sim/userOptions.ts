@@ -9,6 +9,7 @@ import { flagArgs } from '../../text/flags.ts';
 import { scheduledFaults } from '../scheduleFile.ts';
 import { campaignOf, selectsProgram } from './campaign.ts';
 import { readScenario } from './failureFolder.ts';
+import { isFolderOfRuns } from './replay/storedFailures.ts';
 import type { SimOptions } from './simulate.ts';
 import { simProfiles } from './trials/profiles.ts';
 import { planScenario } from './trials/scenario.ts';
@@ -42,9 +43,12 @@ const plainOptions = [
 /** The options, with whatever a planted bug needs. Throws UsageError for one that would be ignored. */
 export function effectiveOptions(options: SimOptions): SimOptions {
   if (options.replay !== undefined) {
-    rejectChanges(options.replay, options);
+    const { replay } = options;
+    if (isFolderOfRuns(replay)) rejectAnyChange(options);
+    else rejectChanges(replay, options);
     return options;
   }
+  if (options.exact) throw new UsageError('--exact applies only to a replay: add --replay PATH');
   if (selectsProgram(options)) return options;
   rejectMaelstromSettings(options);
   const given = scheduledFaults(options) ?? profileFaults(options);
@@ -61,6 +65,16 @@ function profileFaults({ profile: name, seeds }: SimOptions): GivenFaults | unde
     (_, at) => profile.generate(prng.fork(String(at))).faults,
   );
   return { flag: `--profile ${name}`, faults: draws.flat() };
+}
+
+function rejectAnyChange(given: SimOptions): void {
+  const changes = [
+    ...flagArgs(given, [...pathOptions, ...plainOptions, 'set']),
+    ...(given.shard === undefined ? [] : ['--shard']),
+    ...(given.args ?? []),
+  ];
+  if (changes.length > 0)
+    throw new UsageError(`--replay repeats each scenario as it was stored: omit ${changes.join(' ')}`);
 }
 
 /** A flag that only repeats what is stored is harmless. */

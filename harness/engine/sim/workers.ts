@@ -6,10 +6,11 @@ import { HarnessError } from '../../contract/exit.ts';
 import { watchdogReportIn } from '../../runtime/guest/watchdog.ts';
 import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
 import type { Trial } from './trials/trial.ts';
-import { runInPool } from '../workerPool.ts';
+import { runInPool, WorkerLost } from '../workerPool.ts';
 import { campaignFor, campaignOf, selectsProgram, withDefaults, type CampaignOptions } from './campaign.ts';
 import type { SeedRange } from './result.ts';
 import type { RecordedRun, Task, Work } from './serve.ts';
+import { withSoleWorker, type Perform } from './soleWorker.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import { simRuntime } from '../../runtime/sim/abilities.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
@@ -27,7 +28,18 @@ interface Subject {
   /** The directed tests that `--test` selects. */
   readonly tests: readonly string[];
   /** The built program. */
-  readonly folder?: string;
+  readonly folder: string | undefined;
+  readonly perform: Perform;
+}
+
+/** The program looped or allocated without end, so nothing of its run was recorded. */
+export class RunawayProgram extends HarnessError {
+  readonly trial: Trial;
+
+  constructor(trial: Trial) {
+    super(trial.explanation);
+    this.trial = trial;
+  }
 }
 
 export class Workers {
@@ -52,10 +64,12 @@ export class Workers {
     for (const name of tests) planTest(campaign.target, name, 0);
     const subject = { campaign: { ...campaign, test: tests[0] }, options, tests };
     const build = program?.build?.bind(program);
-    if (build === undefined) return run(new Workers(subject, signal));
-    return withTemporaryFolder('ordeal-build-', async (scratch) =>
-      run(new Workers({ ...subject, folder: await build(scratch, signal) }, signal)),
-    );
+    const runIn = (folder?: string): Promise<T> =>
+      withSoleWorker(workerProgram(campaign), signal, (perform) =>
+        run(new Workers({ ...subject, folder, perform }, signal)),
+      );
+    if (build === undefined) return runIn();
+    return withTemporaryFolder('ordeal-build-', async (scratch) => runIn(await build(scratch, signal)));
   }
 
   get campaign(): Campaign<System> {
@@ -96,44 +110,54 @@ export class Workers {
     // A program can crash its worker, which must lose only the seed that it was running.
     const size = campaign.target.isSimulatable ? seedsPerBatch : 1;
     await runInPool<SeedsTask, readonly Trial[]>({
-      program: () => this.program(),
+      program: workerProgram(campaign),
       workers: Math.min(jobs, Math.ceil((each.length * range.count) / seedsPerBatch)),
       tasks: batchesOf(each, this.subject.folder, range, size),
       signal,
       onResult: (trials, task) => trials.forEach((trial) => onTrial(trial, task.options.test)),
-      resultOnCrash({ seeds: [seed = 0] }, stderr) {
-        const report = watchdogReportIn(stderr);
-        const emptyTrial = { unknown: null, vacuous: false, operations: 0, probes: {} };
-        return (
-          report && [
-            { ...report, ...emptyTrial, seed, profile: profileOf(campaign, seed).name, hash: report.kind },
-          ]
-        );
+      resultOnCrash: ({ seeds: [seed = 0] }, stderr) => {
+        const trial = this.runawayTrial(seed, stderr);
+        return trial && [trial];
       },
     });
   }
 
-  /** Undefined if the campaign was stopped. */
-  async record(work: Exclude<Work, { kind: 'seeds' }>): Promise<RecordedRun | undefined> {
-    let recorded: RecordedRun | undefined;
-    await runInPool<Task, RecordedRun>({
-      program: () => this.program(),
-      workers: 1,
-      tasks: [{ ...work, options: this.options, folder: this.subject.folder }].values(),
-      signal: this.signal,
-      onResult: (run) => void (recorded = run),
-      resultOnCrash(_, stderr) {
-        const report = watchdogReportIn(stderr);
-        if (report !== undefined) throw new HarnessError(report.explanation);
-        return undefined;
-      },
-    });
-    return recorded;
+  /** Runs one seed in the worker that records. Returns no trial if the campaign was stopped. */
+  async runSeed(seed: number): Promise<readonly Trial[]> {
+    try {
+      return (await this.perform<readonly Trial[]>({ kind: 'seeds', seeds: [seed] }, seed)) ?? [];
+    } catch (error) {
+      if (error instanceof RunawayProgram) return [error.trial];
+      throw error;
+    }
   }
 
-  private program(): Promise<string> {
-    return simJobProgram(this.campaign.target.isSimulatable ? 'simMain' : 'programMain');
+  /** Undefined if the campaign was stopped. Rejects with RunawayProgram. */
+  record(work: Exclude<Work, { kind: 'seeds' }>): Promise<RecordedRun | undefined> {
+    return this.perform(work, work.kind === 'replay' ? work.scenario.seed : work.seed);
   }
+
+  private async perform<Result>(work: Work, seed: number): Promise<Result | undefined> {
+    const { options, folder, perform } = this.subject;
+    try {
+      return await perform<Result>({ ...work, options, folder });
+    } catch (error) {
+      const trial = error instanceof WorkerLost ? this.runawayTrial(seed, error.stderr) : undefined;
+      throw trial === undefined ? error : new RunawayProgram(trial);
+    }
+  }
+
+  /** Undefined unless the watchdog ended the worker. */
+  private runawayTrial(seed: number, stderr: string): Trial | undefined {
+    const report = watchdogReportIn(stderr);
+    const emptyTrial = { unknown: null, vacuous: false, operations: 0, probes: {} };
+    const profile = profileOf(this.campaign, seed).name;
+    return report && { ...report, ...emptyTrial, seed, profile, hash: report.kind };
+  }
+}
+
+function workerProgram({ target }: Campaign<System>): () => Promise<string> {
+  return () => simJobProgram(target.isSimulatable ? 'simMain' : 'programMain');
 }
 
 /** Fills in the defaults, some of which depend on the program's language. Throws UsageError. */

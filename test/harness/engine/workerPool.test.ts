@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { simResultOf } from '../../../harness/engine/sim/result.ts';
-import { storeFirstFinding } from '../../../harness/engine/sim/simulate.ts';
+import { storeFirstFinding } from '../../../harness/engine/sim/findings.ts';
 import { Tally } from '../../../harness/engine/sim/trials/tally.ts';
 import { trialOf } from '../../../harness/engine/sim/trials/trial.ts';
 import { Workers } from '../../../harness/engine/sim/workers.ts';

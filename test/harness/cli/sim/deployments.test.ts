@@ -64,7 +64,7 @@ describe('sim with a submission', () => {
     writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
     writeFileSync(join(folder(), 'store.txt'), store);
     writeFileSync(join(folder(), 'adapter.mjs'), client);
-    const seeds = ['--seeds', '2', '--seed', '1', '--time-limit', '1', '--faults', 'none', '--no-shrink'];
+    const seeds = ['--seeds', '2', '--seed', '1', '--time-limit', '1', '--faults', 'none', '--no-store'];
     return runCommand(['sim', '--submission', folder(), '--jobs', '1', ...seeds, ...flags]);
   }
 

@@ -18,7 +18,7 @@ interface SimJson {
   readonly hash: string;
 }
 
-const short = ['sim', '--model', 'raft', '--time-limit', '2', '--json', '--no-shrink'];
+const short = ['sim', '--model', 'raft', '--time-limit', '2', '--json', '--no-store'];
 
 async function simulate(...args: readonly string[]): Promise<{ code: number | null; json: SimJson }> {
   const { code, stdout, stderr } = await runCommand([...short, ...args]);
@@ -51,7 +51,7 @@ describe('npm run sim', () => {
     assert(failure);
     assert.match(failure.repro, /^npm run sim -- --model raft --seeds 1 --seed \d+ --profile \w+ /);
     const words = failure.repro.slice('npm run '.length).split(' ');
-    const again = await runCommand([...words.filter((word) => word !== '--'), '--json', '--no-shrink']);
+    const again = await runCommand([...words.filter((word) => word !== '--'), '--json', '--no-store']);
     assert.equal(again.code, exitCodes.invalid);
     const [same] = (JSON.parse(again.stdout) as SimJson).failures;
     assert.deepEqual(same, failure);
@@ -89,7 +89,7 @@ describe('npm run sim', () => {
       const [{ kind, folder = '', shrunk } = assert.fail()] = failures;
       assert.deepEqual([kind, shrunk?.faults, shrunk?.operations], ['replica-forward', 1, 1]);
       assert.equal(shrunk?.repro, `npm run sim -- --replay ${folder}`);
-      assert.equal((await run('--no-shrink')).hash, hash);
+      assert.equal((await run('--no-shrink', '--out', out())).hash, hash);
 
       const asRun = await runCommand(['check', folder]);
       assert.equal(asRun.code, exitCodes.invalid);

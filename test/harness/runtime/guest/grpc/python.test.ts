@@ -116,7 +116,7 @@ print(call.code(), round(time.monotonic() - start))`);
     };
     manifest.run[0] = python();
     writeFileSync(join(submission, 'submission.json'), JSON.stringify(manifest));
-    const seeds = '--seeds 3 --seed 1 --time-limit 2 --rate 5 --profile partition --no-shrink'.split(' ');
+    const seeds = '--seeds 3 --seed 1 --time-limit 2 --rate 5 --profile partition --no-store'.split(' ');
     const { code, stdout, stderr } = await runCommand(
       ['sim', '--submission', submission, '--jobs', '1', '--out', out, ...seeds],
       120,

@@ -42,7 +42,7 @@ app.run(port=int(sys.argv[1]), debug=True)
 `;
 
 function sim(...flags: readonly string[]): Promise<CommandResult> {
-  const seeds = ['--seeds', '1', '--seed', '1', '--time-limit', '1', '--faults', 'none', '--no-shrink'];
+  const seeds = ['--seeds', '1', '--seed', '1', '--time-limit', '1', '--faults', 'none', '--no-store'];
   return runCommand(['sim', '--jobs', '1', ...seeds, ...flags]);
 }
 
@@ -81,7 +81,7 @@ describe('sim with a Python program', function () {
       'test/submissions/quorum-python-wrong',
       '--seed',
       '1',
-      '--no-shrink',
+      '--no-store',
       '--json',
     ];
     const run = async (...more: string[]) =>

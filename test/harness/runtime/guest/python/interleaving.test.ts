@@ -53,7 +53,7 @@ describe('a Python program in the simulator', function () {
       JSON.stringify({ name: 'counter', model: 'crdt', nodes: 1, run }),
     );
     writeFileSync(join(folder(), 'node.py'), source);
-    const fixed = ['--submission', folder(), '--jobs', '1', '--no-shrink', '--guarantee', 'no-lost-writes'];
+    const fixed = ['--submission', folder(), '--jobs', '1', '--no-store', '--guarantee', 'no-lost-writes'];
     return (await runCommand(['sim', ...fixed, ...flags.split(' ')])).code;
   }
 
@@ -84,7 +84,7 @@ describe('a Python program in the simulator', function () {
   });
 
   it('shares a folder between its nodes only if the manifest says so', async () => {
-    const flags = ['--seeds', '2', '--seed', '1', '--jobs', '1', '--no-shrink', '--faults', 'none'];
+    const flags = ['--seeds', '2', '--seed', '1', '--jobs', '1', '--no-store', '--faults', 'none'];
     const codes = [];
     for (const sharedFolder of [true, false]) {
       const run = [pythonWith(), 'node.py', '{port}', '.'];

@@ -1,0 +1,145 @@
+/** Stores what a campaign found. A failure is stored before it is shrunk, so that it survives whatever ends the shrinking. */
+import { readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { en } from '../../../reports/story/en.ts';
+import { HarnessError, messageOf } from '../../contract/exit.ts';
+import type { Results } from '../../contract/results.ts';
+import { runPaths } from '../../store/runFolder.ts';
+import { explainStored } from '../explainStored.ts';
+import { replayLine, writeRunFolder, type Storage } from './failureFolder.ts';
+import type { ShrunkFailure, SimFailure, SimResult } from './result.ts';
+import type { RecordedRun } from './serve.ts';
+import type { Workers } from './workers.ts';
+
+export interface FindingOptions extends Storage {
+  /** Shrink the first failure. Ignored for a shard. */
+  readonly shrink?: boolean;
+  /** Store the first failure as a run folder. By default, a campaign does so only with `shrink`, and a replay always. */
+  readonly store?: boolean;
+  /** Stops the work. The result then covers the runs that have finished. */
+  readonly signal?: AbortSignal;
+  readonly onShrink?: (seed: number) => void;
+  /** Called with each assumption, and if the first failure could not be shrunk or stored. The result is still valid. */
+  readonly onWarning?: (warning: string) => void;
+}
+
+/** Failures that cannot be run a second time. */
+const unrepeatable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
+
+/** Stores and shrinks the first failure. Without one, stores the first seed that was abandoned, as it is. */
+export async function storeFirstFinding(
+  result: SimResult,
+  workers: Workers,
+  options: FindingOptions,
+): Promise<SimResult> {
+  const { shrink = false, store = shrink, signal } = options;
+  const [first, ...others] = result.failures;
+  if (!store || unrepeatable.has(first?.kind ?? '') || signal?.aborted) return result;
+  if (first === undefined) return storeAbandoned(result, workers, options);
+  const stored = shrink
+    ? await storeAndShrink(first, workers, options)
+    : await storeSeed(first, 'unshrunk', workers, options).catch(
+        warn(`seed ${first.seed} was not stored`, options),
+      );
+  return { ...result, failures: [stored ?? first, ...others] };
+}
+
+/** Handles an error in storing. Whatever went wrong, the failures that were found stand. */
+export function warn(what: string, { onWarning }: FindingOptions): (error: unknown) => undefined {
+  return (error) => {
+    onWarning?.(`${what}: ${messageOf(error)}`);
+  };
+}
+
+async function storeAndShrink(
+  failure: SimFailure,
+  workers: Workers,
+  options: FindingOptions,
+): Promise<SimFailure | undefined> {
+  const shrink = (): Promise<SimFailure | undefined> =>
+    storeSeed(failure, 'shrunk', workers, options).catch(
+      warn(`seed ${failure.seed} was not shrunk`, options),
+    );
+  // A directed test has nothing to remove.
+  if (workers.campaign.test !== undefined) return shrink();
+  // The smaller run may fit where this one does not. Otherwise it reports the error.
+  const whole = await storeSeed(failure, 'unshrunk', workers, options).catch(() => undefined);
+  if (options.signal?.aborted) return whole;
+  options.onShrink?.(failure.seed);
+  const shrunk = await shrink();
+  if (shrunk === undefined) return whole;
+  if (whole?.folder !== undefined)
+    await rm(whole.folder, { recursive: true, force: true }).catch(
+      warn('the unshrunk run was not removed', options),
+    );
+  return shrunk;
+}
+
+/** The field of a failure that describes its stored run. */
+type Form = 'shrunk' | 'unshrunk';
+
+/** Undefined if the campaign was stopped. */
+async function storeSeed(
+  failure: SimFailure,
+  form: Form,
+  workers: Workers,
+  storage: Storage,
+): Promise<SimFailure | undefined> {
+  const run = await workers.record({ kind: form === 'shrunk' ? 'shrink' : 'record', seed: failure.seed });
+  if (run?.trial.kind === null) throw new HarnessError('its scenario does not repeat the failure');
+  return run && { ...failure, ...(await storeRun(run, form, workers, storage)) };
+}
+
+async function storeAbandoned(
+  result: SimResult,
+  workers: Workers,
+  options: FindingOptions,
+): Promise<SimResult> {
+  const { firstUnknown } = result;
+  if (firstUnknown?.isAbandoned !== true) return result;
+  const folder = await workers
+    .record({ kind: 'record', seed: firstUnknown.seed })
+    .then((run) => run && writeRunFolder(workers.campaign, workers.options, run, options))
+    .catch(warn(`seed ${firstUnknown.seed} was not stored`, options));
+  return folder === undefined ? result : { ...result, firstUnknown: { ...firstUnknown, folder } };
+}
+
+export async function storeRun(
+  run: RecordedRun,
+  form: Form,
+  workers: Workers,
+  storage: Storage,
+): Promise<Pick<SimFailure, 'folder' | Form>> {
+  const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
+  const diagnosis = diagnosisOf(run, folder, resultsIn(folder));
+  const stored: ShrunkFailure = {
+    ...sizeOf(run),
+    explanation: run.trial.explanation,
+    ...(diagnosis && { diagnosis }),
+    repro: replayLine(folder),
+  };
+  return { folder, [form]: stored };
+}
+
+function sizeOf({
+  scenario,
+  trial,
+}: RecordedRun): Pick<ShrunkFailure, 'nodes' | 'faults' | 'operations' | 'finalOperations'> {
+  const { operations } = trial;
+  const finalOperations = operations - (scenario.operations?.length ?? operations);
+  return {
+    nodes: scenario.nodes,
+    faults: scenario.schedule.length,
+    operations,
+    ...(finalOperations > 0 && { finalOperations }),
+  };
+}
+
+export function resultsIn(folder: string): Results {
+  return JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
+}
+
+export function diagnosisOf(run: RecordedRun, folder: string, results: Results): ShrunkFailure['diagnosis'] {
+  const explained = run.failure === null ? explainStored(en, folder, run.history, results, run) : undefined;
+  return explained && { headline: explained.headline, what: explained.what, rows: explained.rows };
+}
