@@ -107,8 +107,9 @@ function storedLines(failure: SimFailure, { replay }: SimResult): readonly strin
   ];
 }
 
-function sizeText({ faults, operations, finalOperations = 0, nodes }: ShrunkFailure): string {
-  const size = `${plural(faults, 'fault')} and ${plural(operations - finalOperations, 'operation')} on ${plural(nodes, 'node')}`;
+function sizeText({ faults, rounds, operations, finalOperations = 0, nodes }: ShrunkFailure): string {
+  const steps = rounds === undefined ? plural(faults, 'fault') : plural(rounds, 'round');
+  const size = `${steps} and ${plural(operations - finalOperations, 'operation')} on ${plural(nodes, 'node')}`;
   return finalOperations === 0 ? size : `${size}, followed by the final reads`;
 }
 

@@ -124,12 +124,13 @@ export async function storeRun(
 function sizeOf({
   scenario,
   trial,
-}: RecordedRun): Pick<ShrunkFailure, 'nodes' | 'faults' | 'operations' | 'finalOperations'> {
+}: RecordedRun): Pick<ShrunkFailure, 'nodes' | 'faults' | 'rounds' | 'operations' | 'finalOperations'> {
   const { operations } = trial;
   const finalOperations = operations - (scenario.operations?.length ?? operations);
   return {
     nodes: scenario.nodes,
     faults: scenario.schedule.length,
+    ...(scenario.rounds && { rounds: scenario.rounds.length }),
     operations,
     ...(finalOperations > 0 && { finalOperations }),
   };

@@ -24,6 +24,8 @@ export interface SimFailure extends Pick<Trial, 'seed' | 'profile' | 'kind' | 'e
 export interface ShrunkFailure {
   readonly nodes: number;
   readonly faults: number;
+  /** In the profile `rounds`, these replace the faults. */
+  readonly rounds?: number;
   readonly operations: number;
   /** Those of them that Ordeal added after the scenario's own, such as final reads. */
   readonly finalOperations?: number;

@@ -86,12 +86,14 @@ function combined(exact: Stage, stages: readonly Stage[], isStopped: boolean): S
   );
   const { firstUnknown } = summaryOf(deciding);
   // The other runs can supply the evidence that a few steps lack.
-  const gaps = own.gaps.length === 0 ? [] : summaryOf(trials).gaps;
+  const all = summaryOf(trials);
+  const gaps = own.gaps.length === 0 ? [] : all.gaps;
   return {
     ...own,
     failures: trials.filter(({ kind }) => kind !== null).slice(0, 1),
     unknown: firstUnknown === null ? 0 : 1,
     firstUnknown,
+    notInjected: own.notInjected.filter((fault) => all.notInjected.includes(fault)),
     gaps: isStopped
       ? [{ code: 'no-end', text: 'the replay was stopped before all its runs had ended' }]
       : gaps,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { campaignSummary } from '../../../../harness/cli/sim/summary.ts';
 import { storeFirstFinding } from '../../../../harness/engine/sim/findings.ts';
 import { simResultOf, summaryOf, type SimResult } from '../../../../harness/engine/sim/result.ts';
 import { simulate } from '../../../../harness/engine/sim/simulate.ts';
@@ -39,6 +40,11 @@ describe('the first failure of a campaign', function () {
 
   it('leaves only its shrunk run', async () => {
     assertOneReport(await simulate({ ...campaign, shrink: true, out: out() }), 'shrunk');
+  });
+
+  it('is announced in rounds if it has them', async () => {
+    const result = await simulate({ ...campaign, profile: 'rounds', store: true, out: out() });
+    assert.match(campaignSummary(result), /not shrunk, has \d+ rounds? and/);
   });
 
   it('keeps its report if shrinking is interrupted', async () => {
