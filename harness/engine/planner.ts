@@ -20,7 +20,7 @@ import { generateSchedule, withoutLeader, type ScheduleOptions } from '../faults
 import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
-import type { StallSearch } from '../run/runnerOptions.ts';
+import type { StallSearch } from '../run/progress/progressCheck.ts';
 import { optionsForWorkload, sizedFor } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';

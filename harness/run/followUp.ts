@@ -9,8 +9,8 @@ import type { Roster } from '../contract/roster.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { Next } from './director.ts';
-import type { ProgressCheck } from './progress/progressCheck.ts';
-import type { RunTimings, StallSearch } from './runnerOptions.ts';
+import type { ProgressCheck, StallSearch } from './progress/progressCheck.ts';
+import type { RunTimings } from './runnerOptions.ts';
 import type { RuntimePort } from './runtimePort.ts';
 
 /** A run whose faults are healed and whose final reads are over. */

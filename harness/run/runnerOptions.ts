@@ -7,6 +7,7 @@ import type { Workload } from '../generator/workload.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { StateSource } from '../contract/state.ts';
 import type { Director, DirectedRun } from './director.ts';
+import type { StallSearch } from './progress/progressCheck.ts';
 
 export interface RunnerOptions {
   readonly config: RunConfig;
@@ -43,14 +44,6 @@ export interface RunnerOptions {
   readonly lead?: (run: DirectedRun) => Director;
   /** Set only in virtual time. */
   readonly stalls?: StallSearch | undefined;
-}
-
-/** How a run looks for stalls (progress/progressCheck.ts). */
-export interface StallSearch {
-  /** When the healed cluster has to accept a write after the final reads. By default, only a director demands progress. */
-  readonly atEnd?: 'if-stuck' | 'always';
-  /** Gives up early. Shrinking uses that for its attempts, and confirms its result without it. */
-  readonly isHurried?: boolean;
 }
 
 export interface RunTimings {

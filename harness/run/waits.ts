@@ -1,7 +1,6 @@
 /** Lets a director be written as straight-line code: a generator that yields whenever it has to wait. */
-import type { Next } from './director.ts';
 
-export type Waits<Result = void> = Generator<Exclude<Next, 'done'>, Result>;
+export type Waits<Result = void> = Generator<{ readonly untilNs: number | null }, Result>;
 
 /** Waits until the condition holds, or at most until `untilNs`. */
 export function* waitUntil(

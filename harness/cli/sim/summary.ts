@@ -2,6 +2,7 @@
 import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
+import { stallKind } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import type { PlaygroundReplay, ShrunkFailure, SimFailure, SimResult } from '../../engine/sim/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
@@ -51,7 +52,7 @@ export function campaignSummary(result: SimResult): string {
       .slice(0, failuresShown)
       .flatMap((failure) => [
         `  seed ${failure.seed} (${failure.profile}): ${failure.kind}`,
-        ...failure.explanation.split('\n').map((line) => `    ${line}`),
+        ...briefLines(failure, result).map((line) => `    ${line}`),
         `    ${failure.repro}`,
       ]),
     ...(failures.length > failuresShown ? [`  … and ${failures.length - failuresShown} more`] : []),
@@ -76,6 +77,12 @@ export function campaignSummary(result: SimResult): string {
   return `${headline(result)}\n${legible(lines.join('\n'))}`;
 }
 
+/** A stall lists every node, which is done once, for the run that is stored. */
+function briefLines({ kind, explanation }: SimFailure, { failures: [first] }: SimResult): readonly string[] {
+  const isShownBelow = kind === stallKind && first?.kind === stallKind && first.folder !== undefined;
+  return explanation.split('\n', isShownBelow ? 1 : undefined);
+}
+
 function playgroundSummary({ operations, hash }: SimResult, replay: PlaygroundReplay): string {
   const { valid, reasons, diagnosis, warnings, moves, folder, repro } = replay;
   const [first = '', ...explanation] = diagnosis ? diagnosisLines(diagnosis) : (reasons[0] ?? '').split('\n');
@@ -96,13 +103,17 @@ function storedLines(failure: SimFailure, { replay }: SimResult): readonly strin
   const stored = shrunk ?? unshrunk;
   if (folder === undefined || stored === undefined) return [];
   const { diagnosis, repro } = stored;
-  const proof = stored.explanation === explanation ? [] : stored.explanation.split('\n');
+  const rounds = shrunk?.roundSteps?.map((sentence, index) => `${index + 1}. ${sentence}`) ?? [];
+  const isShownAbove = stored.explanation === explanation && failure.kind !== stallKind;
+  const proof = isShownAbove ? [] : stored.explanation.split('\n');
   const details = diagnosis === undefined ? proof : diagnosisLines(diagnosis);
   const ofSeed = `Seed ${seed}, ${shrunk ? 'shrunk to' : 'not shrunk, has'}`;
   return [
     '',
     `${replay ? 'The failing run has' : ofSeed} ${sizeText(stored)}:`,
-    ...[...details, `report  ${runPaths(folder).report}`, `replay  ${repro}`].map((line) => `  ${line}`),
+    ...[...rounds, ...details, `report  ${runPaths(folder).report}`, `replay  ${repro}`].map(
+      (line) => `  ${line}`,
+    ),
     '',
   ];
 }

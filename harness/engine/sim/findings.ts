@@ -1,8 +1,10 @@
 /** Stores what a campaign found. A failure is stored before it is shrunk, so that it survives whatever ends the shrinking. */
 import { readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { roundSentences } from '../../../reports/data/rounds.ts';
 import { en } from '../../../reports/story/en.ts';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
+import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Results } from '../../contract/results.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { explainStored } from '../explainStored.ts';
@@ -114,6 +116,7 @@ export async function storeRun(
   const diagnosis = diagnosisOf(run, folder, resultsIn(folder));
   const stored: ShrunkFailure = {
     ...sizeOf(run),
+    ...(run.scenario.rounds && { roundSteps: roundSentences(run.history, run.failure?.timeNs) }),
     explanation: run.trial.explanation,
     ...(diagnosis && { diagnosis }),
     repro: replayLine(folder),
@@ -124,14 +127,17 @@ export async function storeRun(
 function sizeOf({
   scenario,
   trial,
+  history,
 }: RecordedRun): Pick<ShrunkFailure, 'nodes' | 'faults' | 'rounds' | 'operations' | 'finalOperations'> {
-  const { operations } = trial;
-  const finalOperations = operations - (scenario.operations?.length ?? operations);
+  const { nodes, schedule, rounds } = scenario;
+  const events = faultEventsIn(history);
+  const healed = events.find(({ kind }) => kind === 'heal')?.index ?? Infinity;
+  const finalOperations = history.filter(({ type, index }) => type === 'invoke' && index > healed).length;
   return {
-    nodes: scenario.nodes,
-    faults: scenario.schedule.length,
-    ...(scenario.rounds && { rounds: scenario.rounds.length }),
-    operations,
+    nodes,
+    faults: rounds === undefined ? schedule.length : events.filter(({ kind }) => kind === 'start').length,
+    ...(rounds && { rounds: rounds.length }),
+    operations: trial.operations,
     ...(finalOperations > 0 && { finalOperations }),
   };
 }
@@ -141,6 +147,7 @@ export function resultsIn(folder: string): Results {
 }
 
 export function diagnosisOf(run: RecordedRun, folder: string, results: Results): ShrunkFailure['diagnosis'] {
-  const explained = run.failure === null ? explainStored(en, folder, run.history, results, run) : undefined;
+  const explained =
+    results.internalFailure === undefined ? explainStored(en, folder, run.history, results, run) : undefined;
   return explained && { headline: explained.headline, what: explained.what, rows: explained.rows };
 }

@@ -26,6 +26,8 @@ export interface ShrunkFailure {
   readonly faults: number;
   /** In the profile `rounds`, these replace the faults. */
   readonly rounds?: number;
+  /** What happened in each round, including a last one that reconnects all nodes. */
+  readonly roundSteps?: readonly string[];
   readonly operations: number;
   /** Those of them that Ordeal added after the scenario's own, such as final reads. */
   readonly finalOperations?: number;

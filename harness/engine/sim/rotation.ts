@@ -3,9 +3,9 @@ import { UsageError } from '../../contract/exit.ts';
 import { choose } from '../../text/choice.ts';
 import { flagArgs } from '../../text/flags.ts';
 import type { Plan } from '../plan.ts';
-import type { CampaignOptions } from './campaign.ts';
-import { simProfiles, timedProfiles, type SimProfile } from './trials/profiles.ts';
+import { simProfiles, timedProfiles } from './trials/profiles.ts';
 import { roundsProfile } from './trials/roundsProfile.ts';
+import type { SimProfile } from './trials/simProfile.ts';
 
 type Planned = Pick<Plan, 'target' | 'model' | 'config'>;
 
@@ -20,8 +20,13 @@ const timingFlags = [
   'latency',
 ] as const;
 
+interface Flags extends Partial<Record<(typeof timingFlags)[number], string | number>> {
+  readonly profile?: string;
+  readonly isSlow?: true;
+}
+
 /** The profiles that consecutive seeds use in turn. Throws UsageError. */
-export function rotationOf(planned: Planned, flags: CampaignOptions): readonly SimProfile[] {
+export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[] {
   const timing = flagArgs(flags, timingFlags);
   if (flags.profile !== undefined) {
     const profile = choose('profile', simProfiles, flags.profile);
@@ -45,10 +50,7 @@ function roundsPerTimedSeed({ target, model, config }: Planned): number {
   return target.isSimulatable ? 1 : 0;
 }
 
-function timedRotationOf(
-  { target, model, config }: Planned,
-  { isSlow }: CampaignOptions,
-): readonly SimProfile[] {
+function timedRotationOf({ target, model, config }: Planned, { isSlow }: Flags): readonly SimProfile[] {
   // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
   const isIdle = ({ name }: SimProfile): boolean =>
     name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');

@@ -1,23 +1,29 @@
 /** Which groups of nodes a system claims to work with. In case of doubt it claims nothing, since a stall is a violation. */
 import type { NodeId } from '../../base/ids.ts';
-import { testsReferenceModel } from '../../contract/config.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
+import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
 import { rosterOf } from '../../contract/roster.ts';
-import type { RunnerOptions } from '../runnerOptions.ts';
+import type { System } from '../../contract/system.ts';
+
+export interface Claimant {
+  readonly model: Pick<System, 'front' | 'redundancy' | 'failoverTimeoutMs'> & {
+    readonly leaderless?: boolean;
+  };
+  readonly config: RunConfig;
+  readonly profile: ApiProfile;
+}
 
 /** The group's members reach each other and the proxies, and no other node. */
-export function claimsProgress(
-  { model, config, profile }: Pick<RunnerOptions, 'model' | 'config' | 'profile'>,
-  group: readonly NodeId[],
-): boolean {
+export function claimsProgress({ model, config, profile }: Claimant, group: readonly NodeId[]): boolean {
   const { nodes } = rosterOf(model, config.options, config.nodes);
   const placements = model.redundancy?.(config.options, nodes) ?? [];
   if (placements.length === 0) return false;
   const failsOver = (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
   // Its clients could not follow a new leader.
-  if (failsOver && profile?.writesAtFirst === true) return false;
+  if (failsOver && profile.writesAtFirst === true) return false;
 
   // A program may give a key's replicas, or the part of a fixed leader, to other nodes than its model does.
-  const hasFixedLeader = (model.leaderless !== true && !failsOver) || profile?.writesAtFirst === true;
+  const hasFixedLeader = (model.leaderless !== true && !failsOver) || profile.writesAtFirst === true;
   const hasUnknownRoles = !testsReferenceModel(config) && (hasFixedLeader || placements.length > 1);
   if (hasUnknownRoles && group.length < nodes.length) return false;
   // A write may have to read first.

@@ -5,26 +5,34 @@
 import type { NodeId } from '../../base/ids.ts';
 import { listed } from '../../checkers/describe.ts';
 import type { Action } from '../../contract/action.ts';
-import type { ApiProfile } from '../../contract/apiProfile.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
 import { paceOf, slowestMsOf } from '../../contract/pace.ts';
 import { stallKind, type InternalFailure } from '../../contract/results.ts';
 import { rosterOf, type Roster } from '../../contract/roster.ts';
+import type { Workload } from '../../generator/workload.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
 import { separateWriteOf } from '../firstWrite.ts';
-import type { RunnerOptions, RunTimings } from '../runnerOptions.ts';
 import type { RuntimePort } from '../runtimePort.ts';
 import type { Waits } from '../waits.ts';
-import { claimsProgress } from './claimedProgress.ts';
+import { claimsProgress, type Claimant } from './claimedProgress.ts';
 import { ClusterWatch } from './clusterWatch.ts';
 import { Probes } from './probes.ts';
 import { RepeatedMessages } from './repeatedMessages.ts';
 
-export interface ProgressCheckOptions extends RunnerOptions {
+/** How a run looks for stalls. */
+export interface StallSearch {
+  /** When the healed cluster has to accept a write after the final reads. By default, only a director demands progress. */
+  readonly atEnd?: 'if-stuck' | 'always';
+  /** Gives up early. Shrinking uses that for its attempts, and confirms its result without it. */
+  readonly isHurried?: boolean;
+}
+
+export interface ProgressCheckOptions extends Claimant {
+  readonly workload: Workload;
+  readonly stalls?: StallSearch | undefined;
   readonly port: RuntimePort;
   readonly requests: BackgroundRequests;
-  readonly profile: ApiProfile;
-  readonly timings: RunTimings;
+  readonly timings: { readonly attemptTimeoutMs: number };
 }
 
 /** The pace of a system until it has shown a slower one. */

@@ -13,33 +13,12 @@ import type { NetworkConditions } from '../../../runtime/sim/network.ts';
 import type { Personality } from '../../../runtime/sim/personality.ts';
 import type { ScheduleEntry } from '../../../contract/schedule.ts';
 import { roundsProfile } from './roundsProfile.ts';
+import type { SimProfile } from './simProfile.ts';
 import { withTraps } from './trapEntries.ts';
-
-/** The parameters of a run that the seed picks, unless the command line sets them. */
-export interface RunParameters {
-  readonly nodes: number;
-  readonly faults: readonly string[];
-  readonly faultIntervalSeconds: number;
-  /** Operations per second. */
-  readonly rate: number;
-  /** Concurrent clients, in all or for each node. */
-  readonly concurrency: number | `${number}n`;
-  readonly personality: Personality;
-}
 
 /** Enough operations for a verdict, few enough for many seeds. */
 const defaultRate = 45;
 const defaultConcurrency = 6;
-
-export interface SimProfile {
-  readonly name: string;
-  readonly meaning: string;
-  /** Only for models that support membership changes. */
-  readonly changesMembers?: true;
-  generate(prng: Prng): RunParameters;
-  /** Makes the random schedule harsher, in ways that are practical only in simulation. */
-  tune?(entries: readonly ScheduleEntry[], prng: Prng, options: ScheduleOptions): readonly ScheduleEntry[];
-}
 
 /** Swarm testing: a random subset of the faults in a random environment. */
 const swarm: SimProfile = {

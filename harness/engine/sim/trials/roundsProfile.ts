@@ -2,7 +2,7 @@
 import type { Prng } from '../../../base/prng.ts';
 import { quietNetwork, type NetworkConditions } from '../../../runtime/sim/network.ts';
 import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
-import type { SimProfile } from './profiles.ts';
+import type { SimProfile } from './simProfile.ts';
 
 export const roundsProfile: SimProfile = {
   name: 'rounds',

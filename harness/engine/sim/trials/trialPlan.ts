@@ -14,7 +14,7 @@ import { optionName } from '../../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../plan.ts';
 import type { Session } from '../session/session.ts';
-import type { SimProfile } from './profiles.ts';
+import type { SimProfile } from './simProfile.ts';
 import { randomRounds } from './randomRounds.ts';
 import { networkFor, roundCount, roundsProfile } from './roundsProfile.ts';
 import { claimsToSurvive } from '../../../faults/survival.ts';

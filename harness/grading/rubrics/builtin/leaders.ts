@@ -111,7 +111,7 @@ const withTests = (rubric: Rubric, more: typeof raftTests): Rubric => ({
   ),
 });
 
-export const raft = withTests(rubricOf('raft', 'Raft', underFaults(15, 40)), raftTests);
+export const raft = withTests(rubricOf('raft', 'Raft', underFaults(15, 20)), raftTests);
 export const leaderFollower = withTests(
   rubricOf(
     'leader-follower',

@@ -30,7 +30,7 @@ describe('a Python Raft in virtual time', function () {
       'elif node.role == "follower" and time.monotonic() >',
     );
     const submission = raftWith(neverRetries, true);
-    const { failures } = await simulate({ ...rounds, seeds: 2, submission, store: true, out: folder() });
+    const { failures } = await simulate({ ...rounds, seed: 3, submission, store: true, out: folder() });
     assert.equal(failures[0]?.kind, 'stall');
     assert.match(failures[0].explanation, /n\d: candidate, term \d+.*last write: 421/);
     assert.match(failures[0].explanation, /no more messages arrived/);

@@ -1,12 +1,9 @@
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../../../harness/base/prng.ts';
-import {
-  timedCampaignOf,
-  simReproLine,
-  type CampaignOptions,
-} from '../../../../../harness/engine/sim/campaign.ts';
+import { simReproLine, type CampaignOptions } from '../../../../../harness/engine/sim/campaign.ts';
 import { networkNamed } from '../../../../../harness/latency/networks.ts';
-import { simProfiles } from '../../../../../harness/engine/sim/trials/profiles.ts';
+import { timedProfiles } from '../../../../../harness/engine/sim/trials/profiles.ts';
+import { timedCampaignOf } from '../../../../timedCampaign.ts';
 import { Tally } from '../../../../../harness/engine/sim/trials/tally.ts';
 import { planTrial, profileOf, type Campaign } from '../../../../../harness/engine/sim/trials/trialPlan.ts';
 import {
@@ -15,7 +12,6 @@ import {
   runTrial,
   type Trial,
 } from '../../../../../harness/engine/sim/trials/trial.ts';
-import { timedCampaignOf } from '../../../../timedCampaign.ts';
 
 const flags: CampaignOptions = { model: 'raft', set: [], timeLimit: 3 };
 const campaign = timedCampaignOf(flags);
@@ -108,7 +104,7 @@ describe('a trial', () => {
 
 describe('a plan', () => {
   it('varies by seed and stays within the time limit, in every profile', () => {
-    for (const profile of simProfiles) {
+    for (const profile of timedProfiles) {
       const plans = seeds.map((seed) => planTrial({ ...campaign, profiles: [profile] }, seed));
       assert(new Set(plans.map((plan) => JSON.stringify(plan.config.schedule))).size > 1, profile.name);
       for (const { config } of plans) {
@@ -161,7 +157,7 @@ describe('a plan', () => {
   });
 
   it('has profile parameters that depend only on their random stream', () => {
-    for (const profile of simProfiles)
+    for (const profile of timedProfiles)
       assert.deepEqual(profile.generate(createPrng(1)), profile.generate(createPrng(1)));
   });
 });
