@@ -5,10 +5,11 @@ import type { Operation } from '../contract/event.ts';
 import type { Json } from '../base/json.ts';
 import type { Anomaly } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
-import { noEvent } from '../history/columns/operations.ts';
+import { failOutcome, noEvent } from '../history/columns/operations.ts';
 import { describeValue } from '../specs/describe.ts';
 import { describeOperation } from './describe.ts';
 import { failedWriteOf } from './failedWrites.ts';
+import { siblingsIn } from './objects/responseNames.ts';
 
 /** States that `earlier` wrote or read `value` before an operation named `f` started. */
 export function explainKnown(earlier: Operation, value: Json, isRead: boolean, f = 'read'): string {
@@ -36,9 +37,22 @@ export interface Unwritten {
 export function explainUnwritten(history: History, read: number, value: number, verb = 'written'): Unwritten {
   const failed = failedWriteOf(history, read, value);
   const shown = describeValue(history.events.values.get(value));
+  if (failed === undefined && areWrittenSiblings(history, read, value))
+    return { words: 'a register holds one value, and these are siblings from separate writes', rows: [] };
   if (failed === undefined) return { words: garbageRead(verb, shown), rows: [] };
   const writer = describeOperation(history.operation(failed));
   return { words: `${shown} was only ${verb} by ${writer}, which failed`, rows: [failed] };
+}
+
+/** Whether a value (given by id) consists of siblings that had all been written to the read's key. O(operations). */
+function areWrittenSiblings({ operations, events }: History, read: number, value: number): boolean {
+  const siblings = siblingsIn(events.values.get(value)) ?? [];
+  if (siblings.length < 2) return false;
+  const unwritten = new Set(siblings.map((sibling) => events.values.idOf(sibling)));
+  const { length, key, start, end, outcome, input } = operations;
+  for (let row = 0; row < length && start[row]! < end[read]!; row++)
+    if (key[row] === key[read] && outcome[row] !== failOutcome) unwritten.delete(input[row]!);
+  return unwritten.size === 0;
 }
 
 export function explainWrittenLater(value: Json, writer: Operation): string {

@@ -8,7 +8,7 @@ import type { Op } from '../contract/event.ts';
 import type { Explanation } from '../contract/explanation.ts';
 import type { SimTrace } from '../contract/trace.ts';
 import { directedTestNamed } from '../directed/index.ts';
-import { runPaths } from '../store/runFolder.ts';
+import { readStates, runPaths } from '../store/runFolder.ts';
 import { messagesIn } from './messageLog.ts';
 
 /** Undefined if the run has no violation. A missing file only leaves the explanation shorter. */
@@ -24,5 +24,6 @@ export function explainStored(
   const config = orElse(() => JSON.parse(readFileSync(paths.config, 'utf8')) as RunConfig, undefined);
   const mistake = directedTestNamed(config?.test ?? '')?.mistake;
   const messages = trace ? undefined : messagesIn(paths.messages);
-  return explainRun(sentences, history, results, { config, mistake, messages, trace });
+  const states = trace ? undefined : readStates(folder);
+  return explainRun(sentences, history, results, { config, mistake, messages, trace, states });
 }

@@ -4,6 +4,7 @@ import { historyDataOf } from '../../reports/data/view.ts';
 import { explainFirst } from '../../reports/story/explanation.ts';
 import type { Sentences } from '../../reports/story/sentences.ts';
 import { observationsOf } from '../../reports/story/witness.ts';
+import { fieldsOf } from '../base/json.ts';
 import { nodeBudget } from '../checkers/budget.ts';
 import type { Explanation } from '../contract/explanation.ts';
 import type { Results } from '../contract/results.ts';
@@ -84,7 +85,14 @@ export function violationOf(session: Session, results: Results): Violation {
   };
 }
 
-/** States take most of a trace's time and memory, and explanations do not use them. */
+/** States take most of a trace's time and memory, and explanations use only the changes of role. */
 class MessageTrace extends Trace {
-  override state(): void {}
+  private readonly roles = new Map<string, unknown>();
+
+  override state(node: string, status: unknown): void {
+    const { role } = fieldsOf(status);
+    if (role === this.roles.get(node)) return;
+    this.roles.set(node, role);
+    super.state(node, { role });
+  }
 }

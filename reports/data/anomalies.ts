@@ -2,7 +2,7 @@
 import type { RunConfig } from '../../harness/contract/config.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
-import type { SimTrace } from '../../harness/contract/trace.ts';
+import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
 import { findingOf, type Finding } from '../messages/finding.ts';
 import { finderOf, type FindMessages } from '../messages/transit.ts';
 import { contextOf, type RunContext, type Checked } from '../story/context.ts';
@@ -32,7 +32,9 @@ export interface CheckedHistory extends Pick<HistoryData, 'operations' | 'bands'
   readonly results: Checked & Pick<HistoryResults, 'isRecorded'>;
   readonly config?: RunConfig | undefined;
   readonly messages?: FindMessages | undefined;
-  readonly trace?: Pick<SimTrace, 'messages'> | undefined;
+  readonly trace?: (Pick<SimTrace, 'messages'> & Partial<Pick<SimTrace, 'states'>>) | undefined;
+  /** The sampled states of a real run. */
+  readonly states?: readonly NodeState[] | undefined;
 }
 
 /**
@@ -82,9 +84,11 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
     )
     .map(({ ofKey, ...item }, at) => {
       // The order depends on the history alone, so that all accounts of a run begin with the same violation.
-      if (at > 0 || !context || find === undefined) return { number: at + 1, ...item };
-      const lookUp = (witness: Witness): Finding => findingOf(witness, item.anomaly.key, { ...view, find });
-      return { number: 1, ...item, diagnosis: diagnose({ ...item, ofKey }, context, lookUp) };
+      if (at > 0 || !context) return { number: at + 1, ...item };
+      const lookUp =
+        find && ((witness: Witness): Finding => findingOf(witness, item.anomaly.key, { ...view, find }));
+      const states = view.trace?.states ?? view.states;
+      return { number: 1, ...item, diagnosis: diagnose({ ...item, ofKey }, context, lookUp, states) };
     });
 }
 

@@ -1,6 +1,7 @@
 /** What the message log adds to the witness of a violation. It is plain data, so it can be described in any language. */
 import { isRead } from '../story/observations.ts';
 import type { StaleRead, Witness } from '../story/witness.ts';
+import { inboundOf, type Inbound } from './inbound.ts';
 import { journeyOf, type Journey } from './journey.ts';
 import { findLostUpdate, type LostUpdate } from './lostUpdate.ts';
 import { carrying, lostValueIn, type Sources } from './trace.ts';
@@ -11,6 +12,7 @@ export interface Finding {
   readonly isSilent?: boolean;
   /** Of the value that the witness's read lacks. */
   readonly journey?: Journey | undefined;
+  readonly inbound?: Inbound | undefined;
   /** If two reads disagree: of the value that this read returned instead, to the other reader. */
   readonly rival?: Journey | undefined;
   /** Set if the nodes exchanged the value that a stale read returned, and no time of day went with it. */
@@ -21,7 +23,12 @@ export interface Finding {
 export function findingOf(witness: Witness, key: string | undefined, sources: Sources): Finding {
   const { operations, find } = sources;
   const isComplete = find.isComplete?.(0, operations.at(-1)?.startNs ?? 0) === true;
-  return { isSilent: isComplete && !hasAny(find, 0, isBetweenNodes), ...aboutValue(witness, key, sources) };
+  const lost = lostValueIn(witness, key, operations);
+  return {
+    isSilent: isComplete && !hasAny(find, 0, isBetweenNodes),
+    inbound: lost && inboundOf(lost, find),
+    ...aboutValue(witness, key, sources),
+  };
 }
 
 function aboutValue(witness: Witness, key: string | undefined, sources: Sources): Finding {

@@ -18,6 +18,8 @@ import {
   mayCarry,
   mayCarryUndetected,
   mentions,
+  resultsMax,
+  spellsOut,
   transitsOf,
   type FindMessages,
   type Transit,
@@ -35,6 +37,8 @@ export interface Journey {
   readonly read: Observation;
   /** The nodes and services, apart from the write's own node, that received the value before the read started. */
   readonly reached: readonly string[];
+  /** When each of those first received it. */
+  readonly receipts: readonly { readonly node: string; readonly timeNs: number }[];
   /** How often the reader received it since it last started, before the read. */
   readonly deliveries: number;
   /** Whether the reader first received it while the read was in progress. */
@@ -49,6 +53,8 @@ export interface Journey {
   readonly wasReachable: boolean;
   /** The latest time at which it was, or may have been, sent to the reader. */
   readonly lastSentNs: number | undefined;
+  /** Whether it can be seen in messages to other nodes, and cannot be in any that was sent to the reader. */
+  readonly isNeverSent: boolean;
   /** The nodes that the reader asked for the key during the read, and those whose answer arrived in time. */
   readonly asked: readonly string[];
   readonly answered: readonly string[];
@@ -59,8 +65,6 @@ export interface Journey {
 const laggingServices: readonly string[] = ['seq-kv', 'lww-kv'];
 /** How far before a write to look for messages that only seem to carry its value. */
 const lookBackNs = 1e9;
-/** A search with this many results may have been cut short. */
-const resultsMax = 5000;
 /** How many other writes are tried to learn whether the format of the messages is understood. */
 const samplesMax = 3;
 
@@ -97,10 +101,14 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
   const toReader = [...sent, ...(hiding ?? [])]
     .filter(({ to }) => to === read.node)
     .map(({ sentNs }) => sentNs);
+  const reached = holders.filter((node) => node !== write.node);
+  const isLegible = hiding !== undefined && [...sent, ...hiding].some((each) => spellsOut(each, subject));
   return {
     write,
     read,
-    reached: holders.filter((node) => node !== write.node),
+    reached,
+    receipts: reached.map((node) => ({ node, timeNs: Math.min(...before(node)) })),
+    isNeverSent: isCovered && isLegible && toReader.length === 0,
     deliveries: before(read.node).filter((atNs) => atNs > startedNs && atNs !== writer.startNs).length,
     isLate: isComplete && arrivals.has(read.node) && !holders.includes(read.node),
     crashed: holders.flatMap((node) => crashesOf(node, before(node), earlier, crashes, sources.find)),

@@ -23,6 +23,9 @@ export interface FindMessages {
   readonly isComplete?: (fromNs: number, toNs: number) => boolean;
 }
 
+/** A search with this many results may have been cut short. */
+export const resultsMax = 5000;
+
 /** Searches a log that is in memory. */
 export function findIn(records: readonly MessageRecord[]): FindMessages {
   return (fromNs, toNs, isWanted) =>
@@ -158,6 +161,13 @@ export function mayCarryUndetected(transit: Transit, subject: TracedValue): bool
     return known.some((each) => each === JSON.stringify(value));
   // A response need not repeat the key of its request.
   return mentions(transit, key) || (isResponse(transit) && keyFieldOf(contentOf(transit)) === undefined);
+}
+
+/** Whether the key and the value both occur in the message, in any position. */
+export function spellsOut(transit: Transit, subject: TracedValue): boolean {
+  const { key, value } = subject;
+  if (key === undefined) return carries(transit, subject);
+  return mentions(transit, key) && tokenOf(value).test(JSON.stringify(transit.message));
 }
 
 /** Whether the key occurs anywhere in the message. */

@@ -7,7 +7,7 @@ import type { Observation } from './witness.ts';
 
 export type Clause = { readonly nodes: readonly string[] } & (
   | { readonly code: 'reached'; readonly write: Observation }
-  | { readonly code: 'missed' | 'paused' | 'unsent' | 'late' | 'lagging-service' }
+  | { readonly code: 'missed' | 'paused' | 'unsent' | 'late' | 'after-ack' | 'lagging-service' }
   | { readonly code: 'repeated'; readonly count: number }
   /** `unsynced` is what the nodes are known to have lost. */
   | { readonly code: 'crashed'; readonly unsynced: 'this-write' | 'writes' | 'none' }
@@ -20,6 +20,7 @@ export function clausesOf(diagnosis: Diagnosis): readonly Clause[] {
   if (journey === undefined || (journey.reached.length === 0 && journey.missed === undefined)) return [];
   const { write, reached, missed = [], paused, asked, answered, laggingService } = journey;
   const facts: readonly Clause[] = [
+    { code: 'after-ack', nodes: reachedAfterAck(journey, diagnosis) },
     { code: 'missed', nodes: missed.filter((node) => !paused.includes(node)) },
     { code: 'paused', nodes: paused },
     ...aboutCrashes(journey, diagnosis),
@@ -34,6 +35,18 @@ export function clausesOf(diagnosis: Diagnosis): readonly Clause[] {
     ...fact,
     nodes: fact.nodes.map((node) => visible(node, 30)),
   }));
+}
+
+/** Stated only where the write's arrival would seem to contradict the cause, or the fault at the writer. */
+function reachedAfterAck({ write, receipts }: Journey, { cause, fault }: Diagnosis): readonly string[] {
+  const { operation, node: writer } = write;
+  const wasCutOff =
+    fault?.subject.operation === operation &&
+    fault.when === 'during' &&
+    fault.band.cutOff.includes(writer ?? '');
+  const isRelevant = wasCutOff || cause === 'minority-write' || cause === 'lost-in-failover';
+  if (!isRelevant || operation.outcome !== 'ok') return [];
+  return receipts.filter(({ timeNs }) => timeNs > operation.endNs).map(({ node }) => node);
 }
 
 function aboutReader({

@@ -38,6 +38,8 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
   readonly needsMajority: boolean;
   /** Whether no node ever returned another node's write, although faults do not explain that. */
   readonly isUnreplicated: boolean;
+  /** Whether the replicas of some key never converged. */
+  readonly hasDiverged: boolean;
   /** Whether the run counted the messages on its links, and there were none. */
   readonly isSilent: boolean;
   /** Whether the nodes claim to replicate at once, or the run was long enough for a periodic exchange. */
@@ -59,7 +61,7 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
 const undisturbedWritesMin = 10;
 
 /** Longer than the usual intervals between periodic exchanges of state. */
-const syncDueNs = 5e9;
+export const syncDueNs = 5e9;
 
 export function contextOf(
   { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
@@ -98,6 +100,7 @@ export function contextOf(
     empty: emptyNodes(operations, bands),
     needsMajority: needsMajority(operations, bands),
     isUnreplicated: isReplicated === false && isUnhindered,
+    hasDiverged: results.checkers['convergence']?.valid === false,
     isSilent: probes['messages-passed'] === 0 && traffic.every(([, count]) => count === 0),
     isNetworkUnaffected:
       system === undefined &&

@@ -1,14 +1,14 @@
 /** Diagnoses one violation: its witness, the relevant fault and the likely cause. */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
-import { heldDown, type Band } from '../data/bands.ts';
+import type { NodeState } from '../../harness/contract/trace.ts';
+import type { Band } from '../data/bands.ts';
 import type { Finding } from '../messages/finding.ts';
-import { faultAcrossRoles, holdsAcrossRoles } from './acrossRoles.ts';
+import { faultAcrossRoles } from './acrossRoles.ts';
 import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
 import { lossOf } from './loss.ts';
 import { isCrash, relevantFaultOf, type RelevantFault } from './relevantFault.ts';
-import { causeUnderSettings } from './settings.ts';
 import { suspectsOf } from './suspects.ts';
 import { observationsOf, type Loss, type Witness } from './witness.ts';
 
@@ -28,6 +28,7 @@ export function diagnose(
   proof: Proof,
   context: RunContext,
   lookUp?: (witness: Witness) => Finding,
+  states?: readonly NodeState[],
 ): Diagnosis {
   const { architecture, bands } = context;
   try {
@@ -41,9 +42,7 @@ export function diagnose(
         : relevantFaultOf(witness, suspects, loss);
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
-    const evidence = { ...proof, ...finding, loss };
-    const found = causeUnderSettings(causeOf(witness, evidence, context), witness, evidence, context);
-    const cause = found && isSupported(found, loss, context) ? found : undefined;
+    const cause = causeOf({ ...proof, ...finding, witness, loss, context, states });
     // Nodes that never exchange a message diverge whatever the faults, and a test of repair only looks through its last ones.
     const isIncidental =
       cause === 'no-messages' || (witness.kind === 'outcome' && witness.expected === 'repair');
@@ -54,13 +53,6 @@ export function diagnose(
     if (!(error instanceof RangeError)) throw error;
     return { witness: { kind: 'other', observations: [] }, fault: undefined, cause: undefined, architecture };
   }
-}
-
-function isSupported(cause: Cause, loss: Loss | undefined, { bands, hasRoles }: RunContext): boolean {
-  // A user's own fault may have damaged the files of the node that it stopped.
-  const isAboutStorage = cause === 'volatile-state' || cause === 'unsynced-write';
-  if (isAboutStorage && bands.some(({ fault }) => fault === heldDown)) return false;
-  return hasRoles !== true || holdsAcrossRoles(cause, loss);
 }
 
 /** Whether a value disappeared for good from a node that had it, before any node had crashed or any clock was skewed. */
@@ -95,5 +87,8 @@ export function undiagnosed(proof: Proof): Diagnosis {
  */
 export function rankOf({ witness, cause }: Diagnosis): number {
   if (cause !== undefined) return causes.indexOf(cause);
-  return witness.kind === 'other' ? causes.length : causes.indexOf('no-write-back') - 0.5;
+  if (witness.kind === 'other') return causes.length;
+  // A replica that never gets a write also breaks session guarantees, but the final reads show that more directly.
+  const isOfSession = witness.kind === 'stale' && (witness.order === 'session' || witness.order === 'causal');
+  return causes.indexOf('no-write-back') - (isOfSession ? 0.25 : 0.5);
 }

@@ -1,9 +1,11 @@
 /** Verdicts in Spanish, with the terms used in distributed systems courses: líder, seguidor, quórum, solicitud. */
+import type { Json } from '../../harness/base/json.ts';
 import { describeRequest, labelOf, valueInWords } from '../data/describe.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
 import { translator } from './catalog.ts';
 import { catalogEs } from './catalogEs.ts';
+import { causesEs } from './causesEs.ts';
 import type { Clause } from './clauses.ts';
 import { mistakesEs } from './mistakesEs.ts';
 import { isRead, observationOf } from './observations.ts';
@@ -18,6 +20,7 @@ const anomalyNames = new Map([
   ['counter too high', 'contador demasiado alto'],
   ['replicas diverged', 'réplicas divergentes'],
   ['garbage read', 'lectura de un valor nunca escrito'],
+  ['read of siblings', 'lectura de varias versiones'],
   ['aborted read', 'lectura de una escritura fallida'],
   ['request too slow', 'solicitud demasiado lenta'],
   ['request failed', 'solicitud fallida'],
@@ -65,13 +68,16 @@ function wrongSum({ read, side, bound, earlier, isLocal, isFinal }: WrongSum): s
   return `${result}, pero las actualizaciones ${isLocal ? 'que había confirmado' : 'ya confirmadas'} exigen al menos ${bound}`;
 }
 
+function someOf(values: readonly Json[]): string {
+  const shown = values.slice(0, values.length > 4 ? 3 : 4).map(valueInWords);
+  return listed(shown.length < values.length ? [...shown, `${values.length - 3} más`] : shown);
+}
+
 function divergence({ read, other, missing }: Divergence): string {
   if (read.node === other.node)
     return `En las lecturas finales, ${nodeOf(read)} siguió alternando entre ${valueInWords(read.value)} y ${valueInWords(other.value)}`;
   if (missing.length === 0) return `En las lecturas finales, ${returned(read)} y ${returned(other)}`;
-  const shown = missing.slice(0, missing.length > 4 ? 3 : 4).map(valueInWords);
-  const values = shown.length < missing.length ? [...shown, `${missing.length - 3} más`] : shown;
-  return `En las lecturas finales, ${nodeOf(read)} no tenía ${listed(values)}, que ${nodeOf(other)} sí devolvió`;
+  return `En las lecturas finales, ${nodeOf(read)} no tenía ${someOf(missing)}, que ${nodeOf(other)} sí devolvió`;
 }
 
 function witness(described: Described): string {
@@ -83,6 +89,8 @@ function witness(described: Described): string {
     case 'diverged':
       return divergence(described);
     case 'garbage':
+      if (described.siblings)
+        return `${nodeOf(described.read)} devolvió las versiones (siblings) ${someOf(described.siblings)}. Todas se escribieron, pero esta garantía solo admite un valor`;
       if (described.rejected)
         return `${returned(described.read)}, aunque ${nodeOf(described.rejected)} informó que ${requestOf(described.rejected)} había fallado`;
       return described.written === undefined
@@ -147,6 +155,8 @@ function clause(fact: Clause): string {
       return `ningún nodo la envió a ${nodes} antes de la lectura`;
     case 'late':
       return `${nodes} no la recibió hasta que la lectura ya estaba en curso`;
+    case 'after-ack':
+      return `no llegó a ${nodes} hasta después de confirmarse`;
     case 'repeated':
       return `${nodes} la recibió ${fact.count} veces`;
     case 'crashed':
@@ -239,176 +249,7 @@ export const es: Sentences = {
     flaky: ['tenía enlaces inestables', 'pasó a tener enlaces inestables'],
     clock: ['tenía el reloj desfasado', 'quedó con el reloj desfasado'],
   },
-  causes: {
-    'uncaught-error': {
-      cause: 'el manejador de la solicitud lanza un error que no se captura',
-      fix: 'envía la misma solicitud a mano y revisa el log del nodo',
-    },
-    'type-changed': {
-      cause: 'los valores se convierten entre números y cadenas',
-      fix: 'guarda y devuelve los valores JSON sin cambios; 1 y "1" son valores distintos',
-    },
-    'reads-find-nothing': {
-      cause:
-        'ninguna lectura devolvió un valor, así que la ruta, la clave o el campo de la respuesta deben de estar mal',
-      fix: 'escribe y lee una clave a mano, y compara tus solicitudes con las que envía la prueba',
-    },
-    'no-messages': {
-      cause: 'ningún mensaje pasó por los enlaces entre los nodos',
-      fix: 'envía cada escritura a los demás nodos, a las direcciones que recibió el nodo; si ya lo hace, busca errores de conexión en su log',
-    },
-    'no-replication': {
-      cause: 'las escrituras no se replican a este nodo',
-      fix: {
-        any: 'envía cada escritura a todos los nodos y comprueba que la aceptan',
-        raft: 'envía AppendEntries a cada seguidor y aplica las entradas hasta el commit index',
-        'leader-follower':
-          'haz que el líder envíe cada escritura a todos los seguidores y comprueba que la aplican',
-        crdt: 'envía el estado a cada nodo periódicamente y fusiona el estado recibido',
-      },
-    },
-    'small-quorums': {
-      cause:
-        'r + w ≤ n, así que una lectura puede no consultar ninguna de las réplicas que guardaron la escritura',
-      fix: 'elige r y w de modo que r + w > n, y no uses el nivel ONE, que fija ambos en 1',
-    },
-    'minority-write': {
-      cause: {
-        any: 'una escritura se confirma antes de que la guarde una mayoría',
-        raft: 'el líder confirma una entrada antes de su commit',
-        'leader-follower': 'el líder confirma una escritura antes de que la guarden suficientes seguidores',
-        quorum: 'una escritura se confirma sin quórum de escritura',
-      },
-      fix: {
-        any: 'confirma una escritura solo cuando la haya guardado la mayoría de todos los nodos',
-        raft: 'responde solo cuando la mayoría de todo el clúster haya guardado la entrada',
-        'leader-follower':
-          'espera el mínimo de confirmaciones de los seguidores, y devuelve un error si no llegan',
-        quorum: 'espera a W réplicas distintas de las N, y devuelve un error si responden menos',
-      },
-    },
-    'failed-write-applied': {
-      cause: 'una escritura se reporta como fallida aunque todavía puede tener efecto',
-      fix: 'si la escritura ya se guardó o se envió a otro nodo, reporta el error como resultado desconocido, por ejemplo un timeout',
-    },
-    'waits-for-all': {
-      cause: 'el nodo espera a otro nodo que no está disponible',
-      fix: 'pon un timeout a cada solicitud entre nodos, y continúa en cuanto respondan los suficientes',
-    },
-    'deposed-leader': {
-      cause: 'un líder ya reemplazado atiende lecturas con su estado local',
-      fix: {
-        any: 'confirma el liderazgo con una mayoría antes de responder',
-        raft: 'confirma el liderazgo con una mayoría antes de responder (ReadIndex)',
-      },
-    },
-    'local-read': {
-      cause: {
-        any: 'un nodo atiende lecturas con su estado local',
-        raft: 'un nodo atiende lecturas sin consultar a una mayoría',
-        quorum: 'una lectura se atiende sin quórum de lectura',
-      },
-      fix: {
-        any: 'rechaza la lectura si el nodo no puede confirmar con una mayoría que su valor está al día',
-        raft: 'reenvía las lecturas al líder, que debe confirmar su liderazgo antes de responder (ReadIndex)',
-        'leader-follower': 'reenvía las lecturas al líder, y devuelve un error si no está disponible',
-        quorum:
-          'espera a R réplicas, devuelve la versión más reciente, y devuelve un error si responden menos',
-      },
-    },
-    'unsynced-write': {
-      cause: 'un nodo confirma una escritura antes de sincronizarla con el disco',
-      fix: 'llama a fsync después de escribir en el archivo, y responde solo cuando haya terminado',
-    },
-    'volatile-state': {
-      cause: 'un nodo pierde al reiniciarse lo que ya había confirmado',
-      fix: {
-        any: 'guarda cada cambio en disco antes de confirmarlo, y carga los datos antes de atender solicitudes',
-        raft: 'guarda el log, el término y el voto en disco antes de responder, y ponte al día antes de atender lecturas',
-        crdt: 'guarda en disco los cambios propios del nodo antes de confirmarlos, y cárgalos al arrancar',
-      },
-    },
-    'lost-in-failover': {
-      cause: 'el nodo que pasó a ser líder no tenía la escritura',
-      fix: {
-        any: 'replica cada escritura antes de confirmarla, y promueve solo a un seguidor que la tenga',
-        raft: 'confirma solo entradas con commit, y vota solo por candidatos con el log al día',
-      },
-    },
-    'no-retransmission': {
-      cause: 'una escritura que no llegó a un nodo nunca se reenvía',
-      fix: {
-        any: 'reintenta hasta que cada nodo confirme, o intercambia el estado periódicamente (anti-entropía)',
-        'leader-follower': 'registra la posición de cada seguidor en el log, y reenvía desde ahí',
-        quorum: 'repara las réplicas atrasadas con read repair, hinted handoff o anti-entropía',
-        crdt: 'envía el estado completo periódicamente; fusionar dos veces el mismo estado no hace daño',
-      },
-    },
-    'lost-update': {
-      cause: 'un incremento sobrescribe a otro',
-      fix: {
-        any: 'haz atómico cada incremento, por ejemplo con un lock o compare-and-set',
-        crdt: 'lleva un contador por nodo, actualízalo de forma atómica, y fusiona tomando el máximo de cada uno',
-      },
-    },
-    'applied-twice': {
-      cause: 'una actualización que llega dos veces se aplica dos veces',
-      fix: {
-        any: 'registra el Request-Id de cada actualización aplicada, e ignora las repetidas',
-        crdt: 'fusiona los contadores por nodo con el máximo, no con la suma; ignora un reintento con un Request-Id conocido',
-      },
-    },
-    'lagging-read': {
-      cause: {
-        any: 'las lecturas las atiende una réplica que aún no recibió la escritura',
-        raft: 'un nodo atiende lecturas antes de aplicar todas las entradas con commit',
-        'leader-follower': 'un seguidor atiende lecturas cuando va atrasado respecto al líder',
-        quorum: 'una lectura puede no consultar ninguna réplica que guardó la escritura',
-      },
-      fix: {
-        any: 'haz que cada lectura consulte a un nodo que tenga con certeza todas las escrituras confirmadas',
-        raft: 'obtén el commit index del líder (ReadIndex), y aplica el log hasta ahí antes de responder',
-        'leader-follower':
-          'reenvía las lecturas al líder, o confirma las escrituras solo cuando las tengan todos los seguidores',
-        quorum:
-          'espera a W réplicas al escribir y a R al leer, con R + W > N, y devuelve la versión más reciente',
-      },
-    },
-    'missing-dependency': {
-      cause: 'un nodo atiende una lectura antes de recibir una escritura de la que depende el cliente',
-      fix: {
-        any: 'haz que los clientes envíen la última versión que vieron, y retrasa la lectura hasta que el nodo la tenga',
-        causal:
-          'registra las dependencias con relojes vectoriales, y retrasa escrituras y lecturas hasta que lleguen',
-      },
-    },
-    'wall-clock': {
-      cause: 'las escrituras se ordenan por la hora del sistema, y los relojes no coinciden',
-      fix: 'ordena las escrituras con un reloj lógico, como uno de Lamport o uno vectorial',
-    },
-    'no-tombstone': {
-      cause: 'un valor borrado se vuelve a copiar desde una réplica que aún lo tiene',
-      fix: 'guarda el borrado como una marca con versión (tombstone), y replícala como una escritura',
-    },
-    'older-wins': {
-      cause: 'la resolución de conflictos prefiere una escritura antigua a una más reciente',
-      fix: 'da a cada escritura una versión mayor que todas las que el nodo ha visto, y conserva la mayor',
-    },
-    'no-total-order': {
-      cause: 'las réplicas eligen ganadores distintos entre las mismas escrituras',
-      fix: 'compara las versiones que intercambiaron los nodos: una escritura debe conservar su versión, y todos los nodos deben ordenar igual dos versiones, también si empatan',
-    },
-    'check-then-act': {
-      cause:
-        'el estado se comprueba y se actualiza en dos pasos, y dos solicitudes concurrentes pasan la comprobación',
-      fix: 'comprueba y actualiza en un solo paso atómico',
-    },
-    'no-write-back': {
-      cause:
-        'una lectura devuelve un valor que solo guardó una minoría, y una lectura posterior puede no verlo',
-      fix: 'escribe el valor más reciente en un quórum antes de responder a la lectura',
-    },
-  },
+  causes: causesEs,
   promised: (isPromised, because) =>
     isPromised
       ? `sí (${because}). Antes de reportar un error, repite la prueba para confirmar la violación`

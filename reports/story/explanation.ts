@@ -30,7 +30,7 @@ export function explainRun(
   sentences: Sentences,
   history: readonly Op[],
   results: Checked & Pick<Results, 'valid'>,
-  recorded: Setting & Pick<CheckedHistory, 'messages' | 'trace'> = {},
+  recorded: Setting & Pick<CheckedHistory, 'messages' | 'trace' | 'states'> = {},
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
   const run = { ...historyDataOf(history), ...recorded, results };
@@ -106,6 +106,7 @@ export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation,
       if (witness.expected === 'repair') return 'replica not repaired';
       return witness.expected === 'success' ? 'request failed' : 'request not rejected';
     case 'garbage':
+      if (witness.siblings) return 'read of siblings';
       return witness.rejected ? 'aborted read' : 'garbage read';
     case 'other':
       // Names from the literature, such as G-single, keep their hyphen.

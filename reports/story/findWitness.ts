@@ -2,6 +2,8 @@
  * Derives a witness from a checker's proof. The witness's operations come from the proof and are on the anomaly's
  * key, so the explanation never contradicts the checker. Uses only the anomaly's data, never its text.
  */
+import type { Json } from '../../harness/base/json.ts';
+import { siblingsIn } from '../../harness/checkers/objects/responseNames.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { Band } from '../data/bands.ts';
@@ -68,6 +70,9 @@ function wrongRead(
   read: Observation,
   { anomaly: { kind, key }, offending, ofKey }: Proof,
 ): Witness | undefined {
+  const siblings = writtenSiblings(read, ofKey);
+  if (siblings && (kind === 'non-linearizable' || nameOfAnomaly(kind) === 'garbage read'))
+    return { kind: 'garbage', read, siblings, written: undefined, rejected: undefined };
   // Leave two cases to the checker, which explains them better: a wrong list element, and a value written only after
   // the read.
   const isUnwritten = typeof read.value !== 'object' && writesOf(read.value, ofKey).length === 0;
@@ -84,7 +89,10 @@ function wrongRead(
   const sum = wrongSumOf(read, ofKey, isRealTime || isFinal);
   if (sum) return { ...sum, isFinal };
   // A causal proof also contains operations on other keys.
-  const candidates = offending.filter(({ operation }) => operation.invocation.key === key);
+  const candidates = offending
+    .filter(({ operation }) => operation.invocation.key === key)
+    // Only an earlier read binds a client under monotonic reads. The writes in the proof just order the values.
+    .filter((each) => kind !== 'monotonic-reads' || isRead(each));
   const added = addedBefore(read, ofKey, candidates);
   const newer = added ?? newerThan(read, ofKey, candidates);
   if (newer === undefined) return undefined;
@@ -93,6 +101,14 @@ function wrongRead(
   const order = isFinal ? 'final' : isRealTime ? 'real-time' : weak;
   const overwritten = added ? undefined : onlyWriteOf(read.value, ofKey);
   return { kind: 'stale', read, newer, overwritten, isElement: added !== undefined, order };
+}
+
+/** Undefined unless the read returned siblings that had all been written. */
+function writtenSiblings(read: Observation, ofKey: readonly TimedOperation[]): readonly Json[] | undefined {
+  const siblings = siblingsIn(read.value) ?? [];
+  const wasWritten = (value: Json): boolean =>
+    writesOf(value, ofKey).some(({ index }) => index < endOf(read.operation));
+  return siblings.length > 1 && siblings.every(wasWritten) && !wasWritten(read.value) ? siblings : undefined;
 }
 
 function processOf({ operation }: Observation): unknown {

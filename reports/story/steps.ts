@@ -10,19 +10,24 @@ export type TestStep =
   | { readonly kind: 'omitted'; readonly count: number };
 
 const stepsMax = 14;
+/** More faults than this would crowd out the operations. */
+const faultsMax = 4;
 
-/** The operations on the witness's key and the faults among them. Each round of a sweep has a key of its own. */
+/** The operations on the witness's key, and the faults up to the witness. */
 export function stepsTo(
   witness: Witness,
-  { operations, bands }: Pick<HistoryData, 'operations' | 'bands'>,
+  { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
 ): readonly TestStep[] {
   const observed = observationsOf(witness).map(({ operation }) => operation);
   const keys = new Set(observed.map(({ operation }) => operation.invocation.key));
   const endNs = Math.max(...observed.map((each) => each.endNs));
   const onKey = operations.filter((each) => keys.has(each.operation.invocation.key) && each.startNs <= endNs);
   const shown = onKey.filter((each, at) => observed.includes(each) || !isRetried(each, onKey[at + 1]));
-  const startNs = onKey[0]?.startNs ?? Infinity;
-  const faults = bands.filter(({ fromNs, toNs }) => toNs > startNs && fromNs < endNs);
+  const earlier = bands.filter(({ fromNs }) => fromNs < endNs);
+  const overlapping = earlier.filter(({ toNs }) => toNs > (onKey[0]?.startNs ?? Infinity));
+  // In a test with rounds, each has a key and faults of its own. In others, an earlier fault may have done the damage.
+  const hasRounds = breakpoints.length > 0 || earlier.length > faultsMax;
+  const faults = hasRounds && overlapping.length > 0 ? overlapping : earlier;
   const timed: (readonly [number, TestStep])[] = [
     ...faults.map((band) => [band.fromNs, { kind: 'start', band }] as const),
     ...faults.filter(({ toNs }) => toNs < endNs).map((band) => [band.toNs, { kind: 'stop', band }] as const),

@@ -63,6 +63,8 @@ export interface GarbageRead {
   readonly written: Json | undefined;
   /** A write of the value that the system reported as failed. */
   readonly rejected: Observation | undefined;
+  /** Set if the read returned several values, each of which was written. */
+  readonly siblings?: readonly Json[];
 }
 
 /** An operation that a directed test expected to succeed, to be rejected, or to find a replica repaired. */

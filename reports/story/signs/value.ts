@@ -1,0 +1,38 @@
+/** Signs in a read of a wrong total, or of a value that no single write stored. */
+import { isRead, observationOf } from '../observations.ts';
+import { crashesBetween, hits } from '../relevantFault.ts';
+import type { GarbageRead, WrongSum } from '../witness.ts';
+import type { Case } from './case.ts';
+
+export type Sum = Case<WrongSum>;
+export type Garbage = Case<GarbageRead>;
+
+export const isTooLow = ({ witness }: Sum): boolean => witness.side === 'less';
+export const isLocal = ({ witness }: Sum): boolean => witness.isLocal;
+export const isFinal = ({ witness }: Sum): boolean => witness.isFinal;
+
+/** Whether the total would be too high even if every rejected addition had taken effect. */
+export function exceedsAllAttempts({ witness: { read, side, bound }, ofKey }: Sum): boolean {
+  const rejected = ofKey
+    .filter(({ outcome, startNs }) => outcome === 'fail' && startNs <= read.operation.endNs)
+    .reduce((total, each) => total + Number(observationOf(each).value), 0);
+  return side === 'more' && Number(read.value) > bound + rejected;
+}
+
+/** A lost decrement also leaves the total too high. */
+export function hasDecrements({ ofKey }: Sum): boolean {
+  return !ofKey.every((each) => isRead(each) || Number(observationOf(each).value) >= 0);
+}
+
+export function readerCrashed({ witness: { earlier, read }, context }: Sum): boolean {
+  return crashesBetween(earlier, read, context.bands).some((band) => hits(band, read.node));
+}
+
+export const wasRejected = ({ witness }: Garbage): boolean => witness.rejected !== undefined;
+export const hasLookalike = ({ witness }: Garbage): boolean => witness.written !== undefined;
+export const hasSiblings = ({ witness }: Garbage): boolean => witness.siblings !== undefined;
+
+/** A cas also fails if it is applied twice, because the first attempt changed the value. */
+export function isFromCas({ witness }: Garbage): boolean {
+  return witness.rejected?.operation.operation.invocation.f === 'cas';
+}
