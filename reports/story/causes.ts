@@ -207,7 +207,7 @@ const divergenceRules: readonly Rule<diverged.Diverged>[] = [
 
 const sumRules: readonly Rule<value.Sum>[] = [
   { cause: 'no-messages', evidence: [run.isSilent] },
-  { cause: 'applied-twice', evidence: [value.exceedsAllAttempts], vetoes: [value.hasDecrements] },
+  { cause: 'applied-twice', evidence: [value.exceedsAllAttempts] },
   { cause: 'volatile-state', evidence: [value.isTooLow, value.isLocal, value.readerCrashed] },
   {
     cause: 'lost-update',

@@ -6,7 +6,7 @@ import { visible, visibleJson } from '../data/text.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
 import { causesEn } from './causesEn.ts';
 import type { Clause } from './clauses.ts';
-import { isRead, observationOf } from './observations.ts';
+import { isLongList, isRead, observationOf } from './observations.ts';
 import type { Described, FaultSentence, Sentences } from './sentences.ts';
 import type { TestStep } from './steps.ts';
 import type { Divergence, Observation, StaleRead, WrongSum } from './witness.ts';
@@ -93,7 +93,8 @@ function fault({
   subject,
   isBlamed,
 }: FaultSentence): string {
-  const read = isBlamed ? 'the read' : `the read of ${valueInWords(subject.value)}`;
+  const result = isLongList(subject.value) ? `${subject.value.length} elements` : valueInWords(subject.value);
+  const read = isBlamed ? 'the read' : `the read of ${result}`;
   const operation = isRead(subject.operation) ? read : requestOf(subject);
   const gap = gapMs < 1000 ? `${Math.max(1, Math.round(gapMs))} ms` : `${(gapMs / 1000).toFixed(1)} s`;
   if (when === 'after') return `${node} ${start} ${gap} after ${operation}`;

@@ -8,7 +8,7 @@ import { catalogEs } from './catalogEs.ts';
 import { causesEs } from './causesEs.ts';
 import type { Clause } from './clauses.ts';
 import { mistakesEs } from './mistakesEs.ts';
-import { isRead, observationOf } from './observations.ts';
+import { isLongList, isRead, observationOf } from './observations.ts';
 import type { Described, FaultSentence, Sentences } from './sentences.ts';
 import type { TestStep } from './steps.ts';
 import type { Divergence, Observation, OtherWitness, StaleRead, WrongSum } from './witness.ts';
@@ -128,7 +128,10 @@ function fault({
   subject,
   isBlamed,
 }: FaultSentence): string {
-  const read = isBlamed ? 'la lectura' : `la lectura de ${valueInWords(subject.value)}`;
+  const result = isLongList(subject.value)
+    ? `${subject.value.length} elementos`
+    : valueInWords(subject.value);
+  const read = isBlamed ? 'la lectura' : `la lectura de ${result}`;
   const operation = isRead(subject.operation) ? read : requestOf(subject);
   const gap =
     gapMs < 1000

@@ -38,6 +38,13 @@ export function missingFrom(lacking: Json, having: Json): readonly Json[] {
   return (having as readonly Json[]).filter((element) => !present.has(JSON.stringify(element)));
 }
 
+const listedMax = 6;
+
+/** Whether a sentence should give the list's length instead of its elements. */
+export function isLongList(value: Json): value is readonly Json[] {
+  return Array.isArray(value) && value.length > listedMax;
+}
+
 /** The partition that cut the node off from a majority for the whole operation. Both end together if the history stops there. */
 export function isolationOf({ node, operation }: Observation, bands: readonly Band[]): Band | undefined {
   return bands.find(

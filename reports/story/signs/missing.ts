@@ -53,7 +53,8 @@ export function wasLostWithPower(violation: Missing): boolean {
   const damaged = suspectCrashes(violation).filter(isDamaged);
   if (damaged.length === 0) return false;
   // A leader's followers may hold the value without the history showing it.
-  const areHoldersKnown = !hasLeader(violation) || holdersOf(violation).length > 1;
+  const areHoldersKnown =
+    !hasLeader(violation) || holdersOf(violation).length > 1 || violation.context.config?.nodes === 1;
   const isEveryCopy =
     violation.loss?.isReadLater === false && areHoldersKnown && hitEveryHolder(damaged, violation);
   return isEveryCopy || hitConsultedNode(damaged, violation);

@@ -11,17 +11,12 @@ export const isTooLow = ({ witness }: Sum): boolean => witness.side === 'less';
 export const isLocal = ({ witness }: Sum): boolean => witness.isLocal;
 export const isFinal = ({ witness }: Sum): boolean => witness.isFinal;
 
-/** Whether the total would be too high even if every rejected addition had taken effect. */
-export function exceedsAllAttempts({ witness: { read, side, bound }, ofKey }: Sum): boolean {
-  const rejected = ofKey
-    .filter(({ outcome, startNs }) => outcome === 'fail' && startNs <= read.operation.endNs)
-    .reduce((total, each) => total + Number(observationOf(each).value), 0);
-  return side === 'more' && Number(read.value) > bound + rejected;
-}
-
-/** A lost decrement also leaves the total too high. */
-export function hasDecrements({ ofKey }: Sum): boolean {
-  return !ofKey.every((each) => isRead(each) || Number(observationOf(each).value) >= 0);
+/** Whether the total would be too high even if every rejected addition had taken effect, and every decrement were lost. */
+export function exceedsAllAttempts({ witness: { read, side }, ofKey }: Sum): boolean {
+  const attempted = ofKey
+    .filter((each) => !isRead(each) && each.startNs <= read.operation.endNs)
+    .reduce((total, each) => total + Math.max(0, Number(observationOf(each).value)), 0);
+  return side === 'more' && Number(read.value) > attempted;
 }
 
 export function readerCrashed({ witness: { earlier, read }, context }: Sum): boolean {
