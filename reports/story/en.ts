@@ -49,11 +49,19 @@ function someOf(values: readonly Json[]): string {
   return listed(shown.length < values.length ? [...shown, `${values.length - 3} more`] : shown);
 }
 
-function divergence({ read, other, missing }: Divergence): string {
+function divergence({ read, other, missing, extra, difference }: Divergence): string {
+  const values = difference?.parts ?? [read.value, other.value];
+  const [own, others] = values.map((value) => (value === undefined ? 'nothing' : valueInWords(value)));
+  const place =
+    difference === undefined ? '' : ` at ${visible(difference.path, 80)}, where the values first differ`;
   if (read.node === other.node)
-    return `In the final reads, ${nodeOf(read)} kept alternating between ${valueInWords(read.value)} and ${valueInWords(other.value)}`;
-  if (missing.length === 0) return `In the final reads, ${returned(read)} and ${returned(other)}`;
-  return `In the final reads, ${nodeOf(read)} was missing ${someOf(missing)}, which ${nodeOf(other)} returned`;
+    return missing.length > 0 && isLongList(other.value)
+      ? `In the final reads, ${nodeOf(read)} kept alternating between lists with and without ${someOf(missing)}`
+      : `In the final reads, ${nodeOf(read)} kept alternating between ${own} and ${others}${place}`;
+  if (missing.length === 0)
+    return `In the final reads, ${nodeOf(read)} returned ${own} and ${nodeOf(other)} returned ${others}${place}`;
+  const reverse = extra.length === 0 ? '' : `. ${nodeOf(other)} was missing ${someOf(extra)}`;
+  return `In the final reads, ${nodeOf(read)} was missing ${someOf(missing)}, which ${nodeOf(other)} returned${reverse}`;
 }
 
 function witness(described: Described): string {

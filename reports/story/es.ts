@@ -73,11 +73,21 @@ function someOf(values: readonly Json[]): string {
   return listed(shown.length < values.length ? [...shown, `${values.length - 3} más`] : shown);
 }
 
-function divergence({ read, other, missing }: Divergence): string {
+function divergence({ read, other, missing, extra, difference }: Divergence): string {
+  const values = difference?.parts ?? [read.value, other.value];
+  const [own, others] = values.map((value) => (value === undefined ? '(nada)' : valueInWords(value)));
+  const place =
+    difference === undefined
+      ? ''
+      : ` en ${visible(difference.path, 80)}, la primera posición en que difieren los valores`;
   if (read.node === other.node)
-    return `En las lecturas finales, ${nodeOf(read)} siguió alternando entre ${valueInWords(read.value)} y ${valueInWords(other.value)}`;
-  if (missing.length === 0) return `En las lecturas finales, ${returned(read)} y ${returned(other)}`;
-  return `En las lecturas finales, ${nodeOf(read)} no tenía ${someOf(missing)}, que ${nodeOf(other)} sí devolvió`;
+    return missing.length > 0 && isLongList(other.value)
+      ? `En las lecturas finales, ${nodeOf(read)} siguió alternando entre listas con y sin ${someOf(missing)}`
+      : `En las lecturas finales, ${nodeOf(read)} siguió alternando entre ${own} y ${others}${place}`;
+  if (missing.length === 0)
+    return `En las lecturas finales, ${nodeOf(read)} devolvió ${own} y ${nodeOf(other)} devolvió ${others}${place}`;
+  const reverse = extra.length === 0 ? '' : `. ${nodeOf(other)} no tenía ${someOf(extra)}`;
+  return `En las lecturas finales, ${nodeOf(read)} no tenía ${someOf(missing)}, que ${nodeOf(other)} sí devolvió${reverse}`;
 }
 
 function witness(described: Described): string {

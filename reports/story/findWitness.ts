@@ -3,6 +3,7 @@
  * key, so the explanation never contradicts the checker. Uses only the anomaly's data, never its text.
  */
 import type { Json } from '../../harness/base/json.ts';
+import { firstDifference } from '../../harness/checkers/objects/difference.ts';
 import { siblingsIn } from '../../harness/checkers/objects/responseNames.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
@@ -126,13 +127,17 @@ function divergenceOf(
   bands: readonly Band[],
 ): Divergence {
   const directed = (read: Observation, other: Observation): Divergence => {
-    const missing = missingFrom(read.value, other.value);
+    // A set to which nothing was added may read as null.
+    const isEmptySet = read.value === null && writesOf(other.value, ofKey).length === 0;
+    const missing = missingFrom(isEmptySet ? [] : read.value, other.value);
     // The value of a counter is a sum, which no single operation wrote.
     const write = onlyWriteOf(
       missing[0] ?? other.value,
       missing.length > 0 ? ofKey : ofKey.filter(writtenBy),
     );
-    return { kind: 'diverged', read, other, missing, write };
+    const extra = missingFrom(other.value, read.value);
+    const difference = missing.length > 0 ? undefined : firstDifference(read.value, other.value);
+    return { kind: 'diverged', read, other, missing, extra, difference, write };
   };
   const evidenceOf = (
     { read, missing, write }: Divergence,

@@ -3,6 +3,7 @@
  * diagrams are all derived from the same witness. It is plain data, so it can be described in any language.
  */
 import type { Json } from '../../harness/base/json.ts';
+import type { Difference } from '../../harness/checkers/objects/difference.ts';
 import type { Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
 
@@ -51,6 +52,10 @@ export interface Divergence {
   readonly other: Observation;
   /** For sets and lists: the elements of `other` that `read` lacks. */
   readonly missing: readonly Json[];
+  /** The elements that only `read` has. */
+  readonly extra: readonly Json[];
+  /** For long values that lack no element: the first place where `read` and `other` differ. */
+  readonly difference: Difference | undefined;
   /** The write that `other` reflects and `read` does not, if it can be identified. */
   readonly write: Observation | undefined;
 }

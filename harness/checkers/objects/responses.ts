@@ -3,8 +3,9 @@ import { canonicalText } from '../../history/columns/canonical.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../base/json.ts';
-import { describeValue } from '../../specs/describe.ts';
+import { describeValue, elideMiddle } from '../../specs/describe.ts';
 import { describeOperation } from '../describe.ts';
+import { firstDifference, readableLengthMax } from './difference.ts';
 import { nodeOf } from './rows.ts';
 
 /** A group of reads with the same response. */
@@ -60,19 +61,29 @@ export function describeBriefly(value: Json): string {
   return text.length <= lengthMax ? text : `${text.slice(0, lengthMax)}…`;
 }
 
-/** Formats two different values. Truncating long lists could hide the difference, so those are described by it. */
+/** Formats two different values. Truncating long ones could hide the difference, so those are described by it. */
 export function describeDifference(one: Json, other: Json): readonly [string, string] {
   const whole = [describeBriefly(one), describeBriefly(other)] as const;
   const [left, right] = [asList(one), asList(other)];
-  if (left === undefined || right === undefined || !whole.some((text) => text.endsWith('…'))) return whole;
+  if (whole.every((text) => text.length <= readableLengthMax)) return whole;
+  if (left === undefined || right === undefined) return describeParts(one, other) ?? whole;
   const onlyIn = (list: readonly Json[], rest: readonly Json[]): Json | undefined => {
     const known = new Set(rest.map((element) => canonicalText(element)));
     return list.find((element) => !known.has(canonicalText(element)));
   };
   const [extra, missing] = [onlyIn(left, right), onlyIn(right, left)];
   const element = extra === undefined ? missing : extra;
-  if (element === undefined) return whole;
+  if (element === undefined) return describeParts(one, other) ?? whole;
   const summary = (list: readonly Json[], hasIt: boolean): string =>
     `${list.length} element${list.length === 1 ? '' : 's'} ${hasIt ? 'including' : 'without'} ${describeBriefly(element)}`;
   return [summary(left, extra !== undefined), summary(right, extra === undefined)];
+}
+
+function describeParts(one: Json, other: Json): readonly [string, string] | undefined {
+  const difference = firstDifference(one, other);
+  if (difference === undefined) return undefined;
+  const { path, parts } = difference;
+  const describe = (part: Json | undefined): string =>
+    `a value with ${part === undefined ? 'nothing' : describeBriefly(part)} at ${elideMiddle(path)}`;
+  return [describe(parts[0]), describe(parts[1])];
 }
