@@ -41,9 +41,14 @@ export function marked(valid: Validity, text: string): string {
   return valid === false ? styleText('red', `✗ ${text}`) : styleText('yellow', `? ${text}`);
 }
 
-/** What happened, then the likely cause and the fix if they are known. */
-export function explanationLines({ what, rows }: Pick<Explanation, 'what' | 'rows'>): string[] {
-  return [...what.split('\n'), ...rows.map(({ label, text }) => `${label}: ${text}.`)].map(
+/** What happened, the likely cause and the fix if they are known, and the faults at that time. */
+export function explanationLines({
+  what,
+  rows,
+  faults,
+}: Pick<Explanation, 'what' | 'rows' | 'faults'>): string[] {
+  const all = faults === undefined ? rows : [...rows, faults];
+  return [...what.split('\n'), ...all.map(({ label, text }) => `${label}: ${text}.`)].map(
     (line) => `  ${line}`,
   );
 }
@@ -53,7 +58,6 @@ function violationLines(results: Results, explanation: Explanation | undefined):
   const { checkers = [], others = 0 } = explanation ?? {};
   const also = decidingChecks(results, false).filter((name) => !checkers.includes(name));
   const lost = figures?.lost ?? 0;
-  const undoneBytes = results.faults['disk']?.undoneBytes;
   return [
     ...(explanation ? explanationLines(explanation) : reasons.map((reason) => `  ${reason}`)),
     '',
@@ -61,7 +65,7 @@ function violationLines(results: Results, explanation: Explanation | undefined):
     ...(explanation && also.length > 0 ? [`  also violated: ${also.join(', ')}`] : []),
     ...unknownLines(results),
     ...(lost > 0 ? [lostLine(results, lost)] : []),
-    ...(undoneBytes === undefined ? [] : [`  ${undoneText(undoneBytes)}`]),
+    ...faultLines(results),
     ...(guarantee.strongestHeld.length > 0
       ? [`  strongest that held: ${guarantee.strongestHeld.join(', ')}`]
       : []),

@@ -16,6 +16,8 @@ export interface Explanation {
   readonly what: string;
   /** The likely cause and the fix, if known; for a database, whether it promises the guarantee. */
   readonly rows: readonly Row[];
+  /** The faults that overlapped the witness. Absent if none did, or a directed test's steps name them. */
+  readonly faults?: Row;
   /** What the violated guarantee requires. Absent if the check that failed is not a guarantee. */
   readonly definition?: Row;
 }

@@ -54,7 +54,10 @@ function messageOf(result: RunResult, explanation: Explanation | undefined): str
   const { model, valid, problem, reasons, warnings, folder, repro } = result;
   const details =
     valid === false && explanation !== undefined
-      ? [explanation.what, ...explanation.rows.map(({ label, text }) => `${label}: ${text}.`)]
+      ? [
+          explanation.what,
+          ...explanation.rows.concat(explanation.faults ?? []).map(({ label, text }) => `${label}: ${text}.`),
+        ]
       : problem === undefined
         ? reasons
         : [problem.explanation];

@@ -71,6 +71,7 @@ function outcomeOf(
   const message = explanation
     ? `${explanation.headline}. ${explanation.what}`
     : (anomalies[0]?.explanation ?? 'violated');
-  const advice = explanation?.rows.map(({ label, text }) => `${label}: ${text}.`) ?? [];
+  const advice =
+    explanation?.rows.concat(explanation.faults ?? []).map(({ label, text }) => `${label}: ${text}.`) ?? [];
   return { outcome: 'failed', message, detail: [...advice, `Reproduce: ${repro}`].join('\n') };
 }

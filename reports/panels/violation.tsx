@@ -8,7 +8,7 @@ import { withRoles, type HistoryView } from '../data/view.ts';
 import { culpritIn, isMutual, minimalWindowOf, violationWindowOf } from '../data/violationWindow.ts';
 import { linkTo } from '../explorer/filter.ts';
 import { en } from '../story/en.ts';
-import { describeViolation } from '../story/explanation.ts';
+import { describeOverlap, describeViolation } from '../story/explanation.ts';
 import { ViolationOutput } from './printed.tsx';
 import { SwimLanes } from '../plots/swimLanes.tsx';
 import { arrowLegend } from '../data/arrows.ts';
@@ -38,6 +38,7 @@ function legendOf({ anomaly }: FoundAnomaly): string {
 function Description({ view, found }: Omit<ViolationProps, 'faults'>): JSX.Element {
   const isDescribed = found.diagnosis.witness.kind !== 'other';
   const { explanation } = found.anomaly;
+  const faults = found.number > 1 ? describeOverlap(en, found.diagnosis) : undefined;
   const isInHeader = view.results.isRecorded === true && found.number === 1 && /^.{0,600}$/.test(explanation);
   return (
     <>
@@ -49,6 +50,7 @@ function Description({ view, found }: Omit<ViolationProps, 'faults'>): JSX.Eleme
           {capitalised(paragraph)}
         </p>
       ))}
+      {faults && <p class="note">{visible(withRoles(view, `${faults.label}: ${faults.text}.`), 600)}</p>}
       <p class="note">Found by {listed(found.checkers.map((name) => visible(name, 60)))}.</p>
     </>
   );

@@ -8,6 +8,7 @@ import { causeOf, causes, type Cause } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
 import { lossOf } from './loss.ts';
+import { overlappingFaults } from './overlap.ts';
 import { isCrash, relevantFaultOf, type RelevantFault } from './relevantFault.ts';
 import { suspectsOf } from './suspects.ts';
 import { observationsOf, type Loss, type Witness } from './witness.ts';
@@ -15,6 +16,8 @@ import { observationsOf, type Loss, type Witness } from './witness.ts';
 export interface Diagnosis {
   readonly witness: Witness;
   readonly fault: RelevantFault | undefined;
+  /** Every fault that overlapped the witness, relevant or not. */
+  readonly overlapping?: readonly Band[];
   readonly loss?: Loss | undefined;
   /** If a sweep interrupted an operation on the witness's key: the last message before the fault. */
   readonly breakpoint?: BreakpointHit | undefined;
@@ -47,7 +50,8 @@ export function diagnose(
     const isIncidental =
       cause === 'no-messages' || (witness.kind === 'outcome' && witness.expected === 'repair');
     const fault = isIncidental || (suspect && isCleared(suspect, witness, finding)) ? undefined : suspect;
-    return { witness, fault, loss, breakpoint, finding, cause, architecture };
+    const overlapping = overlappingFaults(witness, proof, loss, bands);
+    return { witness, fault, overlapping, loss, breakpoint, finding, cause, architecture };
   } catch (error) {
     // Comparing deeply nested values overflows the stack. Fall back to the checker's explanation.
     if (!(error instanceof RangeError)) throw error;

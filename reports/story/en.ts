@@ -1,5 +1,6 @@
 /** Verdicts in English. */
 import type { Json } from '../../harness/base/json.ts';
+import type { Band } from '../data/bands.ts';
 import { describeOperation, describeRequest, valueInWords } from '../data/describe.ts';
 import { listed, plural } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
@@ -157,6 +158,13 @@ function step(each: TestStep): string {
   return `${each.kind === 'start' ? start : stop} ${listed(cutOff.length > 0 ? cutOff : nodes) || 'all nodes'}`;
 }
 
+function timedFault({ fault: name, cutOff, nodes, peers, fromNs, toNs }: Band): string {
+  const targets = listed(cutOff.length > 0 ? cutOff : nodes);
+  const [from, to] = [fromNs, toNs].map((timeNs) => (timeNs / 1e9).toFixed(3));
+  const towards = peers === undefined ? '' : ` towards ${listed(peers)}`;
+  return `${name}${targets && ` at ${targets}`}${towards}, ${from}–${to} s`;
+}
+
 const faultSteps: Readonly<Record<string, readonly [start: string, stop: string]>> = {
   isolated: ['cut off', 'reconnect'],
   partition: ['cut links of', 'restore links of'],
@@ -182,6 +190,8 @@ export const en: Sentences = {
   },
   witness,
   fault,
+  overlapping: (faults, omitted) =>
+    [...faults.map(timedFault), ...(omitted > 0 ? [`and ${omitted} more`] : [])].join('; '),
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
@@ -225,6 +235,7 @@ export const en: Sentences = {
     test: 'Test',
     cause: 'Likely cause',
     fix: 'Fix',
+    faults: 'Active faults',
     guarantee: 'Guarantee',
     promised: 'Promised by the database',
   },

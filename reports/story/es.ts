@@ -1,5 +1,6 @@
 /** Verdicts in Spanish, with the terms used in distributed systems courses: líder, seguidor, quórum, solicitud. */
 import type { Json } from '../../harness/base/json.ts';
+import type { Band } from '../data/bands.ts';
 import { describeRequest, labelOf, valueInWords } from '../data/describe.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
@@ -203,6 +204,13 @@ function step(each: TestStep): string {
   return `${each.kind === 'start' ? start : stop} ${listed(cutOff.length > 0 ? cutOff : nodes) || 'todos los nodos'}`;
 }
 
+function timedFault({ fault: name, cutOff, nodes, peers, fromNs, toNs }: Band): string {
+  const targets = listed(cutOff.length > 0 ? cutOff : nodes);
+  const [from, to] = [fromNs, toNs].map((timeNs) => (timeNs / 1e9).toFixed(3).replace('.', ','));
+  const towards = peers === undefined ? '' : ` hacia ${listed(peers)}`;
+  return `${translate(name)}${targets && ` en ${targets}`}${towards}, de ${from} a ${to} s`;
+}
+
 const faultSteps: Readonly<Record<string, readonly [start: string, stop: string]>> = {
   isolated: ['aislar', 'reconectar'],
   partition: ['cortar enlaces de', 'restaurar los enlaces de'],
@@ -228,6 +236,8 @@ export const es: Sentences = {
   },
   witness,
   fault,
+  overlapping: (faults, omitted) =>
+    [...faults.map(timedFault), ...(omitted > 0 ? [`y ${omitted} más`] : [])].join('; '),
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
@@ -271,6 +281,7 @@ export const es: Sentences = {
     test: 'Prueba',
     cause: 'Causa probable',
     fix: 'Solución',
+    faults: 'Fallos activos',
     guarantee: 'Garantía',
     promised: 'La base de datos lo promete',
   },

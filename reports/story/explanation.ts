@@ -73,15 +73,29 @@ export function explainFirst(
   const title = headline.violation(check, isRedundant ? undefined : name, anomaly.key);
   const names = ownNamesOf(run.config ?? {});
   const damaged = powerLossIn(diagnosis).map((node) => withOwnNames(node, rolesOf(run.config ?? {})));
+  const faults = test === undefined ? describeOverlap(sentences, diagnosis) : undefined;
   return {
     headline: damaged.length === 0 ? title : headline.afterPowerLoss(title, damaged),
     checkers,
     others: others.length,
     what: withOwnNames(describeViolation(sentences, violation), names),
     rows,
+    ...(faults && { faults: { ...faults, text: withOwnNames(faults.text, names) } }),
     ...(level && {
       definition: { label: labels.guarantee, text: `${level}: ${sentences.guarantees[level]}` },
     }),
+  };
+}
+
+const faultsShownMax = 4;
+
+/** Undefined if no fault overlapped the witness. */
+export function describeOverlap(sentences: Sentences, { overlapping = [] }: Diagnosis): Row | undefined {
+  if (overlapping.length === 0) return undefined;
+  const shown = overlapping.slice(0, faultsShownMax);
+  return {
+    label: sentences.labels.faults,
+    text: sentences.overlapping(shown, overlapping.length - shown.length),
   };
 }
 

@@ -5,6 +5,7 @@
  */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { Guarantee } from '../../harness/contract/guarantee.ts';
+import type { Band } from '../data/bands.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
 import type { Cause } from './causes.ts';
 import type { Clause } from './clauses.ts';
@@ -80,6 +81,8 @@ export interface Sentences {
   readonly other: (witness: OtherWitness, explanation: string) => string;
   readonly faults: Readonly<Record<DescribedFault, FaultPhrases>>;
   readonly fault: (fault: FaultSentence) => string;
+  /** Lists faults with their nodes and times, and counts the `omitted` ones. */
+  readonly overlapping: (faults: readonly Band[], omitted: number) => string;
   readonly breakpoint: (hit: BreakpointHit) => string;
   /** One clause for each fact about a value's way through the messages. */
   readonly clause: (clause: Clause) => string;
@@ -89,7 +92,7 @@ export interface Sentences {
   readonly causes: Readonly<Record<Cause, { readonly cause: ByArchitecture; readonly fix: ByArchitecture }>>;
   /** States whether a database promises the violated guarantee, with the reason from its definition. */
   readonly promised: (isPromised: boolean, because: string) => string;
-  readonly labels: Readonly<Record<'cause' | 'fix' | 'guarantee' | 'promised' | 'test', string>>;
+  readonly labels: Readonly<Record<'cause' | 'faults' | 'fix' | 'guarantee' | 'promised' | 'test', string>>;
   /** A one-line definition of each guarantee, for readers who do not know it by name. */
   readonly guarantees: Readonly<Record<Guarantee, string>>;
 }
