@@ -149,5 +149,7 @@ export function resultsIn(folder: string): Results {
 export function diagnosisOf(run: RecordedRun, folder: string, results: Results): ShrunkFailure['diagnosis'] {
   const explained =
     results.internalFailure === undefined ? explainStored(en, folder, run.history, results, run) : undefined;
-  return explained && { headline: explained.headline, what: explained.what, rows: explained.rows };
+  if (explained === undefined) return undefined;
+  const { headline, what, rows, faults } = explained;
+  return { headline, what, rows, ...(faults && { faults }) };
 }

@@ -33,7 +33,7 @@ export interface ShrunkFailure {
   readonly finalOperations?: number;
   readonly explanation: string;
   /** The explanation in its report. Absent after a crash or a broken invariant, which need not show in the history. */
-  readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows'>;
+  readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows' | 'faults'>;
   /** The command that replays it. */
   readonly repro: string;
 }
