@@ -11,6 +11,7 @@ import { nemesisEventsOf, type HistoryView, type TimedOperation } from '../data/
 import { oneLine } from '../state/fields.tsx';
 import { outageAt } from '../state/roles.ts';
 import { isRead, observationOf } from '../story/observations.ts';
+import { attemptsOf, type Attempt } from './attempts.ts';
 import type { Delivery } from './causalPast.ts';
 import { labelOf, partAbout } from './contents.ts';
 import type { Run, Selection } from './selection.ts';
@@ -53,6 +54,7 @@ type Highlights = Partial<Pick<Trace, 'blamed' | 'subject' | 'isViolation' | 'po
 /** More than a cluster can have, with its services. The style sheet has a class for each. */
 export const lanesMax = 32;
 const eventsMax = 24;
+const attemptsMax = 4;
 /** A real node runs again a little before the history records the end of its fault. */
 const endLagNs = 20e6;
 
@@ -120,37 +122,34 @@ function joined(...texts: readonly (string | false)[]): string {
 }
 
 function clientSteps(run: Run, timed: TimedOperation, repeats: number, trace: Highlights): readonly Step[] {
-  const { operation, startNs, endNs, outcome } = timed;
+  const { operation, endNs, outcome } = timed;
   const { node } = observationOf(timed);
   if (node === undefined) return [];
   const { key } = operation.invocation;
   const process = processName(operation.invocation);
   const emphasis = timed !== trace.blamed ? undefined : trace.isViolation ? 'wrong' : 'slow';
   const asked = `${describeRequest(operation)}${key === undefined ? '' : ` on ${truncated(key, 40)}`}`;
-  const request: Step = {
-    ...{ kind: 'request', timeNs: startNs, label: asked, emphasis },
-    aside: joined(
-      `process ${process}`,
-      repeats > 0 && `one of ${repeats + 1} identical reads`,
-      outcome === 'open' && 'still pending at the end',
-    ),
-    arrow: { from: clients, to: node, sentNs: startNs, isLost: false },
-  };
-  if (outcome === 'open') return [request];
+  const note = joined(
+    `process ${process}`,
+    repeats > 0 && `one of ${repeats + 1} identical reads`,
+    outcome === 'open' && 'still pending at the end',
+  );
+  const requests = requestSteps(attemptsOf(timed, run.find), node, { label: asked, aside: note, emphasis });
+  if (outcome === 'open') return requests;
   const content = responseBodyOf(run, timed, node);
   const { error } = operation.completion ?? {};
   // An operation without a result may have timed out, or got a response that does not tell. Only its error says which.
   if (outcome !== 'ok') {
     const label = `${asked}: ${outcome === 'fail' ? 'failed' : 'outcome unknown'}`;
     const aside = joined(`process ${process}`, error !== undefined && truncated(error, 120));
-    return [request, { kind: 'event', timeNs: endNs, label, aside, content, emphasis }];
+    return [...requests, { kind: 'event', timeNs: endNs, label, aside, content, emphasis }];
   }
   const body =
     key === undefined || content === undefined
       ? undefined
       : partAbout(fieldsOf(content)['body'] ?? null, key);
   return [
-    request,
+    ...requests,
     {
       ...{ kind: 'answer', timeNs: endNs, emphasis, content },
       label: `${emphasis === 'wrong' ? '✗ ' : ''}${isRead(timed) ? `${truncated(operation.invocation.f, 40)} → ` : ''}${responseText(timed, trace)}`,
@@ -158,6 +157,26 @@ function clientSteps(run: Run, timed: TimedOperation, repeats: number, trace: Hi
       arrow: { from: node, to: clients, sentNs: endNs, isLost: false },
     },
   ];
+}
+
+/** An arrow for each attempt, or for the first few and the last. An attempt that was not logged gets none. */
+function requestSteps(
+  attempts: readonly Attempt[],
+  lastNode: string,
+  { label, aside, emphasis }: Pick<Step, 'label' | 'aside' | 'emphasis'>,
+): readonly Step[] {
+  return attempts.flatMap(({ node, sentNs, isLost }, at): readonly Step[] => {
+    const isLast = at === attempts.length - 1;
+    if (at >= attemptsMax - 1 && !isLast) return [];
+    const notes = joined(
+      aside,
+      attempts.length > 1 && `attempt ${at + 1} of ${attempts.length}`,
+      isLost && `did not reach ${truncated(node, 30)}`,
+      isLast && node !== lastNode && `later retried at ${truncated(lastNode, 30)}`,
+    );
+    const arrow = { from: clients, to: node, sentNs, isLost };
+    return [{ kind: 'request', timeNs: sentNs, label, aside: notes, emphasis, arrow }];
+  });
 }
 
 /** The logged response, if it cannot be that of another operation. */

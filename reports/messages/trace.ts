@@ -9,6 +9,7 @@ import type { TimedOperation } from '../data/view.ts';
 import { observationOf, isRead } from '../story/observations.ts';
 import { hits, isCrash } from '../story/relevantFault.ts';
 import { observationsOf, type Observation, type Witness } from '../story/witness.ts';
+import { acceptedByNs } from './attempts.ts';
 import { keyTransitsOf, exchangesDuring, messageChainBefore } from './exchanges.ts';
 import { findLostUpdate, lostUpdateMessages, type LostUpdate } from './lostUpdate.ts';
 import { receiptsIn } from './receipt.ts';
@@ -214,10 +215,13 @@ function spreadOf(
     const end = bands.find((band) => band.fromNs > fromNs && isCrash(band) && hits(band, node));
     possessions.push({ node, fromNs, toNs: end?.fromNs ?? Infinity });
   };
-  recordArrival(observationOf(writer).node ?? '', writer.startNs);
+  const { node: origin = '' } = observationOf(writer);
+  const carriers = carrying(subject, find, writer.startNs, toNs);
+  const firstSentNs = carriers.find(({ from }) => from === origin)?.sentNs ?? Infinity;
+  recordArrival(origin, Math.min(acceptedByNs(writer, find), firstSentNs));
   const receiptNs = receiptsIn(bands, find);
   const endOf = ({ arrivalsNs: [atNs], stoppedNs, sentNs }: Transit): number => atNs ?? stoppedNs ?? sentNs;
-  const firstDeliveries = carrying(subject, find, writer.startNs, toNs)
+  const firstDeliveries = carriers
     .toSorted((a, b) => endOf(a) - endOf(b))
     .filter((transit) => {
       const atNs = endOf(transit);
