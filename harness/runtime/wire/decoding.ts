@@ -1,4 +1,4 @@
-/** Turns the bytes that cross a link into messages for traces and diagrams. Decoding never affects a run. */
+/** Turns the bytes that cross a link into messages for traces and diagrams. Stored traps select messages by this form. */
 import { isUtf8 } from 'node:buffer';
 import { fieldsOf, type Json, type JsonObject } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
@@ -81,8 +81,13 @@ export function undecoded(bytes: Buffer): JsonObject {
   return { type: typeof type === 'string' ? type : `${bytes.length} bytes`, ...content };
 }
 
+export interface Content {
+  readonly body?: Json;
+  readonly omittedBytes?: number;
+}
+
 /** Undefined if the bytes are binary. */
-function bodyOf(bytes: Buffer): { readonly body?: Json; readonly omittedBytes?: number } | undefined {
+export function bodyOf(bytes: Buffer): Content | undefined {
   if (bytes.length === 0) return {};
   if (!isUtf8(bytes)) return undefined;
   const text = bytes.toString();

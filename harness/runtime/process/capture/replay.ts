@@ -10,6 +10,7 @@ import {
   type Protocol,
 } from '../../wire/decoding.ts';
 import { headEnd } from '../../wire/httpHead.ts';
+import { Reassembly } from '../../wire/reassembly.ts';
 import { contentAt, entriesOf, type CaptureFile, type Entry, type Extent, type Fate } from './captureFile.ts';
 
 export interface CapturedMessage {
@@ -111,7 +112,9 @@ function decoderAfter(
   request: Extent | undefined,
   protocols: readonly Protocol[],
 ): Decoder {
-  const decode = decoderOf([...protocols, http]);
+  const decodeBurst = decoderOf([...protocols, http]);
+  const reassembly = new Reassembly();
+  const decode: Decoder = (bytes, sender) => reassembly.refine(bytes, sender, decodeBurst(bytes, sender));
   if (request === undefined) return decode;
   // The decoder needs only the request line, and parsing the body again would double the work.
   const start = contentAt(file, { ...request, length: Math.min(request.length, startLineBytesMax) });
