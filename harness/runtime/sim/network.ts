@@ -67,12 +67,15 @@ export class Opaque {
     readonly name: () => string;
     readonly text: () => string;
   } | null;
-  /** Its representation in a trace; null if it is left out. */
+  /** What traps select it by; null if they ignore it. */
   readonly decoded: Json;
+  /** Its representation in a trace; null if it is left out. */
+  shown: Json;
 
   constructor(payload: Opaque['payload'], decoded: Json) {
     this.payload = payload;
     this.decoded = decoded;
+    this.shown = decoded;
   }
 }
 
@@ -194,7 +197,7 @@ export class SimNetwork {
   }
 
   private record(fate: MessageRecord['fate'], { link, sentUs, content }: Packet): void {
-    const shown = content instanceof Opaque ? content.decoded : content;
+    const shown = content instanceof Opaque ? content.shown : content;
     if (shown !== null) this.trace?.message(fate, link.from, link.to, sentUs, shown);
   }
 

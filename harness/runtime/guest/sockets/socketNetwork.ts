@@ -11,6 +11,7 @@ import { Opaque, SimNetwork } from '../../sim/network.ts';
 import type { TransportParts } from '../transport.ts';
 import { isLoopback, loopback, type Addresses, type Transport } from './addresses.ts';
 import { decoderOf, lineOf, nameOf, undecoded, type Decoder, type Protocol } from '../../wire/decoding.ts';
+import { Reassembly } from '../../wire/reassembly.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
 import { StreamEnd, type Segment } from './streamEnd.ts';
 
@@ -41,6 +42,7 @@ interface Connection {
   /** The process that accepted it. */
   acceptor: Host | undefined;
   readonly decode: Decoder | undefined;
+  readonly reassembly: Reassembly | undefined;
 }
 
 /** Bytes on a link. */
@@ -183,7 +185,8 @@ export class SocketNetwork {
       closed: () => connection.acceptor?.streams.delete(server),
     });
     const decode = isLinked && this.decodes ? decoderOf(this.protocols) : undefined;
-    const connection: Connection = { from, to, client, server, acceptor: undefined, decode };
+    const reassembly = decode && this.parts.trace && new Reassembly();
+    const connection: Connection = { from, to, client, server, acceptor: undefined, decode, reassembly };
     from.streams.add(client);
     if (isLinked) this.linked.add(connection);
     return connection;
@@ -214,12 +217,16 @@ export class SocketNetwork {
   }
 
   private carry(connection: Connection, sender: 'client' | 'server', segment: Segment, number: number): void {
-    const { from, to, client, server, decode } = connection;
+    const { from, to, client, server, decode, reassembly } = connection;
     const [source, target, receiver] =
       sender === 'client' ? [from.node, to, server] : [to, from.node, client];
     const bytes = typeof segment === 'string' ? null : segment;
-    const packet = (): Packet =>
-      new Packet(bytes, (bytes && decode?.(bytes, sender)) ?? null, () => this.abort(connection));
+    const packet = (): Packet => {
+      const decoded = (bytes && decode?.(bytes, sender)) ?? null;
+      const sent = new Packet(bytes, decoded, () => this.abort(connection));
+      if (bytes && reassembly) sent.shown = reassembly.refine(bytes, sender, decoded);
+      return sent;
+    };
     this.transmit(source, target, bytes, packet, () => receiver.receive(segment, number));
   }
 
