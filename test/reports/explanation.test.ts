@@ -1,99 +1,9 @@
 import assert from 'node:assert/strict';
 import type { RunConfig } from '../../harness/contract/config.ts';
-import type { Op } from '../../harness/contract/event.ts';
-import type { Explanation } from '../../harness/contract/explanation.ts';
-import type { Guarantee } from '../../harness/contract/guarantee.ts';
-import { anomaliesOf, type FoundAnomaly } from '../../reports/data/anomalies.ts';
 import type { Band } from '../../reports/data/bands.ts';
-import { viewOf } from '../../reports/data/view.ts';
-import { minimalWindowOf, violationWindowOf } from '../../reports/data/violationWindow.ts';
-import type { Checked } from '../../reports/story/context.ts';
-import { en } from '../../reports/story/en.ts';
+import { minimalWindowOf } from '../../reports/data/violationWindow.ts';
 import { es } from '../../reports/story/es.ts';
-import { explainFirst } from '../../reports/story/explanation.ts';
-import type { Sentences } from '../../reports/story/sentences.ts';
-import { parseDrawing } from '../harness/checkers/notation.ts';
-import { syntheticRun } from './syntheticRun.ts';
-
-const run = syntheticRun({ seed: 1, operations: 0, seconds: 1, faults: false, staleRead: false });
-
-interface Scenario {
-  readonly kind?: string;
-  readonly level?: Guarantee;
-  readonly model?: string;
-  readonly system?: Checked['system'];
-  readonly probes?: Checked['probes'];
-  readonly config?: Partial<RunConfig>;
-  readonly bands?: readonly Band[];
-  readonly language?: Sentences;
-  /** The operations that the checker names, by position in invocation order; all of them by default. */
-  readonly proof?: readonly number[];
-  readonly minimal?: readonly number[];
-  /** The error of the last completion. */
-  readonly error?: string;
-}
-
-interface Explained extends Explanation {
-  readonly cause: string | undefined;
-  readonly found: FoundAnomaly;
-  /** The node of the operation that the diagram marks as wrong. */
-  readonly marked: string | undefined;
-}
-
-/** Explains an anomaly on key x. A column of the drawing is a tenth of a second. */
-function explain(drawing: string, scenario: Scenario = {}): Explained {
-  const {
-    kind = 'non-linearizable',
-    level = 'linearizable',
-    model = 'quorum',
-    bands = [],
-    system,
-    error,
-  } = scenario;
-  const { history: drawn } = parseDrawing(drawing.replace(/^ +/gm, ''));
-  const history = drawn.map((op, at): Op => ({
-    ...op,
-    timeNs: 100 * op.timeNs,
-    ...(error !== undefined && at === drawn.length - 1 && { error }),
-  }));
-  const view = { ...viewOf({ ...run, history }), bands };
-  const eventsAt = (positions?: readonly number[]): number[] =>
-    view.operations.filter((_, at) => positions?.includes(at) ?? true).map(({ index }) => index);
-  const [ops, minimal] = [eventsAt(scenario.proof), eventsAt(scenario.minimal ?? [])];
-  const anomaly = { kind, key: 'x', ops, minimal, explanation: 'as the checker says.' };
-  const results: Checked = {
-    model,
-    ...(system && { system }),
-    ...(scenario.probes && { probes: scenario.probes }),
-    checkers: { [level]: { valid: false, anomalies: [anomaly], stats: {} } },
-    guarantee: { claimed: [level], judged: [level] },
-  };
-  const [found] = anomaliesOf({
-    ...view,
-    results,
-    config: scenario.config && { ...run.config, ...scenario.config },
-  });
-  assert.ok(found);
-  const explanation = explainFirst(scenario.language ?? en, results, [found], {
-    ...view,
-    config: { ...run.config, ...scenario.config },
-  });
-  assert.ok(explanation);
-  const marked = violationWindowOf(view, found).culprit?.operation.invocation.node;
-  return { ...explanation, cause: found.diagnosis.cause, found, marked };
-}
-
-function brief(drawing: string, scenario?: Scenario): readonly [what: string, cause: string | undefined] {
-  const { what, cause } = explain(drawing, scenario);
-  return [what, cause];
-}
-
-function band(fault: string, node: string, fromS: number, toS: number, leader?: string): Band {
-  const nodes = [node];
-  const cutOff = fault === 'partition' ? nodes : [];
-  const labels = { label: node, shortLabel: node, detail: '' };
-  return { fault, fromNs: fromS * 1e9, toNs: toS * 1e9, nodes, cutOff, leader, ...labels, index: 0 };
-}
+import { band, brief, explain, type Scenario } from './explainDrawing.ts';
 
 const eventual = { model: 'eventual', level: 'convergence' } as const;
 const missedWrite = `
@@ -655,4 +565,51 @@ describe('the explanation for a system with several roles', () => {
         .cause;
     assert.deepEqual([causeWith({}), causeWith({ roles })], ['volatile-state', undefined]);
   });
+});
+
+describe('the faults of a violation', () => {
+  const bands = [band('kill', 'n3', 0, 0.5), band('pause', 'n2', 3, 4), band('kill', 'n3', 8, 9)];
+
+  it('are those that overlapped its witness, at any node', () => {
+    assert.deepEqual(explain(missedWrite, { bands }).faults, {
+      label: 'Active faults',
+      text: 'pause at n2, 3.000–4.000 s',
+    });
+    assert.equal(
+      explain(missedWrite, { bands, language: es }).faults?.text,
+      'pausa en n2, de 3,000 a 4,000 s',
+    );
+    assert.equal(explain(missedWrite, { bands: bands.slice(0, 1) }).faults, undefined);
+  });
+
+  it('are counted if there are many', () => {
+    const many = Array.from({ length: 7 }, () => band('pause', 'n2', 3, 4));
+    assert.match(explain(missedWrite, { bands: many }).faults?.text ?? '', /s; and 3 more$/);
+  });
+
+  it("are among a test's steps even if they ended before its key was used", () => {
+    const { rows } = explain(missedWrite, {
+      config: { test: 'stale-read' },
+      bands: [band('partition', 'n3', 0, 0.5)],
+    });
+    assert.match(rows[0]?.text ?? '', /steps: cut off n3; reconnect n3; write 2/);
+  });
+});
+
+describe('a divergence of long values', () => {
+  const list = Array.from({ length: 40 }, (_, at) => at);
+  const text = 'a'.repeat(300);
+  const examples: readonly (readonly [string, unknown, unknown, RegExp])[] = [
+    ['order', [...list, 50, 51], [...list, 51, 50], /n1 returned 50 and n2 returned 51 at \[40\], where/],
+    ['a duplicate', list, [...list, 7], /n1 returned nothing and n2 returned 7 at \[40\]/],
+    ['a field', { list, a: { b: 1 } }, { a: { b: 2 }, list }, /1 and n2 returned 2 at \.a\.b,/],
+    ['a character', `${text}b`, `${text}c`, /b and n2 returned c at \[300\]/],
+    ['both sets', [...list, 50], [...list, 51], /n1 was missing 51, which n2 returned\. n2 was missing 50/],
+    ['an absent set', null, list, /n1 was missing 0, 1, 2 and 37 more/],
+  ];
+  for (const [name, one, other, expected] of examples)
+    it(`shows the difference in ${name}`, () => {
+      const drawing = `p0@n1  |- x: read -> ${JSON.stringify(one)} -|\np1@n2   |- x: read -> ${JSON.stringify(other)} -|`;
+      assert.match(explain(drawing, { ...eventual, kind: 'diverged' }).what, expected);
+    });
 });

@@ -130,3 +130,27 @@ describe('the diagram of a long run', () => {
     ]);
   });
 });
+
+describe('the diagram of a redirected request', () => {
+  const redirected = operation(1, 100, 'write', 9, 'k1', { node: nodeId(2), timeNs: 900 * ms });
+  const arrowsWith = (log: readonly MessageRecord[]): readonly string[] =>
+    storyAbout(redirected, log)
+      .steps.filter(({ kind, label }) => kind === 'request' && label.startsWith('write 9'))
+      .map(({ arrow, timeNs, aside }) => `${arrow?.to} at ${timeNs / ms}: ${aside}`);
+
+  it('has the logged attempts, and no duplicate of an earlier request', () => {
+    const put = (to: string, atMs: number, body: number): MessageRecord =>
+      sent('c1', to, atMs, { type: 'PUT /k1', body }, 0);
+    assert.deepEqual(
+      arrowsWith([put('n1', 100, 9), put('n3', 300, 9), put('n2', 800, 9), put('n1', 900, 7)]),
+      [
+        'n1 at 100: process 1; attempt 1 of 3',
+        'n3 at 300: process 1; attempt 2 of 3',
+        'n2 at 800: process 1; attempt 3 of 3',
+      ],
+    );
+  });
+
+  it('has only the first attempt if the log has none', () =>
+    assert.deepEqual(arrowsWith([]), ['n1 at 100: process 1; later retried at n2']));
+});

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Move } from '../../harness/engine/sim/session/session.ts';
+import { lessons, recordLesson } from '../../harness/playground/lessons/index.ts';
 import { n1, n2, n3 } from '../../harness/playground/lessons/stage.ts';
 import { Playground } from '../../harness/playground/playground.ts';
 import { defaultSetup } from '../../harness/playground/setupChoices.ts';
@@ -72,4 +73,37 @@ describe('the explanation of a short session', () => {
 
   it('says that a write reached a node that resumed', () =>
     assert.match(afterPause('resume'), /reached n2;/));
+});
+
+describe('the explanation of a weak setting', () => {
+  it('cites the earlier read for monotonic reads, and the write for read-your-writes', () => {
+    const moves = [write, isolate, write, { ...read, node: n1 }, read];
+    assert.match(explained('quorum', small, moves, 'monotonic-reads'), /n1 had returned the newer value 2/);
+    assert.match(explained('quorum', small, moves, 'read-your-writes'), /n1 had acknowledged write 2/);
+  });
+
+  for (const guarantee of ['linearizable', 'regular', 'sequential', 'ccv'])
+    it(`does not call siblings garbage under ${guarantee}`, () => {
+      const heal: Move = { kind: 'heal', between: [[n3], [n1, n2]] };
+      const wait = Array.from({ length: 20 }, (): Move => ({ ...read, key: 'y' }));
+      const moves = [isolate, write, { ...write, node: n3 }, heal, ...wait, read];
+      const text = explained('eventual', ['resolve=siblings', 'syncInterval=50'], moves, guarantee);
+      assert.match(text, /returned the siblings 1 and 2.*Cause: the store keeps.*\n.*las versiones/);
+    });
+});
+
+describe('the cause in a lesson', () => {
+  for (const [name, cause] of [
+    ['stale-read', /^a deposed leader/],
+    ['async-failover', /^the node that took over/],
+  ] as const)
+    it(`is the one that ${name} teaches`, () => {
+      const { session } = recordLesson(
+        lessons.find((each) => each.name === name) ?? assert.fail(name),
+        false,
+      );
+      const playground = new Playground(session);
+      playground.play(session.endUs);
+      assert.match(violationOf(session, playground.verdict.results).explain(en)?.rows[0]?.text ?? '', cause);
+    });
 });

@@ -143,6 +143,22 @@ describe('a virtual stream', () => {
     );
   });
 
+  it('shows no message for the last chunk of a body', () => {
+    const { connect, settle, trace } = world();
+    const stream = connect();
+    for (const burst of [
+      'POST /sync HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n3\r\n[1]\r\n',
+      '0\r\n\r\n',
+    ]) {
+      stream.write(Buffer.from(burst));
+      settle();
+    }
+    assert.deepEqual(
+      trace.recorded().messages.map(({ message }) => message),
+      [{ type: 'POST /sync', body: [1] }],
+    );
+  });
+
   it('shows an HTTP exchange as two messages, and nothing of the connection itself', () => {
     const { connect, accepted, settle, trace } = world();
     const stream = connect();
