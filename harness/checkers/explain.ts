@@ -9,7 +9,7 @@ import { failOutcome, noEvent } from '../history/columns/operations.ts';
 import { describeValue } from '../specs/describe.ts';
 import { describeOperation } from './describe.ts';
 import { failedWriteOf } from './failedWrites.ts';
-import { siblingsIn } from './objects/responseNames.ts';
+import { siblingsIn } from './objects/siblings.ts';
 
 /** States that `earlier` wrote or read `value` before an operation named `f` started. */
 export function explainKnown(earlier: Operation, value: Json, isRead: boolean, f = 'read'): string {

@@ -4,7 +4,7 @@
  */
 import { activeIn, type Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
-import type { Cause } from './causes.ts';
+import type { Cause } from './causeNames.ts';
 import { observationOf, replicationNs } from './observations.ts';
 import { isCrash, powerLoss, related, type RelevantFault } from './relevantFault.ts';
 import { observationsOf, type Loss, type Observation, type Witness } from './witness.ts';

@@ -4,6 +4,7 @@
  * hint, so a rule needs a veto for every other mistake that leaves the same evidence.
  */
 import { holdsAcrossRoles } from './acrossRoles.ts';
+import type { Cause } from './causeNames.ts';
 import { anyOf, type Case, type Sign } from './signs/case.ts';
 import * as diverged from './signs/diverged.ts';
 import * as grant from './signs/grant.ts';
@@ -15,40 +16,6 @@ import * as sale from './signs/sale.ts';
 import * as settings from './signs/settings.ts';
 import * as stale from './signs/stale.ts';
 import * as value from './signs/value.ts';
-
-/** Ordered by how directly each cause points to the bug. A run's violations are ranked in this order. */
-export const causes = [
-  'uncaught-error',
-  'type-changed',
-  'reads-find-nothing',
-  'no-messages',
-  'no-replication',
-  'catching-up',
-  'small-quorums',
-  'sloppy-quorums',
-  'minority-write',
-  'failed-write-applied',
-  'waits-for-all',
-  'deposed-leader',
-  'local-read',
-  'unsynced-write',
-  'volatile-state',
-  'lost-in-failover',
-  'no-retransmission',
-  'lost-update',
-  'applied-twice',
-  'lagging-read',
-  'missing-dependency',
-  'wall-clock',
-  'no-tombstone',
-  'older-wins',
-  'no-total-order',
-  'check-then-act',
-  'local-stock',
-  'keeps-siblings',
-  'no-write-back',
-] as const;
-export type Cause = (typeof causes)[number];
 
 interface Rule<Of> {
   readonly cause: Cause;

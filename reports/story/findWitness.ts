@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../harness/base/json.ts';
 import { firstDifference } from '../../harness/checkers/objects/difference.ts';
-import { siblingsIn } from '../../harness/checkers/objects/responseNames.ts';
+import { siblingsIn } from '../../harness/checkers/objects/siblings.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { Band } from '../data/bands.ts';

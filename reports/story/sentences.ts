@@ -7,7 +7,7 @@ import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { Guarantee } from '../../harness/contract/guarantee.ts';
 import type { Band } from '../data/bands.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
-import type { Cause } from './causes.ts';
+import type { Cause } from './causeNames.ts';
 import type { Clause } from './clauses.ts';
 import type { Architecture } from './context.ts';
 import type { TestStep } from './steps.ts';

@@ -5,7 +5,7 @@ import type { Results } from '../../harness/contract/results.ts';
 import type { SimTrace } from '../../harness/contract/trace.ts';
 import { anomaliesOf } from '../../reports/data/anomalies.ts';
 import { historyDataOf } from '../../reports/data/view.ts';
-import type { Cause } from '../../reports/story/causes.ts';
+import type { Cause } from '../../reports/story/causeNames.ts';
 import { en } from '../../reports/story/en.ts';
 import { describeViolation } from '../../reports/story/explanation.ts';
 

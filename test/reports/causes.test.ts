@@ -9,7 +9,7 @@ import { judgeTrial, simulatePlan } from '../../harness/engine/sim/trials/trial.
 import { planTrial } from '../../harness/engine/sim/trials/trialPlan.ts';
 import { withoutInvariants } from '../../harness/runtime/sim/invariants.ts';
 import { Trace } from '../../harness/runtime/sim/trace.ts';
-import type { Cause } from '../../reports/story/causes.ts';
+import type { Cause } from '../../reports/story/causeNames.ts';
 import { en } from '../../reports/story/en.ts';
 import { runCommand } from '../command.ts';
 import { temporaryFolder } from '../e2e/folder.ts';

@@ -13,7 +13,7 @@ import { never } from '../../history/columns/operations.ts';
 import { mismatchAccess, noValue, type Accesses } from '../accesses.ts';
 import type { Budget } from '../checker.ts';
 import { Writers } from '../writers.ts';
-import { siblingsIn } from './responseNames.ts';
+import { siblingsIn } from './siblings.ts';
 import { mayWriteToAnyReplica } from './behindProxy.ts';
 import { nodeOf } from './rows.ts';
 

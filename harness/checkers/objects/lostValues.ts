@@ -24,7 +24,7 @@ import { accessesOf, initialId, readAccess, updateAccess, writeAccess, type Acce
 import type { Budget } from '../checker.ts';
 import { groupBy, membersOfGroup } from '../graph/groups.ts';
 import { budgetUsedUp, notAccesses } from '../conclude.ts';
-import { siblingsIn } from './responseNames.ts';
+import { siblingsIn } from './siblings.ts';
 import type { Findings, KeysChecked } from './findings.ts';
 import { Causality } from './causality.ts';
 import { lastChangeBy } from './quiescence.ts';

@@ -7,6 +7,7 @@ import type { Json } from '../../base/json.ts';
 import { nameOfValue } from '../../specs/describe.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { asList } from './responses.ts';
+import { siblingsIn } from './siblings.ts';
 
 /** Canonical names for responses: equivalent responses have the same name. */
 export class ResponseNames {
@@ -72,11 +73,4 @@ const wholeStateSpecs = [
 /** The ids of the siblings in a value, or its own id if it has none. */
 export function siblingIds({ events: { values } }: History, value: number): readonly number[] {
   return siblingsIn(values.get(value))?.map((sibling) => values.idOf(sibling)) ?? [value];
-}
-
-/** The siblings in a response of the form `{values: […]}`: concurrent values that the replica did not resolve. */
-export function siblingsIn(response: Json): readonly Json[] | undefined {
-  if (typeof response !== 'object' || response === null || Array.isArray(response)) return undefined;
-  const { values } = response as Readonly<Record<string, Json>>;
-  return Array.isArray(values) ? (values as readonly Json[]) : undefined;
 }

@@ -1,6 +1,6 @@
 /** Detects histories whose operation names match a spec but whose values do not. */
 import { isObject, type Json } from '../../base/json.ts';
-import { siblingsIn } from '../../checkers/objects/responseNames.ts';
+import { siblingsIn } from '../../checkers/objects/siblings.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId, nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';

@@ -1,5 +1,5 @@
 /** Signs in the run's configuration: a node that does what its options ask has no bug. */
-import type { Cause } from '../causes.ts';
+import type { Cause } from '../causeNames.ts';
 import { isReference } from '../context.ts';
 import type { Case, Sign } from './case.ts';
 

@@ -1,0 +1,35 @@
+/** The causes that an explanation can state. causes.ts decides between them. */
+
+/** Ordered by how directly each cause points to the bug. A run's violations are ranked in this order. */
+export const causes = [
+  'uncaught-error',
+  'type-changed',
+  'reads-find-nothing',
+  'no-messages',
+  'no-replication',
+  'catching-up',
+  'small-quorums',
+  'sloppy-quorums',
+  'minority-write',
+  'failed-write-applied',
+  'waits-for-all',
+  'deposed-leader',
+  'local-read',
+  'unsynced-write',
+  'volatile-state',
+  'lost-in-failover',
+  'no-retransmission',
+  'lost-update',
+  'applied-twice',
+  'lagging-read',
+  'missing-dependency',
+  'wall-clock',
+  'no-tombstone',
+  'older-wins',
+  'no-total-order',
+  'check-then-act',
+  'local-stock',
+  'keeps-siblings',
+  'no-write-back',
+] as const;
+export type Cause = (typeof causes)[number];
