@@ -58,6 +58,7 @@ function violationLines(results: Results, explanation: Explanation | undefined):
   const { checkers = [], others = 0 } = explanation ?? {};
   const also = decidingChecks(results, false).filter((name) => !checkers.includes(name));
   const lost = figures?.lost ?? 0;
+  const undoneBytes = results.faults['disk']?.undoneBytes;
   return [
     ...(explanation ? explanationLines(explanation) : reasons.map((reason) => `  ${reason}`)),
     '',
@@ -65,7 +66,9 @@ function violationLines(results: Results, explanation: Explanation | undefined):
     ...(explanation && also.length > 0 ? [`  also violated: ${also.join(', ')}`] : []),
     ...unknownLines(results),
     ...(lost > 0 ? [lostLine(results, lost)] : []),
-    ...faultLines(results),
+    ...(undoneBytes === undefined ? [] : [`  ${undoneText(undoneBytes)}`]),
+    // The steps of a directed test already name its faults.
+    ...('expectations' in results.checkers ? [] : faultLines(results)),
     ...(guarantee.strongestHeld.length > 0
       ? [`  strongest that held: ${guarantee.strongestHeld.join(', ')}`]
       : []),
@@ -178,13 +181,14 @@ function trafficLines({ traffic }: Results): string[] {
   ];
 }
 
-function faultLines({ faults }: Results): string[] {
+function faultLines({ faults, valid }: Results): string[] {
   const counts = Object.entries(faults).map(([name, report]) => {
     const { injected, leaderHit, leaderUnknown, undoneBytes, writes } = report;
     const notes = [
       ...(leaderHit > 0 ? [`leader hit ${leaderHit}×`] : []),
       ...(leaderUnknown === undefined ? [] : [`leader unknown ${leaderUnknown}×`]),
-      ...(undoneBytes === undefined ? [] : [undoneText(undoneBytes, writes)]),
+      // A violation has a line of its own for this.
+      ...(undoneBytes === undefined || valid === false ? [] : [undoneText(undoneBytes, writes)]),
     ];
     return `${name} ${injected}×${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;
   });

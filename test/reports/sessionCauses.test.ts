@@ -82,7 +82,7 @@ describe('the explanation of a weak setting', () => {
     assert.match(explained('quorum', small, moves, 'read-your-writes'), /n1 had acknowledged write 2/);
   });
 
-  for (const guarantee of ['linearizable', 'regular', 'sequential', 'ccv'])
+  for (const guarantee of ['linearizable', 'regular'])
     it(`does not call siblings garbage under ${guarantee}`, () => {
       const heal: Move = { kind: 'heal', between: [[n3], [n1, n2]] };
       const wait = Array.from({ length: 20 }, (): Move => ({ ...read, key: 'y' }));

@@ -20,7 +20,10 @@ describe('two values that disagree', () => {
     ]);
   });
 
-  it('are truncated if they differ only in order', () => {
-    assert.match(describeDifference(many, many.toReversed()).join(' '), /^\[0,1,.*… \[99,98,.*…$/);
+  it('are described by their first difference if they differ only in order', () => {
+    assert.match(
+      describeDifference(many, many.toReversed()).join(' '),
+      /^a value with 0 at \[0\] a value with 99 at \[0\]$/,
+    );
   });
 });
