@@ -32,7 +32,7 @@ function isLong(value: Json): boolean {
 
 function differingChild(one: Json | undefined, other: Json | undefined): Difference | undefined {
   if (typeof one === 'string' && typeof other === 'string')
-    return isLong(one) || isLong(other) ? differingText([...one], [...other]) : undefined;
+    return isLong(one) || isLong(other) ? differingText(Array.from(one), Array.from(other)) : undefined;
   const areLists = Array.isArray(one) && Array.isArray(other);
   if (!areLists && !(isObject(one) && isObject(other))) return undefined;
   const [left, right] = [childrenOf(one), childrenOf(other)];
