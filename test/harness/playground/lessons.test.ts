@@ -46,6 +46,7 @@ const expectations: Readonly<Record<string, Expected>> = {
   },
   'g-counter': { reason: /^merges-invent-nothing: n1 has .*\[4,1\].* only .*\[2,1\]/, fix: ['merge-adds'] },
   'async-failover': {
+    cause: /^the node that took over as leader/,
     reason: /^no-lost-writes: .*read of x at n2 .* returned 1, but write 2 on x at n1/,
     fix: ['ack=none', 'ack=majority'],
   },
