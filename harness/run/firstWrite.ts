@@ -30,6 +30,8 @@ const key = 'probe';
 /** A first write may have to open connections between the nodes. */
 const timeoutMinMs = 2000;
 const pauseMs = 100;
+/** Reports follow a value through the messages, and must not mistake this one for a workload's. */
+const separateValue = 999_999;
 
 /** Undefined if the run starts at once. */
 export function firstWriteOf(options: FirstWriteOptions): FirstWrite | undefined {
@@ -56,23 +58,26 @@ export function firstWriteOf(options: FirstWriteOptions): FirstWrite | undefined
 export function separateWriteOf(
   options: Pick<FirstWriteOptions, 'workload' | 'profile'>,
 ): Action | undefined {
-  const action = probeOf(options);
+  const action = probeOf(options, separateValue);
   return action?.kind === 'acquire' ? undefined : action;
 }
 
 /** Undefined if the workload has no write that a separate key would keep apart from its data. */
-function probeOf({ workload, profile }: Pick<FirstWriteOptions, 'workload' | 'profile'>): Action | undefined {
+function probeOf(
+  { workload, profile }: Pick<FirstWriteOptions, 'workload' | 'profile'>,
+  value = 1,
+): Action | undefined {
   const service = serviceOf(profile);
   const needed = workload.needs.find((kinds) => kinds.every((kind) => service.supports(kind))) ?? [];
   const writes: readonly Action[] = [
-    { kind: 'write', key, value: 1 },
-    { kind: 'add', key, element: 1 },
+    { kind: 'write', key, value },
+    { kind: 'add', key, element: value },
     { kind: 'increment', key, amount: 1 },
-    { kind: 'enqueue', key, value: 1 },
-    { kind: 'send', key, message: 1 },
+    { kind: 'enqueue', key, value },
+    { kind: 'send', key, message: value },
     { kind: 'acquire', key, owner: key },
     { kind: 'restock', key, quantity: 1, region: 'US-EAST' },
-    { kind: 'txn', txn: [[workload.spec === rwRegister.name ? 'w' : 'append', key, 1]] },
+    { kind: 'txn', txn: [[workload.spec === rwRegister.name ? 'w' : 'append', key, value]] },
   ];
   // A bank's reads may sum up every key.
   const isApart = ({ kind }: Action): boolean =>

@@ -128,16 +128,7 @@ export class Runner implements Run {
       clients: this.clients,
       onHealed: () => this.phase === 'heal' && this.recover(),
     });
-    this.recovery = new Recovery({
-      nodes: () => (fronts.length > 0 ? entrances : this.faults.nodes),
-      down: () => this.faults.down,
-      followed: (node) => this.states?.followedBy(node),
-      profile,
-      probe: probeOf(workload, serviceOf(profile)),
-      requests,
-      attemptTimeoutMs,
-      stretch: stretchOf(paceOf(config)),
-    });
+    this.recovery = this.createRecovery(fronts, entrances);
     this.director = this.createDirector(fronts, entrances);
     const { overtimeMs } = options;
     this.overtime =
@@ -145,6 +136,20 @@ export class Runner implements Run {
     this.states = this.watchStates(fronts);
     this.statePolls =
       options.sampling === 'polled' && this.states ? new StatePolls(this.states, requests, port) : undefined;
+  }
+
+  private createRecovery(fronts: readonly NodeId[], entrances: readonly NodeId[]): Recovery {
+    const { config, workload, profile = keyValueProfile } = this.options;
+    return new Recovery({
+      nodes: () => (fronts.length > 0 ? entrances : this.faults.nodes),
+      down: () => this.faults.down,
+      followed: (node) => this.states?.followedBy(node),
+      profile,
+      probe: probeOf(workload, serviceOf(profile)),
+      requests: this.requests,
+      attemptTimeoutMs: this.timings.attemptTimeoutMs,
+      stretch: stretchOf(paceOf(config)),
+    });
   }
 
   private createDirector(fronts: readonly NodeId[], entrances: readonly NodeId[]): Director | undefined {

@@ -24,7 +24,7 @@ export interface SimFailure extends Pick<Trial, 'seed' | 'profile' | 'kind' | 'e
 export interface ShrunkFailure {
   readonly nodes: number;
   readonly faults: number;
-  /** In the profile `rounds`, these replace the faults. */
+  /** In the profile `rounds`, the faults come from these. */
   readonly rounds?: number;
   /** What happened in each round, including a last one that reconnects all nodes. */
   readonly roundSteps?: readonly string[];
