@@ -12,6 +12,8 @@ export const faultOfAbsence: Readonly<Record<Absence, string>> = {
   kill: 'kill',
 };
 
+const microsecondNs = 1000;
+
 export class Groups {
   /** The nodes outside the current group. */
   absent: readonly NodeId[] = [];
@@ -83,5 +85,7 @@ export class Groups {
     const { port, faults } = this.run;
     yield* waitUntil(port, () => !faults.isBusy);
     yield* waitUntil(port, () => !this.isStarting, faults.restartsDueNs);
+    // In the history, the fault then starts before the next operation, and not with it.
+    yield* waitUntil(port, () => false, port.nowNs + microsecondNs);
   }
 }
