@@ -121,6 +121,7 @@ const mayImport: Record<string, readonly string[]> = {
       'build',
     ),
     'node:',
+    '@babel/parser',
     '@grpc/proto-loader',
     'esbuild',
     'protobufjs',

@@ -1,6 +1,7 @@
 /** The simulator's trace of one run. Each list is sorted by time, on the history's clock. */
 import type { Json } from '../base/json.ts';
 import type { MessageRecord } from './messageRecord.ts';
+import type { SourceTrace } from './source.ts';
 
 /** The limit for each kind of entry; later ones are dropped. A shrunk run has a few hundred. */
 export const traceEntriesMax = 100_000;
@@ -18,6 +19,8 @@ export interface SimTrace {
   readonly logs: readonly NodeLog[];
   /** Empty for a program that does not serve its state. */
   readonly states: readonly NodeState[];
+  /** Only for a user's program. */
+  readonly source?: SourceTrace;
 }
 
 export interface NodeLog {

@@ -4,6 +4,7 @@ import type { VirtualFiles } from './files.ts';
 import type { Peek } from './nodeFolders.ts';
 import type { Sockets } from './sockets/sockets.ts';
 import type { WatchdogReport } from './watchdog.ts';
+import type { SourceNote } from './source/notes.ts';
 
 export interface Language {
   readonly name: string;
@@ -63,6 +64,8 @@ export interface Machine extends Launch {
   readonly pid: number;
   /** Whether threads are switched between any two statements in this run. */
   readonly preempts: boolean;
+  /** Whether the run is recorded, so that the guest should note the lines behind its messages and errors. */
+  readonly tracesLines: boolean;
   /** Whether this run has `disk` faults. */
   readonly losesPower: boolean;
   /** Set if all nodes have one working directory. They get the same object, and the next run another. */
@@ -86,6 +89,8 @@ export interface Machine extends Launch {
   /** False if the stream's output is discarded, so that it need not be formatted. */
   isRead(stream: OutputStream): boolean;
   write(stream: OutputStream, text: string): void;
+  /** Also works during `Guest.ended`. */
+  note(note: SourceNote): void;
   /** Ends the campaign as unsupported if the transport has no network. */
   sockets(): Sockets;
   /** From now on, a step lasts until no real immediate is pending. Node's `http2` continues its work in them. */

@@ -1,4 +1,5 @@
 /** Runs a user's program in virtual time, on the same scheduler, network and faults as a reference model. */
+import { dirname } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts';
@@ -17,6 +18,8 @@ import { stateCall, type SampledStates } from '../../contract/state.ts';
 import { ClientProcess } from './clientProcess.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { faultNamed } from '../../faults/index.ts';
+import { Executed } from './source/executed.ts';
+import { OwnFiles } from './source/ownFiles.ts';
 
 /**
  * The event limit per virtual second: fifty times what a busy five-node cluster schedules. A limit on steps would not
@@ -41,6 +44,7 @@ export class ProgramSimulator {
   private readonly loaded = new Map<string, ReturnType<Language['load']>>();
   /** Present if the program is isolated. */
   private readonly hosts: Hosts | undefined;
+  private ownFiles: OwnFiles | undefined;
   private loadedClient: ReturnType<NonNullable<VirtualProgram['loadClient']>> | undefined;
 
   constructor(program: VirtualProgram, watchdog?: Watchdog) {
@@ -63,6 +67,8 @@ export class ProgramSimulator {
     const createClient = await (this.loadedClient ??= this.program.loadClient?.());
     const turns = new Turns(this.watchdog);
     const { run, personality, prng, trace } = setup;
+    this.ownFiles ??= ownFilesOf(this.program, loaded);
+    const executed = new Executed(this.ownFiles, trace?.source);
     const { readyMs } = this.program;
     const waves = this.program.startWaves?.(config) ?? [nodes];
     let transport: GuestTransport | undefined;
@@ -75,7 +81,7 @@ export class ProgramSimulator {
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
-      const world = { preempts: personality.preempts === true, losesPower, sharedFolder };
+      const world = { preempts: personality.preempts === true, losesPower, sharedFolder, executed };
       processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, ...world, excusesExit, prng: prng.fork(one.node) }),
       );
@@ -107,10 +113,11 @@ export class ProgramSimulator {
       simulation.step();
       return true;
     };
-    const result = await turns
+    const ended = await turns
       .run(step)
       .then(() => ({ ...simulation.result(), warnings: transport?.problems?.() ?? [] }))
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
+    const result = { ...ended, statements: executed.finish() };
     if (simulation.isOver) return withSamples(result, setup);
     const abandoned =
       loop.explanation ??
@@ -135,6 +142,12 @@ export class ProgramSimulator {
     this.loaded.set(script, loading);
     return loading;
   }
+}
+
+/** A Maelstrom command has no folder of its own, and the one that is guessed for it may be the interpreter's. */
+function ownFilesOf({ folder, isFolderGuessed }: VirtualProgram, nodes: readonly LoadedNode[]): OwnFiles {
+  const scripts = nodes.map(({ script }) => script);
+  return new OwnFiles(isFolderGuessed === true ? dirname(scripts[0]!) : folder, scripts);
 }
 
 function samplerOf(

@@ -23,6 +23,8 @@ export interface VirtualProgram {
   readonly isolation?: Isolation | undefined;
   /** The working directory of its nodes. */
   readonly folder: string;
+  /** The program is only a command, without a manifest. */
+  readonly isFolderGuessed?: boolean;
   /** The program learns the cluster size at start-up, so seeds and shrinking may vary it. */
   readonly isResizable: boolean;
   /** How long a node may take to become ready. */

@@ -10,6 +10,7 @@ import type { Guest, Launch, Machine } from './machine.ts';
 import { NodeFolders, peekInto, type MountedNodes, type Peek } from './nodeFolders.ts';
 import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
+import type { Executed } from './source/executed.ts';
 
 export interface ProcessSetup
   extends Launch, Pick<Machine, 'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'sharedFolder'> {
@@ -22,6 +23,8 @@ export interface ProcessSetup
   readonly transport: GuestTransport;
   readonly turns: Turns;
   readonly trace: Trace | undefined;
+  /** Absent for a client. */
+  readonly executed?: Executed;
   /** Whether an exit now is caused by a probe, which is no part of the test. The process is then restarted. */
   readonly excusesExit: () => boolean;
   /** For a client: the nodes whose folders it may read. */
@@ -208,6 +211,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       incarnation,
       hasNewDisk: this.hasNewDisk,
       preempts: this.setup.preempts,
+      tracesLines: trace !== undefined,
       losesPower: this.setup.losesPower,
       sharedFolder: this.setup.sharedFolder,
       hasEndlessInput: transport.stdout !== undefined,
@@ -227,6 +231,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         // Many servers log every request.
         else if (this.observedAt === null || !text.includes(this.observedAt)) trace?.log(node, stream, text);
       }),
+      note: (note) => this.setup.executed?.note(node, note),
       sockets: () => sockets ?? turns.unsupported('sockets in a Maelstrom program'),
       awaitImmediates: () => turns.awaitImmediates(),
       exit: whileAlive((why) => {

@@ -20,6 +20,7 @@ import { SimDriver } from './simDriver.ts';
 import { WatcherFeed } from './watcherFeed.ts';
 import type { NodeView } from '../../contract/watcher.ts';
 import type { Recorded } from '../../contract/recorded.ts';
+import type { FileStatements } from '../../contract/source.ts';
 
 export interface RunSetup {
   readonly run: Run;
@@ -49,6 +50,8 @@ export interface Simulated extends Recorded {
   /** Events that nodes handled. */
   readonly steps: number;
   readonly hash: string;
+  /** What a user's program ran of its own files. */
+  readonly statements?: readonly FileStatements[];
   /** How much virtual time it took. */
   readonly timeNs: number;
 }

@@ -11,10 +11,12 @@ import {
   type SimTrace,
 } from '../../contract/trace.ts';
 import type { Scheduler } from './scheduler.ts';
+import { SourceRecorder } from './sourceTrace.ts';
 
 const encoder = new TextEncoder();
 
 export class Trace {
+  readonly source: SourceRecorder = new SourceRecorder(() => this.sinceNs());
   private readonly messages: MessageRecord[] = [];
   private readonly logs: NodeLog[] = [];
   private readonly states: NodeState[] = [];
@@ -32,7 +34,8 @@ export class Trace {
   }
 
   recorded(): SimTrace {
-    return { messages: this.messages, logs: this.logs, states: this.states };
+    const source = this.source.recorded();
+    return { messages: this.messages, logs: this.logs, states: this.states, ...(source && { source }) };
   }
 
   /** `sentUs` is on the scheduler's clock. */

@@ -1,6 +1,8 @@
 /** A Maelstrom program in virtual time. The switchboard, its services and the client are those of a real run. */
 import { dirname, isAbsolute } from 'node:path';
 import { nodeId, type NodeId } from '../../base/ids.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
+import { orElse } from '../../base/orElse.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
@@ -26,6 +28,7 @@ export function virtualMaelstrom(options: MaelstromOptions): VirtualProgram {
   return {
     ...(submission && virtualBuild(submission)),
     folder: submission?.folder ?? dirname(command.find((word) => isAbsolute(word)) ?? '/'),
+    isFolderGuessed: submission === undefined,
     isResizable: true,
     readyMs,
     programOf: () => ({ command }),
@@ -42,6 +45,8 @@ class StdioTransport implements GuestTransport {
   private readonly handshake: (node: NodeId) => Promise<boolean>;
   private readonly readers = new Map<NodeId, (text: string) => void>();
   private readonly clientPrng: Prng;
+  /** In a recorded run, where the line that is being routed was printed. */
+  private site: number | undefined;
 
   constructor({ dialect, topology }: MaelstromOptions, parts: TransportParts) {
     const { config, simulation, personality, prng, trace } = parts;
@@ -79,14 +84,18 @@ class StdioTransport implements GuestTransport {
   started(process: GuestProcess, ready: (problem: string | null) => void): void {
     const { node } = process;
     const { scheduler, hash } = this.parts.simulation;
-    const onLine = (line: string): void => {
+    const onLine = (line: string, site: number | undefined): void => {
       hash.text(line);
+      this.traceSite(node, line, site);
       this.switchboard.receive(node, line);
     };
     // Each line is routed in a separate step, outside guest code.
     this.readers.set(
       node,
-      lineReader((line) => scheduler.after(0, onLine, line)),
+      lineReader((line) => {
+        const site = this.parts.trace?.source.siteOf(node);
+        scheduler.after(0, () => onLine(line, site));
+      }),
     );
     this.switchboard.attach(node, (line) => process.input(`${line}\n`) || null);
     void this.handshake(node).then((isReady) =>
@@ -103,15 +112,25 @@ class StdioTransport implements GuestTransport {
   }
 
   ask(node: NodeId, request: WireRequest, timeoutMs: number, done: (outcome: WireOutcome) => void): void {
-    const { simulation, personality } = this.parts;
-    void this.client
-      .send({ host: node, port: 0 }, request, timeoutMs)
-      .then((outcome) =>
-        simulation.scheduler.after(sampleUs(personality.client, this.clientPrng), done, outcome),
-      );
+    const { simulation, personality, trace } = this.parts;
+    void this.client.send({ host: node, port: 0 }, request, timeoutMs).then((outcome) => {
+      const site = outcome.kind === 'answer' ? this.site : undefined;
+      simulation.scheduler.after(sampleUs(personality.client, this.clientPrng), () => {
+        trace?.source.responded(node, site);
+        done(outcome);
+      });
+    });
   }
 
   problems(): readonly string[] {
     return problemsIn(this.switchboard.report());
+  }
+
+  private traceSite(node: NodeId, line: string, site: number | undefined): void {
+    this.site = site;
+    if (site === undefined) return;
+    const message = orElse(() => JSON.parse(line) as Json, null);
+    const { dest } = fieldsOf(message);
+    if (typeof dest === 'string') this.parts.trace?.source.sent(node, dest, message, site);
   }
 }

@@ -136,6 +136,7 @@ export class HostedNode {
       write(stream, text) {
         if (incarnation.isAlive && facts.isRead[stream]) line.emit('output', stream, text);
       },
+      note: (note) => line.emit('note', note),
       sockets: () => (incarnation.sockets ??= openSockets()),
       awaitImmediates: () => turns.awaitImmediates(),
       exit: (why) => endWith('exit', why),

@@ -27,7 +27,7 @@ type Constant =
 /** The parts of a `Machine` that never change. */
 export interface MachineFacts extends Pick<
   Machine,
-  Constant | 'preempts' | 'losesPower' | 'hasEndlessInput'
+  Constant | 'preempts' | 'losesPower' | 'tracesLines' | 'hasEndlessInput'
 > {
   readonly seed: string;
   readonly isRead: Readonly<Record<OutputStream, boolean>>;

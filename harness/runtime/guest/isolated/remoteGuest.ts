@@ -7,6 +7,7 @@ import { socketEffects } from '../socketBridge.ts';
 import type { WatchdogReport } from '../watchdog.ts';
 import { Overran, type Host } from './host.ts';
 import type { MachineFacts } from './protocol.ts';
+import type { SourceNote } from '../source/notes.ts';
 
 /** Texts that end up in results. */
 const explanationMax = 64 * 1024;
@@ -33,6 +34,7 @@ export class RemoteGuest implements Guest {
       flush: () => undefined,
       schedule: (id: number, delayUs: number) => machine.schedule(delayUs, () => this.call(['timer', id])),
       output: (stream: OutputStream, text: string) => machine.write(stream, text),
+      note: (note: SourceNote) => machine.note(note),
       exit: (why: string) => {
         this.hasEnded = true;
         machine.exit(why.slice(0, explanationMax));
@@ -114,13 +116,13 @@ export class RemoteGuest implements Guest {
 
 function factsOf(machine: Machine): MachineFacts {
   const { script, args, env, hostname, pid, incarnation, workingDirectory, sharedFolder } = machine;
-  const { preempts, losesPower, hasEndlessInput } = machine;
+  const { preempts, losesPower, tracesLines, hasEndlessInput } = machine;
   if (sharedFolder !== undefined && !sharedFolders.has(sharedFolder))
     sharedFolders.set(sharedFolder, ++lastSharedFolder);
   return {
     ...{ script, args, env, hostname, pid, incarnation, workingDirectory },
     hasNewDisk: machine.hasNewDisk,
-    ...{ preempts, losesPower, hasEndlessInput },
+    ...{ preempts, losesPower, tracesLines, hasEndlessInput },
     seed: seedOf(machine.prng),
     isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
     sharedFolder: (sharedFolder && sharedFolders.get(sharedFolder)) ?? null,

@@ -22,6 +22,8 @@ const effectDetails: Readonly<Record<string, readonly Check[]>> = {
   flush: [],
   schedule: [isId, Number.isFinite],
   output: [isOneOf('stdout', 'stderr'), isText],
+  // ../source/executed.ts checks the content, with or without a host.
+  note: [Array.isArray],
   exit: [isText],
   exceeded: [isOneOf('endless-loop', 'out-of-memory'), isText],
   unsupported: [isText],

@@ -1,6 +1,6 @@
 /** Compiles a program and its packages into one script, which runs in many contexts. */
 import { readFileSync } from 'node:fs';
-import { isBuiltin, SourceMap, type SourceMapPayload } from 'node:module';
+import { isBuiltin } from 'node:module';
 import { dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
@@ -10,17 +10,18 @@ import { ProgramError } from '../../../contract/exit.ts';
 import { orElse } from '../../../base/orElse.ts';
 import { Unsupported } from '../machine.ts';
 import { saysStrict, splitSloppyFiles, withOwnDirectives } from './sloppyFiles.ts';
+import { bundleName, ProbedCode } from './source/probedCode.ts';
 
 export interface Bundle {
   /** Evaluates to `async function (builtIn)`. */
   readonly script: Script;
+  readonly probed: ProbedCode;
   /** Whether Node would load the entry point as an ES module. */
   readonly isModule: boolean;
   /** The frames of a stack trace that are in the program, as `file:line:column`. */
   readonly framesIn: (stack: string) => readonly string[];
 }
 
-const filename = 'ordeal:program';
 /** Builds share one esbuild process. Stopping it would leave the others waiting for ever. */
 let building = 0;
 
@@ -63,12 +64,13 @@ export async function bundle(entry: string, { isLibrary = false } = {}): Promise
   const [map = '', code = ''] = ['.map', '.js'].map(
     (extension) => outputFiles.find(({ path }) => path.endsWith(extension))?.text,
   );
-  const lines = code.split('\n').length;
+  const probed = new ProbedCode(code, map, folder, isLibrary ? [] : Object.keys(metafile.inputs));
   const entryFormat = metafile.inputs[relative(folder, entry)]?.format;
   return {
-    script: scriptOf(withCallableNamespaces(code), entry, metafile),
+    script: scriptOf(withCallableNamespaces(probed.text), entry, metafile),
+    probed,
     isModule: /\.m[jt]s$/.test(entry) || (entry.endsWith('.js') && entryFormat === 'esm'),
-    framesIn: (stack) => framesIn(stack, map, lines),
+    framesIn: (stack) => framesIn(stack, probed),
   };
 }
 
@@ -88,7 +90,7 @@ function scriptOf(built: string, entry: string, { inputs }: Metafile): Script {
   const program = `async function (require) { ${head}\n${strict}\n}`;
   // The files that are not strict come after the rest, so their line numbers are higher by the length of the bundle.
   const source = `((__sloppy) => ${program})(${sloppy})`;
-  return new Script(source, { filename, lineOffset: -1 });
+  return new Script(source, { filename: bundleName, lineOffset: -1 });
 }
 
 /**
@@ -178,11 +180,10 @@ function compileError({ errors = [], message }: Partial<BuildFailure>): ProgramE
   return new ProgramError({ kind: 'build', explanation: explanation.join('\n') });
 }
 
-function framesIn(stack: string, payload: string, lines: number): readonly string[] {
-  const map = new SourceMap(JSON.parse(payload) as SourceMapPayload);
+function framesIn(stack: string, probed: ProbedCode): readonly string[] {
   return [...stack.matchAll(/ordeal:program:(\d+):(\d+)\)?$/gm)].flatMap(([, line, column]) => {
-    const entry = map.findEntry((Number(line) - 1) % lines, Number(column) - 1);
-    if (!('originalSource' in entry) || !/\.\w+$/.test(entry.originalSource)) return [];
+    const entry = probed.mappingAt(Number(line), Number(column));
+    if (entry === undefined || !/\.\w+$/.test(entry.originalSource)) return [];
     return [`${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`];
   });
 }

@@ -11,6 +11,8 @@ import { Realm, type Global } from './realm.ts';
 import { SharedObjects } from './sharedObjects.ts';
 import { createStdio, type Stdio } from './stdio.ts';
 import { rejectMissing, unsupportedValue } from './unsupported.ts';
+import type { ProbedCode } from './source/probedCode.ts';
+import { Tracer } from './source/tracer.ts';
 
 /** Node's globals that are classes. Those that a realm lacks do real I/O or finish in real time. */
 const globalClasses = Object.getOwnPropertyNames(globalThis).filter((name) => /^[A-Z]/.test(name));
@@ -23,17 +25,19 @@ export class Environment implements ModuleParts {
   readonly clocks: Clocks;
   readonly network: NetworkHost;
   readonly stdio: Stdio;
+  readonly tracer: Tracer;
   readonly process: EventEmitter;
   private readonly shared = new SharedObjects();
   private readonly modules = new Map<string, unknown>();
 
-  constructor(machine: Machine) {
+  constructor(machine: Machine, code: ProbedCode) {
     const { realm } = this;
     const { global } = realm;
     this.machine = machine;
     this.clocks = new Clocks(machine);
-    this.network = new NetworkHost(machine, this.clocks, realm);
-    this.stdio = createStdio(machine);
+    this.tracer = new Tracer(code, machine, global);
+    this.network = new NetworkHost(machine, this.clocks, realm, this.tracer);
+    this.stdio = createStdio(machine, this.tracer);
     this.process = this.createProcess();
     this.clocks.install(global);
     compileAtOnce(global, machine);
@@ -55,11 +59,13 @@ export class Environment implements ModuleParts {
   /** Call before each step, so that the guest sees its own changes to Node's classes, and no others. */
   enter(): void {
     this.shared.enter();
+    this.tracer.enter();
   }
 
   /** Must be called when the guest has ended, or it stays in memory. */
   release(): void {
     this.shared.release();
+    this.tracer.end();
     this.network.release();
   }
 

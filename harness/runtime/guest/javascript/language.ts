@@ -17,9 +17,9 @@ export const javascript: Language = {
 /** How many frames of a stack trace explain a crash. */
 const framesShown = 4;
 
-function guestOf({ script, isModule, framesIn }: Bundle, machine: Machine): Guest {
-  const environment = new Environment(machine);
-  const { process, realm, stdio } = environment;
+function guestOf({ script, probed, isModule, framesIn }: Bundle, machine: Machine): Guest {
+  const environment = new Environment(machine, probed);
+  const { process, realm, stdio, tracer } = environment;
 
   function crash(error: unknown): void {
     const { stack, name, message } = (error ?? {}) as Partial<Error>;
@@ -30,6 +30,7 @@ function guestOf({ script, isModule, framesIn }: Bundle, machine: Machine): Gues
     const places = frames.map((frame) => `  at ${frame.replace(/:(\d+)$/, ', column $1')}`);
     // The text is part of the run's hash, which must not depend on where the program is.
     const shown = what.replaceAll(`${machine.workingDirectory}/`, '');
+    if (typeof stack === 'string') tracer.crashed(String(name), stack);
     machine.exit([`crashed with ${shown}`, ...places].join('\n'));
   }
 

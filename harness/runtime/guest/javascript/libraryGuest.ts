@@ -11,9 +11,9 @@ export interface LibraryGuest extends Guest {
 
 /** Throws Unsupported, or ProgramError if the module does not compile. */
 export async function loadLibrary(file: string): Promise<(machine: Machine) => LibraryGuest> {
-  const { script } = await bundle(file, { isLibrary: true });
+  const { script, probed } = await bundle(file, { isLibrary: true });
   return (machine) => {
-    const environment = new Environment(machine);
+    const environment = new Environment(machine, probed);
     let run = (): void => undefined;
     const exported = new Promise((resolve, reject) => {
       const provided: Readonly<Record<string, unknown>> = {

@@ -3,6 +3,7 @@ import { Console } from 'node:console';
 import { Readable, Writable } from 'node:stream';
 import { format } from 'node:util';
 import type { Machine, OutputStream } from '../machine.ts';
+import type { Tracer } from './source/tracer.ts';
 
 export interface Stdio {
   readonly stdin: Readable;
@@ -11,10 +12,14 @@ export interface Stdio {
   readonly console: Console;
 }
 
-export function createStdio(machine: Machine): Stdio {
+export function createStdio(machine: Machine, tracer: Tracer): Stdio {
+  const print = (stream: OutputStream, text: string): void => {
+    if (stream === 'stdout' && machine.hasEndlessInput) tracer.announce(tracer.response());
+    machine.write(stream, text);
+  };
   const pipe = (stream: OutputStream, fd: number): Writable => {
     const write = (chunk: Buffer | string, _: unknown, done: () => void): void => {
-      if (machine.isRead(stream)) machine.write(stream, chunk.toString());
+      if (machine.isRead(stream)) print(stream, chunk.toString());
       done();
     };
     return Object.assign(new Writable({ write, decodeStrings: false }), { fd });
@@ -22,7 +27,7 @@ export function createStdio(machine: Machine): Stdio {
   const printer =
     (stream: OutputStream) =>
     (...args: unknown[]): void => {
-      if (machine.isRead(stream)) machine.write(stream, `${format(...args)}\n`);
+      if (machine.isRead(stream)) print(stream, `${format(...args)}\n`);
     };
   const [stdout, stderr] = [pipe('stdout', 1), pipe('stderr', 2)];
   const [log, error] = [printer('stdout'), printer('stderr')];

@@ -33,6 +33,8 @@ export interface LifeSettings {
   readonly pid: number;
   readonly hostname: string;
   readonly preempts: boolean;
+  readonly tracesLines: boolean;
+  readonly hasMessagesOnStdout: boolean;
   /** The node's copy of the program's folder. */
   readonly folder: string;
   readonly args: readonly string[];

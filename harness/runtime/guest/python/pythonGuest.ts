@@ -9,6 +9,7 @@ import { explainDeath } from './death.ts';
 import { NodeFiles } from './files.ts';
 import type { ForkServer, Life, Remains } from './forkServer.ts';
 import type { LifeSettings } from './protocol.ts';
+import type { SourceNote } from '../source/notes.ts';
 
 /** The effects so far; then `ask` for the result of the last one, or the time of the next timer if the step is over. */
 type Reply = readonly [effects: readonly Message[], then: 'ask' | number | null];
@@ -47,6 +48,7 @@ export class PythonGuest implements Guest {
       flush: () => undefined,
       preempted: (change: number) => (this.preempted += change),
       output: (stream: OutputStream, text: string) => this.output(stream, text),
+      note: (note: SourceNote) => machine.note(note),
       exit: (why: string) => this.exit(why),
       unsupported: (feature: string) => machine.unsupported(feature),
     };
@@ -55,6 +57,8 @@ export class PythonGuest implements Guest {
     const settings: LifeSettings = {
       ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
       preempts: machine.preempts,
+      tracesLines: machine.tracesLines,
+      hasMessagesOnStdout: machine.hasEndlessInput,
       folder: files.folder,
       args: machine.args.map((arg) => files.translate(arg)),
       env: { ...env, ...Object.fromEntries(own.map(([name, value]) => [name, files.translate(value)])) },

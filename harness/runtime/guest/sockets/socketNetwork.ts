@@ -160,8 +160,10 @@ export class SocketNetwork {
   /** Nothing is sent on such a connection, so a diagram would not show that the node tried. */
   private traceFailure({ from, to }: Connection, how: 'refused' | 'reset'): void {
     const { trace, simulation } = this.parts;
-    if (this.hasLink(from.node, to))
-      trace?.message('dropped', from.node, to, simulation.scheduler.nowUs, { type: `connection ${how}` });
+    if (trace === undefined || !this.hasLink(from.node, to)) return;
+    const message = { type: `connection ${how}` };
+    trace.message('dropped', from.node, to, simulation.scheduler.nowUs, message);
+    trace.source.sent(from.node, to, message, this.siteOf(from.node));
   }
 
   private createConnection(from: Host, port: number, to: NodeId, remote: SocketAddress): Connection {
@@ -173,6 +175,7 @@ export class SocketNetwork {
       // Only the handshake is delayed here. Without that, a program that retries a refused connection would stop time.
       step: (run) => (client.isNew ? scheduler.after(localUs, () => from.step(run)) : from.step(run)),
       carry: (segment, number) => this.carry(connection, 'client', segment, number),
+      site: () => this.siteOf(from.node),
       closed: () => {
         from.streams.delete(client);
         this.linked.delete(connection);
@@ -182,6 +185,7 @@ export class SocketNetwork {
       scheduler,
       step: (run) => connection.acceptor?.step(run),
       carry: (segment, number) => this.carry(connection, 'server', segment, number),
+      site: () => this.siteOf(to),
       closed: () => connection.acceptor?.streams.delete(server),
     });
     const decode = isLinked && this.decodes ? decoderOf(this.protocols) : undefined;
@@ -227,7 +231,11 @@ export class SocketNetwork {
       if (bytes && reassembly) sent.shown = reassembly.refine(bytes, sender, decoded);
       return sent;
     };
-    this.transmit(source, target, bytes, packet, () => receiver.receive(segment, number));
+    const { site } = connection[sender];
+    this.transmit(source, target, bytes, site, packet, () => {
+      if (site !== undefined && this.isClient(target)) this.parts.trace?.source.responded(source, site);
+      receiver.receive(segment, number);
+    });
   }
 
   private sendDatagram(from: Host, port: number, bytes: Buffer, remote: SocketAddress): void {
@@ -235,7 +243,7 @@ export class SocketNetwork {
     if (to === undefined || !this.isAlive(from)) return;
     const source = { host: this.sourceAddress(from, remote), port };
     const packet = (): Packet => new Packet(bytes, this.decodes ? undecoded(bytes) : null);
-    this.transmit(from.node, to, bytes, packet, () => {
+    this.transmit(from.node, to, bytes, this.siteOf(from.node), packet, () => {
       const host = this.hosts.get(to);
       const receive = host?.receivers.get(remote.port);
       if (receive !== undefined) host?.step(() => host.receivers.get(remote.port)?.(bytes, source));
@@ -246,13 +254,17 @@ export class SocketNetwork {
     from: NodeId,
     to: NodeId,
     bytes: Buffer | null,
+    site: number | undefined,
     packet: () => Packet,
     arrive: () => void,
   ): void {
-    const { simulation, personality } = this.parts;
+    const { simulation, personality, trace } = this.parts;
     simulation.hash.number(bytes?.length ?? 0);
-    if (this.hasLink(from, to)) this.network.dispatch(from, to, packet(), arrive);
-    else if (from === observer || to === observer) simulation.scheduler.after(0, arrive);
+    if (this.hasLink(from, to)) {
+      const sent = packet();
+      trace?.source.sent(from, to, sent.decoded, site);
+      this.network.dispatch(from, to, sent, arrive);
+    } else if (from === observer || to === observer) simulation.scheduler.after(0, arrive);
     else simulation.scheduler.after(sampleUs(personality.client, this.clientPrng), arrive);
   }
 
@@ -269,6 +281,14 @@ export class SocketNetwork {
 
   private hasLink(from: NodeId, to: NodeId): boolean {
     return from !== to && this.addresses.nodes.has(from) && this.addresses.nodes.has(to);
+  }
+
+  private isClient(owner: NodeId): boolean {
+    return owner !== observer && !this.addresses.nodes.has(owner);
+  }
+
+  private siteOf(node: NodeId): number | undefined {
+    return this.parts.trace?.source.siteOf(node);
   }
 
   private isAlive(host: Host): boolean {

@@ -15,6 +15,8 @@ export interface StreamContext {
   step(run: () => void): void;
   /** Carries a segment to the other end, which calls `receive`. */
   carry(segment: Segment, number: number): void;
+  /** In a recorded run, where the owner's code is sending from. */
+  site(): number | undefined;
   /** This end needs no more cleaning up. */
   closed(): void;
 }
@@ -32,6 +34,8 @@ export class StreamEnd implements Stream {
   onOpen: (() => void) | null = null;
   /** The owner has not been told anything yet. */
   isNew = true;
+  /** That of the first write in the latest segment. */
+  site: number | undefined;
   private readonly context: StreamContext;
   private unsent: Buffer[] = [];
   private sent = 0;
@@ -51,7 +55,9 @@ export class StreamEnd implements Stream {
 
   write(bytes: Buffer): void {
     if (this.state !== 'open' || this.hasEnded || bytes.length === 0) return;
-    if (this.unsent.push(bytes) === 1) this.context.scheduler.after(0, this.flush);
+    if (this.unsent.push(bytes) > 1) return;
+    this.site = this.context.site();
+    this.context.scheduler.after(0, this.flush);
   }
 
   end(): void {

@@ -96,11 +96,13 @@ class UdpSocket extends EventEmitter {
     if (peer !== undefined && rest[0]) throw codedError('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
     const bytes = Buffer.concat([message].flat().map(bytesOf)).subarray(offset, offset + length);
     const port = peer?.port ?? portOf(rest[0], 1);
+    const site = this.#host.tracer.response();
     this.#resolve(peer?.address ?? (rest[1] as string | undefined), (error, address) => {
       if (error !== null) return done ? done(error) : void this.emit('error', error);
       if (/^(2(2[4-9]|3\d)\.|ff)|\.255$/i.test(address))
         this.#host.machine.unsupported('UDP broadcast and multicast');
       if (bytes.length > bytesMax) return done?.(systemError('send', 'EMSGSIZE', { address, port }));
+      this.#host.tracer.announce(site);
       this.#bound?.send(bytes, { host: unmapped(address), port });
       // In a later turn, so that a program that sends from the callback lets time pass.
       if (done !== undefined) this.#host.machine.schedule(1, () => done(null, bytes.length));

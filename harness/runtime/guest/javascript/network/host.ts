@@ -4,6 +4,7 @@ import { constants } from 'node:os';
 import type { Machine } from '../../machine.ts';
 import type { Clocks } from '../clocks.ts';
 import type { Realm } from '../realm.ts';
+import type { Tracer } from '../source/tracer.ts';
 
 /** The key of the host in objects whose prototype all guests share. */
 export const hostKey = Symbol('host');
@@ -15,14 +16,16 @@ export class NetworkHost {
   readonly machine: Machine;
   readonly clocks: Clocks;
   readonly realm: Realm;
+  readonly tracer: Tracer;
   /** Each frees native objects, which would otherwise keep the whole guest in memory. */
   readonly releases = new Set<() => void>();
   socketsCreated = 0;
 
-  constructor(machine: Machine, clocks: Clocks, realm: Realm) {
+  constructor(machine: Machine, clocks: Clocks, realm: Realm, tracer: Tracer) {
     this.machine = machine;
     this.clocks = clocks;
     this.realm = realm;
+    this.tracer = tracer;
   }
 
   /** Calls back later, with an address literal. */

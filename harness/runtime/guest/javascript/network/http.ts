@@ -147,9 +147,10 @@ export function createHttp(host: NetworkHost): Http {
     if (self.constructor === Agent)
       Object.defineProperty(self, 'constructor', { value: OwnAgent, writable: true, configurable: true });
   });
-  const OwnRequest = guestClass(ClientRequest, (self, ...args: unknown[]) =>
-    construct(http.ClientRequest, self, ...requestArguments(args, module['globalAgent'])),
-  );
+  const OwnRequest = guestClass(ClientRequest, (self, ...args: unknown[]) => {
+    host.tracer.pin(self, host.tracer.request());
+    construct(http.ClientRequest, self, ...requestArguments(args, module['globalAgent']));
+  });
   const { IncomingMessage, OutgoingMessage, validateHeaderName, validateHeaderValue } = http;
   const module: Http = {
     ...{ IncomingMessage, OutgoingMessage, validateHeaderName, validateHeaderValue },

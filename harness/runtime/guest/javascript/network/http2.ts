@@ -96,7 +96,7 @@ function findBridgeClass(): new (stream: Duplex) => Bridge {
 }
 
 function adoptSession(host: NetworkHost, session: Http2.Http2Session): void {
-  const { machine, releases } = host;
+  const { machine, releases, tracer } = host;
   machine.awaitImmediates();
   const bridged = Reflect.get(session, keyOf(host, session, 'socket')) as Bridge;
   const socket = bridged.stream;
@@ -110,14 +110,17 @@ function adoptSession(host: NetworkHost, session: Http2.Http2Session): void {
   const adoptStream = <Stream extends Http2.Http2Stream>(stream: Stream): Stream => {
     streams.add(stream.once('close', () => streams.delete(stream)));
     useVirtualTimeout(host, stream);
-    if ('respond' in stream) adoptResponses(host, stream as unknown as Record<string, Call>);
+    if ('respond' in stream) adoptResponses(host, socket, stream as unknown as Record<string, Call>);
     return stream;
   };
   session.prependListener('stream', adoptStream);
   if ('request' in session) {
     const client = session as Http2.ClientHttp2Session;
     const request = client.request.bind(client);
-    client.request = (...args) => adoptStream(request(...args));
+    client.request = (...args) => {
+      tracer.pin(socket, tracer.request(args[0]?.[':path']));
+      return adoptStream(request(...args));
+    };
   }
 
   // An open stream is never garbage collected. Closing it must not run the code of a guest that has ended.
@@ -166,10 +169,11 @@ function useVirtualPing({ machine }: NetworkHost, session: Http2.Http2Session): 
   };
 }
 
-function adoptResponses(host: NetworkHost, stream: Record<string, Call>): void {
+function adoptResponses(host: NetworkHost, socket: Duplex, stream: Record<string, Call>): void {
   const { respond } = stream;
   stream['respond'] = (given, options) => {
     const { sendDate = true } = (options ?? {}) as { sendDate?: boolean };
+    host.tracer.pin(socket, host.tracer.response());
     return respond?.call(stream, sendDate ? withDate(given, host.date()) : given, options);
   };
   for (const name of ['respondWithFile', 'respondWithFD', 'pushStream'])

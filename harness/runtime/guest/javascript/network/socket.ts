@@ -5,6 +5,7 @@ import type { Stream, StreamError, StreamEvents } from '../../sockets/sockets.ts
 import { construct } from '../guestClass.ts';
 import { codedError, familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import { IdleTimer } from './idleTimer.ts';
+import type { Site } from '../source/tracer.ts';
 
 type Done = (error?: Error | null) => void;
 
@@ -50,6 +51,7 @@ export class Socket extends Duplex {
   declare timeout: number | undefined;
   /** Set by Node's `http`. */
   declare parser: object | null | undefined;
+  declare _httpMessage: object | null | undefined;
   declare _server: { _connections: number; _emitCloseIfDrained(): void } | null;
 
   connect(...args: unknown[]): this {
@@ -70,9 +72,11 @@ export class Socket extends Duplex {
     this.connecting = true;
     this[linkKey].idle.refresh();
     const name = options.host || 'localhost';
+    const site = host.tracer.request();
     const resolved = (error: Error | null, address: string): void => {
       if (!this.connecting) return;
       if (isIP(name) === 0) this.emit('lookup', error, address, isIP(address), name);
+      host.tracer.announce(site);
       if (error) this.destroy(error);
       else if (this.connecting) open(this, address, port);
     };
@@ -170,11 +174,16 @@ export class Socket extends Duplex {
     this._writev([{ chunk, encoding }], done);
   }
 
-  override _writev(chunks: { chunk: Buffer | string; encoding: BufferEncoding }[], done: Done): void {
-    if (this.connecting) return whenConnected(this, () => this._writev(chunks, done), done);
+  override _writev(
+    chunks: { chunk: Buffer | string; encoding: BufferEncoding }[],
+    done: Done,
+    site = siteOf(this),
+  ): void {
+    if (this.connecting) return whenConnected(this, () => this._writev(chunks, done, site), done);
     const link = this[linkKey];
     if (link.stream === null) return done(codedError('ERR_SOCKET_CLOSED', 'Socket is closed'));
-    const { machine } = this[hostKey];
+    const { machine, tracer } = this[hostKey];
+    tracer.announce(site);
     if (link.burstUs !== machine.monotonicUs()) link.burstBytes = 0;
     link.burstUs = machine.monotonicUs();
     for (const { chunk, encoding } of chunks) {
@@ -286,6 +295,15 @@ export function eventsOf(socket: Socket): StreamEvents {
       socket.destroy(systemError('connect', code, { address, port }));
     },
   };
+}
+
+/** The program's code behind a write. */
+function siteOf(socket: Socket): Site | undefined {
+  const { tracer } = socket[hostKey];
+  return (
+    tracer.pinnedTo(socket._httpMessage ?? socket) ??
+    (socket._server === null ? tracer.request() : tracer.response())
+  );
 }
 
 function open(socket: Socket, address: string, port: number): void {

@@ -8,7 +8,7 @@ import struct
 from _socket import SO_LINGER, SO_REUSEADDR, SO_REUSEPORT, SOL_SOCKET
 from typing import Any, Tuple
 
-from . import descriptors, host, kernel, names
+from . import descriptors, host, kernel, names, sites
 from .descriptors import error
 from .refusals import refuse
 
@@ -129,6 +129,7 @@ class Stream(Endpoint):
         self.state, self.is_at_end, self.number = "connecting", False, next(_stream_numbers)
         _streams[self.number] = self
         self.owes_outcome = True
+        sites.note_request()
         host.emit("connect", self.number, *remote, self.local[1] if self.local else 0)
 
     def write(self, data: bytes) -> None:
@@ -138,6 +139,10 @@ class Stream(Endpoint):
         self.transmit(data)
 
     def transmit(self, data: bytes) -> None:
+        if self.number > 0:
+            sites.note_request()
+        else:
+            sites.note_response()
         host.emit("write", self.number, data.decode("latin-1"))
 
     def finish(self, how: str) -> None:
@@ -206,6 +211,7 @@ class Datagrams(Endpoint):
         if self.local is None:
             self.bind((names.ANY, 0))
         assert self.local is not None
+        sites.note_response()
         host.emit("send", self.local[1], data.decode("latin-1"), *to)
 
     def closed(self) -> None:

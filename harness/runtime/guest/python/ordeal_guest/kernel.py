@@ -15,7 +15,7 @@ import sys
 from heapq import heappop, heappush
 from typing import Any, Callable, Sequence
 
-from . import host, watchdog
+from . import host, statements, watchdog
 
 _real_lock, _start_real_thread = _thread.allocate_lock, _thread.start_new_thread
 
@@ -222,6 +222,7 @@ def _next_step() -> None:
         heappop(_timers)
     if _steps % STEPS_PER_THREAD_COUNT == 1 and watchdog.count_threads() > _Carrier.count:
         host.end_life("unsupported", "C code that starts a thread")
+    statements.report()
     now_us, wall_offset_us, events = host.end_step(_timers[0][0] if _timers else None)
     for kind, *details in events:
         host.handlers[kind](*details)

@@ -9,7 +9,8 @@ import os
 import sys
 from typing import Any, NoReturn
 
-from . import files, host, kernel, names, preemption, program, randomness, signals, threads, tracebacks
+from . import failed_calls, files, host, kernel, names, preemption, program, randomness, signals, sites
+from . import statements, threads, tracebacks
 from .settings import LifeSettings
 
 # The server's own `__main__` is still running, and must outlive its replacement.
@@ -34,6 +35,7 @@ def live() -> NoReturn:
     _set_up(settings, file_settings)
     why = _run_main(settings)
     _finalize()
+    statements.report()
     host.end_life("exit", why)
 
 
@@ -45,6 +47,9 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     randomness.start(settings["seed"])
     files.start(settings["folder"], file_settings)
     preemption.start(settings["preempts"])
+    if settings["tracesLines"]:
+        sites.start(settings["hasMessagesOnStdout"])
+        failed_calls.start()
 
 
 def _run_main(settings: LifeSettings) -> str:
@@ -60,6 +65,7 @@ def _run_main(settings: LifeSettings) -> str:
         error.__traceback__ = tracebacks.without_guest_frames(error.__traceback__)
         with contextlib.suppress(BaseException):
             sys.excepthook(type(error), error, error.__traceback__)
+        failed_calls.note_crash(error)
         return f"crashed with {tracebacks.describe(error)}"
     return "exited with code 0"
 

@@ -12,7 +12,7 @@ import threading
 import types
 import weakref
 
-from . import host, kernel
+from . import host, kernel, statements
 
 # Each life picks one mean number of statements between two pre-emptions, for short or for long handlers.
 STATEMENTS_PER_PREEMPTION = 2, 5, 15
@@ -86,7 +86,7 @@ def preempts() -> bool:
 
 def instrument(tree: ast.Module, path: str) -> None:
     """Changes one of the program's files before it is compiled."""
-    if path.endswith(("_pb2.py", "_pb2_grpc.py")):
+    if statements.is_generated(path):
         return
     loops = [node for node in ast.walk(tree) if isinstance(node, ast.While)]
     _add_ticks(tree, in_function=False)

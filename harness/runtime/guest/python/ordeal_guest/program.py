@@ -12,7 +12,7 @@ import sys
 import types
 from typing import Any, Iterator
 
-from . import ordering, patching, preemption, tracebacks
+from . import failed_calls, ordering, patching, preemption, statements, tracebacks
 from .settings import ServerSettings
 
 # Importing these does something.
@@ -125,8 +125,11 @@ def _compile(path: str) -> list[str]:
         source = file.read()
     tree = ast.parse(source, path)
     names = list(_imports_of(tree, path))
+    written = statements.written_in(tree)
     ordering.instrument(tree)
     preemption.instrument(tree, path)
+    statements.instrument(tree, path, written)
+    failed_calls.instrument(written)
     _compiled[path] = compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
     _sources.append(source)
     _imported.update(name.partition(".")[0] for name in names)

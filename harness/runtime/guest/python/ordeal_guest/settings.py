@@ -26,6 +26,8 @@ class LifeSettings(TypedDict):
     pid: int
     hostname: str
     preempts: bool
+    tracesLines: bool
+    hasMessagesOnStdout: bool
     folder: str
     args: list[str]
     env: dict[str, str]

@@ -9,7 +9,7 @@ import types
 from _socket import AF_INET, AF_INET6, AF_UNIX, MSG_DONTWAIT, MSG_PEEK, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from typing import Any, Callable, Iterable
 
-from . import descriptors, endpoints, kernel, names, stdio
+from . import descriptors, endpoints, kernel, names, sites, stdio
 from .descriptors import error
 from .endpoints import Address, Datagrams, Endpoint, PairedStream, Stream
 from .ordering import stable_hash
@@ -56,6 +56,7 @@ class Socket:
         self._stream().listen()
 
     def _accept(self) -> tuple[int, Any]:
+        sites.forget()
         listener = self._stream()
         with listener:
             self._await(lambda: listener.backlog or listener.state != "listening")

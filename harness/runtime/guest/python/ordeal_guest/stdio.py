@@ -7,7 +7,7 @@ import io
 import sys
 from typing import Any, Callable
 
-from . import descriptors, host
+from . import descriptors, host, sites
 from .locks import RLock
 from .patching import replace
 
@@ -24,6 +24,7 @@ class _Output(descriptors.Channel):
         return True
 
     def write(self, data: bytes) -> None:
+        sites.note_output(self._name)
         host.emit("output", self._name, self._decode(data))
 
 

@@ -11,7 +11,7 @@ import traceback
 import weakref
 from typing import Any, Callable
 
-from . import kernel, preemption
+from . import kernel, preemption, sites
 from .patching import replace, replace_existing
 from .refusals import refusing
 
@@ -54,7 +54,7 @@ def _start(thread: Any) -> None:
         finally:
             del _running[kernel.current.ident]
 
-    strand = kernel.spawn(run)
+    strand = kernel.spawn(sites.started_here(run))
     _adopt(thread, strand)
     if runs_first():
         kernel.give_way(strand)
@@ -98,7 +98,7 @@ def _start_new_thread(function: Callable[..., object], args: Any, kwargs: Any = 
             print(f"Exception ignored in thread started by: {function!r}", file=sys.stderr)
             traceback.print_exc()
 
-    return kernel.spawn(run).ident
+    return kernel.spawn(sites.started_here(run)).ident
 
 
 def shut_down() -> None:

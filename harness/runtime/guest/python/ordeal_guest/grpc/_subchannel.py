@@ -9,6 +9,7 @@ import socket
 import time
 from collections.abc import Callable
 
+from .. import sites
 from . import _hpack, _wire
 from ._hpack import Header
 from ._http2 import CANCEL, REFUSED_STREAM, Connection, Stream
@@ -27,6 +28,7 @@ class Request(Stream):
         self.head, self.body, self.deserializer = head, body, deserializer
         self.deadline = None if timeout is None else time.monotonic() + timeout
         self.waits_for_ready = False
+        self.calls = sites.calls()
         self.connection: _ClientConnection | None = None
         self.header_blocks: list[list[Header]] = []
         self.code: StatusCode | None = None
@@ -184,6 +186,7 @@ class _ClientConnection(Connection[Request]):
         self.streams[request.id] = request
         left = request.time_remaining()
         timeout = b"" if left is None else _hpack.encode([_wire.timeout_header(left)])
+        sites.delegate(request.calls)
         self.send_headers(request, request.head + timeout)
         self.send_body(request, request.body)
         request.on_progress()

@@ -1,0 +1,86 @@
+/** What a simulated run executed of a user's own files. File names are relative to the program's folder. */
+import type { Json } from '../base/json.ts';
+
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+  /** The function; empty at the top level, and if it has no name. */
+  readonly name: string;
+}
+
+/** The code behind one message. */
+export interface SendSite {
+  /** The calls in progress, the innermost first. They continue with those that started the thread or task. */
+  readonly calls: readonly Place[];
+  /** The last statement, usually a `return`, of the other functions that had just run. The latest comes first. */
+  readonly before: readonly Place[];
+}
+
+/** A message between nodes. Apart from `site`, the fields are those of its `MessageRecord`. */
+export interface SourcedMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly sentNs: number;
+  readonly message: Json;
+  /** An index into `sites`. */
+  readonly site: number;
+}
+
+export interface SourcedResponse {
+  readonly node: string;
+  /** When the client received it. */
+  readonly timeNs: number;
+  readonly site: number;
+}
+
+export interface SourcedError {
+  /** A failed call was `caught`, or any error `crashed` the node. */
+  readonly kind: 'caught' | 'crashed';
+  readonly node: string;
+  readonly timeNs: number;
+  /** Such as `ConnectionRefusedError`. */
+  readonly error: string;
+  /** The handler, if there is one, and then where the error came from, the innermost call first. */
+  readonly places: readonly Place[];
+}
+
+/** The lines around all places in one file. */
+export interface Excerpt {
+  readonly file: string;
+  readonly lines: readonly (readonly [line: number, text: string])[];
+}
+
+/** How many lines an excerpt has on each side of a place. */
+export const contextLines = 3;
+
+export interface SourceTrace {
+  readonly sites: readonly SendSite[];
+  readonly messages: readonly SourcedMessage[];
+  readonly responses: readonly SourcedResponse[];
+  readonly errors: readonly SourcedError[];
+  readonly excerpts: readonly Excerpt[];
+}
+
+/** One thing that the program did on the way to a failure. */
+export interface KeyLine extends SendSite {
+  /** Such as `n1 caught TimeoutError`. */
+  readonly what: string;
+}
+
+/** Which statements of a file ran, on any node. */
+export interface FileStatements {
+  readonly file: string;
+  /** Where each statement starts, in ascending order. */
+  readonly lines: readonly number[];
+  /** For each statement, `1` if it ran and otherwise `0`. */
+  readonly ran: string;
+}
+
+/** The statements of a file that no seed ran. */
+export interface NeverRan {
+  readonly file: string;
+  /** How many the file has. */
+  readonly statements: number;
+  /** The line of each that never ran, in groups of consecutive statements. */
+  readonly lines: readonly (readonly number[])[];
+}

@@ -1,0 +1,46 @@
+/** What a guest says about the code that it runs. Notes never affect a run, and the program can forge them. */
+
+/** The path is absolute. */
+export type Frame = readonly [path: string, line: number, name: string];
+
+/** The fields are explained in contract/source.ts. A file's `statements` come before its `ran`. */
+export type SourceNote =
+  | readonly ['site', calls: readonly Frame[], before: readonly Frame[]]
+  | readonly ['caught' | 'crashed', error: string, frames: readonly Frame[]]
+  | readonly ['statements', path: string, lines: readonly number[]]
+  | readonly ['ran', path: string, ran: string];
+
+/** In each list of frames. */
+export const framesMax = 10;
+
+export function isSourceNote(note: unknown): note is SourceNote {
+  if (!Array.isArray(note)) return false;
+  const [kind, first, second] = note as unknown[];
+  switch (kind) {
+    case 'site':
+      return areFrames(first) && areFrames(second);
+    case 'caught':
+    case 'crashed':
+      return isName(first) && areFrames(second);
+    case 'statements':
+      return isName(first) && Array.isArray(second) && second.every(isLine);
+    case 'ran':
+      return isName(first) && typeof second === 'string' && !/[^01]/.test(second);
+    default:
+      return false;
+  }
+}
+
+function isName(value: unknown): boolean {
+  return typeof value === 'string' && value.length <= 4096;
+}
+
+function isLine(value: unknown): boolean {
+  return Number.isSafeInteger(value) && Number(value) > 0;
+}
+
+function areFrames(value: unknown): boolean {
+  const isFrame = (one: unknown): boolean =>
+    Array.isArray(one) && isName(one[0]) && isLine(one[1]) && isName(one[2]);
+  return Array.isArray(value) && value.every(isFrame);
+}
