@@ -17,6 +17,8 @@ interface DiagramProps {
   /** The states to draw on the nodes' lines. */
   readonly notes: readonly AtStep<NodeState>[];
   readonly faults: ReadonlyMap<string, FaultPlot>;
+  /** What to show under the label of each step. */
+  readonly captions?: readonly JSX.Element[];
 }
 
 export function nameOfLane(lane: string): string {
@@ -49,6 +51,7 @@ export function MessageDiagram(props: DiagramProps): JSX.Element {
               <span>
                 {step.label} {step.aside !== '' && <small>{step.aside}</small>}
               </span>
+              {props.captions?.[at]}
             </p>
             {step.arrow && (
               <div

@@ -36,6 +36,8 @@ export interface Step {
     readonly sentNs: number;
     readonly isLost: boolean;
   };
+  /** For an operation that ended without a result: the node that was asked. */
+  readonly asked?: string;
   /** Set on the highlighted operation. */
   readonly emphasis?: 'wrong' | 'slow' | undefined;
   readonly content?: Json | undefined;
@@ -142,7 +144,7 @@ function clientSteps(run: Run, timed: TimedOperation, repeats: number, trace: Hi
   if (outcome !== 'ok') {
     const label = `${asked}: ${outcome === 'fail' ? 'failed' : 'outcome unknown'}`;
     const aside = joined(`process ${process}`, error !== undefined && truncated(error, 120));
-    return [...requests, { kind: 'event', timeNs: endNs, label, aside, content, emphasis }];
+    return [...requests, { kind: 'event', timeNs: endNs, label, aside, content, emphasis, asked: node }];
   }
   const body =
     key === undefined || content === undefined
