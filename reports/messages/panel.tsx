@@ -7,6 +7,8 @@ import { duration, plural } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import { isShortRun, statesOf, type HistoryView } from '../data/view.ts';
 import { NodeOutput } from '../panels/printed.tsx';
+import { captionOf, codeOf, Listing } from '../source/listing.tsx';
+import { linesOfSteps } from '../source/stepLines.ts';
 import { logLegend } from '../state/nodeState.tsx';
 import { observationOf } from '../story/observations.ts';
 import { MessageDiagram } from './diagram.tsx';
@@ -89,13 +91,20 @@ function Stepped({
   );
   const states = [...new Map(all.map((one) => [`${one.step} ${one.recorded.node}`, one])).values()];
   const notes = notesOf(states, isShortRun(view));
+  const source = view.trace?.source;
+  const lines = source ? linesOfSteps(source, steps, view.results.internalFailure) : [];
   const subject = trace?.subject;
   const firstNs = steps.find(({ arrow }) => arrow !== undefined)?.timeNs ?? endNs;
   const hasGaps = view.messages?.isComplete?.(firstNs, endNs) === false;
   return (
     <>
-      <MessageDiagram story={story} notes={notes} faults={faults} />
-      <Stepper story={story} states={states} logs={atSteps(view.trace?.logs ?? [], steps)} />
+      <MessageDiagram story={story} notes={notes} faults={faults} captions={lines.map(captionOf)} />
+      <Stepper
+        story={story}
+        states={states}
+        logs={atSteps(view.trace?.logs ?? [], steps)}
+        code={source && lines.map((own) => codeOf(own, source.excerpts))}
+      />
       <p class="note">
         Time runs downwards, and a message is drawn when it arrives. {children}
         {hasGaps && ' Some traffic of this period was not logged.'}
@@ -109,6 +118,7 @@ function Stepped({
         {notes.some(({ recorded }) => recorded.raft?.log?.length) && ` ${logLegend}`}
         {view.trace === undefined && notes.length > 0 && ' States are sampled, so they appear late.'}
       </p>
+      {source && <Listing lines={lines} excerpts={source.excerpts} />}
     </>
   );
 }

@@ -16,11 +16,13 @@ interface StepperProps {
   /** At most one for each node and step. */
   readonly states: readonly AtStep<NodeState>[];
   readonly logs: readonly AtStep<NodeLog>[];
+  /** The program's code for each step. */
+  readonly code?: readonly JSX.Element[] | undefined;
 }
 
 const logLinesMax = 8;
 
-export function Stepper({ story: { lanes, steps }, states, logs }: StepperProps): JSX.Element {
+export function Stepper({ story: { lanes, steps }, states, logs, code }: StepperProps): JSX.Element {
   const nodes = lanes.filter((lane) => [...states, ...logs].some(({ recorded }) => recorded.node === lane));
   return (
     <div id="story-steps" hidden>
@@ -51,6 +53,15 @@ export function Stepper({ story: { lanes, steps }, states, logs }: StepperProps)
             </Part>
           ))}
         </div>
+        {code && (
+          <div class="step-code">
+            {code.map((own, at) => (
+              <Part key={at} from={at}>
+                {own}
+              </Part>
+            ))}
+          </div>
+        )}
         {nodes.map((node) => (
           <div key={node}>
             <States

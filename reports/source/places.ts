@@ -1,0 +1,26 @@
+/** Places in a program as text, for the report and the terminal. */
+import type { Place, SendSite } from '../../harness/contract/source.ts';
+import { visible } from '../data/text.ts';
+
+/** `node.py:12 (put)` */
+export function placeText({ file, line, name }: Place): string {
+  return `${visible(file, 80)}:${line}${name === '' ? '' : ` (${visible(name, 40)})`}`;
+}
+
+/** `at node.py:5 (reply) ← node.py:40 (do_GET), after store.py:9 (get)` */
+export function siteText({ calls, before }: SendSite, placesMax: number): string {
+  const listed = (places: readonly Place[], separator: string): string =>
+    [...places.slice(0, placesMax).map(placeText), ...(places.length > placesMax ? ['…'] : [])].join(
+      separator,
+    );
+  // A callback has the name of the function around it, which would fill the list.
+  const callers = calls.filter(
+    ({ file, name }, at) =>
+      at < 2 || name === '' || name !== calls[at - 1]!.name || file !== calls[at - 1]!.file,
+  );
+  const parts = [
+    calls.length > 0 && `at ${listed(callers, ' ← ')}`,
+    before.length > 0 && `after ${listed(before, ', ')}`,
+  ];
+  return parts.filter(Boolean).join(', ');
+}

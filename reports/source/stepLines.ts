@@ -1,0 +1,92 @@
+/** Finds the program's lines behind each step of a story. A step whose line is in doubt gets none. */
+import { fieldsOf, type Json } from '../../harness/base/json.ts';
+import type { InternalFailure } from '../../harness/contract/results.ts';
+import type { KeyLine, SourcedError, SourceTrace } from '../../harness/contract/source.ts';
+import { atSteps, type Step } from '../messages/story.ts';
+
+export interface StepLine extends KeyLine {
+  /** `last` is what a node sent last before the cluster failed inside. */
+  readonly kind: 'sent' | 'responded' | 'last' | SourcedError['kind'];
+}
+
+/** An adapter may take a few turns of its event loop to complete an operation. */
+const clientLagNs = 2e6;
+const errorsPerStepMax = 3;
+
+export function linesOfSteps(
+  source: SourceTrace,
+  steps: readonly Step[],
+  failure: InternalFailure | undefined,
+): readonly (readonly StepLine[])[] {
+  const errors = atSteps(source.errors, steps);
+  return steps.map((step, at) => {
+    const own = errors.filter((one) => one.step === at).map(({ recorded }) => errorLine(recorded));
+    const ofErrors = distinct(own).slice(-errorsPerStepMax);
+    if (step.kind !== 'failure' || failure === undefined) return [...arrowLines(source, step), ...ofErrors];
+    return ofErrors.some(({ kind }) => kind === 'crashed')
+      ? ofErrors
+      : [...lastLines(source, failure), ...ofErrors];
+  });
+}
+
+/** Keeps the last of those with the same places. */
+export function distinct(lines: readonly StepLine[]): readonly StepLine[] {
+  return [...new Map(lines.map((one) => [JSON.stringify([one.calls, one.before]), one])).values()];
+}
+
+function errorLine({ kind, node, error, places }: SourcedError): StepLine {
+  return {
+    kind,
+    what: `${node} ${kind === 'caught' ? 'caught' : 'crashed with'} ${error}`,
+    calls: places,
+    before: [],
+  };
+}
+
+function responseLines(
+  { sites, responses }: SourceTrace,
+  node: string,
+  fromNs: number,
+  toNs: number,
+): readonly StepLine[] {
+  const recent = responses.filter((one) => one.node === node && one.timeNs >= fromNs && one.timeNs <= toNs);
+  const site = onlySite(recent.filter((one) => one.timeNs === recent.at(-1)?.timeNs));
+  return site === undefined ? [] : [{ kind: 'responded', what: `${node} responded`, ...sites[site]! }];
+}
+
+function arrowLines(source: SourceTrace, { arrow, kind, timeNs, content, asked }: Step): readonly StepLine[] {
+  // After a timeout, an earlier response would be that of another operation.
+  if (asked !== undefined) return responseLines(source, asked, timeNs, timeNs);
+  if (arrow === undefined || kind === 'request') return [];
+  const { from, to, sentNs } = arrow;
+  if (kind === 'answer') return responseLines(source, from, timeNs - clientLagNs, timeNs);
+  const { sites, messages } = source;
+  const together = messages.filter((one) => one.sentNs === sentNs && one.from === from && one.to === to);
+  const site = onlySite(together.filter(({ message }) => hasContent(message, content)));
+  return site === undefined ? [] : [{ kind: 'sent', what: `${from} sent`, ...sites[site]! }];
+}
+
+function onlySite(candidates: readonly { readonly site: number }[]): number | undefined {
+  const site = candidates[0]?.site;
+  return candidates.every((one) => one.site === site) ? site : undefined;
+}
+
+/** A step shows a Maelstrom message without its envelope. */
+function hasContent(message: Json, content: Json | undefined): boolean {
+  const text = JSON.stringify(content);
+  return JSON.stringify(message) === text || JSON.stringify(fieldsOf(message)['body']) === text;
+}
+
+/** The reply to the message that broke an invariant is still on its way, so no other step has it. */
+function lastLines(
+  { sites, messages }: SourceTrace,
+  { node, explanation, timeNs }: InternalFailure,
+): readonly StepLine[] {
+  const nodes = new Set([node, ...(explanation.match(/\bn\d+\b/g) ?? [])]);
+  return [...nodes].flatMap((from) => {
+    const last = messages.findLast((one) => one.from === from && one.sentNs <= timeNs);
+    return last === undefined
+      ? []
+      : [{ kind: 'last', what: `${from} sent its last message`, ...sites[last.site]! }];
+  });
+}
