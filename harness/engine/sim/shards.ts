@@ -2,6 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { StatementTally } from '../../runtime/sim/statements.ts';
+import type { Trial } from './trials/trial.ts';
 import { Tally } from './trials/tally.ts';
 import { simResultOf, type SeedRange, type SimResult, type SimShard } from './result.ts';
 
@@ -14,6 +16,16 @@ export function seedsOfShard(
 ): SeedRange {
   const startOf = (part: number): number => Math.floor((count * (part - 1)) / of);
   return { first: first + startOf(number), count: startOf(number + 1) - startOf(number) };
+}
+
+/** The statements of every seed would be most of a shard's output, so its first trial holds their union. */
+export function addToShard(trials: Trial[], { statements, ...trial }: Trial): void {
+  trials.push(trial);
+  if (statements === undefined) return;
+  const first = trials[0]!;
+  const union = new StatementTally();
+  for (const file of [...(first.statements ?? []), ...statements]) union.add(file);
+  trials[0] = { ...first, statements: union.all() };
 }
 
 /** Reads the output of `sim --shard --json`. Throws UsageError. */

@@ -7,6 +7,8 @@ import type { Trial } from './trial.ts';
 import type { Gap } from '../../../contract/results.ts';
 import type { Validity } from '../../../contract/verdict.ts';
 import { CampaignEvidence } from '../../../results/evidence/campaign.ts';
+import type { NeverRan } from '../../../contract/source.ts';
+import { StatementTally } from '../../../runtime/sim/statements.ts';
 
 export interface Summary {
   readonly seeds: number;
@@ -27,6 +29,8 @@ export interface Summary {
   readonly caveats: readonly string[];
   /** The invariants that some seed checked on samples of a program's state. */
   readonly invariants?: readonly string[];
+  /** For each of a program's own files. Absent if a seed failed, which ends a run early. */
+  readonly neverRan?: readonly NeverRan[];
   /** The evidence that is missing for a pass. */
   readonly gaps: readonly Gap[];
   /** The first seed with an unknown verdict, and the reason; null if there is none. */
@@ -46,6 +50,7 @@ export class Tally {
   private readonly evidence = new CampaignEvidence();
   private readonly caveats = new Set<string>();
   private readonly invariants = new Set<string>();
+  private readonly statements = new StatementTally();
   private vacuous = 0;
   private firstVacuous: Trial | undefined;
   private operations = 0;
@@ -55,6 +60,7 @@ export class Tally {
     this.evidence.add(trial);
     for (const caveat of trial.caveats ?? []) this.caveats.add(caveat);
     for (const name of trial.invariants ?? []) this.invariants.add(name);
+    for (const file of trial.statements ?? []) this.statements.add(file);
     this.operations += trial.operations;
     if (trial.kind !== null) this.failures.push(trial);
     else if (trial.unknown !== null) this.unknown.push(trial);
@@ -78,6 +84,7 @@ export class Tally {
     const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
     const [first] = this.unknown.sort(bySeed);
     const { seed, whyVacuous } = this.firstVacuous ?? {};
+    const neverRan = this.failures.length === 0 ? this.statements.neverRan() : [];
     return {
       seeds: this.hashes.size,
       failures: this.failures.sort(bySeed),
@@ -92,6 +99,7 @@ export class Tally {
         ...(whyVacuous === undefined ? [] : [`seed ${seed} had nothing to check: ${whyVacuous}`]),
       ],
       ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),
+      ...(neverRan.length > 0 && { neverRan }),
       gaps: this.evidence.gaps,
       firstUnknown:
         first === undefined

@@ -8,6 +8,7 @@ import { apiProfileOf } from '../../../client/profiles/index.ts';
 import { faultEventsIn } from '../../../contract/faultEvent.ts';
 import type { Results } from '../../../contract/results.ts';
 import { rosterOf } from '../../../contract/roster.ts';
+import type { FileStatements } from '../../../contract/source.ts';
 import { seedFaults, type SeedFaults } from '../../../results/evidence/campaign.ts';
 import type { Runner } from '../../../run/runner.ts';
 import type { RunTimings } from '../../../run/runnerOptions.ts';
@@ -45,6 +46,8 @@ export interface Trial {
   readonly caveats?: readonly string[];
   /** The invariants that were checked on samples of a program's state. */
   readonly invariants?: readonly string[];
+  /** What a user's program ran. In a shard, the first trial has it for all. */
+  readonly statements?: readonly FileStatements[];
 }
 
 /** The search budget that all checkers of a run share, many times what a typical run needs. */
