@@ -9,6 +9,7 @@ import { runPaths } from '../../store/runFolder.ts';
 import { spelled } from '../spelling.ts';
 import { explanationLines, marked } from '../summary.ts';
 import { replayHeadline, triedLines } from './tried.ts';
+import { neverRanLines, sourceLines } from './sourceLines.ts';
 
 /** `--json` lists all failures. */
 const failuresShown = 5;
@@ -61,6 +62,9 @@ export function campaignSummary(result: SimResult): string {
       .map((why) => `  ${why}`),
     ...(notInjected.length > 0 && failures.length === 0 ? [`  not injected: ${notInjected.join(', ')}`] : []),
     ...(result.invariants ? [`  invariants checked: ${result.invariants.join(', ')}`] : []),
+    ...(result.valid === true && !result.replay ? neverRanLines(result.neverRan) : []).map(
+      (line) => `  ${line}`,
+    ),
     ...caveats.map((caveat) => `  warning: ${caveat}`),
   ];
   const counts = [
@@ -111,9 +115,13 @@ function storedLines(failure: SimFailure, { replay }: SimResult): readonly strin
   return [
     '',
     `${replay ? 'The failing run has' : ofSeed} ${sizeText(stored)}:`,
-    ...[...rounds, ...details, `report  ${runPaths(folder).report}`, `replay  ${repro}`].map(
-      (line) => `  ${line}`,
-    ),
+    ...[
+      ...rounds,
+      ...details,
+      ...sourceLines(stored.lines),
+      `report  ${runPaths(folder).report}`,
+      `replay  ${repro}`,
+    ].map((line) => `  ${line}`),
     '',
   ];
 }

@@ -12,6 +12,7 @@ import { spelled } from '../spelling.ts';
 import { marked } from '../summary.ts';
 import { clearProgress } from './progress.ts';
 import { campaignJson, diagnosisLines, whyUnknown } from './summary.ts';
+import { sourceLines } from './sourceLines.ts';
 
 /** Also sets the exit code. */
 export async function printTests(options: SimOptions, isJson: boolean): Promise<void> {
@@ -41,6 +42,7 @@ function testText(title: string, result: TestResult): string {
                 `This test catches a program that ${directedTestNamed(test)?.mistake}.`,
               ]
             : diagnosisLines(diagnosis)),
+          ...sourceLines((first.shrunk ?? first.unshrunk)?.lines),
           ...(seeds > 1 ? [`${failures.length} of ${plural(seeds, 'seed')} failed`] : []),
           ...(first.folder === undefined ? [] : [`report  ${runPaths(first.folder).report}`]),
           `repeat  ${spelled(first.repro)}`,

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { roundSentences } from '../../../reports/data/rounds.ts';
+import { keyLinesOf } from '../../../reports/source/keyLines.ts';
 import { en } from '../../../reports/story/en.ts';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
@@ -113,12 +114,15 @@ export async function storeRun(
   storage: Storage,
 ): Promise<Pick<SimFailure, 'folder' | Form>> {
   const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
-  const diagnosis = diagnosisOf(run, folder, resultsIn(folder));
+  const results = resultsIn(folder);
+  const diagnosis = diagnosisOf(run, folder, results);
+  const lines = keyLinesOf(run, results);
   const stored: ShrunkFailure = {
     ...sizeOf(run),
     ...(run.scenario.rounds && { roundSteps: roundSentences(run.history, run.failure?.timeNs) }),
     explanation: run.trial.explanation,
     ...(diagnosis && { diagnosis }),
+    ...(lines.length > 0 && { lines }),
     repro: replayLine(folder),
   };
   return { folder, [form]: stored };

@@ -1,6 +1,7 @@
 /** The result of a campaign, and its verdict. */
 import type { Explanation } from '../../contract/explanation.ts';
 import type { Results } from '../../contract/results.ts';
+import type { KeyLine } from '../../contract/source.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { Tally, validityOf, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
@@ -34,6 +35,8 @@ export interface ShrunkFailure {
   readonly explanation: string;
   /** The explanation in its report. Absent after a crash or a broken invariant, which need not show in the history. */
   readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows' | 'faults'>;
+  /** The lines of a user's program behind the main steps of its report. */
+  readonly lines?: readonly KeyLine[];
   /** The command that replays it. */
   readonly repro: string;
 }

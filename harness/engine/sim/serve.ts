@@ -102,7 +102,8 @@ async function performWork(subject: SimSubject, task: Task): Promise<readonly Tr
 async function runSeed(subject: SimSubject, seed: number): Promise<Trial> {
   const { campaign } = subject;
   const plan = planTrial(campaign, seed);
-  const trial = trialOf(plan, await subject.simulate(plan));
+  const { statements, ...simulated } = await subject.simulate(plan);
+  const trial = { ...trialOf(plan, simulated), ...(statements && { statements }) };
   // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
   if (trial.kind === null || campaign.target.isSimulatable) return trial;
   if ((await subject.simulate(plan)).hash === trial.hash) return trial;

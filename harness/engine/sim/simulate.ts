@@ -7,7 +7,7 @@ import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simDefaults, type CampaignOptions } from './campaign.ts';
 import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
-import { seedsOfShard } from './shards.ts';
+import { addToShard, seedsOfShard } from './shards.ts';
 import { storeFirstFinding } from './findings.ts';
 import { replayScenario, type ReplayOptions } from './replay/replay.ts';
 import { Workers } from './workers.ts';
@@ -91,7 +91,7 @@ async function runCampaign(workers: Workers, options: SimOptions): Promise<SimRe
   const add = (trial: Trial): void => {
     if (enough.signal.aborted) return;
     tally.add(trial);
-    if (shard !== undefined) trials.push(trial);
+    if (shard !== undefined) addToShard(trials, trial);
     report();
     if (stopsEarly && tally.failureCount === enoughFailures && tally.seeds < range.count) enough.abort();
   };
