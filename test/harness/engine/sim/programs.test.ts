@@ -44,6 +44,11 @@ describe('simulating a program', function () {
       /^n0 crashed with RangeError: no \(at \d+ ms\)\n {2}at crash\.ts:6, column/,
     );
     assert.equal(failure?.shrunk?.operations, 1);
+    assert.deepEqual(failure.shrunk.lines?.at(-1), {
+      what: 'n0 crashed with RangeError',
+      calls: [{ file: 'crash.ts', line: 6, name: '' }],
+      before: [],
+    });
     const read = (run: string | undefined, file: string): string =>
       readFileSync(join(run ?? '', file), 'utf8');
     const results = JSON.parse(read(failure.folder, 'results.json')) as Results;

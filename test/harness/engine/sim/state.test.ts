@@ -93,6 +93,7 @@ describe('a program that serves its state', function () {
     const replayed = await runCommand(['sim', '--replay', failure.folder ?? '', '--out', out]);
     assert.equal(replayed.code, 1);
     assert.match(replayed.stdout, /one-vote-per-term/);
+    assert.match(replayed.stdout, /n\d sent its last message at \w+\.mjs:\d+/);
   });
 
   it('passes with harmless habits, and says what was checked', async () => {
