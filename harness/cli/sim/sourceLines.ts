@@ -11,7 +11,7 @@ export function sourceLines(lines: readonly KeyLine[] = []): readonly string[] {
   if (lines.length === 0) return [];
   return [
     'In the program:',
-    ...lines.map((line) => `  ${visible(line.what)} ${siteText(line, shown.places)}`),
+    ...new Set(lines.map((line) => `  ${visible(line.what)} ${siteText(line, shown.places)}`)),
   ];
 }
 
