@@ -34,7 +34,7 @@ export class StreamEnd implements Stream {
   onOpen: (() => void) | null = null;
   /** The owner has not been told anything yet. */
   isNew = true;
-  /** That of the first write in the latest segment. */
+  /** The first that is known among the writes of the latest segment. */
   site: number | undefined;
   private readonly context: StreamContext;
   private unsent: Buffer[] = [];
@@ -55,9 +55,8 @@ export class StreamEnd implements Stream {
 
   write(bytes: Buffer): void {
     if (this.state !== 'open' || this.hasEnded || bytes.length === 0) return;
-    if (this.unsent.push(bytes) > 1) return;
-    this.site = this.context.site();
-    this.context.scheduler.after(0, this.flush);
+    if (this.unsent.length === 0 || this.site === undefined) this.site = this.context.site();
+    if (this.unsent.push(bytes) === 1) this.context.scheduler.after(0, this.flush);
   }
 
   end(): void {
