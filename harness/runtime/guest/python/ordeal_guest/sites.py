@@ -113,7 +113,9 @@ def note_output(stream: str) -> None:
 
 def started_here(run: Callable[[], object]) -> Callable[[], object]:
     """Wraps the body of a new thread."""
-    return functools.partial(_run_on, _new_trail(), run) if is_on else run
+    if not is_on:
+        return run
+    return functools.partial(_run_on, _new_trail(), run)
 
 
 def frames_of(places: Iterable[tuple[CodeType, int]]) -> list[Frame]:
