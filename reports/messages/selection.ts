@@ -224,7 +224,14 @@ function searched(run: Run, { proof, ends, endNs, key }: Focus, trace: Trace | u
     const larger = new Map([...chosen, ...group().map((one) => [nameOf(one), one] as const)]);
     if (larger.size <= searchedMessagesMax) chosen = larger;
   }
-  return { operations, deliveries: [...chosen.values()], omitted: 0 };
+  if (chosen.size > 0) return { operations, deliveries: [...chosen.values()], omitted: 0 };
+  // No message mentions the key. One that replaces a whole store without it may still have destroyed the value.
+  const others = during(
+    fromNs,
+    endNs,
+    ends.map(([node]) => node),
+  );
+  return { operations, deliveries: others.length <= searchedMessagesMax ? others : [], omitted: 0 };
 }
 
 function carrying(

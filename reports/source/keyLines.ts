@@ -19,7 +19,7 @@ interface TracedRun extends SimTrace {
 }
 
 /** Three responses are often a write and two reads that disagree. */
-const linesMax = { sent: 2, caught: 2, responded: 3, last: 3, crashed: 1 };
+const linesMax = { sent: 2, handled: 2, caught: 2, responded: 3, last: 3, crashed: 1 };
 
 /** The latest of each kind. Among messages, those that were lost come first, and then those with the value in question. */
 export function keyLinesOf(run: TracedRun, results: Results): readonly KeyLine[] {
@@ -40,7 +40,9 @@ export function keyLinesOf(run: TracedRun, results: Results): readonly KeyLine[]
     latest('sent', ({ kind }) => kind === 'telling'),
     latest('sent'),
   ].find((lines) => lines.length > 0);
-  const others = (['caught', 'responded', 'last', 'crashed'] as const).flatMap((kind) => latest(kind));
+  const others = (['handled', 'caught', 'responded', 'last', 'crashed'] as const).flatMap((kind) =>
+    latest(kind),
+  );
   const wrong = latest('responded', ({ emphasis }) => emphasis === 'wrong');
   const chosen = new Set([...(sent ?? []), ...others, ...wrong]);
   return all
@@ -66,6 +68,7 @@ function stepsOf(traced: TracedRun, results: Results): readonly Step[] {
 function described(line: StepLine, { label, arrow }: Step): StepLine {
   const text = truncated(label.replace(/^(✗|\d+ ×) /, ''), 40);
   if (line.kind === 'responded') return { ...line, what: `${line.what} (${text})` };
+  if (line.kind === 'handled') return { ...line, what: `${line.what} to ${arrow?.from} (${text})` };
   if (line.kind !== 'sent' || arrow === undefined) return line;
   return {
     ...line,

@@ -1,12 +1,12 @@
 /** Finds the program's lines behind each step of a story. A step whose line is in doubt gets none. */
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import type { InternalFailure } from '../../harness/contract/results.ts';
-import type { KeyLine, SourcedError, SourceTrace } from '../../harness/contract/source.ts';
+import type { KeyLine, SourcedError, SourcedMessage, SourceTrace } from '../../harness/contract/source.ts';
 import { atSteps, type Step } from '../messages/story.ts';
 
 export interface StepLine extends KeyLine {
   /** `last` is what a node sent last before the cluster failed inside. */
-  readonly kind: 'sent' | 'responded' | 'last' | SourcedError['kind'];
+  readonly kind: 'sent' | 'handled' | 'responded' | 'last' | SourcedError['kind'];
 }
 
 /** An adapter may take a few turns of its event loop to complete an operation. */
@@ -22,7 +22,8 @@ export function linesOfSteps(
   return steps.map((step, at) => {
     const own = errors.filter((one) => one.step === at).map(({ recorded }) => errorLine(recorded));
     const ofErrors = distinct(own).slice(-errorsPerStepMax);
-    if (step.kind !== 'failure' || failure === undefined) return [...arrowLines(source, step), ...ofErrors];
+    if (step.kind !== 'failure' || failure === undefined)
+      return [...arrowLines(source, step), ...handlerLines(source, step, steps), ...ofErrors];
     return ofErrors.some(({ kind }) => kind === 'crashed')
       ? ofErrors
       : [...lastLines(source, failure), ...ofErrors];
@@ -64,6 +65,21 @@ function arrowLines(source: SourceTrace, { arrow, kind, timeNs, content, asked }
   const together = messages.filter((one) => one.sentNs === sentNs && one.from === from && one.to === to);
   const site = onlySite(together.filter(({ message }) => hasContent(message, content)));
   return site === undefined ? [] : [{ kind: 'sent', what: `${from} sent`, ...sites[site]! }];
+}
+
+/** A long run's story leaves replies out, but their lines show what the receiver did. Only an immediate reply is surely its own. */
+function handlerLines(
+  { sites, messages }: SourceTrace,
+  { arrow, timeNs, content }: Step,
+  steps: readonly Step[],
+): readonly StepLine[] {
+  const { type } = fieldsOf(content);
+  if (arrow === undefined || arrow.isLost || type === undefined) return [];
+  const isBack = ({ from, to, sentNs }: Pick<SourcedMessage, 'from' | 'to' | 'sentNs'>): boolean =>
+    from === arrow.to && to === arrow.from && sentNs === timeNs;
+  if (steps.some((step) => step.arrow !== undefined && isBack(step.arrow))) return [];
+  const site = onlySite(messages.filter((one) => isBack(one) && fieldsOf(one.message)['request'] === type));
+  return site === undefined ? [] : [{ kind: 'handled', what: `${arrow.to} replied`, ...sites[site]! }];
 }
 
 function onlySite(candidates: readonly { readonly site: number }[]): number | undefined {

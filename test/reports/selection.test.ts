@@ -154,3 +154,11 @@ describe('the diagram of a redirected request', () => {
   it('has only the first attempt if the log has none', () =>
     assert.deepEqual(arrowsWith([]), ['n1 at 100: process 1; later retried at n2']));
 });
+
+describe('the diagram of a run with many operations and few messages', () => {
+  it('shows a message that lacks the key if no other has it, since it may have erased the value', () => {
+    const reads = Array.from({ length: 60 }, (_, at) => operation(3, 30 + 5 * at, 'read', null, 'k0'));
+    const story = storyAbout(reads.flat(), [sent('n3', 'n1', 500, { type: 'PUT /store' })]);
+    assert.deepEqual(labelsOf(story, 'message'), ['PUT /store']);
+  });
+});

@@ -262,7 +262,7 @@ export class SocketNetwork {
     simulation.hash.number(bytes?.length ?? 0);
     if (this.hasLink(from, to)) {
       const sent = packet();
-      trace?.source.sent(from, to, sent.decoded, site);
+      trace?.source.sent(from, to, sent.shown, site);
       this.network.dispatch(from, to, sent, arrive);
     } else if (from === observer || to === observer) simulation.scheduler.after(0, arrive);
     else simulation.scheduler.after(sampleUs(personality.client, this.clientPrng), arrive);

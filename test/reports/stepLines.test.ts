@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import type { SourceTrace } from '../../harness/contract/source.ts';
+import type { Step } from '../../reports/messages/story.ts';
+import { linesOfSteps } from '../../reports/source/stepLines.ts';
+
+describe('the lines of a request between nodes', () => {
+  const reply = { type: 'HTTP 200', request: 'PUT /store' };
+  const step = (from: string, to: string, sentNs: number, content: Step['content']): Step => {
+    const arrow = { from, to, sentNs, isLost: false };
+    return { kind: 'message', timeNs: sentNs + 5, label: '', aside: '', arrow, content };
+  };
+  const request = step('n1', 'n2', 0, { type: 'PUT /store' });
+
+  function linesOf(repliedNs: number, steps: readonly Step[]): string[][] {
+    const source: SourceTrace = {
+      sites: [{ calls: [], before: [{ file: 'node.py', line: 7, name: 'replace' }] }],
+      messages: [{ from: 'n2', to: 'n1', sentNs: repliedNs, message: reply, site: 0 }],
+      responses: [],
+      errors: [],
+      excerpts: [],
+    };
+    return linesOfSteps(source, steps, undefined).map((lines) => lines.map(({ what }) => what));
+  }
+
+  it('include its handler, unless the reply is a step too', () => {
+    assert.deepEqual(linesOf(5, [request]), [['n2 replied']]);
+    assert.deepEqual(linesOf(5, [request, step('n2', 'n1', 5, reply)]), [[], ['n2 sent']]);
+  });
+
+  it('leave out a later reply, which may be that of another request', () => {
+    assert.deepEqual(linesOf(6, [request]), [[]]);
+  });
+});
