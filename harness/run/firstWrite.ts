@@ -26,12 +26,9 @@ export interface FirstWriteOptions {
   readonly timings: { readonly recoveryTimeoutMs: number };
 }
 
-const key = 'probe';
 /** A first write may have to open connections between the nodes. */
 const timeoutMinMs = 2000;
 const pauseMs = 100;
-/** Reports follow a value through the messages, and must not mistake this one for a workload's. */
-const separateValue = 999_999;
 
 /** Undefined if the run starts at once. */
 export function firstWriteOf(options: FirstWriteOptions): FirstWrite | undefined {
@@ -39,7 +36,7 @@ export function firstWriteOf(options: FirstWriteOptions): FirstWrite | undefined
   // A write would advance one node's logical clock, and directed tests of leaderless stores rely on ties.
   if (config.submission === undefined || (model.leaderless === true && config.test !== undefined))
     return undefined;
-  const action = probeOf(options);
+  const action = separateWriteOf(options, 'probe', 1);
   if (action === undefined) return undefined;
   const request = toWire(profile, action);
   const { timeoutMs = 0, readySeconds } = config.submission.manifest;
@@ -54,18 +51,11 @@ export function firstWriteOf(options: FirstWriteOptions): FirstWrite | undefined
   };
 }
 
-/** Like the first write, but one that can be repeated at will. */
-export function separateWriteOf(
-  options: Pick<FirstWriteOptions, 'workload' | 'profile'>,
-): Action | undefined {
-  const action = probeOf(options, separateValue);
-  return action?.kind === 'acquire' ? undefined : action;
-}
-
 /** Undefined if the workload has no write that a separate key would keep apart from its data. */
-function probeOf(
+export function separateWriteOf(
   { workload, profile }: Pick<FirstWriteOptions, 'workload' | 'profile'>,
-  value = 1,
+  key: string,
+  value: number,
 ): Action | undefined {
   const service = serviceOf(profile);
   const needed = workload.needs.find((kinds) => kinds.every((kind) => service.supports(kind))) ?? [];

@@ -88,8 +88,9 @@ export class Runner implements Run {
     this.proxies =
       hidesReplicas && this.settling !== undefined ? proxiesEvent(fronts, leaderless) : undefined;
     this.requests = requests;
-    this.firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
     this.progress = new ProgressCheck({ ...options, port, requests, profile, timings: this.timings });
+    const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
+    this.firstWrite = this.progress.observing(firstWrite);
     this.watcher = options.stalls && this.progress.watch;
     const demandMs = options.stalls?.atEnd === undefined ? 0 : 2 * this.progress.limitMs;
     this.followUpsMs = followUpsMs(this.timings, isProxied ? this.settling : undefined) + demandMs;

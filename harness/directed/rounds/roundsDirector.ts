@@ -43,8 +43,6 @@ export class RoundsDirector implements Director {
   private readonly waits: Waits;
   /** The last node that was seen to lead or to serve. */
   private leader: NodeId;
-  /** A system that has never accepted a probe may just not understand it. */
-  private hasServed = false;
   /** That of the current round. */
   private prng: Prng = createPrng('rounds');
 
@@ -86,7 +84,7 @@ export class RoundsDirector implements Director {
     const { progress, members } = this.run;
     const { watch } = progress;
     const server = yield* progress.awaitService(members, this.ms(paces.start));
-    this.hasServed = server !== undefined;
+    progress.hasServed = server !== undefined;
     if (!progress.canProbe) yield* watch.until(() => watch.hasRoles, this.ms(paces.election));
     if (!watch.hasRoles && !testsReferenceModel(this.options.config)) {
       watch.traffic.startLearning();
@@ -156,7 +154,7 @@ export class RoundsDirector implements Director {
   private get mustServe(): boolean {
     const { groups, members, run } = this;
     const isWhole = members?.isUnchanged !== false && !groups.isStarting && run.faults.down.length === 0;
-    return this.hasServed && isWhole && run.progress.isDemandedOf(groups.current);
+    return isWhole && run.progress.isDemandedOf(groups.current);
   }
 
   private get isLeaderless(): boolean {

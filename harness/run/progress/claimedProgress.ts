@@ -15,16 +15,18 @@ export interface Claimant {
 
 /** The group's members reach each other and the proxies, and no other node. */
 export function claimsProgress({ model, config, profile }: Claimant, group: readonly NodeId[]): boolean {
-  const { nodes } = rosterOf(model, config.options, config.nodes);
+  const { nodes, isProxied } = rosterOf(model, config.options, config.nodes);
   const placements = model.redundancy?.(config.options, nodes) ?? [];
   if (placements.length === 0) return false;
   const failsOver = (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
   // Its clients could not follow a new leader.
   if (failsOver && profile.writesAtFirst === true) return false;
 
-  // A program may give a key's replicas, or the part of a fixed leader, to other nodes than its model does.
+  // A program may give a key's replicas, or the part of a fixed leader, to other nodes than its model does. Its proxy
+  // may send a key to the same node every time.
   const hasFixedLeader = (model.leaderless !== true && !failsOver) || profile.writesAtFirst === true;
-  const hasUnknownRoles = !testsReferenceModel(config) && (hasFixedLeader || placements.length > 1);
+  const hasUnknownRoles =
+    !testsReferenceModel(config) && (hasFixedLeader || isProxied || placements.length > 1);
   if (hasUnknownRoles && group.length < nodes.length) return false;
   // A write may have to read first.
   const needs = placements.flatMap(({ read, write }) => [...read, ...write]);

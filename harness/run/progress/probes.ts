@@ -6,11 +6,26 @@ import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
+import { separateWriteOf, type FirstWriteOptions } from '../firstWrite.ts';
+
+/** Some clients take a key for the number in it, which must not be that of a workload's key. */
+const key = 'probe999999';
+/** Reports follow a value through the messages, and must not mistake a probe's for a workload's. */
+const firstValue = 900_000;
+
+/** Each has a new value, since a system may reject a repeat. Undefined if the workload has no write that can be repeated. */
+export function probeAction(
+  system: Pick<FirstWriteOptions, 'workload' | 'profile'>,
+  number: number,
+): Action | undefined {
+  const action = separateWriteOf(system, key, firstValue + number);
+  return action?.kind === 'acquire' ? undefined : action;
+}
 
 export interface ProbesOptions {
   readonly requests: BackgroundRequests;
   readonly profile: ApiProfile;
-  readonly action: Action;
+  readonly nextAction: () => Action;
   /** Tells these probes from earlier ones that are still open. */
   readonly name: string;
 }
@@ -28,7 +43,8 @@ export class Probes {
 
   /** Does nothing while the node has yet to respond to the previous one. */
   send(node: NodeId, timeoutMs: number, nowNs: number): void {
-    const { requests, profile, action, name } = this.options;
+    const { requests, profile, nextAction, name } = this.options;
+    const action = nextAction();
     const onOutcome = (outcome: WireOutcome): void => {
       const attempt = attemptOutcome(profile, action, outcome);
       // A node that rejects the write on its merits, for example because the key exists, has served it.

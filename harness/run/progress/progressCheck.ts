@@ -9,14 +9,14 @@ import { testsReferenceModel } from '../../contract/config.ts';
 import { paceOf, slowestMsOf } from '../../contract/pace.ts';
 import { stallKind, type InternalFailure } from '../../contract/results.ts';
 import { rosterOf, type Roster } from '../../contract/roster.ts';
+import type { FirstWrite } from '../../contract/runtime.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
-import { separateWriteOf } from '../firstWrite.ts';
 import type { RuntimePort } from '../runtimePort.ts';
 import type { Waits } from '../waits.ts';
 import { claimsProgress, type Claimant } from './claimedProgress.ts';
 import { ClusterWatch } from './clusterWatch.ts';
-import { Probes } from './probes.ts';
+import { probeAction, Probes } from './probes.ts';
 import { RepeatedMessages } from './repeatedMessages.ts';
 
 /** How a run looks for stalls. */
@@ -52,22 +52,26 @@ const stateLengthMax = 200;
 
 export class ProgressCheck {
   readonly watch: ClusterWatch;
+  readonly canProbe: boolean;
+  /** Nothing is demanded of a system that has never accepted a probe, since it may just not understand them. */
+  hasServed: boolean;
   /** The longest that the system is known to need before it serves again. */
   paceMs: number;
   /** Once it is set, the run is over. */
   stall: InternalFailure | undefined;
   private readonly options: ProgressCheckOptions;
   private readonly roster: Roster;
-  private readonly action: Action | undefined;
   private isPaceKnown: boolean;
   private waits = 0;
+  private sent = 0;
 
   constructor(options: ProgressCheckOptions) {
     const { port, model, config } = options;
     this.options = options;
     this.watch = new ClusterWatch(port);
     this.roster = rosterOf(model, config.options, config.nodes);
-    this.action = separateWriteOf(options);
+    this.canProbe = probeAction(options, 0) !== undefined;
+    this.hasServed = testsReferenceModel(config);
     const failoverMs = model.failoverTimeoutMs?.(config.options) ?? null;
     const assumedMs = model.leaderless === true ? assumedPaceMs.leaderless : assumedPaceMs.withLeader;
     const { convergenceSeconds: _, ...pace } = paceOf(config) ?? {};
@@ -79,8 +83,14 @@ export class ProgressCheck {
     this.isPaceKnown = failoverMs === null || pace.failoverSeconds !== undefined;
   }
 
-  get canProbe(): boolean {
-    return this.action !== undefined;
+  /** The same write. If it is accepted, the system also understands probes. */
+  observing(write: FirstWrite | undefined): FirstWrite | undefined {
+    if (write === undefined) return undefined;
+    const isAccepted: FirstWrite['isAccepted'] = (outcome) => {
+      this.hasServed = write.isAccepted(outcome);
+      return this.hasServed;
+    };
+    return { ...write, isAccepted };
   }
 
   /** How long a group may take to serve. */
@@ -93,7 +103,7 @@ export class ProgressCheck {
   }
 
   isDemandedOf(group: readonly NodeId[]): boolean {
-    return this.canProbe && claimsProgress(this.options, group);
+    return this.canProbe && this.hasServed && claimsProgress(this.options, group);
   }
 
   /** Learns from the time that a group took to serve. */
@@ -127,7 +137,8 @@ export class ProgressCheck {
 
   private newProbes(): Probes {
     const { requests, profile } = this.options;
-    return new Probes({ requests, profile, action: this.action!, name: `progress ${this.waits++}` });
+    const nextAction = (): Action => probeAction(this.options, this.sent++)!;
+    return new Probes({ requests, profile, nextAction, name: `progress ${this.waits++}` });
   }
 
   /** A group whose leaders last only a moment is not stalled, so each new leader is asked at once. */

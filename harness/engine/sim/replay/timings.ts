@@ -2,6 +2,8 @@
  * Other timings of a scenario. New latencies are not enough: if an edit narrows a race from a second to a millisecond, two
  * writes that are half a second apart never meet in it again. So the steps also move.
  */
+import { createPrng } from '../../../base/prng.ts';
+import type { Round } from '../../../contract/round.ts';
 import type { Scenario } from '../trials/scenario.ts';
 
 type Pacing = (scenario: Scenario, clientsMax: number) => Scenario;
@@ -31,8 +33,21 @@ export function otherTimings(
 ): readonly Scenario[] {
   return Array.from({ length: count }, (_, at) => ({
     ...pacings[at % pacings.length]!(scenario, clientsMax),
+    ...(scenario.rounds && { rounds: shifted(scenario.rounds, at) }),
     timing: scenario.timing + at + 1,
     hasFinalReads: true,
+  }));
+}
+
+/** An edit that adds or removes a message moves the moment at which a round has to end. Every second timing keeps the counts. */
+function shifted(rounds: readonly Round[], number: number): readonly Round[] {
+  if (number % 2 === 0) return rounds;
+  const prng = createPrng(number);
+  const moved = (count = 0): number => Math.max(0, count + prng.pick([-2, -1, 0, 0, 1, 2]));
+  return rounds.map((round) => ({
+    ...round,
+    messagesBefore: moved(round.messagesBefore),
+    messagesAfter: moved(round.messagesAfter),
   }));
 }
 

@@ -108,7 +108,8 @@ function fewMessages(prng: Prng, nodes: number): number {
   return nodes > 3 && prng.chance(0.5) ? 2 * count : count;
 }
 
-function limitedTo(faults: readonly string[], round: Round): Round {
+/** The round without the faults that are not listed. */
+export function limitedTo(faults: readonly string[], round: Round): Round {
   const preferred: readonly Absence[] = [round.absence, 'hold', 'pause', 'kill'];
   const absence = preferred.find((one) => faults.includes(faultOfAbsence[one]));
   const restarts = round.restarts === true && faults.includes('kill');

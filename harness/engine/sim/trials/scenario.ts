@@ -13,6 +13,7 @@ import { sessionIn } from '../session/parse.ts';
 import type { TimedMove } from '../session/session.ts';
 import { planSession } from '../session/sessionPlan.ts';
 import { timedProfiles } from './profiles.ts';
+import { limitedTo } from './randomRounds.ts';
 import { roundsProfile } from './roundsProfile.ts';
 import { planTrial, type Campaign, type TrialPlan } from './trialPlan.ts';
 
@@ -105,9 +106,11 @@ export function planScenario<Model extends System>(
   ];
   const plan = planTrial({ ...campaign, settings, profiles }, seed);
   const { workload, personality, prng } = plan;
+  // The program may claim less than when the rounds were stored.
+  const survivable = rounds?.map((round) => limitedTo(plan.config.faults, round));
   return {
     ...plan,
-    ...(rounds !== undefined && { script: { rounds, hasEnding: hasFinalReads } }),
+    ...(survivable && { script: { rounds: survivable, hasEnding: hasFinalReads } }),
     ...(scenario.demandsProgress === true && plan.stalls && { stalls: { atEnd: 'always' } }),
     workload: {
       ...workload,

@@ -69,3 +69,11 @@ describe('a Python Raft in virtual time', function () {
         assert.equal((await simulate({ replay: replay!, store: false })).failures[0]?.kind, 'stall');
     });
 });
+
+describe('the probes of rounds', () => {
+  it('stay apart from the keys of a program that numbers them', async () => {
+    const maelstrom = 'test/submissions/maelstrom-kafka/log.mjs';
+    const options = { maelstrom, workload: 'kafka', profile: 'rounds', seed: 1, seeds: 2, jobs: 1 };
+    assert.equal((await simulate(options)).valid, true);
+  }).timeout(200_000);
+});

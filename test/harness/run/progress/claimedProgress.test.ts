@@ -9,6 +9,7 @@ describe('the progress that three nodes claim', () => {
   const rows = [
     // The model, its options, the group, and the claim of the reference model and of a program.
     ['raft', [], [2, 3], true, true],
+    ['raft', ['proxy=on'], [2, 3], true, false],
     ['raft', [], [1], false, false],
     ['quorum', ['r=2', 'w=2'], [1, 3], true, true],
     ['quorum', ['r=3', 'w=1'], [1, 3], false, false],
