@@ -40,7 +40,8 @@ function operationClause({ f, value, node }: Op, completion: Op | undefined): st
   return completion?.type === 'fail' ? `${request} fails` : `${request} is left open`;
 }
 
-function eventClause({ process, f, value }: Op): string | undefined {
+/** Undefined unless it is an event of a round. */
+export function eventClause({ process, f, value }: Op): string | undefined {
   if (process !== 'nemesis') return undefined;
   const { group, absent, absence, restarted, node, term, at, change, member } = fieldsOf(value);
   switch (f) {

@@ -1,4 +1,5 @@
 /** Puts the selected operations and messages in order with the faults and the nodes' states, as a list of steps. */
+import { roundEvents } from '../../harness/contract/round.ts';
 import { messageFault } from '../../harness/faults/triggered.ts';
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
@@ -6,6 +7,7 @@ import { sameValue } from '../../harness/specs/describe.ts';
 import type { Band } from '../data/bands.ts';
 import { describeRequest, labelOf as labelOfOperation } from '../data/describe.ts';
 import { duration } from '../data/format.ts';
+import { eventClause } from '../data/rounds.ts';
 import { truncated, visibleJson } from '../data/text.ts';
 import { nemesisEventsOf, type HistoryView, type TimedOperation } from '../data/view.ts';
 import { oneLine } from '../state/fields.tsx';
@@ -243,15 +245,18 @@ function eventSteps(
   const others = nemesisEventsOf(history)
     .filter(({ timeNs }) => timeNs >= startNs && timeNs <= endNs)
     .filter(({ f }) => !/^(start-|stop-|heal$|unfinished$|node-(exited|stopped|released)$)/.test(f))
+    .filter(({ f }) => f !== roundEvents.leader)
     .slice(-eventsMax)
-    .map(({ timeNs, f, value }): Step => {
+    .map((event): Step => {
+      const { timeNs, f, value } = event;
       const { entry: _entry, ...fields } = fieldsOf(value);
-      const label = truncated(f.replaceAll('-', ' '), 60);
+      const name = f === roundEvents.start ? `round ${Number(fields['number'])}` : f.replaceAll('-', ' ');
+      const label = truncated(name, 60);
       return {
         kind: 'event',
         timeNs,
         label,
-        aside: oneLine(fields, 160).replaceAll(/^\{|\}$/g, ''),
+        aside: eventClause(event) ?? oneLine(fields, 160).replaceAll(/^\{|\}$/g, ''),
         content: value,
       };
     });

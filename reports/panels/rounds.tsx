@@ -18,7 +18,8 @@ export function Rounds({
         ))}
       </ol>
       <p class="note">
-        Each round connects the nodes that it names first, and may end after only a few messages.
+        Each round connects the nodes that it names first, and may end after only a few messages. Ordeal also
+        writes a key of its own, “probe…”, to see whether they serve.
       </p>
     </section>
   );

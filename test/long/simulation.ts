@@ -7,6 +7,7 @@ import { median } from '../../harness/bench/statistics/median.ts';
 import { runCommand } from '../command.ts';
 import { applyBlock, chapters, stepPattern } from '../e2e/tutorialPage.ts';
 import { pins } from '../nodes/pinnedBugs.ts';
+import { timedCampaignOf } from '../timedCampaign.ts';
 import { simulate } from './runs.ts';
 import type { Outcome, Unit } from './unit.ts';
 
@@ -16,7 +17,8 @@ const shrinking: Unit = {
   run: async () => {
     const shrunk: Record<'faults' | 'operations' | 'seconds', number>[] = [];
     for (const { bug, options, seed, kind } of pins.filter(({ clientsOnly }) => !clientsOnly)) {
-      const subject = await referenceSubject({ ...options, bug });
+      const flags = { ...options, bug };
+      const subject = { ...(await referenceSubject(flags)), campaign: timedCampaignOf(flags) };
       const startedMs = performance.now();
       const { scenario, trial } = await record(subject, await shrinkSeed(subject, seed));
       if (trial.kind !== kind) return { passed: false, figure: `${bug} became ${trial.kind}` };

@@ -1,9 +1,9 @@
 /** Every planted bug is revealed by a pinned seed or a scenario, and each pinned run is clean without its bug. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../harness/engine/sim/campaign.ts';
 import { runTrial, type Trial } from '../../harness/engine/sim/trials/trial.ts';
 import { models } from '../../nodes/index.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
+import { timedCampaignOf } from '../timedCampaign.ts';
 import { pins, turmoilSeeds, unpinned, type Pin } from './pinnedBugs.ts';
 import { clientScenarios } from './raft/bugs/clients.ts';
 import { logScenarios } from './raft/bugs/log.ts';
@@ -15,13 +15,13 @@ const cleanRuns = new Map<string, Trial>();
 
 function withoutBug({ options, seed }: Pin): Trial {
   const key = JSON.stringify([options, seed]);
-  const trial = cleanRuns.get(key) ?? runTrial(campaignOf(options), seed);
+  const trial = cleanRuns.get(key) ?? runTrial(timedCampaignOf(options), seed);
   cleanRuns.set(key, trial);
   return trial;
 }
 
 function withBug({ options, bug, seed, clientsOnly }: Pin): Trial {
-  const campaign = campaignOf({ ...options, bug });
+  const campaign = timedCampaignOf({ ...options, bug });
   return runTrial(
     clientsOnly ? withModel(campaign, { ...campaign.target.model, invariants: [] }) : campaign,
     seed,

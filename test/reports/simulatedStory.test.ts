@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import type { Json } from '../../harness/base/json.ts';
-import { campaignOf } from '../../harness/engine/sim/campaign.ts';
+import { timedCampaignOf } from '../timedCampaign.ts';
 import { writeRunFolder } from '../../harness/engine/sim/failureFolder.ts';
 import { record, shrinkSeed, type RecordedRun, type SimSubject } from '../../harness/engine/sim/serve.ts';
 import { simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
@@ -110,7 +110,7 @@ describe('the causal past', () => {
 describe('the report of a shrunk failure', () => {
   const open = pageOpener();
   const options = { model: 'raft', bug: 'ack-before-commit', set: [], timeLimit: 8 };
-  const campaign = campaignOf(options);
+  const campaign = timedCampaignOf(options);
   const subject: SimSubject<NodeModel> = { campaign, options, simulate: simulatePlan };
   let run: RecordedRun;
   let out = '';
