@@ -4,5 +4,5 @@ import type { Campaign } from '../harness/engine/sim/trials/trialPlan.ts';
 /** A campaign whose seeds all have a schedule and a steady load, for tests that rely on those. */
 export function timedCampaignOf(options: CampaignOptions): Campaign {
   const campaign = campaignOf(options);
-  return { ...campaign, profiles: campaign.profiles.filter(({ name }) => name !== 'rounds') };
+  return { ...campaign, profiles: [...new Set(campaign.profiles)].filter(({ name }) => name !== 'rounds') };
 }

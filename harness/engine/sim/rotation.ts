@@ -40,14 +40,21 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
   if (timing.length > 0 || planned.config.nodes < 2) return timed;
   const count = roundsPerTimedSeed(planned);
   if (count === 0) return [...timed, roundsProfile];
-  return timed.flatMap((profile) => [profile, ...Array<SimProfile>(count).fill(roundsProfile)]);
+  const turns = timed.flatMap((profile) => [profile, ...Array<SimProfile>(count).fill(roundsProfile)]);
+  if (!hasElections(planned) || flags.isSlow === true) return turns;
+  // It finds late votes several times sooner than any other profile, so rounds must not crowd it out.
+  const messages = choose('profile', timed, 'messages');
+  return [...turns, ...Array<SimProfile>(count).fill(messages)];
+}
+
+function hasElections({ model, config }: Planned): boolean {
+  return (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
 }
 
 /** By the finds per CPU second in harness/docs/performance.md. With 0, rounds get one turn like any other profile. */
-function roundsPerTimedSeed({ target, model, config }: Planned): number {
-  const hasElections = (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
-  if (hasElections) return 3;
-  return target.isSimulatable ? 1 : 0;
+function roundsPerTimedSeed(planned: Planned): number {
+  if (hasElections(planned)) return 3;
+  return planned.target.isSimulatable ? 1 : 0;
 }
 
 function timedRotationOf({ target, model, config }: Planned, { isSlow }: Flags): readonly SimProfile[] {

@@ -23,6 +23,8 @@ export interface NetworkConditions {
   readonly latency: Latency;
   readonly lossRatio: number;
   readonly duplicateRatio: number;
+  /** If set, a duplicate sets out up to this much later than its original. */
+  readonly duplicateLagMs?: number;
   /** Whether each link delivers in order, like a connection. Otherwise messages are delayed independently. */
   readonly ordered: boolean;
   /** Replaces `latency`. Messages are then delayed independently. */
@@ -159,11 +161,17 @@ export class SimNetwork {
     if (rule.resetRatio > 0 && isMessage(content) && prng.chance(rule.resetRatio))
       return this.stop('dropped', packet);
     this.transmit(packet);
-    if (duplicateRatio > 0 && prng.chance(duplicateRatio)) this.transmit(packet);
+    if (duplicateRatio > 0 && prng.chance(duplicateRatio)) this.duplicate(packet);
     if (rule.duplicateRatio > 0 && prng.chance(rule.duplicateRatio)) {
       this.onFault(from, to, 'duplicated', content);
       this.transmit(packet);
     }
+  }
+
+  private duplicate(packet: Packet): void {
+    const { duplicateLagMs } = this.personality;
+    if (duplicateLagMs === undefined) return this.transmit(packet);
+    this.scheduler.after(packet.link.prng.int(0, duplicateLagMs * 1000), () => this.transmit(packet));
   }
 
   private stabilize(): void {

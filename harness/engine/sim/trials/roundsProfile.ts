@@ -53,5 +53,6 @@ export function networkFor(
 ): NetworkConditions {
   if (!isSimulatable) return { ...network, hasTraps: true };
   if (network.ordered) return network;
-  return { ...network, latency: { ...network.latency, meanUs: prng.pick([4_000, 15_000, 30_000]) } };
+  const latency = { ...network.latency, meanUs: prng.pick([4_000, 15_000, 30_000]) };
+  return { ...network, latency, duplicateRatio: 0.4, duplicateLagMs: 1500 };
 }

@@ -11,7 +11,6 @@ import { needs } from '../../../programs.ts';
 import { missingPython } from '../../runtime/guest/python/running.ts';
 
 describe('a Python Raft in virtual time', function () {
-  this.timeout(400_000);
   before(function () {
     needs(this, missingPython());
   });
@@ -50,12 +49,14 @@ describe('a Python Raft in virtual time', function () {
     it(`${kinds.length > 0 ? 'stalls' : 'does not stall'} under timed faults if it waits ${delay} s after a restart`, async () => {
       const submission = raftWith(
         above('spawn(watch_leader)', `node.election_time += ${delay} if node.term else 0`),
+        true,
       );
       const options = {
         ...rounds,
         submission,
         profile: 'crash',
         faults: 'restart-all',
+        rules: '{"pace": {"failoverSeconds": 1}}',
         store: true,
         out: folder(),
       };
@@ -75,5 +76,5 @@ describe('the probes of rounds', () => {
     const maelstrom = 'test/submissions/maelstrom-kafka/log.mjs';
     const options = { maelstrom, workload: 'kafka', profile: 'rounds', seed: 1, seeds: 2, jobs: 1 };
     assert.equal((await simulate(options)).valid, true);
-  }).timeout(200_000);
+  });
 });

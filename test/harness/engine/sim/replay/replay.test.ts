@@ -17,7 +17,6 @@ function triedIn({ replay }: SimResult): readonly string[] {
 }
 
 describe('replaying a store without conflict resolution', function () {
-  this.timeout(120_000);
   const out = temporaryFolder();
   let root = '';
   let submission = '';
@@ -66,7 +65,6 @@ describe('replaying a store without conflict resolution', function () {
 });
 
 describe('a replay whose scenario passes', function () {
-  this.timeout(120_000);
   const out = temporaryFolder();
 
   function edit(folder: string, change: (stored: ScenarioFile) => ScenarioFile): void {

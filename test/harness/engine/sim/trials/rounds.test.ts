@@ -25,9 +25,7 @@ function firstFailure(campaign: Campaign, seeds: number) {
   return undefined;
 }
 
-describe('rounds', function () {
-  this.timeout(120_000);
-
+describe('rounds', () => {
   const variants: Partial<CampaignOptions>[] = [
     ...models.map(({ name }) => ({ model: name })),
     { set: ['proxy=on'] },
@@ -99,7 +97,8 @@ describe('rounds', function () {
       const { profiles } = campaignOf({ set: [], timeLimit: 8, ...flags });
       return profiles.filter(({ name }) => name === 'rounds').length / profiles.length;
     };
-    assert.equal(shareOf({ model: 'raft' }), 0.75);
+    assert.equal(shareOf({ model: 'raft' }), 21 / 31);
+    assert.equal(shareOf({ model: 'raft', isSlow: true }), 0.75);
     assert.equal(shareOf({ model: 'quorum' }), 0.5);
     assert.equal(shareOf({ model: 'raft', faults: 'kill' }), 0);
     assert.throws(() => subjectOf({ rate: 10 }), /omit --rate 10/);
