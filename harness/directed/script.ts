@@ -13,6 +13,7 @@ import { fromFunction, limit } from '../generator/index.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { DirectedRun, Next } from '../run/director.ts';
 import { RetryingOperation } from './retryingOperation.ts';
+import { Heartbeats } from './heartbeats.ts';
 import { Interruption } from './interruption.ts';
 import type { LateReads } from './lateReads.ts';
 import { DuplicateRequest } from './duplicateRequest.ts';
@@ -46,6 +47,9 @@ export interface ScriptOptions {
   readonly warn: (warning: string) => void;
 }
 
+/** Time for a few heartbeats of a program with an ordinary pace. */
+const heartbeatsMs = 1500;
+
 const lateWarning = 'an acknowledged write could not be read at once, so the test waited for it';
 const fillerWarning =
   'some updates of this test were left out, because the program failed one or was too slow';
@@ -62,6 +66,7 @@ export class Script {
   private retrying: RetryingOperation | null = null;
   private duplicate: DuplicateRequest | null = null;
   private interruption: Interruption | null = null;
+  private heartbeats: Heartbeats | null = null;
   private sweepRounds: SweepRounds | null = null;
   /** The remaining steps of the sweep's current round. */
   private round: Step[] = [];
@@ -94,10 +99,12 @@ export class Script {
   dispatch(nowNs: number): Next {
     const { clients, faults } = this.run;
     for (;;) {
-      const next = (this.interruption ?? this.retrying ?? this.duplicate)?.proceed(nowNs) ?? 'done';
+      const current = this.interruption ?? this.retrying ?? this.duplicate ?? this.heartbeats;
+      const next = current?.proceed(nowNs) ?? 'done';
       if (next !== 'done') return next;
       this.endInterruption();
       this.endOperation();
+      this.endListening();
       if (nowNs < this.untilNs) return { untilNs: this.untilNs };
       if (nowNs < faults.restartsDueNs) return { untilNs: faults.restartsDueNs };
       if (faults.isBusy || (this.isAwaitingResponses && clients.busy > 0)) return { untilNs: null };
@@ -136,7 +143,7 @@ export class Script {
   }
 
   onBreakpoint(report: BreakpointReport): void {
-    this.interruption?.onReport(report);
+    (this.interruption ?? this.heartbeats)?.onReport(report);
   }
 
   private nextStep(): Step | undefined {
@@ -169,8 +176,24 @@ export class Script {
     return leader === null || leader === this.numbered[0] ? this.lastServedBy : leader;
   }
 
-  private followLeader(): void {
-    const { likelyLeader: leader, numbered } = this;
+  /** If followers forward, the node that served the last operation need not lead. */
+  private findLeader(): void {
+    const { likelyLeader, numbered, run } = this;
+    const { reported, source, hasSeveralWriters } = run.faults.leaderWatch;
+    if (!hasSeveralWriters || source === 'state' || likelyLeader === reported)
+      return this.followLeader(likelyLeader);
+    // Node 1 may just have been cut off, and one other node before it.
+    const listeners = numbered.slice(1, 3);
+    this.heartbeats = new Heartbeats(run.port, listeners, heartbeatsMs * this.options.patience.stretch);
+  }
+
+  private endListening(): void {
+    if (this.heartbeats !== null) this.followLeader(this.heartbeats.sender ?? this.likelyLeader);
+    this.heartbeats = null;
+  }
+
+  private followLeader(leader: NodeId | null): void {
+    const { numbered } = this;
     const { reported, elections } = this.run.faults.leaderWatch;
     if (leader !== reported) this.outdatedElections = elections;
     if (leader !== null && numbered.includes(leader))
@@ -197,7 +220,7 @@ export class Script {
       this.sweepRounds = new SweepRounds({ ...step, seconds: step.seconds * patience.stretch }, port.nowNs);
     else if ('withoutEachNode' in step)
       this.steps.unshift(...stepsOfTurns(step, members.length, leadership !== 'none', hasFixedLeader));
-    else if ('renumber' in step) this.followLeader();
+    else if ('renumber' in step) this.findLeader();
     else if ('hold' in step) this.hold(step);
     else if (step.wait === 'answers') this.isAwaitingResponses = true;
     else this.untilNs = port.inMs(patience.durationMsOf(step));

@@ -105,6 +105,11 @@ export class LeaderWatch {
     return this.believed ?? this.route.node;
   }
 
+  /** Whether several nodes accept writes, as they do if followers forward. */
+  get hasSeveralWriters(): boolean {
+    return this.writers.isShared;
+  }
+
   /** Whether the nodes have yet to name their first leader, and may still do so. */
   get awaitsReport(): boolean {
     const { profile, isSampled, trust } = this.options;

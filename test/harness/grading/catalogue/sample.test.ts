@@ -29,6 +29,16 @@ describe('a sample of styles against mistakes', () => {
     assert.equal(await losesPoints({ family, style, mistake }, rubric), true);
   });
 
+  it('raft: followers that forward do not hide which node leads after an election', async function () {
+    const family = families.find(({ model }) => model === 'raft')!;
+    const style = family.styles.find(({ name }) => name === 'forwards')!;
+    const mistake = family.mistakes.find(({ name }) => name === 'votes-twice')!;
+    const rubric = rubricOf(family, 'sim', ['two-candidates']);
+    needsMachineFor(this, { family, style });
+    assert.deepEqual(await deductions({ family, style, hasState: false }, rubric), []);
+    assert.equal(await losesPoints({ family, style, mistake, hasState: false }, rubric), true);
+  });
+
   for (const family of families) {
     const prng = createPrng(`styles/${seed}/${family.model}`);
     for (const style of prng.shuffle(family.styles).slice(0, pairsPerModel)) {
