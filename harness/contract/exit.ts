@@ -1,4 +1,5 @@
 /** Exit codes, and the errors that can end a command. */
+import { inEnglish, type Coded, type Message, type Phrase } from './messages/message.ts';
 import type { Problem } from './results.ts';
 
 export const exitCodes = {
@@ -12,8 +13,19 @@ export const exitCodes = {
   harness: 255,
 } as const;
 
+/** An error that can be shown in any language. Its `message` is English. */
+export class CodedError extends Error implements Coded {
+  declare readonly coded?: readonly Message[];
+
+  constructor(phrase: Phrase = '', options?: { readonly cause?: unknown }) {
+    super(inEnglish(phrase), options);
+    // Not enumerable, since test runners print an error's fields.
+    if (typeof phrase !== 'string') Object.defineProperty(this, 'coded', { value: [phrase] });
+  }
+}
+
 /** Invalid usage or input. The message says what was wrong, what was expected, and what to do. Exit 254. */
-export class UsageError extends Error {
+export class UsageError extends CodedError {
   override name = 'UsageError';
 }
 
@@ -24,7 +36,7 @@ export class HookOverdue extends UsageError {}
  * The harness could not run, for example because a port is in use or a node never became ready. The message gives the
  * cause and a remedy. Exit 255.
  */
-export class HarnessError extends Error {
+export class HarnessError extends CodedError {
   override name = 'HarnessError';
 }
 
