@@ -2,6 +2,7 @@
 import { guarantees } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
+import type { Language } from '../harness/contract/language.ts';
 import type { InternalFailure, Problem } from '../harness/contract/results.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
 import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.ts';
@@ -30,6 +31,7 @@ export interface CheckReportInput {
   readonly failure?: InternalFailure | undefined;
   readonly warnings?: readonly string[];
   readonly repro?: string | undefined;
+  readonly language?: Language | undefined;
 }
 
 export function renderCheckReport(input: CheckReportInput): string {
@@ -51,6 +53,7 @@ export function renderCheckReport(input: CheckReportInput): string {
     results,
     ...viewOfColumns(outcome.history, timeOf, describerOf(spec)),
     isTimed,
+    language: input.language,
     meanings: Object.fromEntries(checkers.map(({ name, meaning }) => [name, meaning])),
     linearizations: linearizationsOf(
       outcome.history,

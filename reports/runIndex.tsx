@@ -1,6 +1,8 @@
 /** The index of a folder of runs: a sortable table that links to their reports. */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import type { ByLanguage, Language } from '../harness/contract/language.ts';
+import { localized } from '../harness/contract/messages/index.ts';
 import type { Validity } from '../harness/contract/verdict.ts';
 import { plural } from './data/format.ts';
 import { truncated, visible } from './data/text.ts';
@@ -32,52 +34,86 @@ export interface RunSummary {
   readonly hasReport: boolean;
 }
 
-export const indexTitle = 'Ordeal runs';
+const english = {
+  title: 'Ordeal runs',
+  summary: (runs: number, violations: number) => `${plural(runs, 'run')}, ${violations} with a violation`,
+  headings: [
+    'Time (UTC)',
+    'Verdict',
+    'Target',
+    'Bug and options',
+    'Runtime',
+    'Workload or test',
+    'Faults',
+    'Seed',
+    'Reason',
+  ],
+  verdicts: { false: '✗ violation', unknown: '? unknown', null: '– unfinished', true: '✓ valid' },
+  runtimes: { sim: 'simulated', process: 'processes' },
+  bug: 'bug',
+  none: 'none',
+};
+
+const texts: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    title: 'Ejecuciones de Ordeal',
+    summary: (runs, violations) =>
+      `${runs} ${runs === 1 ? 'ejecución' : 'ejecuciones'}, ${violations} con alguna violación`,
+    headings: [
+      'Hora (UTC)',
+      'Veredicto',
+      'Sistema',
+      'Error y opciones',
+      'Entorno',
+      'Carga o prueba',
+      'Fallos',
+      'Semilla',
+      'Motivo',
+    ],
+    verdicts: { false: '✗ violación', unknown: '? desconocido', null: '– sin terminar', true: '✓ válida' },
+    runtimes: { sim: 'simulado', process: 'procesos' },
+    bug: 'error',
+    none: 'ninguno',
+  },
+};
+
+export function isRunIndex(html: string): boolean {
+  return Object.values(texts).some(({ title }) => html.includes(`<title>${title}</title>`));
+}
 
 /** `rank` puts the runs that need attention first. */
 const verdicts = {
-  false: { label: '✗ violation', style: 'lost', rank: 3 },
-  unknown: { label: '? unknown', style: 'open', rank: 2 },
-  null: { label: '– unfinished', style: '', rank: 1 },
-  true: { label: '✓ valid', style: 'full', rank: 0 },
+  false: { style: 'lost', rank: 3 },
+  unknown: { style: 'open', rank: 2 },
+  null: { style: '', rank: 1 },
+  true: { style: 'full', rank: 0 },
 } as const;
 
-export function verdictLabel({ valid }: RunSummary): string {
-  return verdicts[`${valid}`].label;
+export function verdictLabel({ valid }: RunSummary, language: Language = 'en'): string {
+  return texts[language].verdicts[`${valid}`];
 }
 
 export function timeLabel({ time }: RunSummary): string {
   return time.slice(0, 19).replace('T', ' ');
 }
 
-const headings = [
-  'Time (UTC)',
-  'Verdict',
-  'Target',
-  'Bug and options',
-  'Runtime',
-  'Workload or test',
-  'Faults',
-  'Seed',
-  'Reason',
-];
 const reasonStyle =
   'main{max-width:1700px}.matrix{width:100%}.matrix :is(td:not(:nth-child(2)),thead th,thead button){white-space:normal;overflow-wrap:normal}.matrix td:first-child{min-width:6.5rem}.matrix thead button{text-align:left}.matrix td:last-child{min-width:15rem}';
 
 /** `runs` must be sorted newest first. */
-export function renderRunIndex(runs: readonly RunSummary[]): string {
+export function renderRunIndex(runs: readonly RunSummary[], language: Language = 'en'): string {
+  const words = texts[language];
   const violations = runs.filter(({ valid }) => valid === false).length;
   const body = renderToString(
     <main>
       <section>
-        <h1>
-          {plural(runs.length, 'run')}, {violations} with a violation
-        </h1>
+        <h1>{words.summary(runs.length, violations)}</h1>
         <div class="scroll">
           <table class="matrix">
             <thead>
               <tr>
-                {headings.map((heading, at) => (
+                {words.headings.map((heading, at) => (
                   <th key={heading} scope="col" aria-sort={at === 0 ? 'descending' : undefined}>
                     <button type="button">{heading}</button>
                   </th>
@@ -86,7 +122,7 @@ export function renderRunIndex(runs: readonly RunSummary[]): string {
             </thead>
             <tbody>
               {runs.map((run) => (
-                <Row key={run.name} run={run} />
+                <Row key={run.name} run={localized(run, language)} language={language} />
               ))}
             </tbody>
           </table>
@@ -94,10 +130,11 @@ export function renderRunIndex(runs: readonly RunSummary[]): string {
       </section>
     </main>,
   );
-  return documentOf({ title: indexTitle, body, style: style + reasonStyle, ownScript: sorting });
+  return documentOf({ title: words.title, language, body, style: style + reasonStyle, ownScript: sorting });
 }
 
-function Row({ run }: { readonly run: RunSummary }): JSX.Element {
+function Row({ run, language }: { readonly run: RunSummary; readonly language: Language }): JSX.Element {
+  const words = texts[language];
   const verdict = verdicts[`${run.valid}`];
   const reason = run.reason ?? '';
   return (
@@ -106,15 +143,19 @@ function Row({ run }: { readonly run: RunSummary }): JSX.Element {
         <a href={`${encodeURIComponent(run.name)}/${run.hasReport ? 'report.html' : ''}`}>{timeLabel(run)}</a>
       </td>
       <td class={verdict.style} data-value={verdict.rank}>
-        {verdict.label}
+        {verdictLabel(run, language)}
       </td>
       <td>{visible(run.target, 40)}</td>
-      <td>{visible([...(run.bug === null ? [] : [`bug ${run.bug}`]), ...run.options].join(', '), 200)}</td>
-      <td>{run.runtime === 'sim' ? 'simulated' : 'processes'}</td>
+      <td>
+        {visible([...(run.bug === null ? [] : [`${words.bug} ${run.bug}`]), ...run.options].join(', '), 200)}
+      </td>
+      <td>{words.runtimes[run.runtime]}</td>
       <td>{visible(run.test ?? run.workload, 40)}</td>
-      <td>{visible(run.faults.join(', ') || 'none', 60)}</td>
+      <td>{visible(run.faults.join(', ') || words.none, 60)}</td>
       <td data-value={run.seed}>{run.seed}</td>
-      <td title={visible(reason, 400)}>{truncated(reason.replaceAll(/ \(process [^)]*\)/g, ''), 90)}</td>
+      <td title={visible(reason, 400)}>
+        {truncated(reason.replaceAll(/ \((?:process|proceso) [^)]*\)/g, ''), 90)}
+      </td>
     </tr>
   );
 }

@@ -2,10 +2,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { modelNamed } from '../../nodes/index.ts';
-import { indexTitle, renderRunIndex, type RunSummary } from '../../reports/runIndex.tsx';
+import { isRunIndex, renderRunIndex, type RunSummary } from '../../reports/runIndex.tsx';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import { orElse } from '../base/orElse.ts';
+import type { Language } from '../contract/language.ts';
 import { describeTarget } from '../contract/target.ts';
 import { changedOptions } from '../results/repro.ts';
 import { readConfig, readResults, runPaths, startTimeOf, writeAtomically } from '../store/runFolder.ts';
@@ -48,12 +49,12 @@ function optionsOf(config: RunConfig, repro: string): readonly string[] {
 }
 
 /** Returns the path of the page. Throws UsageError rather than overwrite a page that is not an index of runs. */
-export function writeRunIndex(out: string, runs: readonly RunSummary[]): string {
+export function writeRunIndex(out: string, runs: readonly RunSummary[], language: Language = 'en'): string {
   const file = join(out, 'index.html');
-  if (existsSync(file) && !readFileSync(file, 'utf8').includes(`<title>${indexTitle}</title>`))
+  if (existsSync(file) && !isRunIndex(readFileSync(file, 'utf8')))
     throw new UsageError(
       `${file} is not an index of runs and would be overwritten: move it, or move the runs to another folder`,
     );
-  writeAtomically(file, renderRunIndex(runs));
+  writeAtomically(file, renderRunIndex(runs, language));
   return file;
 }

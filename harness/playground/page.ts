@@ -2,13 +2,27 @@
 import { readFileSync } from 'node:fs';
 import { documentOf } from '../../reports/page/document.ts';
 import { playgroundScript } from '../build/processes.ts';
+import type { ByLanguage, Language } from '../contract/language.ts';
 import { playgroundStyle } from './style.ts';
 
-/** Rejects with HarnessError. */
-export async function playgroundPage(): Promise<string> {
-  return documentOf({
+const texts: ByLanguage<{ readonly title: string; readonly needsScript: string }> = {
+  en: {
     title: 'Ordeal playground',
-    body: '<div id="playground"></div>\n<noscript>The playground runs a cluster in your browser, so it needs JavaScript.</noscript>',
+    needsScript: 'The playground runs a cluster in your browser, so it needs JavaScript.',
+  },
+  es: {
+    title: 'Laboratorio de Ordeal',
+    needsScript: 'El laboratorio ejecuta un clúster en tu navegador, así que necesita JavaScript.',
+  },
+};
+
+/** Without a language, the page opens in the browser's. Rejects with HarnessError. */
+export async function playgroundPage(language?: Language): Promise<string> {
+  const { title, needsScript } = texts[language ?? 'en'];
+  return documentOf({
+    title,
+    language: language ?? 'en',
+    body: `<div id="playground" data-language="${language ?? ''}"></div>\n<noscript>${needsScript}</noscript>`,
     style: playgroundStyle,
     ownScript: readFileSync(await playgroundScript(), 'utf8'),
   });

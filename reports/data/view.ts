@@ -12,6 +12,7 @@ import {
   type OpList,
   type Operation,
 } from '../../harness/contract/event.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
@@ -38,6 +39,8 @@ export interface HistoryResults extends Omit<
 interface HistoryInput {
   readonly history: OpList;
   readonly results: HistoryResults;
+  /** Default: English. */
+  readonly language?: Language | undefined;
   readonly linearizations?: readonly Linearization[];
   /** A one-sentence description of each checker, keyed by name. */
   readonly meanings?: Readonly<Record<string, string>>;

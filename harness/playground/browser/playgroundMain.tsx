@@ -1,5 +1,6 @@
 /** The playground's entry point in the browser. It asks for frames only while time is moving. */
 import { render } from 'preact';
+import { isLanguage } from '../../contract/language.ts';
 import { Address } from './address.ts';
 import { App } from './app.tsx';
 import { keepingFocus, releaseFocusAfterPointer } from './focus.ts';
@@ -28,7 +29,8 @@ function draw(lastFrameMs?: number): void {
 
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 player.isCalm = reducedMotion.matches;
-player.language = navigator.language.startsWith('es') ? 'es' : 'en';
+const preferred = root.dataset['language'] || navigator.language.slice(0, 2);
+player.language = isLanguage(preferred) ? preferred : 'en';
 
 reducedMotion.addEventListener('change', ({ matches }) => player.set({ isCalm: matches }));
 addEventListener('keydown', (event) => handleKey(player, event));
