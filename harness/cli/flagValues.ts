@@ -1,4 +1,4 @@
-/** Parsers for numeric flags. */
+/** Parsers for the values of flags. */
 import { InvalidArgumentError } from 'commander';
 
 /** Parses an integer option within bounds (inclusive). */
@@ -12,15 +12,43 @@ export function wholeNumber(min: number, max: number): (text: string) => number 
   };
 }
 
-/** Parses a positive number of seconds, fractions allowed. */
+const unitMs = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000 } as const;
+
+/** The seconds in `500ms`, `1.5h` or `1m30s`. NaN if a part has no unit. */
+function secondsIn(text: string): number {
+  const part = /([\d.]+)\s*(ms|s|min|m|h)\s*/g;
+  if (text.trim().replace(part, '') !== '') return NaN;
+  let ms = 0;
+  for (const [, amount, unit] of text.matchAll(part))
+    ms += Number(amount) * unitMs[unit as keyof typeof unitMs];
+  // Rounding removes the error of the conversion, which would show in the repeat command.
+  return Number((ms / 1000).toPrecision(15));
+}
+
+/** Parses a positive duration into seconds. A bare number is in seconds already. */
 export function seconds(max: number): (text: string) => number {
   return (text) => {
-    const value = Number(text);
-    if (text.trim() === '' || !(value > 0) || value > max) {
-      throw new InvalidArgumentError(`Expected a number of seconds above 0, at most ${max}.`);
-    }
-    return value;
+    const value = Number.isNaN(Number(text)) ? secondsIn(text) : Number(text);
+    if (value > 0 && value <= max) return value;
+    throw new InvalidArgumentError(
+      `Expected a time such as 500ms, 30s or 2m, above 0 and at most ${max} seconds.`,
+    );
   };
+}
+
+/** Like `seconds`, for times so long that a bare number could as well mean minutes. */
+export function secondsWithUnit(text: string): number {
+  const value = secondsIn(text);
+  if (value > 0) return value;
+  throw new InvalidArgumentError('Expected a time such as 90m or 2h.');
+}
+
+/** Parses `i/n`, one machine's share of the work. */
+export function shard(text: string): { readonly number: number; readonly of: number } {
+  const [, number, of] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
+  if (number === undefined || of === undefined || number < 1 || number > of)
+    throw new InvalidArgumentError('Expected i/n with i from 1 to n, such as 1/3.');
+  return { number, of };
 }
 
 /** Parses a probability below 1, written as a fraction or a percentage. A bare 1 more likely means 1 % than always. */

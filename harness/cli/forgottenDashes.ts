@@ -11,7 +11,7 @@ const npmFlags = new Set(['json', 'help', 'version', 'yes', 'force', 'silent', '
 type Flag = Pick<Option, 'long' | 'required' | 'parseArg' | 'flags'>;
 
 const nameOf = (flag: Flag): string => flag.long?.slice(2) ?? '';
-const isNumeric = (flag: Flag): boolean => flag.parseArg !== undefined && !/=/.test(flag.flags);
+const isNumeric = (flag: Flag): boolean => flag.parseArg !== undefined && !/[=|]/.test(flag.flags);
 
 /**
  * The corrected command if npm swallowed any of these flags, otherwise null. `rest` holds the arguments that arrived.
@@ -27,7 +27,7 @@ export function correctedLine(
     environment[`npm_config_${nameOf(flag).replaceAll('-', '_')}`];
   const swallowed = flags.filter((flag) => !npmFlags.has(nameOf(flag)) && recorded(flag) !== undefined);
   if (swallowed.length === 0) return null;
-  const numbers = rest.filter((word) => /^-?[\d.]+$/.test(word));
+  const numbers = rest.filter((word) => /^-?[\d.]+(ms|s|m|min|h)?$/.test(word));
   const words = rest.filter((word) => !numbers.includes(word));
   const unresolved = swallowed.filter((flag) => flag.required && ['true', ''].includes(recorded(flag) ?? ''));
   const valueOf = (flag: Flag): string => {

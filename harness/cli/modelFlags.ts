@@ -1,19 +1,14 @@
 /** `--model`, `--set` and `--bug`, which mean the same in every command. */
-import { Option, type Command } from 'commander';
+import type { Command, Option } from 'commander';
 import { models } from '../../nodes/index.ts';
 import { exitCodes } from '../contract/exit.ts';
 import type { ModelSettings } from '../contract/runOptions.ts';
 import { plantedIn } from '../engine/bugNeeds.ts';
 import { namesOf } from '../text/choice.ts';
-import { repeated } from './flagValues.ts';
+import { flag } from './sharedFlags.ts';
 
-export function addModelFlags(command: Command): Command {
-  return command
-    .option('--model <name>', namesOf(models))
-    .addOption(
-      new Option('--set <option=value>', 'set an option; repeatable').argParser(repeated).default([], 'none'),
-    )
-    .option('--bug <name>', 'plant a known bug in the model, and set what it needs');
+export function modelFlags(): readonly Option[] {
+  return [flag('model', { help: namesOf(models) }), flag('set').default([], 'none'), flag('bug')];
 }
 
 /** Runs after a test. A bug that could act may still have lacked the right moment, so a pass says what that would be. */

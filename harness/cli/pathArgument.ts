@@ -1,4 +1,4 @@
-/** `jepsen PATH` and `sim PATH`: a bare path stands for the flag that selects such a program or test. */
+/** `jepsen PATH`, `sim PATH` and `bench PATH`: a bare path stands for the flag that selects such a program or test. */
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Command } from 'commander';
@@ -23,20 +23,33 @@ export function argumentSettings(
   if (path === undefined) return {};
   // The target rejects arguments unless it is a Maelstrom program.
   if ((flags.maelstrom ?? flags.bin ?? flags.submission) !== undefined) return { args: command.args };
-  const found = orElse(() => statSync(path), undefined);
-  if (found === undefined) throw strayWord(path, command);
-  const other = flagArgs(flags, ['model', 'system']).join(' ');
+  const selected = { [kindOf(path, command)]: path };
+  rejectSecondChoice(path, command, ['model', 'system']);
+  return args.length === 0 ? selected : { ...selected, args };
+}
+
+/** For `bench`, where a program may stand beside reference models. Throws UsageError. */
+export function comparedSettings(command: Command): Pick<Selection, 'submission' | 'system'> {
+  const [path] = command.args;
+  if (path === undefined) return {};
+  const kind = kindOf(path, command);
+  rejectSecondChoice(path, command, ['submission', 'system']);
+  return { [kind]: path };
+}
+
+function rejectSecondChoice(path: string, command: Command, names: readonly (keyof Selection)[]): void {
+  const other = flagArgs(command.opts<Selection>(), names).join(' ');
   if (other !== '')
     throw new UsageError(
       `both ${path} and ${other} say what to test: omit one. A program names its model in ${manifestName}`,
     );
-  const selected = { [found.isDirectory() ? 'submission' : kindOfFile(path, flags)]: path };
-  return args.length === 0 ? selected : { ...selected, args };
 }
 
-function kindOfFile(path: string, { challenge }: Selection): 'submission' | 'system' | 'maelstrom' {
-  if (basename(path).toLowerCase() === manifestName) return 'submission';
-  if (challenge !== undefined) return 'maelstrom';
+function kindOf(path: string, command: Command): 'submission' | 'system' | 'maelstrom' {
+  const found = orElse(() => statSync(path), undefined);
+  if (found === undefined) throw strayWord(path, command);
+  if (found.isDirectory() || basename(path).toLowerCase() === manifestName) return 'submission';
+  if (command.opts<Selection>().challenge !== undefined) return 'maelstrom';
   // Loading a test runs its file, which must not happen to a server's.
   if (
     /\.[cm]?[jt]s$/.test(path) &&
@@ -55,6 +68,6 @@ function strayWord(word: string, { commands }: Command): UsageError {
   const hint = nearest === null ? '' : ` Did you mean '${nearest}'?`;
   return new UsageError(
     `too many arguments: '${word}' is not the value of any flag, and no such file or folder exists.${hint} ` +
-      `Subcommands: ${names.join(', ')}. Values follow their flags, as in --model raft`,
+      'Values follow their flags, as in --model raft, and lists have no spaces, as in a,b',
   );
 }

@@ -14,7 +14,7 @@ export interface Reporter {
 const forms = 'junit=FILE or github';
 
 /** `extraKinds`: additional reporter kinds that a command supports, each of which writes a file. */
-export function reporterOption(...extraKinds: readonly string[]): Option {
+export function reporterFlag(...extraKinds: readonly string[]): Option {
   const known = [...extraKinds.map((kind) => `${kind}=FILE`), forms].join(', ');
   return new Option('--reporter <kind>', `also report to a CI system: ${known}; repeatable`)
     .default([], 'none')

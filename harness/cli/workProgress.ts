@@ -2,11 +2,19 @@
  * Shows the progress of long work on stderr: one repainted line on a terminal, otherwise one line per step. The
  * remaining time comes from the steps' estimates, scaled by the actual pace of the completed steps.
  */
+import type { ByLanguage, Language } from '../contract/language.ts';
+import { canRepaint, clearStatus, printNote, showStatus } from './terminal.ts';
 
 const repaintMs = 250;
 
+const timeLeft: ByLanguage<(time: string) => string> = {
+  en: (time) => `about ${time} left`,
+  es: (time) => `tiempo restante: ${time}`,
+};
+
 export class WorkProgress {
-  private readonly isTerminal = process.stderr.isTTY;
+  private readonly isTerminal = canRepaint();
+  private readonly language: Language;
   private readonly startedMs = performance.now();
   private readonly timer: NodeJS.Timeout | null;
   /** In estimated seconds. */
@@ -14,7 +22,8 @@ export class WorkProgress {
   private done = 0;
   private label = '';
 
-  constructor(estimatedSeconds: number) {
+  constructor(estimatedSeconds: number, language: Language = 'en') {
+    this.language = language;
     this.total = estimatedSeconds;
     this.timer = this.isTerminal ? setInterval(() => this.paint(), repaintMs) : null;
   }
@@ -23,7 +32,7 @@ export class WorkProgress {
   start(label: string): void {
     this.label = label;
     if (this.isTerminal) this.paint();
-    else process.stderr.write(`${this.line()}\n`);
+    else printNote(label + this.ending());
   }
 
   /** Completes a step that had this estimated duration. */
@@ -31,22 +40,17 @@ export class WorkProgress {
     this.done += estimatedSeconds;
   }
 
-  /** Prints text that stays above the progress line. */
-  note(text: string): void {
-    process.stderr.write(`${this.isTerminal ? '\r\x1b[K' : ''}${text}\n`);
-  }
-
   stop(): void {
     if (this.timer !== null) clearInterval(this.timer);
-    if (this.isTerminal) process.stderr.write('\r\x1b[K');
+    clearStatus();
   }
 
   private paint(): void {
-    process.stderr.write(`\r\x1b[K${this.line()}`);
+    showStatus(this.label, this.ending());
   }
 
-  private line(): string {
-    return `${this.label} · about ${formatSeconds(secondsLeft(this.seconds, this.done, this.total))} left`;
+  private ending(): string {
+    return ` · ${timeLeft[this.language](formatSeconds(secondsLeft(this.seconds, this.done, this.total)))}`;
   }
 
   private get seconds(): number {

@@ -1,25 +1,24 @@
 /** The `bench` command: its flags, and the printing of progress and results. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
 import { resumeCommand } from '../../bench/config.ts';
 import { defaultNetwork, keyChoices, mixes } from '../../bench/plan/plan.ts';
 import { benchJson } from '../../bench/results.ts';
-import {
-  benchLimits,
-  runBench,
-  type BenchOptions,
-  type BenchOutcome,
-  type BenchProgress,
-} from '../../bench/runBench.ts';
+import { runBench, type BenchOptions, type BenchOutcome, type BenchProgress } from '../../bench/runBench.ts';
 import { namesOf } from '../../text/choice.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';
 import { defaultFailureProbability } from '../../../reports/bench/availability.ts';
-import { probability, wholeNumber, repeated } from '../flagValues.ts';
+import { probability, repeated } from '../flagValues.ts';
+import { comparedSettings } from '../pathArgument.ts';
+import { reporterFlag, reportTo, type Reporter } from '../reporters.ts';
+import { addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
+import { print, printNote } from '../terminal.ts';
 import { formatSeconds, WorkProgress } from '../workProgress.ts';
+import { benchSuites } from './suites.ts';
 import { assessmentLines, benchSummary } from './summary.ts';
 
 const epilogue = `
@@ -28,12 +27,12 @@ Examples:
   npm run bench -- --sim --sweep n=3,5 --sweep r=1..n --sweep w=1..n
   npm run bench -- --model raft --sweep reads=read-index,lease --latency wan
   npm run bench -- --compare raft,leader-follower,quorum,eventual
-  npm run bench -- --submission my-program --model eventual
+  npm run bench -- my-program --model eventual
   npm run bench -- --system etcd --sweep reads=linearizable,serializable
   npm run bench -- --sim --fail-if 'p99>50ms' --fail-if 'fresh@10ms<99.9%'
 
 Exit codes:
-  0  passed                              99   a threshold failed, or a regression
+  0  passed                              99   a failed threshold or regression
   1  a claimed guarantee was violated    130  interrupted
   2  no data for a threshold             254  usage error
   3  the program cannot be measured      255  Ordeal failed
@@ -42,72 +41,75 @@ Results: runs/latest-bench/bench.html
 Manual: harness/docs/benchmarks.md`;
 
 export function benchCommand(): Command {
-  return new Command('bench')
-    .description('Compare the latency, throughput, staleness and availability of configurations')
-    .optionsGroup('What to compare:')
-    .option('--model <name>', `${namesOf(models)} (default: quorum)`)
-    .option('--compare <names>', 'several models, comma-separated')
-    .option(
-      '--submission <dir>',
-      'your program; add --model or --compare to compare it with reference models',
-    )
-    .option('--system <name>', 'a database, or a file that defines a test or a system')
-    .option('--nodes <n>', 'cluster size (default: depends on the model)', wholeNumber(...benchLimits.nodes))
-    .option('--set <option=value>', 'set a model option; repeatable (see npm run jepsen -- list)', repeated)
-    .option(
-      '--sweep <option=values>',
-      'try several values, such as r=1,3 or r=1..3; several sweeps try every combination',
-      repeated,
-    )
-    .optionsGroup('How to measure:')
-    .option('--sim', 'only in virtual time: fast and deterministic')
-    .option('--real', 'only on real processes')
-    .option(
-      '--latency <network>',
-      `delay between nodes, such as 5ms, wan or a file (default: ${defaultNetwork}, a model of delays measured at LinkedIn)`,
-    )
-    .option('--clients-in <regions>', 'where the clients are, such as tokyo or tokyo=80%,ireland=20%')
-    .option('--mix <name>', `share of reads: ${namesOf(mixes)} (default: half)`)
-    .option('--keys <name>', `key distribution: ${namesOf(keyChoices)} (default: uniform)`)
-    .option(
-      '--failure-probability <p>',
-      `the probability that a node is down (default: ${defaultFailureProbability})`,
-      probability,
-    )
-    .option('--full', 'the long benchmark: all mixes, all key distributions and 12 rounds')
-    .option('--seed <n>', 'random seed (default: random)', wholeNumber(...benchLimits.seed))
-    .option('--jobs <n>', 'simulator processes (default: one per core)', wholeNumber(...benchLimits.jobs))
-    .optionsGroup('Pass or fail:')
-    .option('--fail-if <condition>', "exit 99 on a condition such as 'p99>50ms'; repeatable", repeated)
-    .option('--baseline <file>', 'exit 99 on a regression against this bench.json')
-    .optionsGroup('Output:')
-    .option('--out <dir>', 'where result folders are created (default: runs)')
-    .option('--resume', 'resume the latest benchmark, or the one in --out')
-    .option('--json', 'print bench.json to stdout')
+  const command = new Command('bench')
+    .description('Compare latency, throughput, staleness and availability')
+    .argument('[path]', 'your program or test; add --model or --compare to compare it with reference models');
+  return addFlags(command, {
+    [commonFlags]: [
+      flag('model', { help: namesOf(models), byDefault: 'quorum' }),
+      new Option('--compare <names>', 'several models, comma-separated'),
+      flag('set'),
+      new Option(
+        '--sweep <option=values>',
+        'try several values, such as r=1,3 or r=1..3; several sweeps try every combination',
+      ).argParser(repeated),
+      flag('latency', { byDefault: `${defaultNetwork}, a model of delays measured at LinkedIn` }),
+      new Option('--sim', 'only in virtual time: fast and deterministic'),
+      new Option('--real', 'only on real processes'),
+    ],
+    'System under test:': [flag('submission'), flag('system'), flag('nodes', { byDefault: "the model's" })],
+    'How to measure:': [
+      new Option('--clients-in <regions>', 'where the clients are, such as tokyo or tokyo=80%,ireland=20%'),
+      new Option('--mix <name>', `share of reads: ${namesOf(mixes)} (default: half)`),
+      new Option('--keys <name>', `key distribution: ${namesOf(keyChoices)} (default: uniform)`),
+      new Option(
+        '--failure-probability <p>',
+        `the probability that a node is down (default: ${defaultFailureProbability})`,
+      ).argParser(probability),
+      new Option('--full', 'the long benchmark: all mixes, all key distributions and 12 rounds'),
+      flag('seed'),
+      flag('jobs', { byDefault: 'one per core' }),
+    ],
+    'Pass or fail:': [
+      flag('fail-if', { help: "exit 99 on a condition such as 'p99>50ms'; repeatable" }),
+      new Option('--baseline <file>', 'exit 99 on a regression against this bench.json'),
+    ],
+    'Output:': [
+      flag('out', { byDefault: 'runs' }),
+      new Option('--resume', 'resume the latest benchmark, or the one in --out'),
+      reporterFlag(),
+      flag('json', { help: 'print bench.json' }),
+    ],
+  })
     .addHelpText('after', epilogue)
     .action(bench);
 }
 
-async function bench({
-  json = false,
-  ...options
-}: BenchOptions & { readonly json?: boolean }): Promise<void> {
+interface Flags extends BenchOptions {
+  readonly json?: boolean;
+  readonly reporter: readonly Reporter[];
+}
+
+async function bench(
+  _path: unknown,
+  { json = false, reporter, ...flags }: Flags,
+  command: Command,
+): Promise<void> {
+  const options = { ...flags, ...comparedSettings(command) };
   const stop = stopOnSignals(() =>
-    process.stderr.write(
-      '\nstopping and saving the results so far; press Ctrl-C again to exit immediately\n',
-    ),
+    printNote('stopping and saving the results so far; press Ctrl-C again to exit immediately'),
   );
   let progress: WorkProgress | undefined;
   const onProgress = (event: BenchProgress): void => {
     if (event.type === 'step-started') return progress?.start(event.description);
     if (event.type === 'step-finished') return progress?.end(event.estimatedSeconds);
     if (event.type === 'simulated')
-      return progress?.note(
+      return printNote(
         `simulated report  ${reportUrl(event.folder)}\nreload it when the real runs have finished`,
       );
     const lines = [event.repro, ...event.skipped.map(({ name, why }) => `skipping ${name}: ${why}`)];
     if (event.estimatedSeconds > 0) lines.push(`estimated time: ${formatSeconds(event.estimatedSeconds)}`);
-    process.stderr.write(`${lines.join('\n')}\n`);
+    printNote(lines.join('\n'));
     progress = new WorkProgress(event.estimatedSeconds);
   };
   const outcome = await runBench({
@@ -122,6 +124,7 @@ async function bench({
   if (json) process.stdout.write(benchJson(outcome.results));
   // A submission that cannot be tested leaves nothing to summarize or resume.
   if (!(outcome.error instanceof ProgramError)) printOutcome(outcome, json);
+  reportTo(reporter, 'bench', benchSuites(outcome));
   if (outcome.error !== null) throw outcome.error;
   process.exitCode = stop.signal.aborted ? exitCodes.interrupted : outcome.assessment.exitCode;
 }
@@ -138,5 +141,5 @@ function printOutcome({ results, folder, assessment }: BenchOutcome, json: boole
     `repeat  ${results.repro}`,
     `report  ${reportUrl(folder)}`,
   ];
-  (json ? process.stderr : process.stdout).write(`${lines.join('\n')}\n`);
+  (json ? printNote : print)(lines.join('\n'));
 }

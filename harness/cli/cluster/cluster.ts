@@ -1,7 +1,7 @@
 /** `ordeal cluster`: starts a reference cluster, prints example requests, and reads console commands from stdin. */
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { nodeId } from '../../base/ids.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { processConfigOf } from '../../../nodes/kernel/processConfig.ts';
@@ -15,8 +15,10 @@ import {
   type InteractiveOptions,
 } from '../../targets/reference/interactiveCluster.ts';
 import { wholeNumber } from '../flagValues.ts';
-import { addModelFlags } from '../modelFlags.ts';
+import { modelFlags } from '../modelFlags.ts';
+import { addFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
+import { print } from '../terminal.ts';
 import { untilSignal } from './untilSignal.ts';
 import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
 import { withBugOptions } from '../../engine/bugNeeds.ts';
@@ -31,15 +33,18 @@ interface Flags extends ModelSettings {
 
 export function clusterCommand(): Command {
   const command = new Command('cluster').description('Start a reference cluster with an interactive console');
-  return addModelFlags(command.optionsGroup('Model:'))
-    .optionsGroup('Cluster:')
-    .option('--nodes <n>', "cluster size (default: the model's)", wholeNumber(1, 25))
-    .option(
-      '--base-port <port>',
-      'port of n1; n2 uses the next port, and so on (default: any free ports)',
-      wholeNumber(1, 65_511),
-    )
-    .option('--latency <network>', 'latency between nodes, such as 5ms, wan or a file (default: none)')
+  const basePort = new Option(
+    '--base-port <port>',
+    'port of n1; n2 uses the next port, and so on (default: any free ports)',
+  ).argParser(wholeNumber(1, 65_511));
+  return addFlags(command, {
+    'Model:': modelFlags(),
+    'Cluster:': [
+      flag('nodes', { byDefault: "the model's" }),
+      flag('latency', { byDefault: 'none' }),
+      basePort,
+    ],
+  })
     .addHelpText(
       'after',
       `\nExample:\n  npm run cluster -- --model raft --nodes 3\n\nConsole commands:\n${helpText}`,
@@ -54,7 +59,7 @@ async function runCluster(flags: Flags): Promise<void> {
   const settings = { model, nodes, options: sizedFor(model, options, nodes), bug, basePort, latency };
   await untilSignal((stopped) =>
     withInteractiveCluster(settings, (started) => {
-      print(introduction(settings, started));
+      show(introduction(settings, started));
       return readCommands(started, stopped);
     }),
   );
@@ -76,7 +81,7 @@ async function readCommands({ cluster, console }: InteractiveCluster, stopped: P
     input.once('SIGINT', () => resolve());
     cluster.watch({
       onExited: (node, why) => {
-        print(`${node} ${why}`);
+        show(`${node} ${why}`);
         prompt();
       },
       onFailed: reject,
@@ -87,7 +92,7 @@ async function readCommands({ cluster, console }: InteractiveCluster, stopped: P
     for await (const line of input) {
       const output = await console.run(line);
       if (output === null) return;
-      if (output !== '') print(output);
+      if (output !== '') show(output);
       prompt();
     }
   };
@@ -122,6 +127,6 @@ function introduction(
   ].join('\n');
 }
 
-function print(text: string): void {
-  process.stdout.write(`${legible(text)}\n`);
+function show(text: string): void {
+  print(legible(text));
 }

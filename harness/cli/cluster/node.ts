@@ -9,8 +9,9 @@ import { placeAmongPeers } from '../../targets/reference/peerNames.ts';
 import type { Placement, PlacementOptions } from '../../targets/reference/placement.ts';
 import { runStandaloneNode } from '../../targets/reference/standaloneNode.ts';
 import { wholeNumber } from '../flagValues.ts';
-import { addModelFlags } from '../modelFlags.ts';
+import { modelFlags } from '../modelFlags.ts';
 import { spelled } from '../spelling.ts';
+import { print } from '../terminal.ts';
 import { untilSignal } from './untilSignal.ts';
 import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
 import { withBugOptions } from '../../engine/bugNeeds.ts';
@@ -36,14 +37,17 @@ A crdt node. Its ids may start at 0, which is detected from its journal, its pee
 A proxy for three nodes that run with --set proxy=on:
   npm run node -- --model proxy --id 4 --port 5004 --peers 5001,5002,5003
 
-A leader-follower node also reads NODE_ID, ES_LIDER, SEGUIDORES, URL_LIDER, PUERTO, MIN_CONFIRMACIONES_REQUERIDAS,
-HEARTBEAT_INTERVAL, HEARTBEAT_TIMEOUT and ARCHIVO_LOG from the environment. Flags take precedence.
+A leader-follower node also reads NODE_ID, ES_LIDER, SEGUIDORES, URL_LIDER,
+PUERTO, MIN_CONFIRMACIONES_REQUERIDAS, HEARTBEAT_INTERVAL, HEARTBEAT_TIMEOUT and
+ARCHIVO_LOG from the environment. Flags take precedence.
 
 Manual: harness/docs/models.md`;
 
 export function nodeCommand(): Command {
   const command = new Command('node').description('Run one reference node in the foreground');
-  return addModelFlags(command.optionsGroup('Model:'))
+  command.optionsGroup('Model:');
+  for (const option of modelFlags()) command.addOption(option);
+  return command
     .option('--read-quorum <n>', 'same as --set r=<n>', wholeNumber(1, 1000))
     .option('--write-quorum <n>', 'same as --set w=<n>', wholeNumber(1, 1000))
     .optionsGroup('Node:')
@@ -74,7 +78,7 @@ async function runForeground(flags: NodeFlags): Promise<void> {
   const self = nodeId(id);
   const onStarted = (node: RunningNode<Protocol>, folder: string): void => {
     const requests = exampleRequests(model, options, node.port).map((line) => spelled(line));
-    process.stdout.write(introduction(`${self} of ${model.name}`, node, placement, folder, requests));
+    print(introduction(`${self} of ${model.name}`, node, placement, folder, requests));
   };
   await untilSignal((stopped) =>
     runStandaloneNode({

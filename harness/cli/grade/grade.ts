@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
-import { languages } from '../../../reports/story/languages.ts';
 import { jsonLine } from '../../../reports/data/text.ts';
+import { UsageError } from '../../contract/exit.ts';
 import { namesOf } from '../../text/choice.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { calibrate, type CalibrateOptions } from '../../grading/calibration/calibrate.ts';
@@ -16,9 +16,10 @@ import { defaultJobs, type GradingProgress } from '../../grading/jobs.ts';
 import { mergeGrades } from '../../grading/merge.ts';
 import { rubrics } from '../../grading/rubrics/builtin/index.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
-import { wholeNumber } from '../flagValues.ts';
-import { reporterOption } from '../reporters.ts';
-import { shardOption } from '../shard.ts';
+import { secondsWithUnit, wholeNumber } from '../flagValues.ts';
+import { languageFlag } from '../language.ts';
+import { reporterFlag } from '../reporters.ts';
+import { addAlias, addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
 import { formatSeconds } from '../workProgress.ts';
 import { calibrationJson, calibrationTables } from './calibrationTables.ts';
@@ -40,45 +41,48 @@ Exit codes: 0 all graded, 2 some grades are withheld or missing, 130 interrupted
 Manual: harness/docs/grading.md`;
 
 export function gradeCommand(): Command {
-  return forwardingFlags(new Command('grade'))
+  const command = forwardingFlags(new Command('grade'))
     .description('Grade submissions against a rubric and explain every lost point')
     .argument(
       '[submissions...]',
       'folders or archives (.zip, .tar, .tar.gz), a folder of them, or a download from Moodle, Canvas or Gradescope',
-    )
-    .optionsGroup('What to grade:')
-    .option(
-      '--rubric <file>',
-      `a YAML or JSON file, or a built-in rubric: ${Object.keys(rubrics).join(', ')} (default: the one for each submission's model)`,
-    )
-    .option('--only <names>', 'grade only these comma-separated submissions and keep the other grades')
-    .option(
-      '--rerun-failed',
-      'when resuming, rerun trials that failed without a counterexample, such as by timing out',
-    )
-    .addOption(shardOption('grade part i of n; combine the parts with merge'))
-    .optionsGroup('Execution:')
-    .option(
-      '--dry-run',
-      'only show whose each file is, the grade column, missing packages and the estimated time',
-    )
-    .addOption(jobsOption('submissions to grade in parallel'))
-    .option(
-      '--budget <time>',
-      'fit grading into about this time, such as 90m, by giving every submission fewer random runs',
-      duration,
-    )
-    .option('--deadline <time>', 'stop after this time and leave unfinished rubric items ungraded', duration)
-    .option('--unsafe-no-sandbox', 'run submissions with your own permissions')
-    .optionsGroup('Output:')
-    .option('--out <dir>', 'output folder', 'grades')
-    .addOption(rosterOption())
-    .addOption(columnOption())
-    .addOption(outOfOption())
-    .addOption(replaceOption())
-    .addOption(languageOption())
-    .addOption(reporterOption('gradescope'))
-    .option('--json', 'print the scores as JSON')
+    );
+  return addFlags(command, {
+    [commonFlags]: [
+      flag('rubric', {
+        help: `a YAML or JSON file, or a built-in rubric: ${Object.keys(rubrics).join(', ')}`,
+        byDefault: "the one for each submission's model",
+      }),
+      rosterOption(),
+      new Option(
+        '--dry-run',
+        'only show whose each file is, the grade column, missing packages and the estimated time',
+      ),
+      languageFlag(),
+      flag('out').default('grades'),
+    ],
+    'What to grade:': [
+      new Option('--only <names>', 'grade only these comma-separated submissions and keep the other grades'),
+      new Option(
+        '--rerun-failed',
+        'when resuming, rerun trials that failed without a counterexample, such as by timing out',
+      ),
+      flag('shard'),
+    ],
+    'Execution:': [
+      jobsOption('submissions to grade in parallel'),
+      flag('budget', {
+        help: 'fit grading into about this time, such as 90m, by giving every submission fewer random runs',
+        parse: secondsWithUnit,
+      }),
+      new Option(
+        '--deadline <time>',
+        'stop after this time and leave unfinished rubric items ungraded',
+      ).argParser(secondsWithUnit),
+      new Option('--unsafe-no-sandbox', 'run submissions with your own permissions'),
+    ],
+    'Output:': [columnOption(), outOfOption(), replaceOption(), reporterFlag('gradescope'), flag('json')],
+  })
     .addHelpText('after', examples)
     .enablePositionalOptions()
     .action(runGrade)
@@ -118,60 +122,79 @@ function mergeCommand(): Command {
   return new Command('merge')
     .description('Combine the results of several shards')
     .argument('<folders...>', 'the --out folder of each shard')
-    .option('--out <dir>', 'output folder', 'grades')
+    .addOption(flag('out').default('grades'))
     .addOption(rosterOption())
     .addOption(columnOption())
     .addOption(outOfOption())
     .addOption(replaceOption())
-    .addOption(languageOption())
-    .addOption(reporterOption())
-    .option('--json', 'print the scores as JSON')
+    .addOption(languageFlag())
+    .addOption(reporterFlag())
+    .addOption(flag('json'))
     .action(async (folders: readonly string[], flags: OutputFlags) =>
       printGrades(await mergeGrades({ ...flags, folders, onProgress: printNotice }), flags),
     );
 }
 
 function calibrateCommand(): Command {
-  return new Command('calibrate')
+  return addAlias(new Command('calibrate'), '--runs', 'seeds')
     .description('Test a rubric against correct and buggy programs')
-    .option('--rubric <file>', "rubric to test (default: the model's built-in rubric)")
-    .option(
-      '--model <name>',
-      "reference model to test, with and without its bugs (default: the rubric's model)",
+    .addOption(flag('rubric', { help: 'rubric to test', byDefault: "the model's built-in rubric" }))
+    .addOption(
+      flag('model', {
+        help: 'reference model to test, with and without its bugs',
+        byDefault: "the rubric's model",
+      }),
     )
-    .option('--reference <dir>', 'use this submission as the correct program')
-    .option('--runs <n>', 'runs of the correct program', wholeNumber(1, 1000), 10)
+    .argument('[path]', 'your own correct program, to use instead of the reference model')
+    .option('--reference <folder>', 'the same as giving its path')
+    .addOption(
+      flag('seeds', { help: 'runs of the correct program', parse: wholeNumber(1, 1000) }).default(10),
+    )
     .option(
       '--styles <n|names>',
       'how many correct programs in other styles to grade, or their comma-separated names (default: all)',
       (text) => (/^\d+$/.test(text) ? Number(text) : text.split(',').map((name) => name.trim())),
     )
     .addOption(jobsOption('runs in parallel'))
-    .option('--out <dir>', 'output folder; an interrupted calibration resumes from it', 'grades/calibration')
-    .option('--json', 'print the results as JSON')
-    .action((flags: CalibrateOptions & { readonly json?: boolean }) =>
-      withProgress(
-        (control) => calibrate({ ...flags, ...control }),
-        (result) => process.stdout.write((flags.json === true ? calibrationJson : calibrationTables)(result)),
+    .addOption(
+      flag('out', { help: 'output folder; an interrupted calibration resumes from it' }).default(
+        'grades/calibration',
       ),
-    );
+    )
+    .addOption(flag('json'))
+    .action(runCalibration);
+}
+
+async function runCalibration(
+  path: string | undefined,
+  { seeds, json, ...flags }: CalibrateOptions & { readonly seeds: number; readonly json?: boolean },
+): Promise<void> {
+  if (path !== undefined && flags.reference !== undefined)
+    throw new UsageError(`both ${path} and --reference name the correct program: omit one`);
+  const options = { ...flags, runs: seeds, ...(path !== undefined && { reference: path }) };
+  await withProgress(
+    (control) => calibrate({ ...options, ...control }),
+    (result) => process.stdout.write((json === true ? calibrationJson : calibrationTables)(result)),
+  );
 }
 
 function initCommand(): Command {
   return new Command('init')
     .description('Write a hand-out: a starter node, its README and the public rubric')
-    .option(
-      '--model <name>',
-      `model that students implement: ${namesOf(models)} (default: the rubric's, or quorum)`,
+    .addOption(
+      flag('model', {
+        help: `model that students implement: ${namesOf(models)}`,
+        byDefault: "the rubric's, or quorum",
+      }),
     )
     .addOption(
       new Option('--template <name>', 'programming language of the starter node')
         .choices(templateNames)
         .default('python'),
     )
-    .option('--rubric <file>', "rubric to hand out (default: the model's built-in rubric)")
-    .addOption(languageOption())
-    .option('--out <dir>', 'output folder; must be new or empty', 'handout')
+    .addOption(flag('rubric', { help: 'rubric to hand out', byDefault: "the model's built-in rubric" }))
+    .addOption(languageFlag())
+    .addOption(flag('out', { help: 'output folder; must be new or empty' }).default('handout'))
     .action((flags: HandoutOptions) => {
       const folder = writeHandout(flags);
       const args = shellCommand([folder, '--rubric', join(folder, 'rubric.yaml')]);
@@ -182,10 +205,12 @@ function initCommand(): Command {
 function exportCommand(): Command {
   const gradescope = new Command('gradescope')
     .description('Build a Gradescope autograder that contains the rubric and this Ordeal version')
-    .option('--rubric <file>', "rubric to grade by (default: the one for each submission's model)")
-    .addOption(languageOption())
-    .option('--timeout <time>', 'the timeout that is set in Gradescope (default: 10m)', duration)
-    .option('--out <file>', 'output file', 'autograder.zip')
+    .addOption(
+      flag('rubric', { help: 'rubric to grade by', byDefault: "the one for each submission's model" }),
+    )
+    .addOption(languageFlag())
+    .option('--timeout <time>', 'the timeout that is set in Gradescope (default: 10m)', secondsWithUnit)
+    .addOption(flag('out', { value: 'file', help: 'output file' }).default('autograder.zip'))
     .action(async (flags: AutograderOptions) => {
       const { file, excessSeconds } = await exportAutograder(flags);
       if (excessSeconds !== undefined)
@@ -218,22 +243,6 @@ function replaceOption(): Option {
   return new Option('--replace-grades', 'replace grades that the roster already has');
 }
 
-function languageOption(): Option {
-  return new Option('--language <code>', 'language of reports and feedback')
-    .choices(Object.keys(languages))
-    .default('en');
-}
-
-function jobsOption(description: string): Option {
-  return new Option('--jobs <n>', description)
-    .argParser(wholeNumber(1, 256))
-    .default(defaultJobs(), 'one per two cores');
-}
-
-/** Parses a duration such as `90m` into seconds. */
-function duration(text: string): number {
-  const [, amount = '', unit = ''] = /^([\d.]+)\s*(s|m|min|h)$/.exec(text.trim()) ?? [];
-  const seconds = Number(amount) * ({ s: 1, h: 3600 }[unit] ?? 60);
-  if (amount === '' || !(seconds > 0)) throw new InvalidArgumentError('Expected a time such as 90m or 2h.');
-  return seconds;
+function jobsOption(help: string): Option {
+  return flag('jobs', { help }).default(defaultJobs(), 'one per two cores');
 }

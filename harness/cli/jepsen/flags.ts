@@ -1,5 +1,4 @@
-/** The flags of `jepsen` that become the settings of a run. Defaults belong to the engine; help only mentions them. */
-import type { EventEmitter } from 'node:events';
+/** The flags of `jepsen`, and the settings of a run that they make. Defaults belong to the engine; help only mentions them. */
 import { Option, type Command } from 'commander';
 import {
   perNodeConcurrency,
@@ -9,121 +8,106 @@ import {
 } from '../../contract/runOptions.ts';
 import { faultsDefault } from '../../faults/index.ts';
 import { runDefaults } from '../../results/repro.ts';
-import { repeated, seconds, wholeNumber } from '../flagValues.ts';
-import { addModelFlags } from '../modelFlags.ts';
+import { wholeNumber } from '../flagValues.ts';
+import { modelFlags } from '../modelFlags.ts';
 import { argumentSettings } from '../pathArgument.ts';
+import { reporterFlag } from '../reporters.ts';
+import { addAlias, addFlags, commonFlags, flag, type SharedFlag } from '../sharedFlags.ts';
 
 /** Maelstrom's flags, and their Ordeal equivalents. */
-const maelstromAliases: Readonly<Record<string, string>> = {
+const maelstromAliases: Readonly<Record<string, SharedFlag>> = {
   '-w': 'workload',
   '--node-count': 'nodes',
   '--nemesis': 'faults',
   '--nemesis-interval': 'fault-interval',
   '--consistency-models': 'guarantee',
-  '--test-count': 'repeat',
+  '--test-count': 'seeds',
 };
 /** Aliases for `--set`. The option name is the flag in camel case. */
 const maelstromOptions = ['--key-count', '--max-txn-length', '--max-writes-per-key'];
 /** Accepted and ignored: node output and messages are always logged. */
 const maelstromLogFlags = ['--log-stderr', '--log-net-send', '--log-net-recv'];
 /** Flags that are not settings themselves. */
-const otherFlags = new Set(['json', 'reporter', 'availability']);
+const otherFlags = new Set(['json', 'reporter', 'availability', 'repeat']);
 
 export function addRunFlags(command: Command): Command {
   const { concurrency, rate, timeLimitSeconds, faultIntervalSeconds } = runDefaults;
-  addModelFlags(command.optionsGroup('System under test:'))
-    .option('--submission <dir>', 'your program (default: the nearest submission.json)')
-    .option('--manifest <file>', 'read this file instead of submission.json')
-    .option('--rules <json>', 'override fields of submission.json')
-    .option('--system <name>', 'a database, or a file with your own test')
-    .option('--maelstrom <program>', "a Maelstrom program; put its arguments after '--'")
-    .option('--nodes <n>', 'cluster size', nodeCount)
-    .optionsGroup('Workload:')
-    .option('--workload <name>', 'the operations that clients run')
-    .option('--test <name>', "run a directed test (a scripted scenario); 'all' runs every applicable one")
-    .option('--guarantee <level>', 'the guarantee to check (default: what the system claims)')
-    .option(
-      '--concurrency <n>',
-      `number of clients, such as 5, or '2n' for two per node (default: ${concurrency})`,
-      clients,
-    )
-    .option(
-      '--rate <n>',
-      `operations per second; 0 is unlimited (default: ${rate})`,
-      wholeNumber(...runLimits.rate),
-    )
-    .option(
-      '--time-limit <seconds>',
-      `test duration (default: ${timeLimitSeconds})`,
-      seconds(runLimits.timeLimit),
-    )
-    .option(
-      '--seed <n>',
-      "random seed, to repeat a run's operations and faults",
-      wholeNumber(...runLimits.seed),
-    )
-    .option('--repeat <n>', 'try n seeds, and stop at the first violation', wholeNumber(...runLimits.repeat))
-    .optionsGroup('Faults and network:')
-    .option(
-      '--faults <names>',
-      `comma-separated faults, 'all' or 'none' (default: ${faultsDefault.join(',')})`,
-    )
-    .option(
-      '--fault-interval <seconds>',
-      `mean time between faults (default: ${faultIntervalSeconds})`,
-      seconds(runLimits.faultInterval),
-    )
-    .option('--torn-writes', 'a disk fault keeps some unsynced sectors and loses others')
-    .option('--schedule <file>', "a fault schedule file, or a past run's config.json")
-    .option('--latency <network>', 'delay between nodes, such as 10ms, wan or a file')
-    .option(
-      '--network <kind>',
-      'links (proxies), netns (namespaces) or, for databases, loopback (default: links; netns for databases)',
-    )
-    .option('--sandbox', 'isolate each node and limit its resources; needs --network netns')
-    .optionsGroup('Maelstrom:')
-    .option('--challenge <name>', 'use the settings of a Gossip Glomers challenge')
-    .option('--topology <name>', 'the neighbours of broadcast nodes (default: grid)')
-    .option('--fail-if <condition>', `exit 99 on a condition such as 'msgs-per-op>30'`, repeated)
-    .optionsGroup('Output:')
-    .option('--out <dir>', 'where run folders are created (default: runs)');
+  addFlags(command, {
+    [commonFlags]: [
+      ...modelFlags(),
+      flag('system'),
+      flag('test'),
+      flag('faults', { byDefault: faultsDefault.join(',') }),
+      flag('time-limit', { byDefault: `${timeLimitSeconds}s` }),
+      flag('seed'),
+      flag('seeds', { help: 'try n seeds, and stop at the first violation' }),
+    ],
+    'System under test:': [
+      flag('submission', { byDefault: 'the nearest submission.json' }),
+      flag('manifest'),
+      flag('rules'),
+      flag('nodes', { parse: nodeCount }),
+    ],
+    'Workload:': [
+      flag('workload'),
+      flag('guarantee', { byDefault: 'what the system claims' }),
+      flag('concurrency', {
+        help: "number of clients, such as 5, or '2n' for two per node",
+        byDefault: concurrency,
+        parse: clients,
+      }),
+      flag('rate', { byDefault: rate }),
+    ],
+    'Faults and network:': [
+      flag('fault-interval', { byDefault: `${faultIntervalSeconds}s` }),
+      new Option('--torn-writes', 'a disk fault keeps some unsynced sectors and loses others'),
+      flag('schedule'),
+      flag('latency'),
+      new Option(
+        '--network <kind>',
+        'links (proxies), netns (namespaces) or, for databases, loopback (default: links; netns for databases)',
+      ),
+      flag('sandbox', { help: 'isolate each node and limit its resources; needs --network netns' }),
+    ],
+    'Maelstrom:': [
+      flag('maelstrom'),
+      flag('challenge'),
+      flag('topology'),
+      flag('fail-if', { help: "exit 99 on a condition such as 'msgs-per-op>30'" }),
+    ],
+    'Output:': [
+      flag('out', { byDefault: 'runs' }),
+      reporterFlag(),
+      flag('json', { help: "print results.json, with the run folder's path added" }),
+    ],
+  });
+  addAlias(command, '--repeat', 'seeds');
   return addMaelstromAliases(command);
 }
 
 /** Returns only the flags that the user typed, so that a challenge or a submission can supply the rest. */
 export function settingsIn(command: Command): RunSettings {
-  const aliases = [...Object.keys(maelstromAliases), ...maelstromOptions, ...maelstromLogFlags].map((flag) =>
-    new Option(flag).attributeName(),
+  const aliases = [...Object.keys(maelstromAliases), ...maelstromOptions, ...maelstromLogFlags].map((alias) =>
+    new Option(alias).attributeName(),
   );
   const typed = Object.entries(command.opts()).filter(
     ([name]) =>
       command.getOptionValueSource(name) === 'cli' && !otherFlags.has(name) && !aliases.includes(name),
   );
-  return { ...Object.fromEntries(typed), ...argumentSettings(command) };
+  const { seeds, ...settings }: RunSettings & { readonly seeds?: number } = Object.fromEntries(typed);
+  return { ...settings, ...(seeds !== undefined && { repeat: seeds }), ...argumentSettings(command) };
 }
 
 /** Lets the command lines of Maelstrom's documentation run unchanged. */
 function addMaelstromAliases(command: Command): Command {
-  const set = (flag: string, value: string): boolean =>
-    (command as Command & Pick<EventEmitter, 'emit'>).emit(`option:${flag}`, value);
   command
     .addOption(new Option('--latency-dist <kind>').choices(['constant', 'uniform', 'exponential']).hideHelp())
-    .addOption(new Option('--bin <program>').hideHelp())
-    .addOption(new Option('--availability <share>').hideHelp())
-    .on('option:availability', (share: string) =>
-      set('fail-if', `availability<${share === 'total' ? 1 : share}`),
-    );
-  for (const [alias, flag] of Object.entries(maelstromAliases)) {
-    const option = new Option(`${alias} <value>`).hideHelp();
-    command.addOption(option).on(`option:${option.name()}`, (value: string) => set(flag, value));
-  }
-  for (const flag of maelstromOptions) {
-    const option = new Option(`${flag} <n>`).hideHelp();
-    command
-      .addOption(option)
-      .on(`option:${option.name()}`, (value: string) => set('set', `${option.attributeName()}=${value}`));
-  }
-  for (const flag of maelstromLogFlags) command.addOption(new Option(flag).hideHelp());
+    .addOption(new Option('--bin <program>').hideHelp());
+  addAlias(command, '--availability', 'fail-if', (share) => `availability<${share === 'total' ? 1 : share}`);
+  for (const [alias, name] of Object.entries(maelstromAliases)) addAlias(command, alias, name);
+  for (const alias of maelstromOptions)
+    addAlias(command, alias, 'set', (value) => `${new Option(alias).attributeName()}=${value}`);
+  for (const ignored of maelstromLogFlags) command.addOption(new Option(ignored).hideHelp());
   return command;
 }
 

@@ -7,7 +7,7 @@ import type { Checked, RunProgress, RunResult, RunSettings } from '../../contrac
 import { runTest } from '../../engine/runTest.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { noteUnrevealedBug } from '../modelFlags.ts';
-import { reporterOption, reportTo } from '../reporters.ts';
+import { reportTo } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { marked } from '../summary.ts';
 import { doctorCommand } from './doctor.ts';
@@ -18,9 +18,9 @@ import { rejectUntested, verdictText, type OutputFlags } from './output.ts';
 
 const examples = `
 Examples:
-  npm run jepsen -- --model raft --faults kill,partition --time-limit 60
+  npm run jepsen -- --model raft --faults kill,partition --time-limit 1m
   npm run jepsen -- --model raft --bug ack-before-commit --seed 42
-  npm run jepsen -- --submission test/submissions/quorum-python --test stale-read
+  npm run jepsen -- test/submissions/quorum-python --test stale-read
   npm run jepsen -- --system redis
 
 Exit codes: 0 valid, 1 violation, 2 unknown, 3 the program could not be tested,
@@ -29,8 +29,6 @@ Exit codes: 0 valid, 1 violation, 2 unknown, 3 the program could not be tested,
 export function jepsenCommand(): Command {
   const command = new Command('jepsen').description('Test a cluster of real processes under faults');
   return addRunFlags(command)
-    .addOption(reporterOption())
-    .option('--json', "print results.json, with the run folder's path added")
     .addHelpText('after', examples)
     .argument('[path]', "your program's folder, or a file with your own test")
     .allowExcessArguments(true)
@@ -87,7 +85,7 @@ function printSummary(checked: Checked): void {
   if (checked.result.problem === undefined) process.stdout.write(`${verdictText(checked)}\n`);
 }
 
-/** The last line of `--repeat`. */
+/** The last line of `--seeds`. */
 function tally(result: RunResult, runs: number): string {
   if (result.valid === 'unknown')
     return marked('unknown', `No violation in ${runs} runs, but seed ${result.seed} has no verdict`);
