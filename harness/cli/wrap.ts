@@ -5,12 +5,11 @@
 import { sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { orElse } from '../base/orElse.ts';
+import { typedWords } from '../text/shellQuote.ts';
 
 /** A command starts its line or follows a label or a colon, and takes the rest of the line. */
 const commandStart =
   /(?<=^| {2}|: )(?:npm (?:run|install)|npx|ordeal|curl|grpcurl|sudo|apt(?:-get)?|brew|pip3?) /;
-/** One argument, with the spaces before it. */
-const shellWord = / *(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^ ])+/g;
 const proseWord = / *[^ ]+/g;
 const continuation = ' \\';
 
@@ -66,7 +65,7 @@ function commandLines(label: string, command: string, columns: number): readonly
   if (process.platform === 'win32' || widthOf(label + command) <= columns) return [label + command];
   const indent = ' '.repeat(widthOf(label) + 2);
   const width = columns - continuation.length;
-  const [program = '', ...args] = command.match(shellWord) ?? [];
+  const [program = '', ...args] = typedWords(command);
   const pieces = [label + program];
   for (const word of args) {
     const last = pieces.at(-1)!;

@@ -2,6 +2,7 @@
 import type { RunConfig } from './config.ts';
 import type { Op } from './event.ts';
 import type { Explanation } from './explanation.ts';
+import type { Language } from './language.ts';
 import type { Results } from './results.ts';
 import type { RunView } from './runView.ts';
 
@@ -70,6 +71,8 @@ export interface RunSettings extends ModelSettings {
   readonly guarantee?: string;
   /** Where the run folder is created. Default: `runs`. */
   readonly out?: string;
+  /** The language of the report and of the explanation. Results are in English. Default: `en`. */
+  readonly language?: Language;
 }
 
 type OrUndefined<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };

@@ -2,6 +2,7 @@
  * Validates the options of `runTest`, which may come from untyped JavaScript. Names, such as the model's, are checked
  * later, during planning.
  */
+import { isLanguage, languageCodes } from '../contract/language.ts';
 import { unknownName } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import {
@@ -87,6 +88,7 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   repeat: wholeNumber(runLimits.repeat),
   timeLimit: seconds(runLimits.timeLimit),
   faultInterval: seconds(runLimits.faultInterval),
+  language: rule(languageCodes.join(' or '), (value) => isString(value) && isLanguage(value)),
   tornWrites: rule('true or false', (value) => typeof value === 'boolean'),
   sandbox: rule('true or false', (value) => typeof value === 'boolean'),
   // Test runners have their own globals, so `instanceof AbortSignal` would reject valid signals.

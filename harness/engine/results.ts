@@ -2,6 +2,7 @@
 import type { ReportInput } from '../../reports/data/view.ts';
 import { deadlineBudget } from '../checkers/budget.ts';
 import { MalformedHistory, type Op } from '../contract/event.ts';
+import type { Language } from '../contract/language.ts';
 import type { Results } from '../contract/results.ts';
 import type { SimTrace } from '../contract/trace.ts';
 import { directedTestNamed } from '../directed/index.ts';
@@ -11,6 +12,7 @@ import { partitioned } from '../history/partitioned.ts';
 import { meaningsOf } from '../results/checkRun.ts';
 import { changedOptions } from '../results/repro.ts';
 import type { RunFolder } from '../store/runFolder.ts';
+import { commandIn } from '../text/commandIn.ts';
 import { linearizationsOf, linearizeBudgetMs } from '../verdict/linearizations.ts';
 import { environment } from './environment.ts';
 import type { Execution, RunFailure } from './execute.ts';
@@ -34,7 +36,7 @@ export async function writeResults(
   folder: RunFolder,
   outcome: Pick<Execution, 'history' | 'output' | 'sampled'> | RunFailure,
   results: Results,
-  trace?: SimTrace,
+  { trace, language = 'en' }: { readonly trace?: SimTrace; readonly language?: Language } = {},
 ): Promise<void> {
   folder.writeResults(results);
   // Loading the renderer takes as long as rendering, so it must not delay the start of the run.
@@ -43,7 +45,8 @@ export async function writeResults(
   folder.writeReport(
     renderReport({
       config,
-      results: trace ? results : asClientsSawIt(results),
+      language,
+      results: { ...(trace ? results : asClientsSawIt(results)), repro: commandIn(results.repro, language) },
       history: outcome.history,
       environment: environment(),
       ...(results.problem === undefined && explorerInput(outcome.history, workload, results)),

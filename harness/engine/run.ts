@@ -1,6 +1,7 @@
 /** One run in this process, from settings to verdict: plan, execute, check, write the run folder. */
-import { en } from '../../reports/story/en.ts';
+import { languages } from '../../reports/story/languages.ts';
 import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
+import type { Language } from '../contract/language.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
@@ -32,7 +33,7 @@ export async function run(settings: RunSettings, context: RunContext): Promise<R
   onProgress({ kind: 'planned', config, folder: folder.paths.folder });
   const capture = MessageCapture.open(folder, logBytes);
   try {
-    return await runIn(folder, plan, context, capture);
+    return await runIn(folder, plan, context, capture, settings.language);
   } finally {
     capture?.close();
   }
@@ -43,6 +44,7 @@ async function runIn(
   plan: Plan,
   { onProgress, launcher, signal, runOnHost }: RunContext,
   capture: MessageCapture | undefined,
+  language: Language = 'en',
 ): Promise<RunResult> {
   const observer: RunObserver = {
     onRecord: (op) => {
@@ -64,8 +66,8 @@ async function runIn(
   // The verdict does not depend on the log, so a log that cannot be written is left out.
   await capture?.writeLog(plan, outcome.history, results).catch(() => undefined);
   // The verdict is reported even if it cannot be stored.
-  const [written] = await Promise.allSettled([writeResults(plan, folder, outcome, results)]);
-  const explanation = explainStored(en, result.folder, outcome.history, results);
+  const [written] = await Promise.allSettled([writeResults(plan, folder, outcome, results, { language })]);
+  const explanation = explainStored(languages[language]!, result.folder, outcome.history, results);
   onProgress({ kind: 'checked', result, explanation, interrupted: execution?.interrupted === true });
   if (execution?.writeError)
     throw new HarnessError(

@@ -8,3 +8,8 @@ export function shellQuote(word: string): string {
 export function shellCommand(words: readonly string[]): string {
   return words.map(shellQuote).join(' ');
 }
+
+/** The words of a command as they are typed: with their quotes, and with the spaces before them. */
+export function typedWords(command: string): string[] {
+  return command.match(/ *(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^ ])+/g) ?? [];
+}

@@ -5,6 +5,7 @@ import { renderCheckReport, type CheckReportInput } from '../../../reports/check
 import { deadlineBudget } from '../../checkers/budget.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
+import type { Language } from '../../contract/language.ts';
 import { Unchecked } from '../../history/formats/unchecked.ts';
 import { partitioned } from '../../history/partitioned.ts';
 import { readStates, runPaths } from '../../store/runFolder.ts';
@@ -13,7 +14,11 @@ import { messagesIn } from '../messageLog.ts';
 import type { CheckedFile } from './evaluate.ts';
 
 /** Throws UsageError immediately if `target` may be a history. The returned function throws it if the write fails. */
-export function reportWriter(target: string, repro: string): (checked: CheckedFile) => void {
+export function reportWriter(
+  target: string,
+  repro: string,
+  language: Language = 'en',
+): (checked: CheckedFile) => void {
   // `--report a.edn b.edn` is an easy mistake.
   if (
     !/\.html?$/i.test(target) &&
@@ -36,6 +41,7 @@ export function reportWriter(target: string, repro: string): (checked: CheckedFi
       failure: outcome.valid === false ? undefined : row.internalFailure,
       warnings: [...row.warnings, ...ignoredColumnsOf(row)],
       repro,
+      language,
       budget: deadlineBudget(() => performance.now(), linearizeBudgetMs),
     });
     try {

@@ -1,6 +1,7 @@
 /** Stores a simulated run as an ordinary run folder, plus the scenario.json that `sim --replay` reads back. */
 import { appendFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import type { Language } from '../../contract/language.ts';
 import type { System } from '../../contract/system.ts';
 import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
@@ -29,6 +30,10 @@ export interface Storage {
   readonly out?: string;
   /** Adapts a command to how the user started Ordeal. */
   readonly spell?: (command: string) => string;
+  /** The language of the report. */
+  readonly language?: Language;
+  /** The language in which the result describes the stored run. A result that becomes JSON needs the default, English. */
+  readonly describeIn?: Language;
 }
 
 export function replayLine(folder: string): string {
@@ -40,7 +45,7 @@ export async function writeRunFolder(
   campaign: Campaign<System>,
   options: CampaignOptions,
   run: RecordedRun,
-  { out, spell = (command) => command }: Storage,
+  { out, spell = (command) => command, language = 'en' }: Storage,
 ): Promise<string> {
   const { history, scenario } = run;
   // A folder is read apart from its campaign, so it needs all the evidence itself.
@@ -65,7 +70,10 @@ export async function writeRunFolder(
     ...(plan.session && { warnings: sessionWarnings(plan, judged, history) }),
     repro: spell(replayLine(paths.folder)),
   };
-  await writeResults(plan, folder, { history, output: writeLogs(paths.nodes, run) }, results, run);
+  await writeResults(plan, folder, { history, output: writeLogs(paths.nodes, run) }, results, {
+    trace: run,
+    language,
+  });
   return paths.folder;
 }
 

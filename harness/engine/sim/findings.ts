@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { roundSentences } from '../../../reports/data/rounds.ts';
 import { keyLinesOf } from '../../../reports/source/keyLines.ts';
-import { en } from '../../../reports/story/en.ts';
+import { languages } from '../../../reports/story/languages.ts';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
+import type { Language } from '../../contract/language.ts';
 import type { Results } from '../../contract/results.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { explainStored } from '../explainStored.ts';
@@ -115,7 +116,7 @@ export async function storeRun(
 ): Promise<Pick<SimFailure, 'folder' | Form>> {
   const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
   const results = resultsIn(folder);
-  const diagnosis = diagnosisOf(run, folder, results);
+  const diagnosis = diagnosisOf(run, folder, results, storage.describeIn);
   const lines = keyLinesOf(run, results);
   const stored: ShrunkFailure = {
     ...sizeOf(run),
@@ -150,9 +151,16 @@ export function resultsIn(folder: string): Results {
   return JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
 }
 
-export function diagnosisOf(run: RecordedRun, folder: string, results: Results): ShrunkFailure['diagnosis'] {
+export function diagnosisOf(
+  run: RecordedRun,
+  folder: string,
+  results: Results,
+  language: Language = 'en',
+): ShrunkFailure['diagnosis'] {
   const explained =
-    results.internalFailure === undefined ? explainStored(en, folder, run.history, results, run) : undefined;
+    results.internalFailure === undefined
+      ? explainStored(languages[language]!, folder, run.history, results, run)
+      : undefined;
   if (explained === undefined) return undefined;
   const { headline, what, rows, faults } = explained;
   return { headline, what, rows, ...(faults && { faults }) };

@@ -33,7 +33,7 @@ async function storeSession(
   const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
   const results = resultsIn(folder);
   const { valid, reasons, warnings, repro, gaps = [] } = results;
-  const diagnosis = valid === false ? diagnosisOf(run, folder, results) : undefined;
+  const diagnosis = valid === false ? diagnosisOf(run, folder, results, storage.describeIn) : undefined;
   const moves = run.scenario.moves?.length ?? 0;
   return {
     ...result,
