@@ -4,7 +4,7 @@ import { models } from '../../nodes/index.ts';
 import type { JsonObject } from '../base/json.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Manifest } from '../contract/submission.ts';
-import { parseCommand } from '../targets/submission/commandText.ts';
+import { parseCommand } from '../text/commandText.ts';
 import { manifestProblems, manifestSchemaProblems } from '../targets/submission/manifest.ts';
 import { sourcesIn } from '../targets/submission/sources.ts';
 import { clusterOf } from './compose/cluster.ts';

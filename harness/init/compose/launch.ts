@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { fieldsOf, type Json } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { parseCommand } from '../../targets/submission/commandText.ts';
+import { parseCommand } from '../../text/commandText.ts';
 import { shellCommand, shellQuote } from '../../text/shellQuote.ts';
 import { isWithin, locate, neededCopies, projectFolderOf, type Image } from './dockerfile.ts';
 import type { Project } from './project.ts';

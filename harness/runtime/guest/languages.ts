@@ -1,5 +1,5 @@
 /** The languages that can be simulated. */
-import { basename } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { javascript } from './javascript/language.ts';
 import { Unsupported, type Language, type Launch } from './machine.ts';
 import { python } from './python/language.ts';
@@ -7,10 +7,14 @@ import { python } from './python/language.ts';
 const languages: readonly Language[] = [javascript, python];
 
 /** Runs none of the program's code. Throws Unsupported. */
-export function launchOf(command: readonly string[], folder: string): readonly [Language, Launch] {
+export function launchOf(
+  command: readonly string[],
+  folder: string,
+  subfolder = '.',
+): readonly [Language, Launch] {
   for (const language of languages) {
-    const launch = language.parse(command, folder);
-    if (launch !== null) return [language, launch];
+    const launch = language.parse(command, resolve(folder, subfolder));
+    if (launch !== null) return [language, { ...launch, subfolder }];
   }
   const names = languages.map(({ name }) => name).join(', ');
   throw new Unsupported(`${basename(command[0] ?? '')} (it runs only ${names})`);

@@ -18,6 +18,8 @@ export interface Language {
 export interface Origin {
   readonly command: readonly string[];
   readonly folder: string;
+  /** Where in `folder` the command runs, if not at the top. */
+  readonly subfolder?: string | undefined;
   readonly env: Readonly<Record<string, string>>;
 }
 
@@ -25,6 +27,8 @@ export interface Launch {
   /** An absolute path. */
   readonly script: string;
   readonly args: readonly string[];
+  /** The process's current directory, relative to the node's copy of the program. */
+  readonly subfolder?: string | undefined;
 }
 
 /** The simulator calls these only while the process is alive and not paused. */

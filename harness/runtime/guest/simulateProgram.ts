@@ -12,6 +12,7 @@ import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
+import { unwrapped } from './wrappers.ts';
 import { MessageLoop } from './messageLoop.ts';
 import { StateSampler } from './stateSampler.ts';
 import { stateCall, type SampledStates } from '../../contract/state.ts';
@@ -27,7 +28,7 @@ import { OwnFiles } from './source/ownFiles.ts';
  */
 const eventsPerSecondMax = 50_000;
 
-type LoadedNode = Pick<ProcessSetup, 'node' | 'script' | 'args' | 'env' | 'stdin' | 'create'>;
+type LoadedNode = Pick<ProcessSetup, 'node' | 'script' | 'args' | 'subfolder' | 'env' | 'stdin' | 'create'>;
 
 interface StartPlan {
   readonly readyMs: number;
@@ -129,8 +130,9 @@ export class ProgramSimulator {
     const { folder } = this.program;
     const launches = nodes.map((node) => {
       const { command, env = {}, stdin } = this.program.programOf(node, config);
-      const [language, launch] = launchOf(command, folder);
-      return { ...launch, node, env, stdin, language, origin: { command, folder, env } };
+      const origin = unwrapped({ command, folder, env });
+      const [language, launch] = launchOf(origin.command, folder, origin.subfolder);
+      return { ...launch, node, env: origin.env, stdin, language, origin };
     });
     const creators = await (this.hosts?.load(launches, config.submission?.folder ?? folder) ??
       Promise.all(launches.map(({ language, script, origin }) => this.loadHere(language, script, origin))));

@@ -207,6 +207,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const isMessage = (stream: string): boolean => stream === 'stdout' && transport.stdout !== undefined;
     return {
       ...{ script, args, env, workingDirectory },
+      subfolder: this.setup.subfolder,
       hostname: node,
       incarnation,
       hasNewDisk: this.hasNewDisk,

@@ -10,7 +10,7 @@ import { formatJson } from '../../../harness/run/preflight/problem.ts';
 import { whyNoNamespaces } from '../../../harness/runtime/netns/machine.ts';
 import { importUserModule } from '../../../harness/runtime/userModule.ts';
 import { adapterProblems } from '../../../harness/targets/submission/adapter.ts';
-import { parseCommand } from '../../../harness/targets/submission/commandText.ts';
+import { parseCommand } from '../../../harness/text/commandText.ts';
 import { runCommand, startCommand, type CommandResult } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 

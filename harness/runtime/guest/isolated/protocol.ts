@@ -17,6 +17,7 @@ export interface Loaded {
 type Constant =
   | 'script'
   | 'args'
+  | 'subfolder'
   | 'env'
   | 'hostname'
   | 'pid'

@@ -121,6 +121,7 @@ function factsOf(machine: Machine): MachineFacts {
     sharedFolders.set(sharedFolder, ++lastSharedFolder);
   return {
     ...{ script, args, env, hostname, pid, incarnation, workingDirectory },
+    subfolder: machine.subfolder,
     hasNewDisk: machine.hasNewDisk,
     ...{ preempts, losesPower, tracesLines, hasEndlessInput },
     seed: seedOf(machine.prng),

@@ -1,4 +1,5 @@
 /** One guest's view of Node: its globals, its `process` object and its built-in modules. */
+import { resolve } from 'node:path';
 import { EventEmitter } from 'node:events';
 import type { Machine } from '../machine.ts';
 import { Clocks } from './clocks.ts';
@@ -95,7 +96,7 @@ export class Environment implements ModuleParts {
       ...Object.fromEntries(['getuid', 'getgid', 'geteuid', 'getegid'].map((name) => [name, () => userId])),
       env: { ...machine.env },
       pid: machine.pid,
-      cwd: () => machine.workingDirectory,
+      cwd: () => resolve(machine.workingDirectory, machine.subfolder ?? '.'),
       hrtime: clocks.hrtime,
       uptime: () => clocks.uptimeMs() / 1000,
       nextTick: process.nextTick.bind(process),

@@ -252,6 +252,7 @@ export class SyncFs {
   #resolve(path: Path): string {
     return resolve(
       this.#machine.workingDirectory,
+      this.#machine.subfolder ?? '.',
       path instanceof URL ? fileURLToPath(path) : path.toString(),
     );
   }

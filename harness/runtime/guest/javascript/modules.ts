@@ -77,7 +77,8 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
   }),
   path: ({ machine }) => ({
     ...path,
-    resolve: (...segments: string[]) => path.resolve(machine.workingDirectory, ...segments),
+    resolve: (...segments: string[]) =>
+      path.resolve(machine.workingDirectory, machine.subfolder ?? '.', ...segments),
   }),
   perf_hooks: ({ realm }) => ({ performance: realm.global.performance }),
   'stream/consumers': ({ realm }) => createConsumers(realm),

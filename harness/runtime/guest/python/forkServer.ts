@@ -62,7 +62,7 @@ export class ForkServer {
     const main = projectFile('harness/runtime/guest/python/main.py');
     // In its own session, so that it outlives a signal to our group for long enough to clean up.
     const child = spawn(launch.interpreter, [...flags, main, JSON.stringify(flags)], {
-      ...{ cwd: settings.folder, detached: true },
+      ...{ cwd: join(settings.folder, settings.subfolder), detached: true },
       env: { ...process.env, ...repeatable, ...oneHeap, ...startVariablesIn(settings.env) },
     });
     child.stdin.on('error', () => undefined).write(`${JSON.stringify(settings)}\n`);

@@ -14,10 +14,10 @@ const servers: ForkServer[] = [];
 export const python: Language = {
   name: 'Python',
   parse: parseCommand,
-  async load(script, { command, folder, env }) {
-    const launch = parseCommand(command, folder) as PythonLaunch;
+  async load(script, { command, folder, subfolder = '.', env }) {
+    const launch = parseCommand(command, join(folder, subfolder)) as PythonLaunch;
     const { module, args } = launch;
-    const settings = { folder: folderOf(launch, command, folder), script, module, args, env };
+    const settings = { folder: folderOf(launch, command, folder), subfolder, script, module, args, env };
     requireOwnFolder(settings.folder);
     const server = await ForkServer.start(launch, { ...settings, limits: pythonLimits });
     servers.push(server);

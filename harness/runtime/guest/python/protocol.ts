@@ -18,6 +18,8 @@ export interface ServerSettings {
   readonly scratch: string;
   /** The program's folder. */
   readonly folder: string;
+  /** Where in it the first node starts. */
+  readonly subfolder: string;
   readonly script: string;
   /** Set for `python3 -m`, which has no script. */
   readonly module: string | null;
@@ -37,6 +39,7 @@ export interface LifeSettings {
   readonly hasMessagesOnStdout: boolean;
   /** The node's copy of the program's folder. */
   readonly folder: string;
+  readonly subfolder: string;
   readonly args: readonly string[];
   readonly env: Environment;
 }

@@ -60,6 +60,7 @@ export class PythonGuest implements Guest {
       tracesLines: machine.tracesLines,
       hasMessagesOnStdout: machine.hasEndlessInput,
       folder: files.folder,
+      subfolder: machine.subfolder ?? '.',
       args: machine.args.map((arg) => files.translate(arg)),
       env: { ...env, ...Object.fromEntries(own.map(([name, value]) => [name, files.translate(value)])) },
     };

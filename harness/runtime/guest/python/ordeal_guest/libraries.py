@@ -106,5 +106,7 @@ def install() -> None:
     sys.meta_path.insert(0, _Finder())
     green.install()
     when_imported("werkzeug._reloader", lambda it: replace(it, run_with_reloader=_run_without_reloader))
+    # With `reload=True`, uvicorn would serve from a child process.
+    when_imported("uvicorn.config", lambda module: replace(module.Config, should_reload=False))
     # The debugger's PIN is derived from this, which on macOS takes a subprocess.
     when_imported("werkzeug.debug", lambda module: replace_existing(module, get_machine_id=lambda: b"ordeal"))

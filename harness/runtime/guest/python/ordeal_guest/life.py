@@ -46,6 +46,7 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     signals.start(settings["pid"])
     randomness.start(settings["seed"])
     files.start(settings["folder"], file_settings)
+    os.chdir(settings["subfolder"])
     preemption.start(settings["preempts"])
     if settings["tracesLines"]:
         sites.start(settings["hasMessagesOnStdout"])
@@ -55,7 +56,7 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
 def _run_main(settings: LifeSettings) -> str:
     """Returns what completes "n1 …"."""
     try:
-        program.run(settings["folder"], settings["args"])
+        program.run(settings["folder"], settings["subfolder"], settings["args"])
     except SystemExit as request:
         if request.code is None or isinstance(request.code, int):
             return f"exited with code {(request.code or 0) & 255}"

@@ -71,14 +71,15 @@ def imports(package: str) -> bool:
     return package in _imported
 
 
-def run(copy: str, args: list[str]) -> None:
+def run(copy: str, subfolder: str, args: list[str]) -> None:
     """Runs the program in a node's copy of its folder, as `__main__`."""
     global _copy
     _copy = copy
     patching.own_folders.append(os.path.join(copy, ""))
     script, module = _moved(_settings["script"], _settings["folder"], copy), _settings["module"]
     sys.path[:] = [_moved(entry, _settings["folder"], copy) for entry in sys.path]
-    sys.path.insert(0, os.path.dirname(script) if module is None else copy)
+    start = os.path.normpath(os.path.join(copy, subfolder))
+    sys.path.insert(0, os.path.dirname(script) if module is None else start)
     _uncover_own_modules(sys.path[0])
     sys.argv = [script if module is None else "-m", *args]
     main = sys.modules["__main__"] = types.ModuleType("__main__")
@@ -155,7 +156,8 @@ def _own_files(name: str) -> list[str]:
         stems = [name]
     else:
         parts = name.split(".")
-        roots = dict.fromkeys([_settings["folder"], *(os.path.dirname(one) for one in _compiled), *sys.path])
+        start = os.path.normpath(os.path.join(_settings["folder"], _settings["subfolder"]))
+        roots = dict.fromkeys([start, _settings["folder"], *map(os.path.dirname, _compiled), *sys.path])
         stems = [os.path.join(root, *parts[:end + 1]) for root in roots for end in range(len(parts))]
     files = [stem + suffix for stem in stems for suffix in (".py", "/__init__.py", "/__main__.py")]
     return [file for file in files if patching.is_own_file(file) and os.path.isfile(file)]

@@ -14,6 +14,7 @@ class Limits(TypedDict):
 class ServerSettings(TypedDict):
     scratch: str
     folder: str
+    subfolder: str
     script: str
     module: str | None
     args: list[str]
@@ -29,5 +30,6 @@ class LifeSettings(TypedDict):
     tracesLines: bool
     hasMessagesOnStdout: bool
     folder: str
+    subfolder: str
     args: list[str]
     env: dict[str, str]

@@ -1,5 +1,5 @@
 /** Converts a command line, as typed in a shell, to the `run` and `env` of a manifest. Pure. */
-import { UsageError } from '../../contract/exit.ts';
+import { UsageError } from '../contract/exit.ts';
 
 export interface ParsedCommand {
   readonly command: readonly string[];
