@@ -8,7 +8,7 @@ import { systemPath } from './runtime/netns/systemPath.ts';
 import { noteUncaught } from './runtime/userCode.ts';
 import { dieWithParent, exitWithGroup, reportToParent } from './runtime/watch/processWatch.ts';
 import { needsHostNetwork, networkFor } from './targets/index.ts';
-import type { Findings } from './contract/initTrial.ts';
+import type { InitResponse } from './contract/initTrial.ts';
 import { askWorker } from './engine/worker.ts';
 import {
   overdueDescriptor,
@@ -26,7 +26,9 @@ async function serve({
   launcher,
   isIsolated,
   trial,
-}: RunRequest): Promise<RunResult | Findings> {
+}: RunRequest): Promise<RunResult | InitResponse> {
+  if (trial !== undefined && 'start' in trial)
+    return (await import('./init/demonstration/watch.ts')).watch(trial, stop.signal);
   const settings = { ...given, network: networkFor(given) };
   const context = { signal: stop.signal, onProgress, launcher };
   if (isIsolated || settings.network !== 'netns') {

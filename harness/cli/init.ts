@@ -1,38 +1,45 @@
-/** `ordeal init`: writes a submission.json from a compose file, flags or a few questions, and tries it. */
+/** `ordeal init`: writes a submission.json from a demonstration, a compose file, flags or a few questions, and tries it. */
 import { resolve } from 'node:path';
-import { createInterface } from 'node:readline/promises';
 import { Command, Option } from 'commander';
-import { models } from '../../nodes/index.ts';
 import { legible } from '../../reports/data/text.ts';
-import { namesOf } from '../text/choice.ts';
-import { exitCodes, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
+import { exitCodes, ProgramError, UsageError } from '../contract/exit.ts';
 import { runLimits } from '../contract/runOptions.ts';
 import { shellQuote } from '../text/shellQuote.ts';
-import { manifestToCreate, tryAndWrite } from '../init/init.ts';
-import { composeFileIn, draftOf, type InitSettings } from '../init/draft.ts';
+import { manifestToCreate, tryAndWrite, type InitResult } from '../init/init.ts';
+import { demonstratedDraft } from '../init/demonstration/demonstrate.ts';
+import { composeFileIn, draftOf, type Draft, type InitSettings } from '../init/draft.ts';
 import { wholeNumber } from './flagValues.ts';
+import { completed } from './initQuestions.ts';
 import { spelled } from './spelling.ts';
 import { stopOnSignals } from './stopOnSignals.ts';
 
 type Flags = InitSettings & { readonly force?: boolean };
 
-const runExample = 'python3 node.py --id {id} --port {port} --peers {peerPorts}';
 const examples = `
-Without --run, it reads the folder's compose file, or asks on a terminal.
-Commands may use the placeholders in harness/docs/your-program.md.
+Without --start or --run, it reads the compose file, or asks on a terminal.
+--run may use the placeholders in harness/docs/your-program.md.
 
 Examples:
   npm run init -- my-store
+  npm run init -- my-store --start 'node kv.js 5001' --start 'node kv.js 5002'
+  npm run init -- --start ./cluster.sh --client './kv put a 7; ./kv get a'
   npm run init -- my-store --model eventual --run 'node store.js {port} {peerPorts}'
   npm run init -- --model raft --build make --run 'ID={id} ./raft' --ports 7001,7002,7003`;
 
 export function initCommand(): Command {
   const list = (text: string): string[] => text.split(',').map((item) => item.trim());
+  const repeated = (text: string, earlier: readonly string[] = []): string[] => [...earlier, text];
   return new Command('init')
     .description('Create a submission.json for your program, then try a write and a read')
     .argument('[dir]', "the program's folder", '.')
+    .addOption(
+      new Option('--start <command>', 'command with which you start a node or the cluster; repeatable')
+        .argParser(repeated)
+        .conflicts(['run', 'compose', 'ports', 'hosts']),
+    )
+    .option('--client <command>', 'commands that write a key, then read it; repeatable', repeated)
     .option('--model <name>', 'the reference model that your program implements')
-    .option('--run <command>', 'command that starts one node')
+    .option('--run <command>', 'command with placeholders that starts any one node')
     .addOption(
       new Option('--compose <file>', "the compose file, relative to the program's folder").conflicts('run'),
     )
@@ -50,16 +57,23 @@ export function initCommand(): Command {
 
 async function init(folder: string, flags: Flags): Promise<void> {
   const file = manifestToCreate(folder, flags.force === true);
-  const compose = flags.run === undefined ? (flags.compose ?? composeFileIn(folder)) : undefined;
-  const draft = draftOf(
-    folder,
-    compose === undefined ? await promptForMissing(flags) : { ...flags, compose },
-  );
-  const note = (line: string): void => void process.stderr.write(`${legible(line)}\n`);
-  if (compose !== undefined) note([`read ${compose}`, ...draft.notes].join('\n  '));
-  note(`writing ${file}, and trying a write and a read`);
+  if (flags.client !== undefined && flags.start === undefined)
+    throw new UsageError('--client needs --start: the commands that start the nodes to which it talks');
+  const compose =
+    (flags.run ?? flags.start) === undefined ? (flags.compose ?? composeFileIn(folder)) : undefined;
+  const settings = await completed(folder, { ...flags, ...(compose !== undefined && { compose }) });
   const stop = stopOnSignals(() => note('stopping'));
-  const result = await tryAndWrite(folder, draft, stop.signal).finally(() => stop.release());
+  try {
+    const draft = await draftFor(folder, settings, stop.signal);
+    note(`writing ${file}, and trying a write and a read`);
+    report(folder, file, await tryAndWrite(folder, draft, stop.signal));
+  } finally {
+    stop.release();
+  }
+}
+
+/** Throws ProgramError if the manifest does not work yet. */
+function report(folder: string, file: string, result: InitResult): void {
   const { manifest, failure, adapter } = result;
   const notes = result.notes.map((line) => `  ${line}`);
   // Hard-coded ports can be partitioned only in namespaces, which hosts turn on.
@@ -84,32 +98,16 @@ async function init(folder: string, flags: Flags): Promise<void> {
   process.exitCode = exitCodes.valid;
 }
 
-/** Prompts only if a required flag is missing. */
-async function promptForMissing(flags: Flags): Promise<InitSettings> {
-  const { model, run } = flags;
-  if (run !== undefined && (model !== undefined || !process.stdin.isTTY)) return flags;
-  if (!process.stdin.isTTY)
-    throw new UsageError(
-      `--run is required when there is no compose file and stdin is not a terminal. Example: --model eventual --run '${runExample}'`,
-    );
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const closed = new AbortController();
-  terminal.once('close', () => closed.abort());
-  const ask = async (question: string): Promise<string> =>
-    (await terminal.question(`${question}\n> `, closed)).trim();
-  try {
-    const answers = {
-      model: model ?? (await ask(`Which model does the program implement? (${namesOf(models)})`)),
-      run: run ?? (await ask(`Which command starts one node? For example: ${runExample}`)),
-      build: flags.build ?? (await ask('Which command builds it? (Enter for none)')),
-      inMemory:
-        flags.inMemory ?? !/^y/i.test(await ask('Does a node keep its data when it is killed? (y/N)')),
-    };
-    const { build, ...rest } = answers;
-    return { ...flags, ...rest, ...(build !== '' && { build }) };
-  } catch (error) {
-    throw closed.signal.aborted ? new Interrupted('interrupted; nothing was written') : error;
-  } finally {
-    terminal.close();
-  }
+async function draftFor(folder: string, settings: InitSettings, signal: AbortSignal): Promise<Draft> {
+  const { start, compose } = settings;
+  if (start !== undefined) note('running your commands on a copy of the folder, in a private network');
+  const draft =
+    start === undefined ? draftOf(folder, settings) : await demonstratedDraft(folder, settings, signal);
+  if (compose !== undefined) note(`read ${compose}`);
+  for (const line of draft.notes) note(`  ${line}`);
+  return draft;
+}
+
+function note(line: string): void {
+  process.stderr.write(`${legible(line)}\n`);
 }

@@ -1,12 +1,18 @@
-/** What `init` asks of a trial in a worker process, and what it learns. */
+/** What `init` asks of a worker process, and what it learns. */
 import type { ApiOperation } from './apiProfile.ts';
+import type { Demonstration, DemonstrationRequest } from './demonstration.ts';
 import type { ApiOverrides } from './submission.ts';
+
+export type InitRequest = TrialRequest | DemonstrationRequest;
+export type InitResponse = Findings | Demonstration;
 
 export type Request = Pick<ApiOperation, 'method' | 'path' | 'body'>;
 
 export interface Candidates {
   readonly writes: readonly Request[];
   readonly reads: readonly Request[];
+  /** The program's own client sent them, so the model's API is not tried. */
+  readonly areDemonstrated?: boolean;
 }
 
 export interface TrialRequest {
@@ -23,7 +29,7 @@ export type Findings = Unmapped | Mapped;
 
 export interface Unmapped {
   readonly kind: 'unmapped';
-  readonly speaksGrpc: boolean;
+  readonly speaksGrpc?: boolean;
   /** The most telling requests, each with its response. */
   readonly exchanges: readonly string[];
 }

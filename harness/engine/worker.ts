@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { HarnessError, HookOverdue, Interrupted } from '../contract/exit.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
-import type { Findings, TrialRequest } from '../contract/initTrial.ts';
+import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
 import { deserializeError, overdueDescriptor, type FromWorker, type ToWorker } from './workerProtocol.ts';
 
 export interface WorkerOptions {
@@ -40,8 +40,8 @@ export function runInWorker(settings: RunSettings, options: WorkerOptions = {}):
 export async function askWorker(
   settings: RunSettings,
   options: WorkerOptions,
-  trial?: TrialRequest,
-): Promise<RunResult | Findings> {
+  trial?: InitRequest,
+): Promise<RunResult | InitResponse> {
   const { signal, onProgress, killAfterMs, isolation, launcher = process.argv[1] ?? '' } = options;
   if (signal?.aborted === true) throw new Interrupted('the run was aborted before it started');
   const worker = await spawnWorker(options);
@@ -60,7 +60,7 @@ export async function askWorker(
   // Processes that a user's hooks started would otherwise stay, and could hold the caller's stdout open.
   worker.once('exit', kill);
 
-  let result: RunResult | Findings | undefined;
+  let result: RunResult | InitResponse | undefined;
   let failure: { readonly error: unknown } | undefined;
   worker.on('message', (message: FromWorker) => {
     if (message.kind === 'result') result = message.result;

@@ -2,7 +2,7 @@
 import { HarnessError, HookOverdue, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
-import type { Findings, TrialRequest } from '../contract/initTrial.ts';
+import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
 
 /** The worker's file descriptor for reporting a hook that blocks it, which IPC could not deliver. */
 export const overdueDescriptor = 4;
@@ -14,14 +14,14 @@ export interface RunRequest {
   /** The worker was started inside fresh namespaces. */
   readonly isIsolated: boolean;
   /** Instead of a run, find out how the program is used. */
-  readonly trial?: TrialRequest | undefined;
+  readonly trial?: InitRequest | undefined;
 }
 
 export type ToWorker = RunRequest | { readonly kind: 'abort' };
 
 export type FromWorker =
   | { readonly kind: 'progress'; readonly progress: RunProgress }
-  | { readonly kind: 'result'; readonly result: RunResult | Findings }
+  | { readonly kind: 'result'; readonly result: RunResult | InitResponse }
   | { readonly kind: 'error'; readonly error: SerializedError };
 
 export interface SerializedError extends Pick<

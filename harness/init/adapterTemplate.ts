@@ -1,7 +1,7 @@
 /** The adapter that `init` leaves for the user to fill in. Until then it throws, so that no run can reach a verdict. Pure. */
 
-/** `operations`: no request was found. `setup`: the requests work, but the nodes did not form a cluster. */
-export type Gap = 'operations' | 'setup';
+/** `operations`: no request was found. `calls`: nor for its gRPC service. `setup`: the nodes did not form a cluster. */
+export type Gap = 'operations' | 'calls' | 'setup';
 
 const imports = "import { NotApplied } from 'ordeal';";
 
@@ -38,10 +38,24 @@ const counter = `    async increment(node, { amount }) {
     },
 `;
 
+const calls = `    // Return once the program has acknowledged the write.
+    async write(node, { key, value }) {
+      // await node.call('/kv.Store/Execute', { command: \`SET \${key} \${value}\` });
+      throw unfinished('write');
+    },
+
+    // Return the value, or null if the key does not exist.
+    async read(node, { key }) {
+      // return (await node.call('/kv.Store/Execute', { command: \`GET \${key}\` })).result || null;
+      throw unfinished('read');
+    },
+`;
+
 export function adapterTemplate(gap: Gap, isCounter: boolean): string {
+  const requests = isCounter ? counter : register;
   const body =
-    gap === 'operations'
-      ? `${setup}\n  operations: {\n${isCounter ? counter : register}  },\n`
+    gap !== 'setup'
+      ? `${setup}\n  operations: {\n${gap === 'calls' ? calls : requests}  },\n`
       : `${setup}  // If they need no such request, remove "client" from submission.json.\n  async setup() {\n    throw unfinished('setup');\n  },\n`;
   return `// A client adapter: it tells Ordeal how to talk to this program. Replace each \`throw unfinished(…)\` with your own
 // requests. The commented ones are only examples. See "Client adapters" in harness/docs/your-program.md.

@@ -14,10 +14,10 @@ const namesMax = 3;
  * Routes for peers or for operators. A value written to one of them might be read back too, but past the program's
  * replication.
  */
-const notForClients =
+export const notForClients =
   /repli|sync|sinc|heart|latido|health|ping|peer|gossip|vot[eo]|intern|local|raft|paxos|append|prepare|accept|commit|propag|forward|apply|receiv|backup|follow|secondar|merge|repair|hint|handoff|snapshot|debug|admin|metric|stat(us|s)|config|view|join|leave|regist|member|node|del|remov|clear|reset|flush|kill|crash|stop|shutdown|fail|partition|\bcas\b|txn|shard|incr|lock|watch|\/_|\.\w+$/i;
-const writeVerb = /(\b|_)(put|write|set(?!t)|escri|guard|save|update|upsert|insert|add(?!r)|create)/i;
-const readVerb = /(\b|_)(get|read|leer|obten|consult|fetch|retriev|lookup|query|find)/i;
+export const writeVerb = /(\b|_)(put|write|set(?!t)|escri|guard|save|update|upsert|insert|add(?!r)|create)/i;
+export const readVerb = /(\b|_)(get|read|leer|obten|consult|fetch|retriev|lookup|query|find)/i;
 const storeNoun = /kv|key|store|dat|val|cache|db|item|entr|record|object|client/i;
 const causalMetadata = /^causal[-_]?(metadata|context|payload)$/i;
 
@@ -71,7 +71,7 @@ function alsoWith(metadata: string | undefined, requests: readonly Request[]): r
   });
 }
 
-function unique<T>(items: readonly T[]): readonly T[] {
+export function unique<T>(items: readonly T[]): readonly T[] {
   return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
 }
 

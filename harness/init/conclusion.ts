@@ -3,6 +3,7 @@ import { fieldsOf } from '../base/json.ts';
 import type { ApiOverrides, Manifest } from '../contract/submission.ts';
 import { nodesDefault } from '../targets/submission/asModel.ts';
 import type { Gap } from './adapterTemplate.ts';
+import { claimNotes } from './claims.ts';
 import type { Draft } from './draft.ts';
 import type { Findings, Mapped } from '../contract/initTrial.ts';
 
@@ -36,7 +37,12 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
     hasSeveralEntrances(manifest) &&
     writers[0] === 1 &&
     (settings.model === undefined || (writers.length === 1 && !findings.refusesClearly));
-  const api: ApiOverrides = { ...(isLeaderOnly && { writes: 'leader' }), ...findings.api };
+  const drafted = typeof manifest.api === 'object' ? manifest.api.operations : undefined;
+  const api: ApiOverrides = {
+    ...(isLeaderOnly && { writes: 'leader' }),
+    ...findings.api,
+    ...(drafted && { operations: { ...drafted, ...findings.api.operations } }),
+  };
   const found: Manifest = {
     ...{ ...manifest, ...claim },
     ...(losesData && { durable: false }),
@@ -57,7 +63,7 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
       (name) =>
         `clients always send "${name}": null. To test causal consistency, send it back with "contexts"`,
     ),
-    ...(settings.model === undefined ? [modelNote(found)] : []),
+    ...(settings.model === undefined ? claimNotes(found) : []),
     ...(losesData ? ['"durable" is false: the value was gone after all nodes were killed'] : []),
     ...(slowestMs > slowMs
       ? [`"timeoutMs" is ${timeoutMs}: a request took ${Math.round(slowestMs)} ms`]
@@ -124,9 +130,4 @@ function claimOf(manifest: Manifest, { writers, readers }: Mapped): Pick<Manifes
   const reads = chosen === 'raft' ? 'follower' : 'any';
   const followersRead = chosen !== 'eventual' && (readers.length > 1 || isBehindProxy(manifest));
   return { model: chosen, ...(followersRead && { options: { reads } }) };
-}
-
-function modelNote({ model, options }: Manifest): string {
-  const stale = options === undefined ? '' : ', and allows stale reads';
-  return `"model" is ${model}${stale}. It decides what is checked: change it, or "options", to what your program promises`;
 }

@@ -1,21 +1,27 @@
 /** The manifest before any trial: from the user's command, or from a compose file. */
-import { basename, resolve } from 'node:path';
+import { basename, normalize, resolve } from 'node:path';
 import { models } from '../../nodes/index.ts';
 import type { JsonObject } from '../base/json.ts';
 import { UsageError } from '../contract/exit.ts';
+import type { Candidates } from '../contract/initTrial.ts';
 import type { Manifest } from '../contract/submission.ts';
 import { parseCommand } from '../text/commandText.ts';
 import { manifestProblems, manifestSchemaProblems } from '../targets/submission/manifest.ts';
 import { sourcesIn } from '../targets/submission/sources.ts';
 import { clusterOf } from './compose/cluster.ts';
-import { Project } from './compose/project.ts';
 import { findComposeFile, readServices } from './compose/services.ts';
+import { unfollowedIn } from './compose/unfollowed.ts';
+import type { Layout } from './layout.ts';
+import { Project } from './project.ts';
 
 export interface InitSettings extends Partial<Pick<Manifest, 'model' | 'nodes' | 'ports' | 'hosts'>> {
   /** Command lines, as typed in a shell. */
   readonly run?: string;
-  readonly build?: string;
-  /** Used if there is no `run`. Relative to the program's folder. */
+  readonly build?: string | undefined;
+  /** A demonstration: the commands that start the whole cluster, and those that write a key and read it. */
+  readonly start?: readonly string[];
+  readonly client?: readonly string[];
+  /** Used if there is no `run` or `start`. Relative to the program's folder. */
   readonly compose?: string;
   /** If undefined, the trial finds out. */
   readonly inMemory?: boolean;
@@ -26,6 +32,10 @@ export interface Draft {
   readonly settings: InitSettings;
   /** Where to look for routes. */
   readonly sources: readonly string[];
+  /** The requests of a demonstration, which replace the search in the sources. */
+  readonly candidates?: Candidates | undefined;
+  /** Why no mapping can describe the demonstrated client. */
+  readonly unmappable?: string | undefined;
   /** The `RUN` steps of its Dockerfiles. */
   readonly steps: readonly string[];
   readonly notes: readonly string[];
@@ -53,13 +63,14 @@ export function draftOf(folder: string, settings: InitSettings): Draft {
     throw new UsageError(
       `--nodes, --ports and --hosts need --run; without it, ${compose} describes the nodes`,
     );
+  const unfollowed = unfollowedIn(new Project(folder), normalize(compose), Object.keys(process.env));
   try {
-    return composeDraft(folder, compose, settings);
+    const draft = composeDraft(folder, compose, settings);
+    return { ...draft, notes: [...draft.notes, ...unfollowed] };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw new UsageError(
-      `${compose}: ${error.message}\nNothing was written. To start the nodes with a command of your own, pass --run`,
-    );
+    const advice = 'Nothing was written. To start the nodes with commands of your own, pass --run or --start';
+    throw new UsageError([`${compose}: ${error.message}`, ...unfollowed, advice].join('\n'));
   }
 }
 
@@ -72,25 +83,36 @@ function composeDraft(folder: string, file: string, settings: InitSettings): Dra
     fromShell.add(name);
     return process.env[name];
   };
-  const { fields, compile, arrange, sources, hasLeader, steps, notes } = clusterOf(
-    project,
-    readServices(project, project.pathOf('.', file), shell),
-  );
+  const cluster = clusterOf(project, readServices(project, project.pathOf('.', file), shell));
+  const { sources, steps, notes } = cluster;
+  const manifest = manifestOf(folder, cluster, sources, settings);
+  const shellNotes =
+    fromShell.size === 0 ? [] : [`taken from your environment: ${[...fromShell].join(', ')}`];
+  return { manifest, settings, sources, steps, notes: [...notes, ...shellNotes] };
+}
+
+/** Throws UsageError. */
+export function manifestOf(
+  folder: string,
+  { fields, compile, arrange, hasLeader }: Layout,
+  sources: readonly string[],
+  settings: InitSettings,
+): Manifest {
   const {
     model = likelyModel(sourcesFor(folder, fields.run, sources), hasLeader),
     build,
     inMemory,
   } = settings;
-  const script = [...(build === undefined ? compile : [`(${build})`]), ...arrange].join(' && ');
-  const manifest = checked({
+  // The user's build replaces that of a Dockerfile, but not what the user's own start commands compile.
+  const steps = build === undefined || settings.start !== undefined ? [...compile, ...arrange] : arrange;
+  const script =
+    steps.length === 0 ? build : [...(build === undefined ? [] : [`(${build})`]), ...steps].join(' && ');
+  return checked({
     ...{ name: basename(resolve(folder)), model },
     ...(inMemory === true && { durable: false }),
-    ...(script !== '' && { build: buildCommand(arrange.length === 0 ? (build ?? script) : script) }),
+    ...(script !== undefined && { build: buildCommand(script) }),
     ...fields,
   });
-  const shellNotes =
-    fromShell.size === 0 ? [] : [`taken from your environment: ${[...fromShell].join(', ')}`];
-  return { manifest, settings, sources, steps, notes: [...notes, ...shellNotes] };
 }
 
 /** A folder may hold several versions of a program. Raft in the others says nothing about a script that never names it. */
@@ -140,7 +162,7 @@ function checked(manifest: Manifest): Manifest {
 }
 
 /** `env` in submission.json applies only to the nodes. */
-function buildCommand(text: string): readonly string[] {
+export function buildCommand(text: string): readonly string[] {
   const { command, env } = parseCommand(text);
   return Object.keys(env).length === 0 ? command : ['sh', '-c', text];
 }

@@ -1,15 +1,6 @@
 /** `ordeal init`: tries a draft of submission.json, and writes what the trial confirmed. */
-import {
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { JsonObject } from '../base/json.ts';
 import { orElse } from '../base/orElse.ts';
@@ -23,6 +14,9 @@ import { adapterTemplate } from './adapterTemplate.ts';
 import { candidatesIn } from './candidates.ts';
 import { conclude, type Conclusion } from './conclusion.ts';
 import type { Draft } from './draft.ts';
+import { grpcServicesIn } from './grpc.ts';
+import { copyProgram, Project } from './project.ts';
+import { simulationNotes } from './simulation.ts';
 import type { Findings } from '../contract/initTrial.ts';
 import { askWorker, runInWorker } from '../engine/worker.ts';
 
@@ -51,14 +45,17 @@ export async function tryAndWrite(folder: string, draft: Draft, signal: AbortSig
   if (signal.aborted) throw new Interrupted('interrupted; nothing was written');
   const { manifest, gap } = conclusion;
   const adapter = gap && writeAdapter(folder, adapterTemplate(gap, manifest.model === 'crdt'));
-  const file = join(folder, manifestName);
-  // It may be a link to another of the user's files.
-  rmSync(file, { force: true });
-  writeManifest(file, { ...manifest, ...(adapter && { client: adapter }) });
-  return { ...conclusion, ...(adapter && { adapter }) };
+  writeManifest(join(folder, manifestName), { ...manifest, ...(adapter && { client: adapter }) });
+  const notes = [
+    ...conclusion.notes,
+    ...(conclusion.failure === undefined ? simulationNotes(folder, manifest) : []),
+  ];
+  return { ...conclusion, notes, ...(adapter && { adapter }) };
 }
 
 function writeManifest(file: string, manifest: Manifest): void {
+  // It may be a link to another of the user's files.
+  rmSync(file, { force: true });
   writeFileSync(file, `${formatJson(manifest as unknown as JsonObject)}\n`);
 }
 
@@ -78,11 +75,16 @@ function writeAdapter(folder: string, text: string): string {
   }
 }
 
-/** The settings of a trial. Its manifest is a file of its own. */
-type TrialSettings = RunSettings & { readonly manifest: string; readonly out: string };
+/** The settings of a trial, which runs on a copy of the program. */
+type TrialSettings = RunSettings & {
+  readonly submission: string;
+  readonly manifest: string;
+  readonly out: string;
+};
 
 async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
-  const { manifest } = draft;
+  const { manifest, unmappable } = draft;
+  if (unmappable !== undefined) return { manifest, notes: [], failure: unmappable, gap: 'operations' };
   const why = whyNoNamespaces();
   if (why !== null && manifest.hosts !== undefined)
     return {
@@ -90,28 +92,26 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
       notes: [],
       failure: `the program was not tried, because only namespaces keep it from other hosts, and ${why}`,
     };
-  const runs = resolve(folder, 'runs');
-  const hadRuns = existsSync(runs);
-  mkdirSync(runs, { recursive: true });
-  const out = mkdtempSync(join(runs, 'init-'));
-  const settings = {
-    submission: folder,
-    manifest: join(out, manifestName),
-    out,
-    ...(why === null && { network: 'netns' }),
-  };
+  const scratch = mkdtempSync(join(tmpdir(), 'ordeal-init-'));
+  const out = join(scratch, 'trial');
   let keepsLogs = false;
   try {
+    mkdirSync(out);
+    const settings = {
+      submission: copyProgram(folder, scratch),
+      manifest: join(scratch, 'program', manifestName),
+      out,
+      ...(why === null && { network: 'netns' }),
+    };
     const { notes, ...conclusion } = await tryIn(settings, draft, signal);
-    keepsLogs = conclusion.failure !== undefined;
+    keepsLogs = conclusion.failure !== undefined && !signal.aborted;
     const unconfined = why === null ? [] : [`the trial could reach other hosts, because ${why}`];
     return {
       ...conclusion,
       notes: [...notes, ...unconfined, ...(keepsLogs ? [`the logs of the trial are in ${out}`] : [])],
     };
   } finally {
-    if (!keepsLogs) rmSync(out, { recursive: true, force: true });
-    if (!hadRuns) orElse(() => rmdirSync(runs), undefined);
+    if (!keepsLogs) rmSync(scratch, { recursive: true, force: true });
   }
 }
 
@@ -122,14 +122,14 @@ async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal)
   const { build, inMemory } = draft.settings;
   const trial = {
     folder: settings.out,
-    candidates: candidatesIn(sources),
+    candidates: draft.candidates ?? candidatesIn(sources),
     mayDownload: build !== undefined,
     kills: inMemory === undefined,
   };
   try {
     const findings = (await askWorker({ ...settings, faults: 'none' }, { signal }, trial)) as Findings;
     const isGrpc = findings.kind === 'unmapped' && findings.speaksGrpc;
-    if (isGrpc) return await followSuggestions(settings, manifest, signal);
+    if (isGrpc) return await tryGrpc(settings, draft, signal);
     const conclusion = conclude(draft, findings);
     if (findings.kind === 'mapped' || manifest.proxy === undefined || manifest.clients !== undefined)
       return conclusion;
@@ -155,7 +155,37 @@ async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal)
   }
 }
 
-/** Counters and gRPC services have no routes for keys. They get the changes that make a directed test pass. */
+/** Tries each service of the program's .proto files that seems to have a write and a read. */
+async function tryGrpc(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
+  const services = grpcServicesIn(new Project(settings.submission));
+  if (services.length === 0) {
+    const conclusion = await followSuggestions(settings, { ...draft.manifest, transport: 'grpc' }, signal);
+    const note = 'the program speaks gRPC. Its folder defines no other service, so kv.proto was tried';
+    return { ...conclusion, notes: [note, ...conclusion.notes] };
+  }
+  const refusals: string[] = [];
+  for (const [at, { proto, operations }] of services.entries()) {
+    if (operations === undefined) continue;
+    const manifest = { ...draft.manifest, proto, api: { operations } };
+    const out = join(settings.out, `service-${at + 1}`);
+    const conclusion = await tryIn(
+      { ...settings, out },
+      { ...draft, manifest, candidates: { writes: [], reads: [] } },
+      signal,
+    );
+    if (conclusion.gap !== 'operations')
+      return { ...conclusion, notes: [`the program speaks gRPC, as in ${proto}`, ...conclusion.notes] };
+    refusals.push(conclusion.failure!);
+  }
+  const lines = [
+    'the program speaks gRPC, but none of its methods was seen to write a key and a value:',
+    ...services.flatMap(({ proto, methods }) => methods.map((method) => `${proto}: ${method}`)),
+  ];
+  const manifest = { ...draft.manifest, proto: services[0]!.proto };
+  return { manifest, notes: refusals, failure: lines.join('\n  '), gap: 'calls' };
+}
+
+/** Counters and kv.proto have no routes for keys. They get the changes that make a directed test pass. */
 async function followSuggestions(
   settings: TrialSettings,
   draft: Manifest,

@@ -47,10 +47,10 @@ export class MappingSearch {
   private mayBeStarting = false;
 
   /** `base` is the API that the manifest describes, which is tried first. */
-  constructor(prober: Prober, base: ApiProfile, { writes, reads }: Candidates) {
+  constructor(prober: Prober, base: ApiProfile, { writes, reads, areDemonstrated = false }: Candidates) {
     this.prober = prober;
     this.base = base;
-    const { write, read } = base.operations;
+    const { write, read }: ApiProfile['operations'] = areDemonstrated ? {} : base.operations;
     this.writes = [...(write ? [write] : []), ...writes];
     this.reads = [...(read ? [read] : []), ...reads];
   }
@@ -62,20 +62,14 @@ export class MappingSearch {
       this.mayBeStarting = false;
       const found = await this.round(round === 0 ? 100 : 500, () => elapsedMs() > 3 * readyMs);
       if (found !== undefined) return found;
-      if (this.speaksGrpc()) break;
       await sleep(300);
     }
     const routed = [...this.seen.values()].filter((probe) => !lacksRoute(probe));
     const telling = routed.length > 0 ? routed : [...this.seen.values()];
     return {
       kind: 'unmapped',
-      speaksGrpc: this.speaksGrpc(),
       exchanges: telling.slice(0, exchangesMax).map(describe),
     };
-  }
-
-  private speaksGrpc(): boolean {
-    return [...this.seen.values()].some((probe) => adviceOn(probe, this.base).transport === 'grpc');
   }
 
   private async round(waitMs: number, isOver: () => boolean): Promise<Mapping | undefined> {
@@ -213,7 +207,7 @@ export class MappingSearch {
   }
 }
 
-function adviceOn(probe: Probe, profile: ApiProfile): Pick<Rejection, 'fix' | 'transport'> {
+function adviceOn(probe: Probe, profile: ApiProfile): Pick<Rejection, 'fix'> {
   const found = classify({ ...probe, written: [] }, profile, probe.response, () => '');
   return 'why' in found ? found : {};
 }

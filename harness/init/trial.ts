@@ -7,6 +7,7 @@ import { planTest } from '../engine/planTest.ts';
 import type { Findings, Mapped, TrialRequest } from '../contract/initTrial.ts';
 import { MappingSearch, type Mapping } from './mapping.ts';
 import { Prober, type Probe } from './prober.ts';
+import { protocolAt } from './protocol.ts';
 
 /** How long a node may refuse reads, as a follower does for ever, before it no longer counts as a reader. */
 const refusalMs = 2000;
@@ -37,6 +38,11 @@ export async function tryProgram(
       rosterOf(model, config.options, config.nodes).entrances,
       signal,
     );
+    const [first] = prober.entrances as [NodeId];
+    const { response } = await prober.read(profile, first, prober.newKey());
+    const isMisunderstood = response.kind !== 'answer' && profile.isOwnProto !== true;
+    if (isMisunderstood && (await protocolAt(cluster.endpoint(first))) === 'grpc')
+      return { kind: 'unmapped', speaksGrpc: true, exchanges: [] };
     const readyMs = target.startupMs ?? 0;
     const mapping = await new MappingSearch(prober, profile, candidates).find(readyMs);
     if ('kind' in mapping) return mapping;

@@ -2,26 +2,20 @@
 import { join, posix } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { Manifest, StartGroup } from '../../contract/submission.ts';
+import type { StartGroup } from '../../contract/submission.ts';
 import { sourcesIn } from '../../targets/submission/sources.ts';
 import { locate, type Image } from './dockerfile.ts';
 import { pathVariables } from './fixedPaths.ts';
-import { launchOf, type Launch } from './launch.ts';
-import type { Project } from './project.ts';
+import { launchOf } from './launch.ts';
+import { bystander, commandsOf, front, isLeader, type Launch, type Layout } from '../layout.ts';
+import type { Project } from '../project.ts';
 import type { Service } from './services.ts';
 
-export interface Cluster {
-  readonly fields: Omit<Manifest, 'name' | 'model'>;
-  /** Shell commands for `build`. */
-  readonly compile: readonly string[];
-  readonly arrange: readonly string[];
+export interface Cluster extends Layout {
   /** Those of the proxies first. */
   readonly sources: readonly string[];
-  /** The first node is declared to be the leader. */
-  readonly hasLeader: boolean;
   /** The `RUN` steps, none of which is executed. */
   readonly steps: readonly string[];
-  readonly notes: readonly string[];
 }
 
 type Built = Service & { readonly image: Image };
@@ -30,15 +24,6 @@ type Server = Built & {
   readonly sources: readonly string[];
   readonly configs: readonly string[];
 };
-
-const named = (words: string): RegExp => new RegExp(`(^|[^a-z])(${words})s?([^a-z]|$)`, 'i');
-const bystander = named(
-  'client|cli|test|tester|testing|bench|benchmark|loadtest|locust|demo|frontend|ui|dashboard|monitor|visualizer|docs|analysis|analyzer',
-);
-const front = named(
-  'gateway|proxy|coordinator|router|balancer|loadbalancer|lb|controller|manager|registry|discovery|api',
-);
-const leading = named('leader|primary|master|l[ií]der');
 
 /** Throws UsageError if the services cannot run without Docker. */
 export function clusterOf(project: Project, services: readonly Service[]): Cluster {
@@ -49,7 +34,7 @@ export function clusterOf(project: Project, services: readonly Service[]): Clust
     servers.filter((other) => stem(other) === stem(server)).length * 2 <= servers.length;
   const proxies = servers.some((server) => !isFront(server)) ? servers.filter(isFront) : [];
   const unordered = servers.filter((server) => !proxies.includes(server));
-  const leaders = unordered.filter(isLeader);
+  const leaders = unordered.filter((server) => isLeader(server.name, settingsOf(server)));
   const first =
     leaders.length === 1
       ? leaders[0]
@@ -178,12 +163,6 @@ function needs(server: Built, { name, names, imageName }: Service): boolean {
   return server.dependsOn.includes(name) || names.some(isDialled);
 }
 
-function isLeader(server: Server): boolean {
-  const role =
-    /^(\w*(ROLE|TYPE|MODE)=(leader|primary|master)|(\w*IS_)?(LEADER|PRIMARY|MASTER)=(true|yes)|\w*IS_(LEADER|PRIMARY|MASTER)=1|--?role[=\n](leader|primary|master))$/im;
-  return leading.test(server.name) || role.test(settingsOf(server));
-}
-
 /** The port for clients; 0 if nothing names one. */
 function portOf(service: Built, sources: readonly string[]): number {
   const settings = [
@@ -258,33 +237,6 @@ function readdressed(launch: Launch, all: readonly Server[], hosts: readonly str
     }, text);
   const env = Object.fromEntries(Object.entries(launch.env).map(([name, value]) => [name, rewrite(value)]));
   return { ...launch, run: launch.run.map(rewrite), env };
-}
-
-/** What all processes have in common goes into `run` and `env`, and the rest into `processes`. */
-function commandsOf(
-  launches: readonly Launch[],
-  nodes: number,
-): Pick<Manifest, 'run' | 'proxy' | 'env' | 'processes'> {
-  const [run = [], proxyRun] = [launches[0]?.run, launches[nodes]?.run];
-  const isCommon = ([name, value]: [string, string]): boolean =>
-    launches.every(({ env }) => env[name] === value);
-  const common = Object.entries(launches[0]?.env ?? {}).filter(isCommon);
-  const haveOwnRun = launches.some(
-    (launch, at) => JSON.stringify(launch.run) !== JSON.stringify(at < nodes ? run : proxyRun),
-  );
-  const processes = launches.map((launch) => {
-    const own = Object.entries(launch.env).filter((entry) => !isCommon(entry));
-    return {
-      ...(haveOwnRun && { run: launch.run }),
-      ...(own.length > 0 && { env: Object.fromEntries(own) }),
-    };
-  });
-  return {
-    run,
-    ...(proxyRun !== undefined && { proxy: { count: launches.length - nodes, run: proxyRun } }),
-    ...(common.length > 0 && { env: Object.fromEntries(common) }),
-    ...(processes.some((own) => Object.keys(own).length > 0) && { processes }),
-  };
 }
 
 /** Undefined if `depends_on` agrees with the default: all nodes at once, then the proxies. */

@@ -5,7 +5,7 @@
 import { posix } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { Project } from './project.ts';
+import { isWithin, type Project } from '../project.ts';
 import { interpolate, lookupIn, wordsOf, type Variables } from './variables.ts';
 
 /** A file or folder of the project, and its absolute path in the container. */
@@ -63,7 +63,7 @@ export function imageOf(project: Project, build: Build): Image {
     if (instruction === 'FROM') {
       const [base = '', , name] = wordsOf(text, fill).filter((word) => !word.startsWith('--'));
       const image = named(base)?.image ?? { ...emptyImage, workdir: /^golang\b/.test(base) ? '/go' : '/' };
-      stages.push({ name: name?.toLowerCase(), image, args: {}, hasCommand: false });
+      stages.push({ name: name?.toLowerCase(), image, args: named(base)?.args ?? {}, hasCommand: false });
     } else if (instruction === 'ARG')
       for (const [name, fallback] of wordsOf(text, fill).map(assignmentIn)) {
         const value = lookupIn(build.args)(name) ?? fallback ?? lookupIn(global.args)(name);
@@ -218,10 +218,6 @@ function matching(project: Project, path: string): readonly string[] {
     .namesIn(folder)
     .filter((name) => new RegExp(`^${source}$`).test(name))
     .flatMap((name) => project.inside(folder, name) ?? []);
-}
-
-export function isWithin(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(folder === '/' ? '/' : `${folder}/`);
 }
 
 /** The project's path for a path in the container. If no such file exists, the place where a build would put it. */

@@ -3,7 +3,8 @@
  * machine's, and would change files outside the run. Pure.
  */
 import { UsageError } from '../../contract/exit.ts';
-import { isWithin, type Image } from './dockerfile.ts';
+import { isWithin } from '../project.ts';
+import type { Image } from './dockerfile.ts';
 import type { Variables } from './variables.ts';
 
 const pathLiteral = /["'`](?:sqlite:\/\/\/)?(\/[\w./-]+)/g;

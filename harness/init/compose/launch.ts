@@ -6,18 +6,10 @@ import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { parseCommand } from '../../text/commandText.ts';
 import { shellCommand, shellQuote } from '../../text/shellQuote.ts';
-import { isWithin, locate, neededCopies, projectFolderOf, type Image } from './dockerfile.ts';
-import type { Project } from './project.ts';
+import { locate, neededCopies, projectFolderOf, type Image } from './dockerfile.ts';
+import type { Launch } from '../layout.ts';
+import { isWithin, type Project } from '../project.ts';
 import { interpolate, lookupIn, wordsOf, type Variables } from './variables.ts';
-
-export interface Launch {
-  readonly run: readonly string[];
-  readonly env: Variables;
-  /** Shell commands that compile its program. */
-  readonly compile: readonly string[];
-  /** Shell commands that arrange its files as in the container. */
-  readonly arrange: readonly string[];
-}
 
 /** Variables that describe the image's own installation. */
 const ofImage =

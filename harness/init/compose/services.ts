@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { assignmentIn, emptyImage, imageOf, tcpPort, type Copy, type Image } from './dockerfile.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../project.ts';
 import { interpolate, lookupIn, parseEnvFile, wordsOf, type Lookup, type Variables } from './variables.ts';
 
 export interface Service {
@@ -25,7 +25,7 @@ export interface Service {
 }
 
 /** In the order in which Compose looks for them. */
-const fileNames = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
+const fileNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
 const servicesMax = 100;
 
 /** The compose file in the folder, or else the only one in a subfolder. */
@@ -35,6 +35,12 @@ export function findComposeFile(project: Project): string | undefined {
   const below = project.namesIn('.').filter((name) => !/^(\.|node_modules$)/.test(name));
   const [only, ...others] = below.flatMap((name) => fileIn(name) ?? []);
   return fileIn('.') ?? (others.length === 0 ? only : undefined);
+}
+
+/** The compose file, and its override if it has one. */
+export function filesOf(project: Project, file: string): readonly string[] {
+  const override = file.replace(/\.ya?ml$/, '.override$&');
+  return project.kindOf(override) === 'file' ? [file, override] : [file];
 }
 
 interface Source {
@@ -52,10 +58,10 @@ export function readServices(project: Project, file: string, shell: Lookup): rea
     project.kindOf(envFile) === 'file' ? parseEnvFile(project.read(envFile), shell) : {},
   );
   const source: Source = { project, base, lookup: (name) => shell(name) ?? defaults(name) };
-  const override = file.replace(/\.ya?ml$/, '.override$&');
-  const files = project.kindOf(override) === 'file' ? [file, override] : [file];
   const declared = fieldsOf(
-    files.map((each): Json => servicesIn(each, source)).reduce((all, more) => merged(all, more)),
+    filesOf(project, file)
+      .map((each): Json => servicesIn(each, source))
+      .reduce((all, more) => merged(all, more)),
   );
   if (Object.keys(declared).length > servicesMax)
     throw new UsageError(`there are more than ${servicesMax} services`);

@@ -1,8 +1,10 @@
 /** The files of the project. Paths are relative to its folder, and nothing outside the folder is read. */
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { orElse } from '../../base/orElse.ts';
-import { UsageError } from '../../contract/exit.ts';
+import { orElse } from '../base/orElse.ts';
+import { UsageError } from '../contract/exit.ts';
+import { keepPackageScope } from '../targets/submission/packageScope.ts';
+import { copyFolder } from '../targets/submission/workingCopies.ts';
 
 const fileBytesMax = 256 * 1024;
 
@@ -49,4 +51,16 @@ export class Project {
       .replace(/^\uFEFF/, '')
       .replaceAll('\r\n', '\n');
   }
+}
+
+export function isWithin(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(folder === '/' ? '/' : `${folder}/`);
+}
+
+/** Copies the program into `scratch`, without the results of earlier runs. Returns the copy. */
+export function copyProgram(folder: string, scratch: string): string {
+  const copy = join(scratch, 'program');
+  copyFolder(folder, copy, [scratch, join(folder, 'runs')]);
+  keepPackageScope(folder, scratch);
+  return copy;
 }

@@ -1,0 +1,62 @@
+/** The commands that `init` runs in namespaces to learn how a program is started and used, and what it sees. */
+
+export interface DemonstrationRequest {
+  /** The program's folder, without links in its path. The commands find `copy` in its place. */
+  readonly folder: string;
+  readonly copy: string;
+  readonly scratch: string;
+  /** Shell commands. */
+  readonly start: readonly string[];
+  readonly client: readonly string[];
+  /** Their whole environment. */
+  readonly env: Readonly<Record<string, string>>;
+  /** How many processes must listen. */
+  readonly serversMin: number;
+}
+
+export interface Demonstration {
+  /** In the order of their start. */
+  readonly servers: readonly Server[];
+  /** The start commands that kept running without a server. */
+  readonly portless: readonly string[];
+  /** The client's connections, in each of two runs of its commands. */
+  readonly takes: readonly (readonly Conversation[])[];
+  /** The client's commands, with the end of their output. */
+  readonly clientOutput: readonly string[];
+}
+
+export interface Invocation {
+  readonly words: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly directory: string;
+}
+
+/** The kernel counts the start of a process in ticks, so it is known only to within this time. */
+export const startErrorMs = 20;
+
+/** A process that listens. Times are since the Unix epoch. */
+export interface Server extends Invocation {
+  readonly parent: Invocation | undefined;
+  /** By port. */
+  readonly listeners: readonly Listener[];
+  readonly startedMs: number;
+  readonly listenedMs: number;
+  /** The files that it has open for writing, apart from its output. */
+  readonly files: readonly string[];
+}
+
+export interface Listener {
+  /** The IPv4 address at which it is reached. */
+  readonly host: string;
+  readonly port: number;
+  /** Set only if a process has several ports, and this one responds to either. */
+  readonly protocol?: 'http' | 'grpc' | undefined;
+}
+
+/** The bytes of one connection, as Latin-1. */
+export interface Conversation {
+  readonly host: string;
+  readonly port: number;
+  readonly sent: string;
+  readonly received: string;
+}

@@ -1,0 +1,46 @@
+/** Follows which processes of a demonstration listen, and which may still be about to. */
+import type { Listener, Server } from '../../contract/demonstration.ts';
+import { invocationOf, processes, tcpSockets, writableBy, type Process } from './processes.ts';
+
+/** These only wait for other processes. */
+const waiter = /^((ba|da|z)?sh|tee|tail|cat|make|npm\b.*)$/;
+
+export class Census {
+  listening: readonly (Process & Pick<Server, 'listeners'>)[] = [];
+  /** Processes that belong to no server: launchers, compilers, and nodes that are starting. */
+  pending: readonly Process[] = [];
+  private readonly ours = new Set(processes().map(({ pid }) => pid));
+  private readonly listenedMs = new Map<number, number>();
+
+  update(): void {
+    const all = processes().filter(({ pid }) => !this.ours.has(pid));
+    const sockets = tcpSockets().filter(({ listens }) => listens);
+    const unclaimed = new Map(sockets.map(({ link, host, port }) => [link, { host, port }]));
+    // A reloader or a pool of workers shares a socket, and the oldest process starts the others.
+    this.listening = all.flatMap((each) => {
+      const byPort = new Map<number, Listener>();
+      for (const link of writableBy(each.pid)) {
+        const listener = unclaimed.get(link);
+        if (listener !== undefined) byPort.set(listener.port, listener);
+        unclaimed.delete(link);
+      }
+      const listeners = [...byPort.values()].sort((one, other) => one.port - other.port);
+      return listeners.length === 0 ? [] : [{ ...each, listeners }];
+    });
+    const serving = new Set(this.listening.map(({ pid }) => pid));
+    for (const pid of serving) if (!this.listenedMs.has(pid)) this.listenedMs.set(pid, Date.now());
+    for (const { pid, parent } of all) if (serving.has(parent)) serving.add(pid);
+    this.pending = all.filter(({ pid, name, isBusy }) => !serving.has(pid) && (isBusy || !waiter.test(name)));
+  }
+
+  servers(): readonly Server[] {
+    return this.listening.map(({ pid, parent, listeners, startedMs }) => ({
+      ...invocationOf(pid),
+      parent: this.ours.has(parent) ? undefined : invocationOf(parent),
+      listeners,
+      startedMs,
+      listenedMs: this.listenedMs.get(pid)!,
+      files: writableBy(pid).filter((link) => link.startsWith('/')),
+    }));
+  }
+}

@@ -1,0 +1,147 @@
+/** Decides which servers of a demonstration are the nodes, and describes them as the fields of a manifest. Pure. */
+import { startErrorMs, type Listener, type Server } from '../../contract/demonstration.ts';
+import { UsageError } from '../../contract/exit.ts';
+import type { StartGroup } from '../../contract/submission.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
+import { bystander, commandsOf, front, isLeader, type Launch, type Layout } from '../layout.ts';
+
+export type Member = Launch & Pick<Server, 'listeners' | 'startedMs' | 'listenedMs'>;
+
+/** The kernel hands out ports from here on to programs that ask for any. */
+const ephemeralPortMin = 32_768;
+
+/** `entrance` is where the client wrote. Throws UsageError. */
+export function layoutOf(members: readonly Member[], entrance: Listener | undefined): Layout {
+  requireOwnCommands(members);
+  const isEntrance = ({ host, port }: Listener): boolean => host === entrance?.host && port === entrance.port;
+  const entered = members.find(({ listeners }) => listeners.some(isEntrance));
+  const { nodes, proxies, hasLeader } = rolesOf(members, entered);
+  const all = [...nodes, ...proxies];
+  const listenerOf = ({ listeners }: Member): Listener => {
+    if (entered?.listeners.length === listeners.length)
+      return listeners[entered.listeners.findIndex(isEntrance)]!;
+    const speaking = (name: string): Listener | undefined =>
+      listeners.find(({ protocol }) => protocol === name);
+    return speaking('http') ?? speaking('grpc') ?? listeners[0]!;
+  };
+  const describe = (role: string, member: Member): string =>
+    `${role} on port ${listenerOf(member).port}: ${shellCommand([...assignmentsOf(member), ...member.run])}`;
+  const startOrder = startOrderOf(nodes, proxies);
+  return {
+    fields: {
+      nodes: nodes.length,
+      ...commandsOf(all, nodes.length),
+      ...(proxies.length > 0 && entered && { clients: proxies.includes(entered) ? 'proxy' : 'nodes' }),
+      // With hosts, every run has namespaces, which fixed ports need for network faults.
+      hosts: all.map((member) => listenerOf(member).host),
+      ports: all.map((member) => listenerOf(member).port),
+      ...(startOrder.length > 0 && { startOrder }),
+    },
+    compile: [...new Set(all.flatMap(({ compile }) => compile))],
+    arrange: [...new Set(all.flatMap(({ arrange }) => arrange))],
+    hasLeader,
+    notes: [
+      ...nodes.map((node, at) => describe(`n${at + 1}`, node)),
+      ...proxies.map((proxy) => describe('proxy', proxy)),
+      ...members
+        .filter((member) => !all.includes(member))
+        .map((member) => describe('left out: a server', member)),
+      ...absentPorts(members).map(
+        (port) => `the commands name port ${port}, where nothing listened. Is a node missing?`,
+      ),
+    ],
+  };
+}
+
+function assignmentsOf({ env }: Member): readonly string[] {
+  return Object.entries(env).map(([name, value]) => `${name}=${value}`);
+}
+
+function settingsOf(member: Member): string {
+  return [...member.run, ...assignmentsOf(member)].join('\n');
+}
+
+/** Faults stop and start one node at a time. */
+function requireOwnCommands(members: readonly Member[]): void {
+  const advice = 'Each node needs a process and a command of its own: pass one --start for each';
+  const settings = members.map(settingsOf);
+  const fork = members.find(
+    ({ run }, at) => settings.indexOf(settings[at]!) !== at || run.includes('--multiprocessing-fork'),
+  );
+  if (fork !== undefined) throw new UsageError(`several servers run as ${shellCommand(fork.run)}. ${advice}`);
+  const ports = members[0]!.listeners.map(({ port }) => port);
+  const areAdjacent = ports.at(-1)! - ports[0]! === ports.length - 1;
+  if (members.length === 1 && ports.length > 2 && (areAdjacent || ports[2]! < ephemeralPortMin))
+    throw new UsageError(`one process listens on the ports ${ports.join(', ')}. ${advice}`);
+}
+
+/** The script, module, class or executable, with its folder. Copies such as `node1.py` and `node2.py` are one program. */
+function programOf({ run }: Member): string {
+  const isRunner = (word: string): boolean =>
+    /^(env|node|java|ruby|flask|uvicorn|gunicorn|hypercorn)$|^\/.*\/(node|java)$|(^|\/)python[\d.]*$|^-/.test(
+      word,
+    );
+  const isValue = (at: number): boolean =>
+    /^(-C|-cp|-classpath|--import|--require|--host|--port)$/.test(run[at - 1] ?? '');
+  const program = run.find((word, at) => !isRunner(word) && !isValue(at)) ?? '';
+  return `${run[0] === 'env' ? run[2] : ''}/${program}`.replaceAll(/\d+/g, '');
+}
+
+interface Roles extends Pick<Layout, 'hasLeader'> {
+  readonly nodes: readonly Member[];
+  readonly proxies: readonly Member[];
+}
+
+/** The nodes run the most common program. A server with another program, or with a role such as `router`, stands apart. */
+function rolesOf(members: readonly Member[], entered: Member | undefined): Roles {
+  const copiesOf = (member: Member): number =>
+    members.filter((other) => programOf(other) === programOf(member)).length;
+  const copiesMax = Math.max(...members.map(copiesOf));
+  const leaders = members.filter((member) => isLeader(labelOf(member), settingsOf(member)));
+  const leader = leaders.length === 1 && members.length > 1 ? leaders[0] : undefined;
+  const fronts = members.filter((member) => front.test(labelOf(member)));
+  const isApart = (member: Member): boolean =>
+    copiesOf(member) < copiesMax || (fronts.includes(member) && 2 * fronts.length <= members.length);
+  const others = members.filter((member) => member !== leader);
+  const apart = others.every(isApart) ? [] : others.filter(isApart);
+  const needed = apart.filter((member) => member === entered || !bystander.test(programOf(member)));
+  if (entered !== undefined && needed.includes(entered) && new Set(needed.map(programOf)).size > 1)
+    throw new UsageError(
+      'beside the nodes and the server that the client uses, there is a third kind of server. ' +
+        'Leave it out, or use defineTest (harness/docs/own-tests.md)',
+    );
+  return {
+    nodes: [...(leader === undefined ? [] : [leader]), ...others.filter((member) => !apart.includes(member))],
+    proxies: needed,
+    hasLeader: leader !== undefined,
+  };
+}
+
+/** The program, and the plain words that may be its role. `--leader URL` and `LEADER=URL` name another process. */
+function labelOf(member: Member): string {
+  const { run } = member;
+  const switches = run.filter((word, at) => /^--[a-z-]+$/.test(word) && (run[at + 1] ?? '-').startsWith('-'));
+  const words = settingsOf(member).match(/(?<=^|=)[a-z]+$/gim) ?? [];
+  return [programOf(member), ...switches, ...words].join(' ');
+}
+
+/** A group goes first only if it was seen to listen without the others. */
+function startOrderOf(nodes: readonly Member[], proxies: readonly Member[]): readonly StartGroup[] {
+  const precede = (some: readonly Member[], others: readonly Member[]): boolean =>
+    some.length > 0 &&
+    others.length > 0 &&
+    some.every(({ listenedMs }) => others.every(({ startedMs }) => listenedMs <= startedMs + startErrorMs));
+  const [first, rest] = [nodes.slice(0, 1), nodes.slice(1)];
+  const order: StartGroup[] = precede(proxies, nodes) ? ['proxy'] : [];
+  if (precede(first, rest)) order.push('leader', 'nodes');
+  else if (precede(rest, first)) order.push('nodes', 'leader');
+  return order;
+}
+
+function absentPorts(members: readonly Member[]): readonly string[] {
+  const open = members.flatMap(({ listeners }) => listeners.map(({ port }) => String(port)));
+  const named = members.flatMap(
+    (member) => settingsOf(member).match(/(?<=(localhost|127\.0\.0\.1):)\d+/g) ?? [],
+  );
+  return [...new Set(named)].filter((port) => !open.includes(port));
+}

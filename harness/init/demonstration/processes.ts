@@ -1,0 +1,80 @@
+/** Reads the processes and TCP sockets of this process's namespaces from /proc. See proc(5). */
+import { lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { orElse } from '../../base/orElse.ts';
+import type { Invocation, Listener } from '../../contract/demonstration.ts';
+
+export interface Process {
+  readonly pid: number;
+  readonly parent: number;
+  readonly session: number;
+  readonly name: string;
+  /** It is computing, or waits for a CPU or the disk. */
+  readonly isBusy: boolean;
+  /** Since the Unix epoch, to within two ticks. */
+  readonly startedMs: number;
+}
+
+export interface TcpSocket extends Listener {
+  /** What a descriptor of it links to. */
+  readonly link: string;
+  readonly listens: boolean;
+}
+
+const tickMs = 10;
+
+/** Empty if the process has ended. */
+function read(path: string): string {
+  return orElse(() => readFileSync(`/proc/${path}`, 'utf8'), '');
+}
+
+/** The living processes, oldest first, since a new namespace counts them from 1. */
+export function processes(): readonly Process[] {
+  const bootMs = Date.now() - 1000 * Number.parseFloat(read('uptime'));
+  const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
+  return pids
+    .sort((one, other) => one - other)
+    .flatMap((pid) => {
+      const [, name, rest = ''] = /\((.*)\) (.*)/s.exec(read(`${pid}/stat`)) ?? [];
+      const fields = rest.split(' ');
+      const [state, parent, , session] = fields;
+      if (name === undefined || state === 'Z') return [];
+      const startedMs = bootMs + tickMs * Number(fields[19]);
+      const isBusy = state === 'R' || state === 'D';
+      return [{ pid, name, parent: Number(parent), session: Number(session), isBusy, startedMs }];
+    });
+}
+
+export function invocationOf(pid: number): Invocation {
+  const listIn = (file: string): string[] => read(`${pid}/${file}`).replace(/\0$/, '').split('\0');
+  const env: Record<string, string> = {};
+  for (const entry of listIn('environ')) {
+    const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)/s.exec(entry) ?? [];
+    if (name !== undefined) env[name] = value;
+  }
+  return { words: listIn('cmdline'), env, directory: orElse(() => readlinkSync(`/proc/${pid}/cwd`), '') };
+}
+
+/** The sockets and files that a process has open for writing, apart from its standard streams. */
+export function writableBy(pid: number): readonly string[] {
+  const descriptors = orElse(() => readdirSync(`/proc/${pid}/fd`), []).filter((each) => Number(each) > 2);
+  return descriptors.flatMap((descriptor) => {
+    const link = `/proc/${pid}/fd/${descriptor}`;
+    return orElse(() => ((lstatSync(link).mode & 0o200) === 0 ? [] : [readlinkSync(link)]), []);
+  });
+}
+
+export function tcpSockets(): readonly TcpSocket[] {
+  const rows = ['net/tcp', 'net/tcp6'].flatMap((table) => read(table).trim().split('\n').slice(1));
+  return rows.map((row) => {
+    const fields = row.trim().split(/\s+/);
+    const [address = '', port = ''] = fields[1]!.split(':');
+    const host = Buffer.from(address.slice(-8), 'hex').reverse().join('.');
+    return {
+      // The namespace has only loopback addresses, so any other is a wildcard.
+      host: host.startsWith('127.') ? host : '127.0.0.1',
+      port: Number.parseInt(port, 16),
+      link: `socket:[${fields[9]}]`,
+      listens: fields[3] === '0A',
+    };
+  });
+}

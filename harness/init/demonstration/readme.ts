@@ -1,0 +1,79 @@
+/** Finds the commands in a project's README that seem to build, start and use it. They are only ever suggested. */
+import { orElse } from '../../base/orElse.ts';
+import type { Project } from '../project.ts';
+
+export interface Suggestion {
+  readonly file: string;
+  readonly build: string | undefined;
+  readonly start: readonly string[];
+  readonly client: readonly string[];
+}
+
+/** Captures the program, without its variables and arguments. */
+const startCommand =
+  /^(?:cd \S+ && )?(?:\w+=\S* +)*((?:python[\d.]*(?: -[um])*|node|java|go run|cargo|uvicorn|flask|npm(?: run)?|(?:ba)?sh|make) +\S+|\.?\/?[\w.-]+\/[\w./-]+)/;
+const otherPurpose =
+  /test|bench|client|\bcli\b|ctl\b|install|venv|pip|protoc|stop|kill|clean|build|docker|demo/i;
+const launcher = /cluster|launch|start|run[-_.]/i;
+const buildCommand =
+  /^(go build|cargo build|javac|mvn .*(package|compile)|npm run build|make( build| all)?$)/;
+const localCurl = /^curl .*\b(localhost|127\.0\.0\.1):\d/;
+const curlWrite = /-X ?(PUT|POST)|\s(-d|--data\S*|--json)\s|\/(set|put)\b/;
+/** Placeholders for the reader to fill in, and characters that could hide a part of the command. */
+const unfit = /<\w[\w -]*>|\.\.\.|\p{C}/u;
+
+export function suggestionIn(project: Project): Suggestion | undefined {
+  const file = project.namesIn('.').find((name) => /^readme(\.(md|markdown|txt))?$/i.test(name));
+  if (file === undefined) return undefined;
+  const commands = commandsIn(orElse(() => project.read(file), ''));
+  const start = startAmong(commands);
+  if (start.length === 0) return undefined;
+  const curls = commands.filter((command) => localCurl.test(command));
+  const write = curls.findIndex((command) => curlWrite.test(command));
+  const read = curls
+    .slice(write + 1)
+    .find((command) => !curlWrite.test(command) && !command.includes('DELETE'));
+  return {
+    file,
+    build: commands.find((command) => buildCommand.test(command)),
+    start,
+    client: write < 0 || read === undefined ? [] : [curls[write]!, read],
+  };
+}
+
+/** The lines of the fenced blocks, without prompts and comments. */
+function commandsIn(text: string): readonly string[] {
+  return text
+    .split(/^[ \t]*```.*$/m)
+    .filter((_, at) => at % 2 === 1)
+    .flatMap((block) => block.replaceAll(/ ?\\\n\s*/g, ' ').split('\n'))
+    .map((line) =>
+      line
+        .replace(/(^|\s)#(\s.*|$)/, '')
+        .trim()
+        .replace(/^\$ /, '')
+        .replace(/ &$/, ''),
+    )
+    .filter((line) => line !== '' && !unfit.test(line));
+}
+
+/** The first run of commands that starts one program several times, or else a launcher. */
+function startAmong(commands: readonly string[]): readonly string[] {
+  const programOf = (command: string): string => startCommand.exec(command)?.[1] ?? '';
+  const runs: string[][] = [[]];
+  for (const command of commands) {
+    if (programOf(command) === '' || otherPurpose.test(programOf(command))) runs.push([]);
+    else if (!runs.at(-1)!.includes(command)) runs.at(-1)!.push(command);
+  }
+  const withNumbers = runs.map((run) =>
+    run.filter((command) => /\s.*\d/.test(command) || /=\d/.test(command)),
+  );
+  const several = withNumbers.find((run) => new Set(run.map(programOf)).size < run.length);
+  return (
+    several ??
+    runs
+      .flat()
+      .filter((command) => launcher.test(programOf(command)))
+      .slice(0, 1)
+  );
+}

@@ -1,0 +1,68 @@
+/**
+ * Records what a client says to the servers of a demonstration. NAT leads every new connection through a relay, so the
+ * client needs no setting. The relays end with the namespaces.
+ */
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import type { Conversation, Listener } from '../../contract/demonstration.ts';
+import { processes, tcpSockets, writableBy } from './processes.ts';
+
+/** Connections from this address are not redirected. */
+const relayAddress = '127.77.0.1';
+const bytesMax = 64 * 1024;
+const conversationsMax = 200;
+
+export class Recorder {
+  /** The session of the client's processes. What the nodes say to each other is only relayed. */
+  session: number | undefined;
+  private readonly conversations: Conversation[] = [];
+
+  async intercept(listeners: readonly Listener[]): Promise<void> {
+    const rules: string[] = [];
+    for (const listener of listeners) {
+      const relay = createServer({ allowHalfOpen: true }, (socket) => this.relay(socket, listener));
+      await once(relay.listen(0, relayAddress), 'listening');
+      const { port } = relay.address() as AddressInfo;
+      rules.push(`ip daddr ${listener.host} tcp dport ${listener.port} dnat ip to ${relayAddress}:${port};`);
+    }
+    const table = `table inet recorder {
+      chain outgoing {
+        type nat hook output priority -100;
+        ip saddr ${relayAddress} accept;
+        ${rules.join('\n')}
+      }
+    }`;
+    execFileSync('nft', [table]);
+  }
+
+  /** The conversations since the last call. */
+  take(): readonly Conversation[] {
+    return this.conversations.splice(0);
+  }
+
+  private relay(caller: Socket, { host, port }: Listener): void {
+    const server = connect({ host, port, localAddress: relayAddress, allowHalfOpen: true });
+    const conversation = { host, port, sent: '', received: '' };
+    if (this.conversations.length < conversationsMax && this.isClient(caller))
+      this.conversations.push(conversation);
+    const pass = (from: Socket, to: Socket, side: 'sent' | 'received'): void => {
+      from.on('data', (chunk: Buffer) => {
+        if (conversation[side].length < bytesMax) conversation[side] += chunk.toString('latin1');
+      });
+      from.on('error', () => to.destroy()).pipe(to);
+    };
+    pass(caller, server, 'sent');
+    pass(server, caller, 'received');
+  }
+
+  /** A client still has its socket, since nothing has been relayed yet. */
+  private isClient({ remotePort }: Socket): boolean {
+    const links = processes()
+      .filter(({ session }) => session === this.session)
+      .flatMap(({ pid }) => writableBy(pid));
+    return (
+      links.length > 0 && tcpSockets().some(({ port, link }) => port === remotePort && links.includes(link))
+    );
+  }
+}

@@ -1,0 +1,53 @@
+/** One of the user's commands, run as in a terminal of its own. It ends with the namespaces at the latest. */
+import { spawn, type ChildProcess } from 'node:child_process';
+import { closeSync, mkdtempSync, openSync } from 'node:fs';
+import { join } from 'node:path';
+import type { DemonstrationRequest } from '../../contract/demonstration.ts';
+import { findProgram } from '../../runtime/netns/systemPath.ts';
+import { tailOf } from '../../runtime/process/tailOf.ts';
+
+const linesShown = 8;
+
+export class Shell {
+  readonly command: string;
+  private readonly child: ChildProcess;
+  private readonly log: string;
+
+  /** With `pipe`, its input stays open, for a launcher that waits for Enter. */
+  constructor(command: string, input: 'pipe' | 'ignore', { folder, scratch, env }: DemonstrationRequest) {
+    this.command = command;
+    this.log = join(mkdtempSync(join(scratch, 'shell-')), 'output.log');
+    const output = openSync(this.log, 'a');
+    this.child = spawn(findProgram('bash') ?? 'sh', ['-c', command], {
+      cwd: folder,
+      // Without a level, bash takes a socket on its input for a remote login, and runs ~/.bashrc.
+      env: { ...env, SHLVL: '1' },
+      detached: true,
+      stdio: [input, output, output],
+    });
+    closeSync(output);
+  }
+
+  /** The session of the processes that it starts. */
+  get session(): number | undefined {
+    return this.child.pid;
+  }
+
+  get isRunning(): boolean {
+    return this.child.exitCode === null && this.child.signalCode === null;
+  }
+
+  get hasFailed(): boolean {
+    return !this.isRunning && this.child.exitCode !== 0;
+  }
+
+  /** The command, and the end of its output. */
+  describe(): readonly string[] {
+    const end = this.hasFailed ? ` (${this.child.signalCode ?? `exit code ${this.child.exitCode}`})` : '';
+    const output = tailOf(this.log).split('\n').filter(Boolean).slice(-linesShown);
+    return [
+      `$ ${this.command}${end}`,
+      ...output.map((line) => `  ${line.split('\r').findLast(Boolean) ?? ''}`),
+    ];
+  }
+}
