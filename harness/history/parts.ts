@@ -49,6 +49,11 @@ export function partNames(f: string, names: readonly string[]): string[] {
   return Object.values(joined ?? {}) as string[];
 }
 
+/** Whether these names hold all the parts of some operation's value. */
+export function namesParts(names: readonly string[]): boolean {
+  return Object.keys(partsOf).some((f) => partNames(f, names).length > 0);
+}
+
 /** The value of an operation, assembled from separate columns or fields if necessary. */
 export function wholeValue(f: string, given: Json, fields: JsonObject): Json {
   const isWhole = (typeof given === 'object' && given !== null) || typeof given === 'boolean';

@@ -215,7 +215,10 @@ export class HistoryBuilder {
 
   /** Records that a key was not a string in this many events, because 1 and "1" are different keys. */
   countNonStringKey(name: string, events = 1): void {
-    const id = this.keyNames.idOf(name);
+    this.countNonStringKeyId(this.keyNames.idOf(name), events);
+  }
+
+  countNonStringKeyId(id: number, events = 1): void {
     this.nonStringKeys[id] = (this.nonStringKeys[id] ?? 0) + events;
   }
 

@@ -100,9 +100,7 @@ export class CanonicalJson {
    */
   endOfText(at: number): number {
     const end = this.endOfString(at + 1);
-    if (end === unrecognised) return unrecognised;
-    const last = this.bytes[end - 1];
-    return last === letterN || last === letterM ? unrecognised : end + 1;
+    return end === unrecognised || mayBeExactNumber(this.bytes, end) ? unrecognised : end + 1;
   }
 
   /** The end of the array or object that starts at `at`. */
@@ -153,6 +151,11 @@ export class CanonicalJson {
     if (byte !== undefined && byte <= 0x39) return this.endOfNatural(at);
     return endOfConstant(bytes, at);
   }
+}
+
+/** Whether the string whose closing quote is at `end` ends as exactJson.ts's numbers do. */
+export function mayBeExactNumber(bytes: Uint8Array, end: number): boolean {
+  return bytes[end - 1] === letterN || bytes[end - 1] === letterM;
 }
 
 const constants = ['null', 'true', 'false'].map((word) => Uint8Array.from(word, (c) => c.charCodeAt(0)));

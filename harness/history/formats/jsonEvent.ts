@@ -12,8 +12,8 @@ import { namesOf, rolesIn, type Role } from '../tables/roles.ts';
 import { flagIn, typeOf } from '../tables/statuses.ts';
 import { isObserver } from '../tables/cells.ts';
 import { isTransaction, transactionF } from './transactions.ts';
-import { partNames, wholeValue } from '../parts.ts';
-import type { Unchecked } from './unchecked.ts';
+import { namesParts, partNames, wholeValue } from '../parts.ts';
+import { isHarmless, type Unchecked } from './unchecked.ts';
 
 export const example = '{"process":3,"type":"invoke","f":"read","key":"k1","value":null}';
 
@@ -41,8 +41,7 @@ export function appendEvent(builder: HistoryBuilder, found: unknown, reject: Rej
     reject(
       `value is null but the field '${resultField}' holds a result; put the result in value, or remove '${resultField}' if it is not the result; found ${shown}`,
     );
-  const { key } = fieldsOf(found);
-  if (op.key !== undefined && typeof key !== 'string') builder.countNonStringKey(op.key);
+  if (op.key !== undefined && typeof keyIn(fieldsOf(found)) !== 'string') builder.countNonStringKey(op.key);
   try {
     builder.append(op);
   } catch (error) {
@@ -60,7 +59,8 @@ export function normalizeEvent(found: unknown, position: number): unknown {
     const name = roles.map((role) => columns[role]).find((one) => one !== undefined);
     return (name === undefined ? undefined : found[name]) ?? null;
   };
-  const { key = fieldFor('key'), value = fieldFor('value', 'output') } = found;
+  const key = keyIn(found);
+  const { value = fieldFor('value', 'output') } = found;
   const isOk = typeOf(type) === 'ok';
   const isUnknown = isOk && flagIn(fieldFor('unknown')) === true;
   const swapped = isOk && f === 'cas' ? flagIn(fieldFor('swapped')) : undefined;
@@ -78,9 +78,51 @@ export function normalizeEvent(found: unknown, position: number): unknown {
   };
 }
 
-const eventFields: ReadonlySet<string> = new Set(
-  'index timeNs time process type f key value error node'.split(' '),
-);
+/** The key as it was written, under any of its names. */
+function keyIn(event: JsonObject): Json {
+  const name = event['key'] === undefined ? rolesIn(event).key : 'key';
+  return name === undefined ? null : (event[name] ?? null);
+}
+
+const fieldNames = [
+  'index',
+  'timeNs',
+  'time',
+  'process',
+  'type',
+  'f',
+  'key',
+  'value',
+  'error',
+  'node',
+] as const;
+const eventFields: ReadonlySet<string> = new Set(fieldNames);
+
+type Positions = Readonly<Record<(typeof fieldNames)[number], number>>;
+
+/** The 1-based position of each of an event's fields among those of a line; 0 if it is absent. */
+export interface Layout extends Positions {
+  /** Its other fields have to be examined if the operation succeeded. */
+  readonly mayHoldResults: boolean;
+}
+
+/** Where `normalizeEvent` finds each field among these. Undefined if it may do more than pick them. */
+export function layoutOf(names: readonly string[]): Layout | undefined {
+  const event = Object.fromEntries(names.map((name) => [name, null]));
+  if (Object.keys(misspelt(event)).length > 0 || namesParts(names)) return undefined;
+  const roles = rolesIn(event);
+  const key = names.includes('key') ? 'key' : roles.key;
+  const value = names.includes('value') ? 'value' : (roles.value ?? roles.output);
+  const others = names.filter((name) => !eventFields.has(name) && name !== key && name !== value);
+  const results = [roles.unknown, roles.swapped, ...namesOf('output')];
+  const positionOf = (name: string | undefined): number => (name === undefined ? 0 : names.indexOf(name) + 1);
+  return {
+    ...(Object.fromEntries(fieldNames.map((name) => [name, positionOf(name)])) as Positions),
+    key: positionOf(key),
+    value: positionOf(value),
+    mayHoldResults: others.some((name) => results.includes(name) || !isHarmless(name)),
+  };
+}
 
 /** Counts the fields of a successful completion that `normalizeEvent` does not use. */
 export function countIgnoredFields(found: unknown, unchecked: Unchecked, line: number): void {
@@ -111,7 +153,8 @@ function misspelt(event: JsonObject): JsonObject {
       (intended) =>
         name !== intended && !Object.hasOwn(event, intended) && lettersOf(name) === lettersOf(intended),
     );
-  return Object.fromEntries(Object.entries(event).filter(([name]) => isMisspelling(name)));
+  const others = Object.entries(event).filter(([name]) => !eventFields.has(name));
+  return Object.fromEntries(others.filter(([name]) => isMisspelling(name)));
 }
 
 const lettersOf = (name: string): string => Array.from(name.toLowerCase()).sort().join('');

@@ -1,7 +1,7 @@
 /**
  * Reads history.jsonl, which the harness writes during a run with one event per line. Every line is validated.
  *
- * Lines in the harness's exact format take the fast path (jsonlScanner.ts). Others go through exactJson.ts and the
+ * Ordinary lines take the fast path (jsonlScanner.ts). Others go through exactJson.ts and the
  * schema. Memory is bounded by the columns plus the longest line.
  */
 import { isUtf8 } from 'node:buffer';

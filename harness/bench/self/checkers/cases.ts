@@ -7,7 +7,7 @@ import { idHistory } from './idHistory.ts';
 import { checkWork } from './checking.ts';
 import { listAppendHistory } from './listAppendHistory.ts';
 import { plantedCycles } from './plantedCycles.ts';
-import { readLines, writeLines } from './reading.ts';
+import { otherLine, readLines, writeLines } from './reading.ts';
 import { recordedLogs } from './recordedLogs.ts';
 import { registerHistory } from './registerHistory.ts';
 import { registerTransactions } from './registerTransactions.ts';
@@ -180,6 +180,13 @@ const reading: BenchCase = {
   prepare: readLines,
 };
 
+const readingOtherLayout: BenchCase = {
+  ...reading,
+  name: 'other-layout-1m',
+  meaning: 'the same lines with spaces, and other fields in another order',
+  makeFiles: (place) => writeLines(place, otherLine),
+};
+
 const report: BenchCase = {
   name: 'report-30k',
   meaning: 'rendering the report of 30,000 operations with a stale read',
@@ -224,6 +231,7 @@ export const benchCases: readonly BenchCase[] = [
   ...weakerLevels,
   ids,
   reading,
+  readingOtherLayout,
   report,
   ...wholeChecks,
 ];

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { canonicalText } from '../../../../harness/history/columns/canonical.ts';
 import { History, HistoryBuilder } from '../../../../harness/history/columns/history.ts';
 import { CanonicalJson, unrecognised } from '../../../../harness/history/formats/canonicalJson.ts';
+import { normalizeEvent } from '../../../../harness/history/formats/jsonEvent.ts';
 import { JsonlScanner } from '../../../../harness/history/formats/jsonlScanner.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Json } from '../../../../harness/base/json.ts';
@@ -187,7 +188,7 @@ describe('the fast reader of history.jsonl', () => {
     assert.equal(builder.length, lines.length);
     assert.deepEqual(
       plain({ ops: [...builder.build().ops()], warnings: 0 }),
-      plain({ ops: lines.map((line) => JSON.parse(line) as Op), warnings: 0 }),
+      plain({ ops: lines.map((line, index) => normalizeEvent(JSON.parse(line), index) as Op), warnings: 0 }),
     );
   });
 
