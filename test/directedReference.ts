@@ -14,13 +14,20 @@ export function directedReference(): string {
   return `${introduction}${marker}\n${header}${directedTests.map(row).join('')}`;
 }
 
+const majorities = ['`r=0`', '`w=0`', '`level=QUORUM`', '`ack=majority`'];
+
+function optionsShown(options: readonly string[]): readonly string[] {
+  if (!majorities.every((option) => options.includes(option))) return options;
+  return ['majorities', ...options.filter((option) => !majorities.includes(option))];
+}
+
 function row(test: DirectedTest): string {
   const { name, mistake, nodesMin = nodesMinDefault, options = {} } = test;
   const level = test.presumes ?? test.level ?? 'none';
   const needs = [
     ...(level === 'none' ? [] : [level]),
     ...(nodesMin > nodesMinDefault ? [`${nodesMin} nodes`] : []),
-    ...Object.entries(options).map(([option, value]) => `\`${option}=${value}\``),
+    ...optionsShown(Object.entries(options).map(([option, value]) => `\`${option}=${value}\``)),
   ];
   const isForAll = models.every((model) => test.models.includes(model.name));
   const lists = [isForAll ? ['all'] : test.models, faultsIn(test), needs];

@@ -21,6 +21,7 @@ import { installProblem } from '../harness/targets/database/installed.ts';
 import { eventually } from './eventually.ts';
 import { needs } from './programs.ts';
 import { directedPage, directedReference } from './directedReference.ts';
+import { anchorOf, localLink } from './site/markdown.ts';
 import { missingServers } from './testFiles.ts';
 
 const readme = readFileSync('README.md', 'utf8');
@@ -42,14 +43,8 @@ const pages = ['nodes', 'harness', 'workloads', 'reports', 'test'].flatMap((fold
     .map((file) => join(folder, file)),
 );
 
-/** As GitHub derives them from headings. */
 function anchorsIn(page: string): readonly string[] {
-  return [...readFileSync(page, 'utf8').matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\d _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
+  return [...readFileSync(page, 'utf8').matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => anchorOf(heading));
 }
 
 const isCommand = (line: string): boolean => /^(npx ordeal|npm run) /.test(line);
@@ -110,7 +105,7 @@ describe('the other pages', () => {
 
   it('link to files and headings that exist', () => {
     const broken = ['README.md', ...pages].flatMap((page) =>
-      [...readFileSync(page, 'utf8').matchAll(/\]\(([^)#\s:]*)(?:#([^)]*))?\)/g)]
+      [...readFileSync(page, 'utf8').matchAll(localLink)]
         .filter(([, path = '', anchor]) => {
           const file = path === '' ? page : join(dirname(page), path);
           return !existsSync(file) || (anchor !== undefined && !anchorsIn(file).includes(anchor));
@@ -197,6 +192,7 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
     return runCommand([...args, '--bug', 'ack-before-commit', '--starts', '1', '--budget', '0.1']);
   if (command === 'bench-sim') return runCommand([...args, '--seeds', '10', '--rounds', '1']);
   if (command === 'bench') return startThenInterrupt([...args, '--out', out], ' measured');
+  if (command === 'grade') return runCommand([...args, '--dry-run', '--out', out]);
   if (command === 'sim') return runCommand([...seeded, '--seeds', '10', '--no-store']);
   if (command === 'check' && args.some((word) => word.startsWith('runs/'))) return runThenCheck(args, out);
   if (command === 'node' || command === 'cluster') return startThenInterrupt(args, 'curl');

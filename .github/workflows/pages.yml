@@ -1,5 +1,5 @@
 # In the repository's settings, set the source of Pages to GitHub Actions.
-name: Playground
+name: Manual and playground
 
 on:
   push:
@@ -8,6 +8,7 @@ on:
 
 permissions:
   contents: read
+  pages: read
 
 concurrency:
   group: pages
@@ -23,7 +24,11 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm run -s playground -- --out _site/index.html
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: npm run -s site
+        env:
+          ORDEAL_SITE_PATH: ${{ steps.pages.outputs.base_path }}
       - uses: actions/upload-pages-artifact@v5
 
   # A separate job, so that no dependency runs with permission to publish.

@@ -1,0 +1,36 @@
+/** VitePress's settings for the published manual. `npm run site` writes the pages first. */
+import { readFileSync } from 'node:fs';
+import { anchorOf } from '../../../test/site/markdown.ts';
+import { sidebarOf } from '../../../test/site/sidebar.ts';
+
+/** The site's path on its host, such as `/ordeal/`. */
+const base = `${process.env['ORDEAL_SITE_PATH'] ?? ''}/`;
+
+/** Shared links to the playground may point at the site's root. */
+const forwardPlaygroundLinks = `if (/^#(lesson|session|lang)=/.test(location.hash))
+  location.replace(${JSON.stringify(`${base}playground.html`)} + location.hash);`;
+
+export default {
+  title: 'Ordeal',
+  description: 'Consistency tests and benchmarks for distributed systems',
+  base,
+  srcDir: 'pages',
+  outDir: '../../_site',
+  head: [
+    ['link', { rel: 'icon', href: 'data:,' }],
+    ['script', {}, forwardPlaygroundLinks],
+  ],
+  // The pages are written for GitHub, where braces and angle brackets are text.
+  markdown: { html: false, linkify: false, attrs: { disable: true }, anchor: { slugify: anchorOf } },
+  transformHtml: (html: string, file: string): string =>
+    file.endsWith('.es.html') ? html.replace('lang="en-US"', 'lang="es"') : html,
+  themeConfig: {
+    nav: [
+      { text: 'Manual', link: '/manual/' },
+      { text: 'Playground', link: '/playground.html', target: '_self' },
+    ],
+    sidebar: sidebarOf(readFileSync('pages/manual/index.md', 'utf8')),
+    outline: [2, 3],
+    search: { provider: 'local', options: { detailedView: true } },
+  },
+};

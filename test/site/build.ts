@@ -1,0 +1,28 @@
+/** `npm run site` writes the manual and the playground to `_site`, and fails if a link there is dead. */
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { $ } from '../../harness/build/shell.ts';
+import { deadLinks } from './deadLinks.ts';
+import { sitePages } from './pages.ts';
+
+const generator = '.ci/site';
+const site = '_site';
+
+function writePages(folder: string): void {
+  rmSync(folder, { recursive: true, force: true });
+  for (const [path, contents] of sitePages()) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), contents);
+  }
+}
+
+const inGenerator = $({ cwd: generator, stdio: 'inherit' });
+await inGenerator`npm ci --ignore-scripts --no-audit --no-fund`;
+writePages(join(generator, 'pages'));
+await inGenerator`npx vitepress build`;
+await $`npm run --silent playground -- --out ${join(site, 'playground.html')}`;
+
+const dead = deadLinks(site, `${process.env['ORDEAL_SITE_PATH'] ?? ''}/`);
+for (const link of dead) process.stderr.write(`dead link in ${link}\n`);
+process.stdout.write(`${site}: ${dead.length} dead links\n`);
+process.exitCode = dead.length === 0 ? 0 : 1;
