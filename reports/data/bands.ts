@@ -6,7 +6,9 @@
  */
 import type { Op } from '../../harness/contract/event.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import { aimInWords, losesMemory } from '../../harness/faults/faultReports.ts';
+import { aimIn } from './faultNames.ts';
 import { visible, visibleJson } from './text.ts';
 
 export interface Band {
@@ -36,7 +38,7 @@ export interface Band {
 type OpenBand = Omit<Band, 'toNs'>;
 
 /** The bands of a history, ordered by start time. O(events). */
-export function bandsOf(history: readonly Op[], endNs: number): Band[] {
+export function bandsOf(history: readonly Op[], endNs: number, language: Language = 'en'): Band[] {
   const open = new Map<string, OpenBand>();
   const bands: Band[] = [];
   const close = (id: string, timeNs: number): void => {
@@ -50,7 +52,7 @@ export function bandsOf(history: readonly Op[], endNs: number): Band[] {
     const id = identityOf(fault, fieldsOf(op.value));
     if (verb === 'start') {
       close(id, op.timeNs);
-      open.set(id, openBand(op, fault));
+      open.set(id, openBand(op, fault, language));
     } else if (verb === 'stop') close(id, op.timeNs);
     else if (op.f === 'disk-damaged') noteDamage(open, fieldsOf(op.value));
     else if (op.f === 'node-ready' || op.f === 'node-not-ready') extendCrash(bands, op);
@@ -102,22 +104,26 @@ function identityOf(fault: string, fields: JsonObject): string {
   ]);
 }
 
-function openBand(op: Op, fault: string): OpenBand {
+function openBand(op: Op, fault: string, language: Language): OpenBand {
   const detail = `${visible(op.f, 60)} ${visibleJson(op.value, 400)}`;
-  return { fault, fromNs: op.timeNs, ...labelsOf(fieldsOf(op.value)), detail, index: op.index };
+  return { fault, fromNs: op.timeNs, ...labelsOf(fieldsOf(op.value), language), detail, index: op.index };
 }
 
 /** `isolate-leader n3 (hold)`, `minority n1 n4`. */
 function labelsOf(
   fields: JsonObject,
+  language: Language,
 ): Pick<Band, 'label' | 'shortLabel' | 'nodes' | 'peers' | 'cutOff' | 'leader'> {
   const { nodes, node, mode, leader, to = null, direction } = fields;
   const affected = namesIn(Array.isArray(nodes) ? nodes : [node ?? null]);
   const text = (words: readonly (Json | undefined)[]): string =>
     visible(words.filter((word) => typeof word === 'string').join(' '), 60);
-  const modeText = typeof mode === 'string' ? `(${mode})` : undefined;
+  const modeText = typeof mode === 'string' ? `(${aimIn(mode, language)})` : undefined;
   return {
-    label: text([...aimInWords({ ...fields, nodes: affected }), modeText]),
+    label: text([
+      ...aimInWords({ ...fields, nodes: affected }).map((code) => aimIn(code, language)),
+      modeText,
+    ]),
     shortLabel: text(affected),
     nodes: affected.map((name) => visible(name, 30)),
     ...(direction !== undefined && { peers: namesIn(to).map((name) => visible(name, 30)) }),

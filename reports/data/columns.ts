@@ -4,6 +4,7 @@
  * so a spread does not copy them.
  */
 import type { Op, Operation, OpList } from '../../harness/contract/event.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import type { CheckOutcome } from '../../harness/verdict/runChecks.ts';
 import { outcomeOf, type OperationEnding } from './describe.ts';
 import { nemesisDataOf, type HistoryView, type HistoryData, type TimedOperation } from './view.ts';
@@ -23,6 +24,7 @@ export function viewOfColumns(
   history: History,
   timeOf: (index: number) => number,
   describe?: Describe,
+  language: Language = 'en',
 ): HistoryData & Pick<HistoryView, 'history'> {
   const events = history.opViews(timeOf);
   let endNs = 0;
@@ -32,7 +34,7 @@ export function viewOfColumns(
     { length: source.columns.length },
     (_, row): TimedOperation => new OperationAt(source, row),
   );
-  return { history: events, operations, ...nemesisDataOf(events, endNs), endNs, malformed: null };
+  return { history: events, operations, ...nemesisDataOf(events, endNs, language), endNs, malformed: null };
 }
 
 /** One object serves as both the timed operation and its `operation`. */

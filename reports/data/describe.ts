@@ -1,6 +1,7 @@
 /** Short descriptions of operations for lanes, tables and tooltips: `write 5`, `read → 3`, `cas 3 → 5`. */
 import type { Operation } from '../../harness/contract/event.ts';
 import { orElse } from '../../harness/base/orElse.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import {
   describeOutput,
   describeInput,
@@ -12,7 +13,8 @@ import {
 import { specs } from '../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { Json } from '../../harness/base/json.ts';
-import { truncated, visible } from './text.ts';
+import { shownOutcomeOf, type ShownOutcome } from './outcomes.ts';
+import { tooDeep, truncated, visible } from './text.ts';
 
 /** How an operation ended; `open` if it is still pending at the end of the history. */
 export type OperationEnding = 'ok' | 'fail' | 'info' | 'open';
@@ -34,13 +36,58 @@ export function describerOf(spec: SequentialSpec): ((operation: Operation) => st
     spec.describe({ f, value }, completion?.type === 'ok' ? { value: completion.value } : 'unknown');
 }
 
+/** The operations of the built-in workloads. Others keep their names, as do `cas` and `txn`. */
+const verbs: ByLanguage<ReadonlyMap<string, string>> = {
+  en: new Map(),
+  es: new Map(
+    Object.entries({
+      read: 'lee',
+      write: 'escribe',
+      delete: 'borra',
+      add: 'añade',
+      remove: 'quita',
+      append: 'anexa',
+      increment: 'incrementa',
+      enqueue: 'encola',
+      dequeue: 'desencola',
+      drain: 'vacía',
+      acquire: 'adquiere',
+      release: 'libera',
+      transfer: 'transfiere',
+      sell: 'vende',
+      restock: 'repone',
+      send: 'envía',
+      poll: 'consulta',
+      generate: 'genera',
+      broadcast: 'difunde',
+      leader: 'líder',
+    }),
+  ),
+};
+
+export function verbOf(f: string, language: Language): string {
+  return verbs[language].get(f) ?? f;
+}
+
+const outcomeSigns: Readonly<Record<ShownOutcome, string>> = {
+  ok: '',
+  mismatch: ' ≠',
+  fail: ' ✕',
+  info: ' ?',
+  open: ' ?',
+};
+
 /** The request and, if known, the response. The text is sanitised but not HTML-escaped. */
-export function describeOperation(operation: DescribedOperation, lengthMax?: number): string {
+export function describeOperation(
+  operation: DescribedOperation,
+  lengthMax?: number,
+  language: Language = 'en',
+): string {
   const { invocation, completion } = operation;
-  const f = visible(invocation.f, 40);
+  const f = visible(verbOf(invocation.f, language), 40);
   const outcome = outcomeOf(operation);
   const show = (value: Json): string => visible(formatSafely(value, formatValue), lengthMax);
-  const failed = outcome === 'fail' ? ' ✕' : outcome === 'ok' ? '' : ' ?';
+  const failed = outcomeSigns[shownOutcomeOf({ operation, outcome })];
   if (operation.description !== undefined) return `${visible(operation.description, lengthMax)}${failed}`;
   if (f === 'cas' && Array.isArray(invocation.value) && invocation.value.length === 2) {
     const [from = null, to = null] = invocation.value as readonly Json[];
@@ -63,13 +110,13 @@ export function describeOperation(operation: DescribedOperation, lengthMax?: num
 }
 
 /** The request alone: `write 5`, `cas 3 → 5`. */
-export function describeRequest({ invocation }: Operation): string {
-  return describeOperation({ invocation }, 60).replace(/ \?$/, '');
+export function describeRequest({ invocation }: Operation, language: Language = 'en'): string {
+  return describeOperation({ invocation }, 60, language).replace(/ \?$/, '');
 }
 
 /** A short form for diagrams: elides the middle of long lists and drops the `txn` prefix. */
-export function labelOf(operation: Operation, lengthMax: number): string {
-  const text = describeOperation(operation, 300).replace(/^txn /, '');
+export function labelOf(operation: Operation, lengthMax: number, language: Language = 'en'): string {
+  const text = describeOperation(operation, 300, language).replace(/^txn /, '');
   return truncated(
     text.replace(/\[([^[\]]*)\]/g, elideMiddle).replace(/\{([^{}]*)\}/g, compactFields),
     lengthMax,
@@ -95,7 +142,7 @@ export function valueInWords(value: Json): string {
 }
 
 function formatSafely(value: Json, format: (value: Json) => string): string {
-  return orElse(() => format(value), '(nested too deeply to be shown)');
+  return orElse(() => format(value), tooDeep);
 }
 
 /** User-facing explanation of each outcome. */

@@ -1,9 +1,21 @@
 /** Formats numbers and times for display, independently of the machine's locale. */
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { FaultReport } from '../../harness/contract/results.ts';
 
-export function count(value: number): string {
+const marks: ByLanguage<Readonly<Record<'thousands' | 'decimal' | 'and', string>>> = {
+  en: { thousands: ',', decimal: '.', and: 'and' },
+  es: { thousands: '\u00a0', decimal: ',', and: 'y' },
+};
+
+export function count(value: number, language: Language = 'en'): string {
+  if (!Number.isFinite(value)) return '–';
   // Avoid toLocaleString: loading its locale data would double the run time of a small check.
-  return Number.isFinite(value) ? String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',') : '–';
+  return String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, marks[language].thousands);
+}
+
+/** Gives a formatted number the decimal mark of a language. */
+export function decimal(number: string, language: Language): string {
+  return number.replace('.', marks[language].decimal);
 }
 
 /** `1 operation`, `2 operations`. */
@@ -11,19 +23,24 @@ export function plural(value: number, noun: string): string {
   return `${count(value)} ${noun}${value === 1 ? '' : 's'}`;
 }
 
+/** `1 paso`, `2 pasos`. Give `several` unless it only adds an s. */
+export function pluralEs(value: number, one: string, several: string = `${one}s`): string {
+  return `${count(value, 'es')} ${value === 1 ? one : several}`;
+}
+
 /** A point in time since the start of the run: `12.345 s`. */
-export function atSeconds(timeNs: number): string {
-  return `${(timeNs / 1e9).toFixed(3)} s`;
+export function atSeconds(timeNs: number, language: Language = 'en'): string {
+  return `${decimal((timeNs / 1e9).toFixed(3), language)} s`;
 }
 
 /** A duration in the unit that keeps two or three digits: `840 µs`, `3.2 ms`, `1.25 s`, `2 min 5 s`. */
-export function duration(ns: number): string {
+export function duration(ns: number, language: Language = 'en'): string {
   if (!Number.isFinite(ns)) return '–';
   const us = ns / 1e3;
-  if (us < 999.5) return `${digits(us)} µs`;
-  if (us < 999_500) return `${digits(us / 1e3)} ms`;
+  if (us < 999.5) return `${decimal(digits(us), language)} µs`;
+  if (us < 999_500) return `${decimal(digits(us / 1e3), language)} ms`;
   const seconds = us / 1e6;
-  if (seconds < 60) return `${digits(seconds)} s`;
+  if (seconds < 60) return `${decimal(digits(seconds), language)} s`;
   const rounded = Math.round(seconds);
   return `${Math.floor(rounded / 60)} min ${rounded % 60} s`;
 }
@@ -34,13 +51,13 @@ export function milliseconds(ms: number | null | undefined): string {
 }
 
 /** Formats a fraction as a percentage. Never rounds to 0 % or 100 %. */
-export function percent(part: number, whole: number): string {
+export function percent(part: number, whole: number, language: Language = 'en'): string {
   if (whole === 0) return '–';
   const value = (100 * part) / whole;
   if (part === 0) return '0 %';
-  if (value < 0.1) return '< 0.1 %';
-  if (part < whole && value > 99.9) return '> 99.9 %';
-  return `${value >= 10 && Number.isInteger(value) ? value : value.toFixed(1)} %`;
+  if (value < 0.1) return decimal('< 0.1 %', language);
+  if (part < whole && value > 99.9) return decimal('> 99.9 %', language);
+  return `${value >= 10 && Number.isInteger(value) ? value : decimal(value.toFixed(1), language)} %`;
 }
 
 /** Near 100 %, the shortfall matters: 0.9989 is 99.89 %, not 99.9 %, and no value below 1 is shown as 100 %. */
@@ -50,9 +67,9 @@ export function share(value: number | null | undefined): string {
 }
 
 /** `a`, `a and b`, `a, b and c`. */
-export function listed(words: readonly string[]): string {
+export function listed(words: readonly string[], language: Language = 'en'): string {
   if (words.length < 2) return words.join('');
-  return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+  return `${words.slice(0, -1).join(', ')} ${marks[language].and} ${words.at(-1)}`;
 }
 
 /** `searchNodes`, `leader-changes`, `ageP99Ms` → `search nodes`, `leader changes`, `age p99 ms`. */
@@ -93,10 +110,27 @@ export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
+interface UndoneWords {
+  readonly bytes: (bytes: number) => string;
+  readonly writes: (writes: NonNullable<FaultReport['writes']>) => string;
+}
+
+const undoneWords: ByLanguage<UndoneWords> = {
+  en: {
+    bytes: (bytes) => `power loss undid ${bytes === 0 ? 'nothing' : plural(bytes, 'unsynced byte')}`,
+    writes: ({ watched, synced, unfollowed }) =>
+      `${plural(watched, 'write')} watched, ${count(synced)} synced, ${count(unfollowed)} not followed`,
+  },
+  es: {
+    bytes: (bytes) =>
+      `el corte de energía ${bytes === 0 ? 'no deshizo nada' : `deshizo ${pluralEs(bytes, 'byte')} sin sincronizar`}`,
+    writes: ({ watched, synced, unfollowed }) =>
+      `${pluralEs(watched, 'escritura observada', 'escrituras observadas')}, ${pluralEs(synced, 'sincronizada')}, ${count(unfollowed, 'es')} sin seguimiento`,
+  },
+};
+
 /** What the power losses of a run took from a real program. */
-export function undoneText(bytes: number, writes?: FaultReport['writes']): string {
-  const undone = `power loss undid ${bytes === 0 ? 'nothing' : plural(bytes, 'unsynced byte')}`;
-  if (writes === undefined) return undone;
-  const { watched, synced, unfollowed } = writes;
-  return `${undone}; ${plural(watched, 'write')} watched, ${count(synced)} synced, ${count(unfollowed)} not followed`;
+export function undoneText(bytes: number, writes?: FaultReport['writes'], language: Language = 'en'): string {
+  const undone = undoneWords[language].bytes(bytes);
+  return writes === undefined ? undone : `${undone}; ${undoneWords[language].writes(writes)}`;
 }

@@ -1,19 +1,62 @@
 /** Tells a history of rounds (harness/contract/round.ts), one sentence for each. */
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { operationsOf, type Op } from '../../harness/contract/event.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { roundEvents } from '../../harness/contract/round.ts';
 import { listed } from './format.ts';
 import { visible, visibleJson } from './text.ts';
+import { verbOf } from './describe.ts';
 
-const absences = new Map<Json | undefined, string>([
-  ['hold', 'cut off, messages held'],
-  ['drop', 'cut off, messages lost'],
-  ['pause', 'paused'],
-  ['kill', 'down'],
-]);
+const english = {
+  absences: new Map<Json | undefined, string>([
+    ['hold', 'cut off, messages held'],
+    ['drop', 'cut off, messages lost'],
+    ['pause', 'paused'],
+    ['kill', 'down'],
+  ]),
+  away: 'away',
+  all: 'all nodes',
+  at: 'at',
+  returns: 'returns',
+  succeeds: 'succeeds',
+  fails: 'fails',
+  isOpen: 'is left open',
+  restarts: 'restarts',
+  leads: 'leads',
+  leadsTerm: 'leads term',
+  asked: (node: string, change: string, member: string) => `${node} is asked to ${change} ${member}`,
+};
+
+const texts: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    absences: new Map([
+      ['hold', 'sin conexión, mensajes retenidos'],
+      ['drop', 'sin conexión, mensajes perdidos'],
+      ['pause', 'en pausa'],
+      ['kill', 'fuera de servicio'],
+    ]),
+    away: 'fuera',
+    all: 'todos los nodos',
+    at: 'en',
+    returns: 'y obtiene',
+    succeeds: 'con éxito',
+    fails: 'sin éxito',
+    isOpen: 'y queda pendiente',
+    restarts: 'se reinicia',
+    leads: 'es líder',
+    leadsTerm: 'es líder del término',
+    asked: (node, change, member) =>
+      `se pide a ${node} que ${change === 'add' ? 'añada' : 'quite'} a ${member}`,
+  },
+};
 
 /** Empty for any other history. What follows `untilNs` or the last round is left out. O(events). */
-export function roundSentences(history: readonly Op[], untilNs = Infinity): readonly string[] {
+export function roundSentences(
+  history: readonly Op[],
+  untilNs = Infinity,
+  language: Language = 'en',
+): readonly string[] {
   if (!history.some(startsRound)) return [];
   const completions = new Map(
     operationsOf(history).map(({ invocation, completion }) => [invocation, completion]),
@@ -22,7 +65,8 @@ export function roundSentences(history: readonly Op[], untilNs = Infinity): read
   for (const op of history) {
     if (op.timeNs > untilNs || (op.process === 'nemesis' && op.f === 'heal')) break;
     if (startsRound(op)) rounds.push([]);
-    const clause = op.type === 'invoke' ? operationClause(op, completions.get(op)) : eventClause(op);
+    const clause =
+      op.type === 'invoke' ? operationClause(op, completions.get(op), language) : eventClause(op, language);
     const clauses = rounds.at(-1);
     if (clause !== undefined && (op.type === 'invoke' || !clauses?.includes(clause))) clauses?.push(clause);
   }
@@ -33,15 +77,19 @@ function startsRound({ process, f }: Op): boolean {
   return process === 'nemesis' && f === roundEvents.start;
 }
 
-function operationClause({ f, value, node }: Op, completion: Op | undefined): string {
-  const request = `${visible(f, 20)}${value === null ? '' : ` ${textOf(value)}`} at ${textOf(node)}`;
+function operationClause({ f, value, node }: Op, completion: Op | undefined, language: Language): string {
+  const words = texts[language];
+  const request = `${visible(verbOf(f, language), 20)}${value === null ? '' : ` ${textOf(value)}`} ${words.at} ${textOf(node)}`;
   if (completion?.type === 'ok')
-    return value === null ? `${request} returns ${textOf(completion.value)}` : `${request} succeeds`;
-  return completion?.type === 'fail' ? `${request} fails` : `${request} is left open`;
+    return value === null
+      ? `${request} ${words.returns} ${textOf(completion.value)}`
+      : `${request} ${words.succeeds}`;
+  return completion?.type === 'fail' ? `${request} ${words.fails}` : `${request} ${words.isOpen}`;
 }
 
 /** Undefined unless it is an event of a round. */
-export function eventClause({ process, f, value }: Op): string | undefined {
+export function eventClause({ process, f, value }: Op, language: Language = 'en'): string | undefined {
+  const words = texts[language];
   if (process !== 'nemesis') return undefined;
   const { group, absent, absence, restarted, node, term, at, change, member } = fieldsOf(value);
   switch (f) {
@@ -49,14 +97,16 @@ export function eventClause({ process, f, value }: Op): string | undefined {
       const others = textsOf(absent);
       const nodes =
         others.length === 0
-          ? 'all nodes'
-          : `${listed(textsOf(group))} (${listed(others)} ${absences.get(absence) ?? 'away'})`;
-      return restarted === undefined ? nodes : `${nodes}; ${textOf(restarted)} restarts`;
+          ? words.all
+          : `${listed(textsOf(group), language)} (${listed(others, language)} ${words.absences.get(absence) ?? words.away})`;
+      return restarted === undefined ? nodes : `${nodes}; ${textOf(restarted)} ${words.restarts}`;
     }
     case roundEvents.leader:
-      return term === 0 ? `${textOf(node)} leads` : `${textOf(node)} leads term ${textOf(term)}`;
+      return term === 0
+        ? `${textOf(node)} ${words.leads}`
+        : `${textOf(node)} ${words.leadsTerm} ${textOf(term)}`;
     case roundEvents.change:
-      return `${textOf(at)} is asked to ${textOf(change)} ${textOf(member)}`;
+      return words.asked(textOf(at), textOf(change), textOf(member));
     default:
       return undefined;
   }

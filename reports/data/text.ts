@@ -4,15 +4,20 @@
  */
 import { orElse } from '../../harness/base/orElse.ts';
 import type { Json } from '../../harness/base/json.ts';
+import type { ByLanguage } from '../../harness/contract/language.ts';
 
 export const valueLengthMax = 160;
 export const proseLengthMax = 4000;
+/** Stands for a value that is nested too deeply to be shown. */
+export const tooDeep = '[[[…]]]';
+
+export const processWord: ByLanguage<string> = { en: 'process', es: 'proceso' };
 
 /** Controls, format characters (bidi marks, zero width), line and paragraph separators, lone surrogates, unassigned. */
 const hidden = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Cn}\p{Co}]/gu;
 
 /** Fast path: nearly all text matches this, and it is several times faster to test than `hidden`. */
-const plain = /^[ -~→✕]*$/;
+const plain = /^[ -~→✕≠]*$/;
 
 function escapeCharacter(character: string): string {
   return `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
@@ -22,8 +27,7 @@ function escapeCharacter(character: string): string {
 export function visible(text: string, lengthMax: number = valueLengthMax): string {
   const shown = truncated(text, lengthMax);
   if (text.length <= lengthMax) return shown;
-  const more = (text.length - cutAt(text, lengthMax)).toLocaleString('en-US');
-  return `${shown} ${more} more characters`;
+  return `${shown} (+${text.length - cutAt(text, lengthMax)})`;
 }
 
 /** Like `visible`, but without the count. For text that is shown in full elsewhere. */
@@ -40,8 +44,8 @@ export function shortened(text: string, lengthMax: number): string {
 }
 
 /** `process 3`, or a client's name, shortened to fit beside a lane. The end is kept, where similar names differ. */
-export function laneLabel(name: string): string {
-  if (/^\d+$/.test(name)) return `process ${name}`;
+export function laneLabel(name: string, noun: string = processWord.en): string {
+  if (/^\d+$/.test(name)) return `${noun} ${name}`;
   return name.length <= 15
     ? name
     : `${name.slice(0, cutAt(name, 6))}…${name.slice(cutAt(name, name.length - 8))}`;
@@ -71,7 +75,7 @@ export function jsonLine(value: unknown): string {
 /** Splits text into paragraphs, each sanitised to one line. */
 export function paragraphs(text: string): string[] {
   const lines = visibleLines(text).filter((line) => line.trim() !== '');
-  return lines.length === 0 ? ['(no text)'] : lines;
+  return lines.length === 0 ? ['–'] : lines;
 }
 
 /** The first line of a message, plus the second if the first ends in a colon. */
@@ -89,12 +93,12 @@ function visibleLines(text: string): string[] {
   const cut = text.length > proseLengthMax;
   const lines = text.slice(0, proseLengthMax).split(/\r?\n/);
   const shown = lines.map((line) => visible(line, proseLengthMax));
-  if (cut) shown.push(`… ${(text.length - proseLengthMax).toLocaleString('en-US')} more characters`);
+  if (cut) shown.push(`… (+${text.length - proseLengthMax})`);
   return shown;
 }
 
 function jsonText(value: Json): string {
-  return orElse(() => JSON.stringify(value), '(nested too deeply to be shown)');
+  return orElse(() => JSON.stringify(value), tooDeep);
 }
 
 function isHighSurrogate(unit: number): boolean {

@@ -12,8 +12,9 @@ import {
   type OpList,
   type Operation,
 } from '../../harness/contract/event.ts';
-import type { Language } from '../../harness/contract/language.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
+import { errorIn, localized } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
@@ -114,8 +115,9 @@ export interface HistoryView extends HistoryInput, HistoryData {
 export type ReportView = ReportInput & HistoryView;
 
 export function viewOf(input: ReportInput): ReportView {
-  const { history, spec, results, config } = input;
-  const data = historyDataOf(history, spec && describerOf(spec), results.internalFailure?.timeNs);
+  const { history, spec, config, language = 'en' } = input;
+  const results = localized(input.results, language);
+  const data = historyDataOf(history, spec && describerOf(spec), results.internalFailure?.timeNs, language);
   const roles = rolesOf(config);
   return {
     ...input,
@@ -149,25 +151,30 @@ export function historyDataOf(
   history: readonly Op[],
   describe?: (operation: Operation) => string,
   failedNs: number = 0,
+  language: Language = 'en',
 ): HistoryData {
   let endNs = failedNs;
   for (const op of history) endNs = Math.max(endNs, op.timeNs);
-  const { operations, malformed } = paired(history);
+  const { operations, malformed } = paired(history, language);
   return {
     operations: operations.map((operation) =>
       timed(describe ? { ...operation, description: describe(operation) } : operation, endNs),
     ),
-    ...nemesisDataOf(history, endNs),
+    ...nemesisDataOf(history, endNs, language),
     endNs,
     malformed,
   };
 }
 
 /** What the nemesis events say. */
-export function nemesisDataOf(history: OpList, endNs: number): Pick<HistoryData, 'bands' | 'breakpoints'> {
+export function nemesisDataOf(
+  history: OpList,
+  endNs: number,
+  language: Language = 'en',
+): Pick<HistoryData, 'bands' | 'breakpoints'> {
   const events = nemesisEventsOf(history);
   return {
-    bands: bandsOf(events, endNs),
+    bands: bandsOf(events, endNs, language),
     breakpoints: events.filter(isBreakpoint).map(({ value }) => value as unknown as BreakpointHit),
   };
 }
@@ -182,12 +189,20 @@ function isBreakpoint({ process, f, value }: Op): boolean {
   return process === 'nemesis' && f === breakpointEvent && typeof fieldsOf(value)['name'] === 'string';
 }
 
-function paired(history: readonly Op[]): { operations: Operation[]; malformed: string | null } {
+const eventWord: ByLanguage<string> = { en: 'event', es: 'evento' };
+
+function paired(
+  history: readonly Op[],
+  language: Language,
+): { operations: Operation[]; malformed: string | null } {
   try {
     return { operations: operationsOf(history), malformed: null };
   } catch (error) {
     if (!(error instanceof MalformedHistory)) throw error;
-    return { operations: [], malformed: `event ${error.index}: ${error.message}` };
+    return {
+      operations: [],
+      malformed: `${eventWord[language]} ${error.index}: ${errorIn(error, language)}`,
+    };
   }
 }
 

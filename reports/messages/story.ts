@@ -1,14 +1,17 @@
 /** Puts the selected operations and messages in order with the faults and the nodes' states, as a list of steps. */
+import type { Language } from '../../harness/contract/language.ts';
 import { roundEvents } from '../../harness/contract/round.ts';
 import { messageFault } from '../../harness/faults/triggered.ts';
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { Band } from '../data/bands.ts';
-import { describeRequest, labelOf as labelOfOperation } from '../data/describe.ts';
+import { describeRequest, labelOf as labelOfOperation, verbOf } from '../data/describe.ts';
+import { faultName } from '../data/faultNames.ts';
 import { duration } from '../data/format.ts';
+import { errorText, isMismatch } from '../data/outcomes.ts';
 import { eventClause } from '../data/rounds.ts';
-import { truncated, visibleJson } from '../data/text.ts';
+import { processWord, truncated, visibleJson } from '../data/text.ts';
 import { nemesisEventsOf, type HistoryView, type TimedOperation } from '../data/view.ts';
 import { oneLine } from '../state/fields.tsx';
 import { outageAt } from '../state/roles.ts';
@@ -20,6 +23,7 @@ import type { Run, Selection } from './selection.ts';
 import type { Trace } from './trace.ts';
 import { carries, type TracedValue } from './transit.ts';
 import { processName } from '../../harness/checkers/describe.ts';
+import { stepWords } from './words.ts';
 
 /** All clients share this lane. No node can have its name. */
 export const clients = ' clients';
@@ -63,17 +67,18 @@ const attemptsMax = 4;
 const endLagNs = 20e6;
 
 export function storyOf(
-  run: Run & Pick<HistoryView, 'history'>,
+  run: Run & Pick<HistoryView, 'history' | 'language'>,
   selection: Selection,
   trace: Highlights,
 ): Story {
+  const { language = 'en' } = run;
   const { operations, deliveries, key, endNs } = selection;
   const failure = run.results.internalFailure;
   const arrows = [
     ...[...operations]
-      .flatMap(([one, repeats]) => clientSteps(run, one, repeats, trace))
+      .flatMap(([one, repeats]) => clientSteps(run, one, repeats, trace, language))
       .filter(({ timeNs }) => timeNs <= endNs),
-    ...deliveries.map((one) => messageStep(one, key, trace, run.bands)),
+    ...deliveries.map((one) => messageStep(one, key, trace, run.bands, language)),
   ];
   const names = new Set([
     ...arrows.flatMap(({ arrow }) => (arrow ? [arrow.from, arrow.to] : [])),
@@ -96,15 +101,20 @@ export function storyOf(
           kind: 'failure',
           timeNs: failure.timeNs,
           label: `✗ ${truncated(failure.kind, 60)}`,
-          aside: `at ${truncated(failure.node, 30)}`,
+          aside: `${stepWords[language].at} ${truncated(failure.node, 30)}`,
         },
       ]
     : [];
-  return { lanes, steps: [...withSendTimes(steps), ...last], bands, possessions: trace.possessions ?? [] };
+  return {
+    lanes,
+    steps: [...withSendTimes(steps, language), ...last],
+    bands,
+    possessions: trace.possessions ?? [],
+  };
 }
 
 /** An arrow is drawn where it arrives. That would suggest a reaction if its sender received something in the meantime. */
-function withSendTimes(steps: readonly Step[]): readonly Step[] {
+function withSendTimes(steps: readonly Step[], language: Language): readonly Step[] {
   return steps.map((step, at) => {
     const { arrow, aside, timeNs } = step;
     if (arrow === undefined || arrow.sentNs === timeNs) return step;
@@ -116,7 +126,10 @@ function withSendTimes(steps: readonly Step[]): readonly Step[] {
     if (overtaking < 0 || overtaking >= at) return step;
     return {
       ...step,
-      aside: joined(aside, `sent ${duration(timeNs - arrow.sentNs)} earlier, before step ${overtaking + 1}`),
+      aside: joined(
+        aside,
+        stepWords[language].sentEarlier(duration(timeNs - arrow.sentNs, language), overtaking + 1),
+      ),
     };
   });
 }
@@ -125,27 +138,39 @@ function joined(...texts: readonly (string | false)[]): string {
   return texts.filter(Boolean).join('; ');
 }
 
-function clientSteps(run: Run, timed: TimedOperation, repeats: number, trace: Highlights): readonly Step[] {
+function clientSteps(
+  run: Run,
+  timed: TimedOperation,
+  repeats: number,
+  trace: Highlights,
+  language: Language,
+): readonly Step[] {
+  const words = stepWords[language];
   const { operation, endNs, outcome } = timed;
   const { node } = observationOf(timed);
   if (node === undefined) return [];
   const { key } = operation.invocation;
-  const process = processName(operation.invocation);
+  const process = `${processWord[language]} ${processName(operation.invocation)}`;
   const emphasis = timed !== trace.blamed ? undefined : trace.isViolation ? 'wrong' : 'slow';
-  const asked = `${describeRequest(operation)}${key === undefined ? '' : ` on ${truncated(key, 40)}`}`;
+  const asked = `${describeRequest(operation, language)}${key === undefined ? '' : ` ${words.on} ${truncated(key, 40)}`}`;
   const note = joined(
-    `process ${process}`,
-    repeats > 0 && `one of ${repeats + 1} identical reads`,
-    outcome === 'open' && 'still pending at the end',
+    process,
+    repeats > 0 && words.identical(repeats + 1),
+    outcome === 'open' && words.pending,
   );
-  const requests = requestSteps(attemptsOf(timed, run.find), node, { label: asked, aside: note, emphasis });
+  const requests = requestSteps(
+    attemptsOf(timed, run.find),
+    node,
+    { label: asked, aside: note, emphasis },
+    language,
+  );
   if (outcome === 'open') return requests;
   const content = responseBodyOf(run, timed, node);
   const { error } = operation.completion ?? {};
   // An operation without a result may have timed out, or got a response that does not tell. Only its error says which.
   if (outcome !== 'ok') {
-    const label = `${asked}: ${outcome === 'fail' ? 'failed' : 'outcome unknown'}`;
-    const aside = joined(`process ${process}`, error !== undefined && truncated(error, 120));
+    const label = `${asked}: ${words.endings[isMismatch(operation) ? 'mismatch' : outcome]}`;
+    const aside = joined(process, error !== undefined && truncated(errorText(error, language), 120));
     return [...requests, { kind: 'event', timeNs: endNs, label, aside, content, emphasis, asked: node }];
   }
   const body =
@@ -156,8 +181,8 @@ function clientSteps(run: Run, timed: TimedOperation, repeats: number, trace: Hi
     ...requests,
     {
       ...{ kind: 'answer', timeNs: endNs, emphasis, content },
-      label: `${emphasis === 'wrong' ? '✗ ' : ''}${isRead(timed) ? `${truncated(operation.invocation.f, 40)} → ` : ''}${responseText(timed, trace)}`,
-      aside: joined(`process ${process}`, body !== undefined && oneLine(body, 120)),
+      label: `${emphasis === 'wrong' ? '✗ ' : ''}${isRead(timed) ? `${truncated(verbOf(operation.invocation.f, language), 40)} → ` : ''}${responseText(timed, trace, language)}`,
+      aside: joined(process, body !== undefined && oneLine(body, 120)),
       arrow: { from: node, to: clients, sentNs: endNs, isLost: false },
     },
   ];
@@ -168,15 +193,17 @@ function requestSteps(
   attempts: readonly Attempt[],
   lastNode: string,
   { label, aside, emphasis }: Pick<Step, 'label' | 'aside' | 'emphasis'>,
+  language: Language,
 ): readonly Step[] {
+  const words = stepWords[language];
   return attempts.flatMap(({ node, sentNs, isLost }, at): readonly Step[] => {
     const isLast = at === attempts.length - 1;
     if (at >= attemptsMax - 1 && !isLast) return [];
     const notes = joined(
       aside,
-      attempts.length > 1 && `attempt ${at + 1} of ${attempts.length}`,
-      isLost && `did not reach ${truncated(node, 30)}`,
-      isLast && node !== lastNode && `later retried at ${truncated(lastNode, 30)}`,
+      attempts.length > 1 && words.attempt(at + 1, attempts.length),
+      isLost && `${words.missed} ${truncated(node, 30)}`,
+      isLast && node !== lastNode && `${words.retried} ${truncated(lastNode, 30)}`,
     );
     const arrow = { from: clients, to: node, sentNs, isLost };
     return [{ kind: 'request', timeNs: sentNs, label, aside: notes, emphasis, arrow }];
@@ -197,16 +224,17 @@ function responseBodyOf(
 }
 
 /** For a long list, whether it has the value matters more than its first elements. */
-function responseText(timed: TimedOperation, { subject }: Highlights): string {
+function responseText(timed: TimedOperation, { subject }: Highlights, language: Language): string {
+  const words = stepWords[language];
   const { invocation, completion } = timed.operation;
   const { value = null } = completion ?? {};
   if (invocation.f === 'txn') return labelOfOperation(timed.operation, 100);
   if (!isRead(timed)) return sameValue(value, invocation.value) ? 'ok' : visibleJson(value, 60);
   if (!Array.isArray(value) || value.length < 4) return visibleJson(value, 60);
-  const elements = `${value.length} values`;
+  const elements = `${value.length} ${words.values}`;
   if (subject === undefined) return elements;
   const has = (value as readonly Json[]).includes(subject.value);
-  return `${elements}, ${has ? 'including' : 'missing'} ${visibleJson(subject.value, 20)}`;
+  return `${elements}, ${has ? words.including : words.missing} ${visibleJson(subject.value, 20)}`;
 }
 
 function messageStep(
@@ -214,7 +242,9 @@ function messageStep(
   key: string | undefined,
   { subject }: Highlights,
   bands: readonly Band[],
+  language: Language,
 ): Step {
+  const words = stepWords[language];
   const { from, to, sentNs, timeNs, hasArrived, content, repeats } = delivery;
   const label = labelOf(delivery, key);
   const outage = outageAt(bands, to, timeNs + endLagNs) && outageAt(bands, to, timeNs);
@@ -223,9 +253,9 @@ function messageStep(
     ...{ kind: value === undefined ? 'message' : 'telling', timeNs, content },
     label: repeats === 0 ? label : `${repeats + 1} × ${label}`,
     aside: joined(
-      value !== undefined && !label.split(/[\s,:=→[\]{}]+/).includes(value) && `carries ${value}`,
-      !hasArrived && `did not reach ${truncated(to, 30)}`,
-      outage !== undefined && `${truncated(to, 30)} was ${outage}`,
+      value !== undefined && !label.split(/[\s,:=→[\]{}]+/).includes(value) && `${words.carries} ${value}`,
+      !hasArrived && `${words.missed} ${truncated(to, 30)}`,
+      outage !== undefined && `${truncated(to, 30)} ${words.outages[outage]}`,
     ),
     arrow: { from, to, sentNs, isLost: !hasArrived },
   };
@@ -237,11 +267,12 @@ function isCarrier({ from, to, sentNs, message }: Delivery, subject: TracedValue
 
 /** The starts and ends of the faults, and what else the nemesis recorded about a node, such as a damaged disk. */
 function eventSteps(
-  { history }: Pick<HistoryView, 'history'>,
+  { history, language = 'en' }: Pick<HistoryView, 'history' | 'language'>,
   bands: readonly Band[],
   startNs: number,
   endNs: number,
 ): readonly Step[] {
+  const words = stepWords[language];
   const others = nemesisEventsOf(history)
     .filter(({ timeNs }) => timeNs >= startNs && timeNs <= endNs)
     .filter(({ f }) => !/^(start-|stop-|heal$|unfinished$|node-(exited|stopped|released)$)/.test(f))
@@ -250,13 +281,13 @@ function eventSteps(
     .map((event): Step => {
       const { timeNs, f, value } = event;
       const { entry: _entry, ...fields } = fieldsOf(value);
-      const name = f === roundEvents.start ? `round ${Number(fields['number'])}` : f.replaceAll('-', ' ');
+      const name = f === roundEvents.start ? `${words.round} ${Number(fields['number'])}` : words.event(f);
       const label = truncated(name, 60);
       return {
         kind: 'event',
         timeNs,
         label,
-        aside: eventClause(event) ?? oneLine(fields, 160).replaceAll(/^\{|\}$/g, ''),
+        aside: eventClause(event, language) ?? oneLine(fields, 160).replaceAll(/^\{|\}$/g, ''),
         content: value,
       };
     });
@@ -264,7 +295,7 @@ function eventSteps(
     {
       kind: 'event',
       timeNs: fromNs,
-      label: fault === messageFault ? 'a trap catches' : `${fault} starts`,
+      label: fault === messageFault ? words.trapStarts : words.starts(faultName(fault, language)),
       aside: label.replace(/^one /, ''),
       content: history.at(index)?.value,
     },
@@ -273,7 +304,7 @@ function eventSteps(
           {
             kind: 'event',
             timeNs: toNs,
-            label: `${fault === messageFault ? 'the trap' : fault} ends`,
+            label: fault === messageFault ? words.trapEnds : words.ends(faultName(fault, language)),
             aside: shortLabel,
           } as const,
         ]

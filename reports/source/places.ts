@@ -1,6 +1,8 @@
 /** Places in a program as text, for the report and the terminal. */
+import type { Language } from '../../harness/contract/language.ts';
 import type { Place, SendSite } from '../../harness/contract/source.ts';
 import { visible } from '../data/text.ts';
+import { sourceWords } from './words.ts';
 
 /** `node.py:12 (put)` */
 export function placeText({ file, line, name }: Place): string {
@@ -8,7 +10,8 @@ export function placeText({ file, line, name }: Place): string {
 }
 
 /** `at node.py:5 (reply) ← node.py:40 (do_GET), after store.py:9 (get)` */
-export function siteText({ calls, before }: SendSite, placesMax: number): string {
+export function siteText({ calls, before }: SendSite, placesMax: number, language: Language = 'en'): string {
+  const words = sourceWords[language];
   const listed = (places: readonly Place[], separator: string): string =>
     [...places.slice(0, placesMax).map(placeText), ...(places.length > placesMax ? ['…'] : [])].join(
       separator,
@@ -19,8 +22,8 @@ export function siteText({ calls, before }: SendSite, placesMax: number): string
       at < 2 || name === '' || name !== calls[at - 1]!.name || file !== calls[at - 1]!.file,
   );
   const parts = [
-    calls.length > 0 && `at ${listed(callers, ' ← ')}`,
-    before.length > 0 && `after ${listed(before, ', ')}`,
+    calls.length > 0 && `${words.at} ${listed(callers, ' ← ')}`,
+    before.length > 0 && `${words.after} ${listed(before, ', ')}`,
   ];
   return parts.filter(Boolean).join(', ');
 }

@@ -1,8 +1,10 @@
 /** Finds the program's lines behind each step of a story. A step whose line is in doubt gets none. */
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import type { InternalFailure } from '../../harness/contract/results.ts';
 import type { KeyLine, SourcedError, SourcedMessage, SourceTrace } from '../../harness/contract/source.ts';
 import { atSteps, type Step } from '../messages/story.ts';
+import { sourceWords, type SourceWords } from './words.ts';
 
 export interface StepLine extends KeyLine {
   /** `last` is what a node sent last before the cluster failed inside. */
@@ -17,16 +19,18 @@ export function linesOfSteps(
   source: SourceTrace,
   steps: readonly Step[],
   failure: InternalFailure | undefined,
+  language: Language = 'en',
 ): readonly (readonly StepLine[])[] {
+  const words = sourceWords[language];
   const errors = atSteps(source.errors, steps);
   return steps.map((step, at) => {
-    const own = errors.filter((one) => one.step === at).map(({ recorded }) => errorLine(recorded));
+    const own = errors.filter((one) => one.step === at).map(({ recorded }) => errorLine(recorded, words));
     const ofErrors = distinct(own).slice(-errorsPerStepMax);
     if (step.kind !== 'failure' || failure === undefined)
-      return [...arrowLines(source, step), ...handlerLines(source, step, steps), ...ofErrors];
+      return [...arrowLines(source, step, words), ...handlerLines(source, step, steps, words), ...ofErrors];
     return ofErrors.some(({ kind }) => kind === 'crashed')
       ? ofErrors
-      : [...lastLines(source, failure), ...ofErrors];
+      : [...lastLines(source, failure, words), ...ofErrors];
   });
 }
 
@@ -35,10 +39,10 @@ export function distinct(lines: readonly StepLine[]): readonly StepLine[] {
   return [...new Map(lines.map((one) => [JSON.stringify([one.calls, one.before]), one])).values()];
 }
 
-function errorLine({ kind, node, error, places }: SourcedError): StepLine {
+function errorLine({ kind, node, error, places }: SourcedError, words: SourceWords): StepLine {
   return {
     kind,
-    what: `${node} ${kind === 'caught' ? 'caught' : 'crashed with'} ${error}`,
+    what: `${node} ${words[kind]} ${error}`,
     calls: places,
     before: [],
   };
@@ -49,22 +53,29 @@ function responseLines(
   node: string,
   fromNs: number,
   toNs: number,
+  words: SourceWords,
 ): readonly StepLine[] {
   const recent = responses.filter((one) => one.node === node && one.timeNs >= fromNs && one.timeNs <= toNs);
   const site = onlySite(recent.filter((one) => one.timeNs === recent.at(-1)?.timeNs));
-  return site === undefined ? [] : [{ kind: 'responded', what: `${node} responded`, ...sites[site]! }];
+  return site === undefined
+    ? []
+    : [{ kind: 'responded', what: `${node} ${words.responded}`, ...sites[site]! }];
 }
 
-function arrowLines(source: SourceTrace, { arrow, kind, timeNs, content, asked }: Step): readonly StepLine[] {
+function arrowLines(
+  source: SourceTrace,
+  { arrow, kind, timeNs, content, asked }: Step,
+  words: SourceWords,
+): readonly StepLine[] {
   // After a timeout, an earlier response would be that of another operation.
-  if (asked !== undefined) return responseLines(source, asked, timeNs, timeNs);
+  if (asked !== undefined) return responseLines(source, asked, timeNs, timeNs, words);
   if (arrow === undefined || kind === 'request') return [];
   const { from, to, sentNs } = arrow;
-  if (kind === 'answer') return responseLines(source, from, timeNs - clientLagNs, timeNs);
+  if (kind === 'answer') return responseLines(source, from, timeNs - clientLagNs, timeNs, words);
   const { sites, messages } = source;
   const together = messages.filter((one) => one.sentNs === sentNs && one.from === from && one.to === to);
   const site = onlySite(together.filter(({ message }) => hasContent(message, content)));
-  return site === undefined ? [] : [{ kind: 'sent', what: `${from} sent`, ...sites[site]! }];
+  return site === undefined ? [] : [{ kind: 'sent', what: `${from} ${words.sent}`, ...sites[site]! }];
 }
 
 /** A long run's story leaves replies out, but their lines show what the receiver did. Only an immediate reply is surely its own. */
@@ -72,6 +83,7 @@ function handlerLines(
   { sites, messages }: SourceTrace,
   { arrow, timeNs, content }: Step,
   steps: readonly Step[],
+  words: SourceWords,
 ): readonly StepLine[] {
   const { type } = fieldsOf(content);
   if (arrow === undefined || arrow.isLost || type === undefined) return [];
@@ -79,7 +91,9 @@ function handlerLines(
     from === arrow.to && to === arrow.from && sentNs === timeNs;
   if (steps.some((step) => step.arrow !== undefined && isBack(step.arrow))) return [];
   const site = onlySite(messages.filter((one) => isBack(one) && fieldsOf(one.message)['request'] === type));
-  return site === undefined ? [] : [{ kind: 'handled', what: `${arrow.to} replied`, ...sites[site]! }];
+  return site === undefined
+    ? []
+    : [{ kind: 'handled', what: `${arrow.to} ${words.handled}`, ...sites[site]! }];
 }
 
 function onlySite(candidates: readonly { readonly site: number }[]): number | undefined {
@@ -97,12 +111,11 @@ function hasContent(message: Json, content: Json | undefined): boolean {
 function lastLines(
   { sites, messages }: SourceTrace,
   { node, explanation, timeNs }: InternalFailure,
+  words: SourceWords,
 ): readonly StepLine[] {
   const nodes = new Set([node, ...(explanation.match(/\bn\d+\b/g) ?? [])]);
   return [...nodes].flatMap((from) => {
     const last = messages.findLast((one) => one.from === from && one.sentNs <= timeNs);
-    return last === undefined
-      ? []
-      : [{ kind: 'last', what: `${from} sent its last message`, ...sites[last.site]! }];
+    return last === undefined ? [] : [{ kind: 'last', what: `${from} ${words.last}`, ...sites[last.site]! }];
   });
 }

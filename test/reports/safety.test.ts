@@ -47,7 +47,7 @@ describe('a page with hostile text', () => {
   });
 
   it('truncates long values and says how much is missing', () => {
-    assert.match(html, /x{60}… 4,9\d\d more characters/);
+    assert.match(html, /x{60}… \(\+49\d\d\)/);
     assert.ok(!html.includes('x'.repeat(4001)));
     assert.ok(html.length < 400_000);
   });

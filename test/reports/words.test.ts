@@ -14,7 +14,7 @@ describe('visible text', () => {
     assert.equal(truncated('abc', 3), 'abc');
     assert.equal(truncated('abcd', 3), 'abc…');
     assert.equal(truncated('ab😀d', 3), 'ab…');
-    assert.equal(visible('abcd', 3), 'abc… 1 more characters');
+    assert.equal(visible('abcd', 3), 'abc… (+1)');
   });
 
   it('has the first line of a message as headline, plus the second after a colon', () => {
@@ -47,8 +47,7 @@ describe('visible text', () => {
   it('leaves ordinary text as it is', () =>
     assert.equal(visible('naïve 東京 🙂 "a" <b>'), 'naïve 東京 🙂 "a" <b>'));
 
-  it('cuts between characters, never inside one', () =>
-    assert.equal(visible('a🙂b', 2), 'a… 3 more characters'));
+  it('cuts between characters, never inside one', () => assert.equal(visible('a🙂b', 2), 'a… (+3)'));
 });
 
 describe('descriptions of operations', () => {

@@ -1,0 +1,59 @@
+/** What faults and their targets are called in diagrams. In English that is their code, as it is for a user's own fault. */
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+
+type Names = ByLanguage<ReadonlyMap<string, string>>;
+
+const faults: Names = {
+  en: new Map(),
+  es: new Map(
+    Object.entries({
+      partition: 'partición',
+      kill: 'caída',
+      'restart-all': 'caída de todos',
+      pause: 'pausa',
+      stop: 'parada',
+      clock: 'reloj',
+      disk: 'disco',
+      slow: 'red lenta',
+      flaky: 'red inestable',
+      membership: 'membresía',
+      'rejoin-empty': 'reinicio vacío',
+      exited: 'fin inesperado',
+      'held down': 'detención',
+      message: 'mensaje',
+    }),
+  ),
+};
+
+/** The targets, shapes and modes of a schedule's entries. */
+const aims: Names = {
+  en: new Map(),
+  es: new Map(
+    Object.entries({
+      one: 'nodo',
+      all: 'todos',
+      leader: 'líder',
+      follower: 'seguidor',
+      followers: 'seguidores',
+      minority: 'minoría',
+      majority: 'mayoría',
+      halves: 'mitades',
+      bridge: 'puente',
+      ring: 'anillo',
+      'isolate-leader': 'líder aislado',
+      'isolate-one': 'nodo aislado',
+      'one-way': 'unidireccional',
+      hold: 'retiene',
+      drop: 'descarta',
+      reset: 'rechaza',
+    }),
+  ),
+};
+
+export function faultName(fault: string, language: Language): string {
+  return faults[language].get(fault) ?? fault;
+}
+
+export function aimIn(code: string, language: Language): string {
+  return aims[language].get(code) ?? code;
+}

@@ -1,0 +1,66 @@
+/** Outcomes and errors as pages show them. A cas that found another value is recorded as `fail`, but nothing went wrong. */
+import type { Operation } from '../../harness/contract/event.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { decodeError, hasStatus } from '../../harness/contract/operationError.ts';
+
+export type ShownOutcome = 'ok' | 'mismatch' | 'fail' | 'info' | 'open';
+
+/** Jepsen records a mismatch without an error, and Maelstrom with the name of its code. */
+export function isMismatch({ invocation, completion }: Operation): boolean {
+  if (completion?.type !== 'fail' || invocation.f !== 'cas') return false;
+  const { error } = completion;
+  return error === undefined || hasStatus(error, 409, 412) || error.includes('precondition-failed');
+}
+
+export function shownOutcomeOf({
+  operation,
+  outcome,
+}: {
+  readonly operation: Operation;
+  readonly outcome: ShownOutcome;
+}): ShownOutcome {
+  return outcome === 'fail' && isMismatch(operation) ? 'mismatch' : outcome;
+}
+
+type ByOutcome = ByLanguage<Readonly<Record<ShownOutcome, string>>>;
+
+export const outcomeNames: ByOutcome = {
+  en: { ok: 'ok', mismatch: 'mismatch', fail: 'fail', info: 'info', open: 'open' },
+  es: { ok: 'ok', mismatch: 'no coincide', fail: 'fallida', info: 'incierta', open: 'pendiente' },
+};
+
+export const outcomeMeanings: ByOutcome = {
+  en: {
+    ok: 'took effect',
+    mismatch: 'found another value, and so changed nothing',
+    fail: 'did not take effect',
+    info: 'outcome unknown: may take effect later, or never',
+    open: 'still pending at the end of the history',
+  },
+  es: {
+    ok: 'tuvo efecto',
+    mismatch: 'encontró otro valor, así que no cambió nada',
+    fail: 'no tuvo efecto',
+    info: 'resultado desconocido: puede tener efecto más tarde, o nunca',
+    open: 'sigue pendiente al final del historial',
+  },
+};
+
+const clientErrors = {
+  es: {
+    timeout: 'tiempo de espera agotado',
+    refused: 'conexión rechazada',
+    broken: 'conexión interrumpida',
+    thrown: 'error del cliente',
+    unusable: 'respuesta inservible',
+  },
+};
+
+/** An operation's stored error. What a node or a library said stays in its own words. */
+export function errorText(stored: string, language: Language): string {
+  if (language === 'en') return stored;
+  const error = decodeError(stored);
+  if (error.code === 'status' || error.code === 'other') return stored;
+  const name = clientErrors[language][error.code];
+  return 'why' in error && error.why !== undefined ? `${name}: ${error.why}` : name;
+}

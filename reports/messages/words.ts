@@ -1,0 +1,73 @@
+/** The words of the steps in a sequence diagram. */
+import type { ByLanguage } from '../../harness/contract/language.ts';
+
+const english = {
+  clients: 'clients',
+  at: 'at',
+  on: 'on',
+  to: 'to',
+  round: 'round',
+  carries: 'carries',
+  missed: 'did not reach',
+  retried: 'later retried at',
+  pending: 'still pending at the end',
+  values: 'values',
+  including: 'including',
+  missing: 'missing',
+  endings: { mismatch: 'found another value', fail: 'failed', info: 'outcome unknown' },
+  outages: { down: 'was down', paused: 'was paused' },
+  trapStarts: 'a trap catches',
+  trapEnds: 'the trap ends',
+  starts: (fault: string) => `${fault} starts`,
+  ends: (fault: string) => `${fault} ends`,
+  event: (code: string) => code.replaceAll('-', ' '),
+  sentEarlier: (time: string, step: number) => `sent ${time} earlier, before step ${step}`,
+  identical: (reads: number) => `one of ${reads} identical reads`,
+  attempt: (number: number, all: number) => `attempt ${number} of ${all}`,
+};
+
+const spanishEvents = new Map(
+  Object.entries({
+    'disk-damaged': 'disco dañado',
+    'disk-intact': 'disco intacto',
+    'disk-writes': 'escrituras en disco',
+    'each-node-tried': 'se probó cada nodo',
+    'members-changed': 'cambio de miembros',
+    'members-given-up': 'cambio de miembros abandonado',
+    'no-answer': 'sin respuesta',
+    'no-situation': 'la situación no se dio',
+    'node-ready': 'nodo listo',
+    'node-not-ready': 'el nodo no está listo',
+    'recovery-write': 'escritura tras la recuperación',
+    replicas: 'réplicas',
+    breakpoint: 'punto de interrupción',
+  }),
+);
+
+export const stepWords: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    clients: 'clientes',
+    at: 'en',
+    on: 'en',
+    to: 'a',
+    round: 'ronda',
+    carries: 'lleva',
+    missed: 'no llegó a',
+    retried: 'después se reintentó en',
+    pending: 'sigue pendiente al final',
+    values: 'valores',
+    including: 'con',
+    missing: 'sin',
+    endings: { mismatch: 'encontró otro valor', fail: 'falló', info: 'resultado desconocido' },
+    outages: { down: 'estaba caído', paused: 'estaba en pausa' },
+    trapStarts: 'se activa una trampa',
+    trapEnds: 'termina la trampa',
+    starts: (fault) => `empieza: ${fault}`,
+    ends: (fault) => `termina: ${fault}`,
+    event: (code) => spanishEvents.get(code) ?? code,
+    sentEarlier: (time, step) => `enviado hace ${time}, antes del paso ${step}`,
+    identical: (reads) => `una de ${reads} lecturas idénticas`,
+    attempt: (number, all) => `intento ${number} de ${all}`,
+  },
+};
