@@ -16,7 +16,11 @@ const widthMax = 112;
 const operationsMax = 16;
 
 /** The lines of the drawing; undefined if the operations do not fit. */
-export function drawingOf(operations: readonly Operation[], spec: SequentialSpec): string[] | undefined {
+export function drawingOf(
+  operations: readonly Operation[],
+  spec: SequentialSpec,
+  columns = widthMax,
+): string[] | undefined {
   if (operations.length === 0 || operations.length > operationsMax) return undefined;
   const boxes = operations.map((operation) => boxOf(operation, spec));
   placeInTime(boxes);
@@ -31,7 +35,7 @@ export function drawingOf(operations: readonly Operation[], spec: SequentialSpec
     lanes.set(process, `${lane}${gap}|- ${text} ${'-'.repeat(width - columnsOf(text) - edges)}${mark}`);
   }
   const lines = [...lanes.values()];
-  return lines.some((line) => columnsOf(line) > widthMax) ? undefined : lines;
+  return lines.some((line) => columnsOf(line) > Math.min(columns, widthMax)) ? undefined : lines;
 }
 
 /** `p3`, or the client's name. */

@@ -6,29 +6,34 @@ import type { Command } from 'commander';
 import { CommanderError } from 'commander';
 import { legible } from '../../reports/data/text.ts';
 import { exitCodes, HarnessError, Interrupted, ProgramError, UsageError, stackOf } from '../contract/exit.ts';
+import type { Language } from '../contract/language.ts';
+import { errorIn, message } from '../contract/messages/index.ts';
 import { noticeRepeats } from './droppedFlags.ts';
 import { correctedLine } from './forgottenDashes.ts';
 import { release } from '../build/release.ts';
 import { hasWatchedHooks } from '../runtime/watch/processWatch.ts';
+import { languageIn } from './language.ts';
 import { spelled } from './spelling.ts';
+import { print, printNote } from './terminal.ts';
+import { sharedWords } from './words.ts';
 
 /**
  * Prints an error and returns its exit code. Only bugs in the harness get a stack trace. Messages are sanitised,
  * because they may contain output of the program under test.
  */
-function report(error: unknown): number {
+function report(error: unknown, language: Language): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.valid : exitCodes.usage;
   if (error instanceof UsageError || error instanceof HarnessError) {
-    process.stderr.write(`error: ${legible(spelled(error.message))}\n`);
+    printNote(`error: ${legible(spelled(errorIn(error, language)))}`);
     if (error instanceof UsageError) return exitCodes.usage;
     if (error instanceof ProgramError) return exitCodes.program;
     return error instanceof Interrupted ? exitCodes.interrupted : exitCodes.harness;
   }
   if (isSystemError(error)) {
-    process.stderr.write(`error: system call failed: ${legible(error.message)}\n`);
+    printNote(`error: ${sharedWords[language].systemCall}: ${legible(error.message)}`);
     return exitCodes.harness;
   }
-  process.stderr.write(`error: this is a bug in Ordeal; please report it:\n${legible(stackOf(error))}\n`);
+  printNote(`error: ${sharedWords[language].ownBug}:\n${legible(stackOf(error))}`);
   return exitCodes.harness;
 }
 
@@ -40,19 +45,20 @@ function isSystemError(error: unknown): error is Error {
   return codes.includes(code) || syscall === 'mkdtemp';
 }
 
-function prepare(command: Command): void {
+function prepare(command: Command, commands: Commands, language: Language): void {
   command
     .exitOverride()
     .showSuggestionAfterError(true)
     .configureOutput({
-      writeOut: (text) => process.stdout.write(spelled(text)),
-      outputError: (text, write) => write(spelled(withDashes(withExcess(text, command), command))),
+      writeOut: (text) => print(spelled(text)),
+      outputError: (text) =>
+        printNote(legible(spelled(withHint(withExcess(text, command), command, commands)))),
     })
     .showHelpAfterError('(--help shows all options, with examples)');
-  noticeRepeats(command);
+  noticeRepeats(command, language);
   // Rewrite descriptions before commander wraps them.
   for (const option of command.options) option.description = spelled(option.description);
-  for (const child of command.commands) prepare(child);
+  for (const child of command.commands) prepare(child, commands, language);
 }
 
 /** Names the excess arguments, which commander only counts. */
@@ -65,58 +71,58 @@ function withExcess(text: string, { args, registeredArguments }: Command): strin
   );
 }
 
-/** Suggests `--model` for `-model`, since some other tools accept a single dash. */
-function withDashes(text: string, { options }: Command): string {
-  const [, name = ''] = /unknown option '-(\w[\w-]+)/.exec(text) ?? [];
-  const intended = options.find(({ long }) => long === `--${name}`);
-  return intended === undefined ? text : `${text.trimEnd()}\n(Did you mean --${name}?)\n`;
+/** Replaces commander's suggestion, which goes by spelling alone. Some other tools accept a single dash, as in `-model`. */
+function withHint(text: string, command: Command, { intendedFlag }: Commands): string {
+  const [complaint, typed] = /^error: unknown option '(.*)'/.exec(text) ?? [];
+  if (typed === undefined) return text;
+  const withTwoDashes = command.options.find(({ long }) => long === `-${typed.split('=')[0]}`);
+  const intended = withTwoDashes?.long ?? intendedFlag?.(typed, command);
+  return intended === undefined ? text : `${complaint}\n(Did you mean ${intended}?)\n`;
 }
 
 /** The commands of an entry point. */
 export interface Commands {
   /** Throws UsageError for an unknown name. */
-  readonly commandNamed: (name: string) => Promise<Command>;
+  readonly commandNamed: (name: string, args: readonly string[]) => Promise<Command>;
   /** The output of `--help` without a command. */
   readonly overview: () => Promise<string>;
+  /** What the user probably meant by an unknown flag. */
+  readonly intendedFlag?: (typed: string, command: Command) => string | undefined;
 }
 
-async function run(
-  { commandNamed, overview }: Commands,
-  name: string | undefined,
-  args: readonly string[],
-): Promise<void> {
+async function run(commands: Commands, name: string | undefined, args: readonly string[]): Promise<void> {
+  const { commandNamed, overview } = commands;
   const [topic] = args;
-  if (name === 'help' && topic !== undefined) return run({ commandNamed, overview }, topic, ['--help']);
+  if (name === 'help' && topic !== undefined) return run(commands, topic, ['--help']);
   if (['--version', '-V', '-v'].includes(name ?? '')) return void process.stdout.write(`${release()}\n`);
-  if (['--help', '-h', 'help'].includes(name ?? ''))
-    return void process.stdout.write(spelled(await overview()));
+  if (['--help', '-h', 'help'].includes(name ?? '')) return print(spelled(await overview()));
   if (name === undefined) {
-    process.stderr.write(spelled(await overview()));
+    printNote(spelled(await overview()));
     process.exitCode = exitCodes.usage;
     return;
   }
   if (name.startsWith('-')) throw new UsageError(`a command is missing.\n\n${await overview()}`);
-  const command = await commandNamed(name);
-  prepare(command);
+  const command = await commandNamed(name, args);
+  prepare(command, commands, languageIn(args));
   const script = command.name();
   const corrected = correctedLine(script, command.options, args, process.env);
   command.name(spelled(`npm run ${script} --`));
-  if (corrected !== null)
-    throw new UsageError(`npm did not pass the flags on, because '--' is missing. Run:\n  ${corrected}`);
+  if (corrected !== null) throw new UsageError(message('cli.forgotten-dashes', { command: corrected }));
   await command.parseAsync(args, { from: 'user' });
 }
 
 /** Runs the command in this process's arguments. */
 export function runCommandLine(commands: Commands): void {
+  const [, , name, ...args] = process.argv;
+  const language = languageIn(args);
   // By default Node would exit with 1, which means that a violation was found.
   process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
     // The reader closed the pipe, as `head` does, so there is no point in printing an error.
-    process.exit(error.code === 'EPIPE' ? exitCodes.harness : report(error));
+    process.exit(error.code === 'EPIPE' ? exitCodes.harness : report(error, language));
   });
-  const [, , name, ...args] = process.argv;
   void run(commands, name, args)
     .catch((error: unknown) => {
-      process.exitCode = report(error);
+      process.exitCode = report(error, language);
     })
     .then(() => hasWatchedHooks() && exitWhenFlushed());
 }

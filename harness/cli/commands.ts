@@ -1,19 +1,25 @@
 /** The command registry. */
 import type { Command } from 'commander';
+import { UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
 import { unknownName } from '../text/choice.ts';
+import { intendedCommands } from './guesses.ts';
 
 /** Commands are loaded lazily, to keep startup fast. */
 const loaders: Readonly<Record<string, () => Promise<Command>>> = {
-  jepsen: async () => (await import('./jepsen/jepsen.ts')).jepsenCommand(),
   init: async () => (await import('./init.ts')).initCommand(),
+  jepsen: async () => (await import('./jepsen/jepsen.ts')).jepsenCommand(),
   sim: async () => (await import('./sim/sim.ts')).simCommand(),
-  playground: async () => (await import('./playground.ts')).playgroundCommand(),
   check: async () => (await import('./check/check.ts')).checkCommand(),
-  runs: async () => (await import('./runs.ts')).runsCommand(),
-  node: async () => (await import('./cluster/node.ts')).nodeCommand(),
-  cluster: async () => (await import('./cluster/cluster.ts')).clusterCommand(),
-  bench: async () => (await import('./bench/bench.ts')).benchCommand(),
   grade: async () => (await import('./grade/grade.ts')).gradeCommand(),
+  bench: async () => (await import('./bench/bench.ts')).benchCommand(),
+  open: async () => (await import('./open.ts')).openCommand(),
+  runs: async () => (await import('./runs.ts')).runsCommand(),
+  list: async () => (await import('./list.ts')).listCommand(),
+  doctor: async () => (await import('./doctor.ts')).doctorCommand(),
+  playground: async () => (await import('./playground.ts')).playgroundCommand(),
+  cluster: async () => (await import('./cluster/cluster.ts')).clusterCommand(),
+  node: async () => (await import('./cluster/node.ts')).nodeCommand(),
   // Ordeal's benchmarks of itself are not listed in the main help.
   'bench-checkers': async () => (await import('./bench/self.ts')).benchCheckersCommand(),
   'bench-harness': async () => (await import('./bench/self.ts')).benchHarnessCommand(),
@@ -23,11 +29,16 @@ const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   // Internal: started only by bench-checkers.
   'bench-round': async () => (await import('./bench/self.ts')).benchRoundCommand(),
 };
-export const commandNames = Object.keys(loaders).filter((name) => name !== 'bench-round');
+
+/** The commands for users, in the order of the help. */
+export const commandNames = Object.keys(loaders).filter((name) => !name.startsWith('bench-'));
 
 /** Also accepts the names of npm scripts, such as bench:harness. Throws UsageError for an unknown name. */
-export async function commandNamed(name: string): Promise<Command> {
+export async function commandNamed(name: string, args: readonly string[] = []): Promise<Command> {
   const load = new Map(Object.entries(loaders)).get(name.replace(':', '-'));
   if (load) return load();
-  throw unknownName('command', commandNames, name);
+  const intended = intendedCommands(name, args);
+  if (intended.length === 0) throw unknownName('command', commandNames, name);
+  const commands = intended.map((line) => `  ${line}`).join('\n');
+  throw new UsageError(message('cli.guessed-command', { name, commands }));
 }

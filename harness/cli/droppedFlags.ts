@@ -2,6 +2,10 @@
 import type { Command } from 'commander';
 import { legible } from '../../reports/data/text.ts';
 import { UsageError } from '../contract/exit.ts';
+import type { Language } from '../contract/language.ts';
+import { message } from '../contract/messages/index.ts';
+import { printNote } from './terminal.ts';
+import { sharedWords, warningLine } from './words.ts';
 
 /** They change nothing about what is tested or graded. */
 const harmless = ['jobs', 'json', 'out', 'shrink', 'language', 'sandbox', 'unsafeNoSandbox'];
@@ -32,19 +36,22 @@ export function forwardingFlags(parent: Command): Command {
       if (action.options.some(({ long }) => long === option.long))
         action.setOptionValueWithSource(name, parent.getOptionValue(name), 'cli');
       else if (!harmless.includes(name))
-        throw new UsageError(`${option.long} does not apply to ${action.name()}: omit it`);
+        throw new UsageError(
+          message('cli.inapplicable-flag', { flag: `--${option.name()}`, command: action.name() }),
+        );
     }
   });
 }
 
 /** The last value wins, since scripts override flags that way. A second bug is an error, because the first is then inactive. */
-export function noticeRepeats(command: Command): void {
+export function noticeRepeats(command: Command, language: Language): void {
   for (const name of seeminglyRepeatable) {
     let previous: string | undefined;
     command.on(`option:${name}`, (value: string) => {
       if (previous !== undefined && previous !== value) {
-        if (name === 'bug') throw new UsageError(`a run has one planted bug: choose ${previous} or ${value}`);
-        process.stderr.write(legible(`warning: --${name} ${value} replaces --${name} ${previous}\n`));
+        if (name === 'bug') throw new UsageError(message('cli.two-bugs', { first: previous, second: value }));
+        const warning = sharedWords[language].replaces(`--${name} ${value}`, `--${name} ${previous}`);
+        printNote(legible(warningLine(warning, language)));
       }
       previous = value;
     });

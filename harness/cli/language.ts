@@ -4,8 +4,8 @@ import { isLanguage, languageCodes, type Language } from '../contract/language.t
 
 const variable = 'ORDEAL_LANGUAGE';
 
-export function languageFlag(): Option {
-  return new Option(`--language <${languageCodes.join('|')}>`, 'language of verdicts and reports')
+export function languageFlag(help = 'language of verdicts and reports'): Option {
+  return new Option(`--language <${languageCodes.join('|')}>`, help)
     .env(variable)
     .default('en', 'en')
     .argParser((code) => {

@@ -2,10 +2,13 @@
 import type { Command, Option } from 'commander';
 import { models } from '../../nodes/index.ts';
 import { exitCodes } from '../contract/exit.ts';
+import type { Language } from '../contract/language.ts';
 import type { ModelSettings } from '../contract/runOptions.ts';
 import { plantedIn } from '../engine/bugNeeds.ts';
 import { namesOf } from '../text/choice.ts';
 import { flag } from './sharedFlags.ts';
+import { printNote } from './terminal.ts';
+import { sharedWords, warningLine } from './words.ts';
 
 export function modelFlags(): readonly Option[] {
   return [flag('model', { help: namesOf(models) }), flag('set').default([], 'none'), flag('bug')];
@@ -13,13 +16,14 @@ export function modelFlags(): readonly Option[] {
 
 /** Runs after a test. A bug that could act may still have lacked the right moment, so a pass says what that would be. */
 export function noteUnrevealedBug(command: Command, action: Command): void {
-  const settings = command.opts<ModelSettings>();
+  const { language, ...settings } = command.opts<ModelSettings & { readonly language: Language }>();
   const bug = plantedIn(settings)?.bug;
   if (bug === undefined || action !== command || process.exitCode !== exitCodes.valid) return;
   const flags = Object.entries(bug.options ?? {})
     // The run already had the options that the bug needs.
     .filter(([name, value]) => !bug.needs?.options?.[name] && !settings.set?.includes(`${name}=${value}`))
     .map(([name, value]) => `--set ${name}=${value}`);
-  const hint = flags.length === 0 ? '' : `. It shows best with ${flags.join(' ')}`;
-  process.stderr.write(`warning: the planted bug ${bug.name} was not revealed: ${bug.revealedBy}${hint}\n`);
+  const words = sharedWords[language];
+  const hint = flags.length === 0 ? '' : `. ${words.showsBest(flags.join(' '))}`;
+  printNote(warningLine(words.notRevealed(bug.name, bug.revealedBy) + hint, language));
 }

@@ -1,13 +1,15 @@
 /** `jepsen PATH`, `sim PATH` and `bench PATH`: a bare path stands for the flag that selects such a program or test. */
-import { readFileSync, statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { Command } from 'commander';
 import { closest } from '../base/closest.ts';
 import { orElse } from '../base/orElse.ts';
 import { UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { manifestName } from '../targets/submission/manifestFile.ts';
 import { flagArgs } from '../text/flags.ts';
+import { shellQuote } from '../text/shellQuote.ts';
 
 type Selection = Pick<
   RunSettings,
@@ -39,15 +41,16 @@ export function comparedSettings(command: Command): Pick<Selection, 'submission'
 
 function rejectSecondChoice(path: string, command: Command, names: readonly (keyof Selection)[]): void {
   const other = flagArgs(command.opts<Selection>(), names).join(' ');
-  if (other !== '')
-    throw new UsageError(
-      `both ${path} and ${other} say what to test: omit one. A program names its model in ${manifestName}`,
-    );
+  if (other !== '') throw new UsageError(message('cli.two-targets', { path, other }));
 }
 
 function kindOf(path: string, command: Command): 'submission' | 'system' | 'maelstrom' {
   const found = orElse(() => statSync(path), undefined);
   if (found === undefined) throw strayWord(path, command);
+  if (isSimulatedRun(path))
+    throw new UsageError(
+      message('cli.stored-run', { path, command: `npm run sim -- --replay ${shellQuote(path)}` }),
+    );
   if (found.isDirectory() || basename(path).toLowerCase() === manifestName) return 'submission';
   if (command.opts<Selection>().challenge !== undefined) return 'maelstrom';
   // Loading a test runs its file, which must not happen to a server's.
@@ -56,18 +59,18 @@ function kindOf(path: string, command: Command): 'submission' | 'system' | 'mael
     /\bexport\b[^;]*\bdefault\b|\bmodule\.exports\b/.test(readFileSync(path, 'utf8'))
   )
     return 'system';
-  throw new UsageError(
-    `${path} is neither a folder with a ${manifestName} nor a file that exports a test. For a server, give its folder (npm run init writes the ${manifestName}). For a Maelstrom program, use --maelstrom ${path}`,
+  throw new UsageError(message('cli.not-a-target', { path }));
+}
+
+function isSimulatedRun(path: string): boolean {
+  return (
+    ['scenario.json', 'history.jsonl'].every((file) => existsSync(join(path, file))) &&
+    !existsSync(join(path, manifestName))
   );
 }
 
 /** A bare word is a misspelled path or subcommand, or a value whose flag is missing. */
 function strayWord(word: string, { commands }: Command): UsageError {
   const names = commands.map((command) => command.name());
-  const nearest = closest(word, names);
-  const hint = nearest === null ? '' : ` Did you mean '${nearest}'?`;
-  return new UsageError(
-    `too many arguments: '${word}' is not the value of any flag, and no such file or folder exists.${hint} ` +
-      'Values follow their flags, as in --model raft, and lists have no spaces, as in a,b',
-  );
+  return new UsageError(message('cli.stray-word', { word, nearest: closest(word, names) }));
 }

@@ -3,8 +3,17 @@ import { statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { Command } from 'commander';
 import { messageOf, UsageError } from '../contract/exit.ts';
+import type { Language } from '../contract/language.ts';
 import { playgroundPage } from '../playground/page.ts';
 import { makeFolder } from '../store/makeFolder.ts';
+import { languageFlag } from './language.ts';
+import { flag } from './sharedFlags.ts';
+import { print } from './terminal.ts';
+
+interface Flags {
+  readonly out?: string;
+  readonly language?: Language;
+}
 
 const defaultFile = 'playground.html';
 
@@ -20,14 +29,15 @@ Manual: harness/docs/playground.md`;
 export function playgroundCommand(): Command {
   return new Command('playground')
     .description('Write a web page with a live cluster that you can break by hand')
-    .option('--out <file>', `where to write the page (default: ${defaultFile})`)
+    .addOption(flag('out', { value: 'file', help: 'where to write the page', byDefault: defaultFile }))
+    .addOption(languageFlag("language in which the page opens (default: the browser's)").default(undefined))
     .addHelpText('after', examples)
     .action(writePage);
 }
 
-async function writePage({ out = defaultFile }: { readonly out?: string }): Promise<void> {
+async function writePage({ out = defaultFile, language }: Flags): Promise<void> {
   const file = resolve(out);
-  const page = await playgroundPage();
+  const page = await playgroundPage(language);
   try {
     if (out.endsWith('/') || statSync(file, { throwIfNoEntry: false })?.isDirectory())
       throw new UsageError('--out must name a file, not a folder');
@@ -36,5 +46,5 @@ async function writePage({ out = defaultFile }: { readonly out?: string }): Prom
   } catch (error) {
     throw new UsageError(`cannot write ${file}: ${messageOf(error)}`);
   }
-  process.stdout.write(`${file}\n`);
+  print(file);
 }

@@ -4,11 +4,19 @@ import { InvalidArgumentError, Option } from 'commander';
 import { githubAnnotations, githubSummary } from '../../reports/ci/github.ts';
 import { junitXml } from '../../reports/ci/junit.ts';
 import type { Suite } from '../../reports/ci/cases.ts';
+import type { Language } from '../contract/language.ts';
 import { writeAtomically } from '../store/runFolder.ts';
 
 export interface Reporter {
   readonly kind: string;
   readonly file?: string;
+}
+
+/** The flags that choose how a verdict is shown. */
+export interface OutputFlags {
+  readonly language: Language;
+  readonly reporter: readonly Reporter[];
+  readonly json?: boolean | undefined;
 }
 
 const forms = 'junit=FILE or github';

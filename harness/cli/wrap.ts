@@ -20,7 +20,7 @@ export function widthOf(text: string): number {
 }
 
 /** Without colours and the targets of hyperlinks. */
-function unstyled(text: string): string {
+export function unstyled(text: string): string {
   return text.replace(/\p{Cc}(?:\[[\d;]*m|\]8;;\P{Cc}*\p{Cc})/gu, '');
 }
 

@@ -243,7 +243,7 @@ async function gradeAll(
   const grades: SubmissionGrade[] = [];
   try {
     await runJobs(submissions, { jobs, signal }, async (submission) => {
-      onProgress?.({ kind: 'step', label: `${submission.name} (${grades.length} of ${total} done)` });
+      onProgress?.({ kind: 'submission', name: submission.name, done: grades.length, total });
       const graded = await gradeSubmission(submission, isolation, {
         out,
         deadline,

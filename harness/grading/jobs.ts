@@ -23,6 +23,8 @@ export type GradingProgress =
   /** Calibration goes on to grade the catalogue's correct styles. */
   | { readonly kind: 'styles'; readonly total: number; readonly seconds: number }
   | { readonly kind: 'step'; readonly label: string }
+  /** A submission starts, after `done` others have finished. */
+  | { readonly kind: 'submission'; readonly name: string; readonly done: number; readonly total: number }
   /** Advances the progress by this many of the estimated seconds. */
   | { readonly kind: 'advance'; readonly seconds: number };
 

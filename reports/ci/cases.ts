@@ -1,7 +1,10 @@
 /** Verdicts in the form that CI servers expect: suites of test cases that passed, failed, were skipped or had an error. */
 import type { Explanation } from '../../harness/contract/explanation.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { localized } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
-import type { Verdict } from '../../harness/contract/verdict.ts';
+import type { Validity, Verdict } from '../../harness/contract/verdict.ts';
+import { commandIn } from '../../harness/text/commandIn.ts';
 
 export type CaseOutcome = 'passed' | 'failed' | 'skipped' | 'error';
 
@@ -24,8 +27,14 @@ export interface Suite {
  * One test case for each check that determines the verdict. The explanation becomes the failure message of the checks
  * that it covers.
  */
-export function suiteOfRun(results: Results, seconds: number, explanation?: Explanation): Suite {
-  const { model, submission = model, workload, seed, checkers, guarantee, problem, repro } = results;
+export function suiteOfRun(
+  results: Results,
+  seconds: number,
+  explanation?: Explanation,
+  language: Language = 'en',
+): Suite {
+  const shown = localized(results, language);
+  const { model, submission = model, workload, seed, checkers, guarantee, problem, repro } = shown;
   const name = `${submission} ${workload} seed ${seed}`;
   if (problem !== undefined) {
     const [message = ''] = problem.explanation.split('\n', 1);
@@ -43,20 +52,33 @@ export function suiteOfRun(results: Results, seconds: number, explanation?: Expl
     name: check,
     // CI servers sum the case times, so only the first case gets the run's duration.
     seconds: at === 0 ? seconds : 0,
-    ...outcomeOf(verdict, repro, explanation?.checkers.includes(check) ? explanation : undefined),
+    ...outcomeOf(verdict, repro, explanation?.checkers.includes(check) ? explanation : undefined, language),
   }));
-  const [reason = 'unknown'] = results.reasons;
+  const [reason = 'unknown'] = shown.reasons;
   const showsVerdict = results.valid === true || cases.some(({ outcome }) => outcome !== 'passed');
   return {
     name,
     cases:
       showsVerdict && cases.length > 0
         ? cases
-        : [...cases, { name: 'verdict', outcome: verdictOutcome(results), seconds: 0, message: reason }],
+        : [...cases, { name: 'verdict', outcome: caseOutcome(results.valid), seconds: 0, message: reason }],
   };
 }
 
-function verdictOutcome({ valid }: Results): CaseOutcome {
+const reproduce: ByLanguage<string> = { en: 'Reproduce', es: 'Para reproducirlo' };
+
+function reproduceLine(command: string, language: Language): string {
+  return `${reproduce[language]}: ${commandIn(command, language)}`;
+}
+
+/** A case from the text that a terminal shows for its verdict. Its first line becomes the message. */
+export function caseOfText(name: string, valid: Validity, seconds: number, text: string): Case {
+  if (valid === true) return { name, outcome: 'passed', seconds };
+  const [message = '', ...rest] = text.trim().split('\n');
+  return { name, outcome: caseOutcome(valid), seconds, message, detail: rest.join('\n') };
+}
+
+function caseOutcome(valid: Validity): CaseOutcome {
   if (valid === 'unknown') return 'skipped';
   return valid ? 'passed' : 'failed';
 }
@@ -65,6 +87,7 @@ function outcomeOf(
   { valid, anomalies, reason }: Verdict,
   repro: string,
   explanation: Explanation | undefined,
+  language: Language,
 ): Pick<Case, 'outcome' | 'message' | 'detail'> {
   if (valid === true) return { outcome: 'passed' };
   if (valid === 'unknown') return { outcome: 'skipped', message: reason ?? 'unknown' };
@@ -73,5 +96,5 @@ function outcomeOf(
     : (anomalies[0]?.explanation ?? 'violated');
   const advice =
     explanation?.rows.concat(explanation.faults ?? []).map(({ label, text }) => `${label}: ${text}.`) ?? [];
-  return { outcome: 'failed', message, detail: [...advice, `Reproduce: ${repro}`].join('\n') };
+  return { outcome: 'failed', message, detail: [...advice, reproduceLine(repro, language)].join('\n') };
 }

@@ -1,26 +1,36 @@
 /** The `check` command: flags, output and exit code. The work is done by engine/check. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import type { Json } from '../../base/json.ts';
-import { jsonLine, legible } from '../../../reports/data/text.ts';
+import { legible } from '../../../reports/data/text.ts';
 import { exitCodes, messageOf, UsageError } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
+import { localized, message, phraseIn, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
 import { worst } from '../../contract/verdict.ts';
 import { checkFile } from '../../engine/check/checkFile.ts';
 import type { CheckedFile, CheckRow } from '../../engine/check/evaluate.ts';
 import { defaultBudgetSeconds, type CheckFileOptions } from '../../engine/check/options.ts';
 import { validMapping, type Mapping } from '../../history/tables/mapping.ts';
 import { roleNamed, roles, type Columns } from '../../history/tables/roles.ts';
-import { seconds } from '../flagValues.ts';
+import { shellQuote } from '../../text/shellQuote.ts';
+import { languageFlag } from '../language.ts';
+import { reporterFlag, reportTo, type OutputFlags } from '../reporters.ts';
+import { commonFlags, flag } from '../sharedFlags.ts';
+import { warningLine } from '../words.ts';
+import { unstyled } from '../wrap.ts';
 import { formatsTable, guaranteesTable, operationsTable, sampleHistoriesText } from './catalogues.ts';
 import { runInterruptibly } from './interruptible.ts';
+import { Printer } from './printer.ts';
 import { progressPrinter } from './progress.ts';
 import { describeFile, verdictLine } from './report.ts';
 import { createReportWriter } from './reportFlag.ts';
 import { unbuffered, type Streams } from './unbuffered.ts';
+import { checkWords } from './words.ts';
 
-interface Flags extends Omit<CheckFileOptions, 'initial'> {
+interface Flags extends Omit<CheckFileOptions, 'initial'>, OutputFlags {
   readonly initial?: string;
-  readonly json?: boolean;
   readonly list?: boolean;
   readonly merge?: boolean;
   readonly report?: string;
@@ -32,21 +42,31 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .description('Check recorded histories for consistency violations')
     .usage('[options] <files...>')
     .argument('[files...]', 'history files, run folders, or - for standard input')
-    .optionsGroup('What to check:')
+    .optionsGroup(commonFlags)
     .option(
       '--spec <name>',
       'the kind of object, such as queue, or a file with your own spec or test (default: inferred)',
     )
-    .option(
-      '--guarantee <level>',
-      "the guarantee to check, or 'strongest' to list the strongest that hold (default: the run's claim, or else the spec's strictest guarantee)",
+    .addOption(
+      flag('guarantee', {
+        help: "the guarantee to check, or 'strongest' to list the strongest that hold",
+        byDefault: "the run's claim, or else the spec's strictest guarantee",
+      }),
     )
+    .addOption(
+      flag('budget', { help: 'time limit per file' }).default(
+        defaultBudgetSeconds,
+        `${defaultBudgetSeconds}s`,
+      ),
+    )
+    .option('--brief', 'print only the verdicts, which is faster')
+    .option('--report <file>', 'also write an HTML report with a history explorer')
+    .addOption(languageFlag())
+    .optionsGroup('How to read the files:')
     .option(
       '--initial <value>',
       'initial value of every key, as JSON (default: empty; for EDN registers, tries both nil and 0)',
     )
-    .option('--budget <seconds>', 'time limit per file', seconds(86_400), defaultBudgetSeconds)
-    .optionsGroup('How to read the files:')
     .option('--format <name>', 'file format, such as jsonl, csv or edn', 'auto')
     .option(
       '--mapping <file>',
@@ -74,25 +94,43 @@ export function checkCommand(streams: Streams = unbuffered): Command {
       oneOf('--own-writes', ['seen', 'unseen'], 'whether a transaction sees its own writes (default: seen)'),
     )
     .optionsGroup('Output:')
-    .option('--brief', 'print only the verdicts, which is faster')
-    .option('--json', 'print the results as a JSON array')
-    .option('--report <file>', 'also write an HTML report with a history explorer')
+    .addOption(flag('json', { help: 'print the results as a JSON array' }))
+    .addOption(reporterFlag())
     .option('--export-edn <file>', "also write the history in Jepsen's EDN format")
     .option('--list', 'list the specs, formats and guarantees, and exit')
     .addHelpText('after', `\n${sampleHistoriesText()}\n\n${epilogue}`)
-    .action(async (files: readonly string[], { list, report, ...flags }: Flags, command: Command) => {
-      if (list && files.length > 0)
-        throw new UsageError(`--list checks nothing: omit it to check ${files[0]}`);
-      if (list) streams.stdout.write(`${operationsTable()}\n\n${formatsTable()}\n\n${guaranteesTable()}\n`);
-      else if (files.length === 0) command.error("error: missing required argument 'files'");
-      else
-        run(
-          files,
-          await withSpecFile(flags),
-          streams,
-          report === undefined ? undefined : await createReportWriter(report, flags.merge ? 1 : files.length),
-        );
+    .action((files: readonly string[], flags: Flags, command: Command) => {
+      if (files.length === 0 && !flags.list) command.error("error: missing required argument 'files'");
+      return check(files, flags, streams);
     });
+}
+
+async function check(
+  files: readonly string[],
+  { list, report, ...flags }: Flags,
+  streams: Streams,
+): Promise<void> {
+  const printer = new Printer(streams);
+  if (list && files.length > 0) throw new UsageError(`--list checks nothing: omit it to check ${files[0]}`);
+  if (list) return printer.result(`${operationsTable()}\n\n${formatsTable()}\n\n${guaranteesTable()}\n`);
+  // As in other commands, the path of a test means that test. Here it supplies the spec and the checkers.
+  const test = files.length > 1 && flags.spec === undefined ? files.find(isTestFile) : undefined;
+  const histories = files.filter((file) => file !== test);
+  const settings = await withSpecFile(test === undefined ? flags : { ...flags, spec: test });
+  const count = flags.merge ? 1 : histories.length;
+  const writeReport =
+    report === undefined ? undefined : await createReportWriter(report, count, flags.language);
+  run(histories, settings, printer, writeReport);
+}
+
+function isTestFile(path: string): boolean {
+  return /\.ordeal\.[cm]?[jt]s$/.test(path);
+}
+
+/** Why a file was rejected. A program gets the command that tests it. */
+function rejectionOf(path: string, error: UsageError): Phrase {
+  if (!isTestFile(path) && !existsSync(join(path, 'submission.json'))) return phraseOfError(error);
+  return message('cli.not-a-history', { path, command: `npm run jepsen -- ${shellQuote(path)}` });
 }
 
 /** The names of built-in specs have no dot or slash. */
@@ -104,8 +142,8 @@ async function withSpecFile(flags: Flags): Promise<Flags> {
 }
 
 /** An option whose placeholder shows its choices, which keeps its line in the help short. */
-function oneOf(flag: string, choices: readonly string[], description: string): Option {
-  return new Option(`${flag} <${choices.join('|')}>`, description).argParser((value) => {
+function oneOf(name: string, choices: readonly string[], description: string): Option {
+  return new Option(`${name} <${choices.join('|')}>`, description).argParser((value) => {
     if (choices.includes(value)) return value;
     throw new InvalidArgumentError(`Allowed choices are ${choices.join(', ')}.`);
   });
@@ -113,7 +151,7 @@ function oneOf(flag: string, choices: readonly string[], description: string): O
 
 const epilogue = `Examples:
   npm run check -- runs/latest
-  npm run check -- history.jsonl --spec cas-register --budget 10
+  npm run check -- history.jsonl --spec cas-register --budget 10s
   npm run check -- store/latest/history.edn --guarantee sequential
 
 Exit codes: 0 valid, 1 violation, 2 unknown, 3 the run's program could not be
@@ -121,13 +159,13 @@ tested, 130 interrupted, 254 usage error or rejected file, 255 harness error.`;
 
 function run(
   files: readonly string[],
-  { initial, json, merge, ...flags }: Flags,
-  { stdout, stderr }: Streams,
+  { initial, json, merge, language, reporter, ...flags }: Flags,
+  printer: Printer,
   writeReport?: (checked: CheckedFile) => void,
 ): void {
   const histories = merge ? [files] : files;
   if (flags.exportEdn !== undefined && histories.length !== 1)
-    throw new UsageError(`--export-edn takes one input file, not ${files.length}`);
+    throw new UsageError(message('cli.one-file', { flag: '--export-edn', files: files.length }));
   const options: CheckFileOptions = {
     ...flags,
     ...(initial !== undefined && { initial: parseValue(initial) }),
@@ -136,29 +174,45 @@ function run(
   const rows: CheckRow[] = [];
   // A rejected file does not stop the others from being checked.
   const errors = new Set<string>();
+  const cases: Case[] = [];
   const checkOne = (file: string | readonly string[]): void => {
+    const name = [file].flat().join(' + ');
     try {
-      const onProgress = progressPrinter([file].flat().join(' + '), (line) => stderr.write(line));
+      const onProgress = progressPrinter(name, (line) => printer.progress(legible(line)), language);
       const checked = checkFile(file, { ...options, onProgress });
-      for (const warning of checked.row.warnings) stderr.write(`warning: ${legible(warning)}\n`);
-      rows.push(checked.row);
-      if (!json) stdout.write(flags.brief ? verdictLine(checked.row) : describeFile(checked));
+      const { row } = checked;
+      for (const warning of localized(row, language).warnings)
+        printer.note(warningLine(legible(warning), language));
+      rows.push(row);
+      if (!json)
+        printer.result(flags.brief ? verdictLine(row) : describeFile(checked, language, printer.columns));
+      if (reporter.length > 0) cases.push(caseOf(checked, language));
       writeReport?.(checked);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      errors.add(error.message);
+      const why = phraseIn(rejectionOf(name, error), language);
+      errors.add(why);
+      cases.push({ name, outcome: 'error', seconds: 0, message: why });
     }
   };
   const isFinished = runInterruptibly(() => histories.forEach(checkOne));
-  if (json && (rows.length > 0 || !isFinished)) stdout.write(jsonLine(rows));
+  printer.clearProgress();
+  if (json && (rows.length > 0 || !isFinished)) printer.json(rows);
+  reportTo(reporter, 'ordeal', [{ name: 'check', cases }]);
   if (!isFinished) {
-    for (const message of errors) stderr.write(`error: ${legible(message)}\n`);
-    stderr.write(`interrupted: ${rows.length} of ${histories.length} files were checked\n`);
+    for (const why of errors) printer.note(`error: ${legible(why)}`);
+    printer.note(checkWords[language].interrupted(rows.length, histories.length));
     process.exitCode = exitCodes.interrupted;
     return;
   }
   if (errors.size > 0) throw new UsageError([...errors].join('\n'));
   process.exitCode = exitCodeOf(rows);
+}
+
+function caseOf(checked: CheckedFile, language: Language): Case {
+  const { file, valid, milliseconds, problem } = checked.row;
+  const found = caseOfText(file, valid, milliseconds / 1000, unstyled(describeFile(checked, language)));
+  return problem === undefined ? found : { ...found, outcome: 'error' };
 }
 
 /** Parses `process=client,start=t0`. */

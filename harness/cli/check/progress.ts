@@ -1,5 +1,7 @@
 /** Progress lines for files that take more than two seconds. */
+import type { Language } from '../../contract/language.ts';
 import type { CheckProgress } from '../../engine/check/options.ts';
+import { checkWords } from './words.ts';
 
 const firstAfterMs = 2_000;
 const everyMs = 5_000;
@@ -8,8 +10,10 @@ const everyMs = 5_000;
 export function progressPrinter(
   file: string,
   write: (line: string) => unknown,
+  language: Language,
   nowMs: () => number = () => performance.now(),
 ): (progress: CheckProgress) => void {
+  const words = checkWords[language];
   const startedMs = nowMs();
   let nextMs = startedMs + firstAfterMs;
   return (progress) => {
@@ -18,8 +22,8 @@ export function progressPrinter(
     nextMs = atMs + everyMs;
     const activity =
       progress.phase === 'reading'
-        ? `reading, ${Math.round(progress.bytes / 1e6)} MB`
-        : `checking ${progress.operations} operations`;
-    write(`${file}: ${activity}, ${Math.round((atMs - startedMs) / 1000)} s so far\n`);
+        ? `${words.reading}, ${Math.round(progress.bytes / 1e6)} MB`
+        : words.checking(progress.operations);
+    write(`${file}: ${activity}, ${Math.round((atMs - startedMs) / 1000)} s ${words.soFar}\n`);
   };
 }

@@ -1,10 +1,11 @@
 /** The text that `check` prints for one file. */
 import { dirname } from 'node:path';
 import type { Guarantee } from '../../contract/guarantee.ts';
-import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
-import { en } from '../../../reports/story/en.ts';
-import { isKeyless, listed, reference } from '../../checkers/describe.ts';
+import { languages } from '../../../reports/story/languages.ts';
+import { isKeyless, reference } from '../../checkers/describe.ts';
+import type { Language } from '../../contract/language.ts';
+import { localized } from '../../contract/messages/index.ts';
 import { stats } from '../../results/evidence/successes.ts';
 import { summarizeStaleness, withoutTimes } from '../../checkers/staleness/staleness.ts';
 import type { CheckOutcome } from '../../verdict/runChecks.ts';
@@ -20,14 +21,20 @@ import { operationsAt } from '../../history/operationsAt.ts';
 import { drawingOf, laneName } from '../../../reports/drawing.ts';
 import { explainStored } from '../../engine/explainStored.ts';
 import { explanationLines, marked } from '../summary.ts';
-import type { Anomaly, Validity, Verdict } from '../../contract/verdict.ts';
+import type { Anomaly, Verdict } from '../../contract/verdict.ts';
 import { holdingRule } from '../../checkers/objects/mutualExclusion.ts';
+import { sharedWords } from '../words.ts';
+import { checkWords } from './words.ts';
 
-const verdictWords = new Map<Validity, string>([
-  [true, 'holds'],
-  [false, 'is violated'],
-  ['unknown', 'is unknown'],
-]);
+/** What the anomalies of one file are described with. */
+interface Context {
+  readonly input: CheckInput;
+  readonly language: Language;
+  /** A drawing that is wider becomes a list. */
+  readonly columns: number;
+  /** The explanations and drawings shown so far, because the same operations can violate two levels. */
+  readonly printed: Set<string>;
+}
 
 /** How many anomalies of a checker are printed. */
 const shownMax = 5;
@@ -38,62 +45,72 @@ const listedMax = 12;
 /** How many of the listed operations come from the end, where the contradiction is. */
 const listedLast = 4;
 
-/** The line that `--brief` prints. Scripts match its three words. */
+/** The line that `--brief` prints. Scripts match its three words, so they are the same in every language. */
 export function verdictLine({ file, valid }: CheckedFile['row']): string {
   return legible(`${file}: ${valid === 'unknown' ? 'undecided' : valid ? 'valid' : 'violated'}\n`);
 }
 
 /** The verdict for a file and the evidence for it. */
-export function describeFile(checked: CheckedFile): string {
+export function describeFile(given: CheckedFile, language: Language = 'en', columns = Infinity): string {
+  const words = checkWords[language];
+  const checked = { ...given, row: localized(given.row, language) };
   const { file, spec, operations, milliseconds, valid, problem } = checked.row;
-  const name = `${file} (${spec}, ${plural(operations, 'operation')}, ${milliseconds.toFixed(0)} ms)`;
+  const name = `${file} (${spec}, ${sharedWords[language].operations(operations)}, ${milliseconds.toFixed(0)} ms)`;
   const [gap] = valid === 'unknown' ? (checked.row.gaps ?? []) : [];
   const headline = gap === undefined ? name : `${name}: ${gap.text}`;
   const reasons =
     problem === undefined
-      ? reasonsOf(checked)
-      : ['  not checked:', ...problem.explanation.split('\n').map((line) => `    ${line}`)];
+      ? reasonsOf(checked, language, columns)
+      : [`  ${words.notChecked}:`, ...problem.explanation.split('\n').map((line) => `    ${line}`)];
   return `${marked(valid, legible(headline))}\n${legible(reasons.join('\n'))}\n`;
 }
 
 /** How a table was read. Operations and statuses are listed only if they were renamed. */
-function describeTable({
-  mapping,
-  ignoredColumns,
-  outcomes,
-}: NonNullable<CheckedFile['row']['table']>): string[] {
+function describeTable(
+  { mapping, ignoredColumns, outcomes }: NonNullable<CheckedFile['row']['table']>,
+  language: Language,
+): string[] {
   const { columns = {}, operations = {}, statuses = {}, flags = {}, nulls = [], timeUnit } = mapping;
   const changes = (names: Readonly<Record<string, string>>): string[] =>
     Object.entries(names).flatMap(([from, to]) => (from === to ? [] : [`${from} → ${to}`]));
+  const words = checkWords[language].table;
   const parts = {
-    columns: Object.entries(columns).map(([role, name]) => (role === name ? role : `${role}=${name}`)),
-    operations: changes(operations),
-    statuses: changes(statuses),
-    flags: Object.entries(flags).flatMap(([name, meanings]) =>
+    [words.columns]: Object.entries(columns).map(([role, name]) =>
+      role === name ? role : `${role}=${name}`,
+    ),
+    [words.operations]: changes(operations),
+    [words.statuses]: changes(statuses),
+    [words.flags]: Object.entries(flags).flatMap(([name, meanings]) =>
       changes(meanings).map((one) => `${name} ${one}`),
     ),
     null: nulls.map((token) => JSON.stringify(token)),
-    'time unit': timeUnit === undefined ? [] : [timeUnit],
-    'ignored columns': ignoredColumns,
-    outcomes: Object.entries(outcomes).map(([outcome, count]) => `${count} ${outcome}`),
+    [words.timeUnit]: timeUnit === undefined ? [] : [timeUnit],
+    [words.ignored]: ignoredColumns,
+    [words.outcomes]: Object.entries(outcomes).map(([outcome, count]) => `${count} ${outcome}`),
   };
   const shown = Object.entries(parts).filter(([, items]) => items.length > 0);
   return shown.map(
-    ([name, items], at) => `  ${at === 0 ? 'read as ' : '        '}${name}: ${items.join(', ')}`,
+    ([name, items], at) =>
+      `  ${at === 0 ? words.readAs : ' '.repeat(words.readAs.length)} ${name}: ${items.join(', ')}`,
   );
 }
 
-function reasonsOf({ row, input, outcome }: CheckedFile): readonly string[] {
+function reasonsOf(
+  { row, input, outcome }: CheckedFile,
+  language: Language,
+  columns: number,
+): readonly string[] {
+  const words = checkWords[language];
   const isStrongestRequested = input.options.guarantee === 'strongest';
   const { checkers, deciding, levels } = outcome;
-  const explanation = runExplanationLines(input, outcome);
+  const explanation = runExplanationLines(input, outcome, language);
   const gaps = row.valid === 'unknown' ? (row.gaps ?? []).map(({ text }) => text) : [];
   // The first gap is in the headline.
   const lines = gaps.slice(1).map((text) => `  ${text}`);
   if (row.valid === 'unknown' && input.plan.nothing !== undefined) lines.push(`  ${input.plan.nothing}`);
-  const printed = new Set<string>();
+  const context = { input, language, columns, printed: new Set<string>() };
   const verdicts = deciding.flatMap((name) => {
-    const verdict = checkers.get(name);
+    const verdict = localized(checkers.get(name), language);
     // The stats checker is only worth mentioning when it fails.
     return verdict === undefined || (name === stats.name && verdict.valid === true)
       ? []
@@ -109,31 +126,30 @@ function reasonsOf({ row, input, outcome }: CheckedFile): readonly string[] {
       row.valid === false &&
       'held' in verdict.stats
     )
-      lines.push(`  ${name} holds, because ${holdingRule}`);
-    else if (gaps.includes(verdict.reason ?? '')) lines.push(`  ${name} ${verdictWords.get(verdict.valid)}`);
-    else
-      lines.push(
-        ...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, input, printed),
-      );
+      lines.push(`  ${name} ${words.holdsBecause} ${holdingRule}`);
+    else if (gaps.includes(verdict.reason ?? ''))
+      lines.push(`  ${name} ${words.verdicts[`${verdict.valid}`]}`);
+    else lines.push(...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, context));
   }
   lines.splice(verdicts.filter(({ verdict }) => verdict.valid === false).length, 0, ...explanation);
-  if (row.internalFailure !== undefined)
-    lines.unshift(`  this run failed inside the cluster (${row.reasons[0]})`);
+  if (row.internalFailure !== undefined) lines.unshift(`  ${words.failedInside} (${row.reasons[0]})`);
   if (outcome.valid === false || isStrongestRequested)
-    lines.push(...describeLevels(levels, isStrongestRequested));
+    lines.push(...describeLevels(levels, isStrongestRequested, language));
   const staleness = checkers.get('staleness');
   if (staleness?.valid === true)
     lines.push(
       `  ${summarizeStaleness(input.recording.hasUnknownUnit === true ? withoutTimes(staleness) : staleness)}`,
     );
-  return row.table ? [...lines, ...describeTable(row.table)] : lines;
+  return row.table ? [...lines, ...describeTable(row.table, language)] : lines;
 }
 
 /** The run's own explanation. Histories from other tools do not record faults. */
 function runExplanationLines(
   { recording, history, plan }: CheckInput,
   { valid, checkers }: CheckOutcome,
+  language: Language,
 ): readonly string[] {
+  const words = checkWords[language];
   const model = recording.source.run?.model;
   if (model === undefined || valid !== false) return [];
   const guarantee = { claimed: plan.levels, judged: plan.levels };
@@ -143,9 +159,14 @@ function runExplanationLines(
     guarantee,
     model,
   };
-  const explanation = explainStored(en, dirname(recording.source.file), [...history.ops()], results);
+  const explanation = explainStored(
+    languages[language]!,
+    dirname(recording.source.file),
+    [...history.ops()],
+    results,
+  );
   if (explanation === undefined) return [];
-  const more = `  ${plural(explanation.others, 'more violation')}; --json prints all`;
+  const more = `  ${words.moreViolations(explanation.others)}`;
   return [...explanationLines(explanation), ...(explanation.others > 0 ? [more] : [])];
 }
 
@@ -158,7 +179,12 @@ function sortRank({ valid }: Verdict): number {
  * The levels that still hold. An unknown level is listed only if all levels were requested, or if it is stronger than
  * one that holds.
  */
-function describeLevels({ verdicts, ...found }: LevelsFound, isRequested: boolean): string[] {
+function describeLevels(
+  { verdicts, ...found }: LevelsFound,
+  isRequested: boolean,
+  language: Language,
+): string[] {
+  const words = checkWords[language];
   const { strongestHeld, violated, undecided } = found;
   if (violated.length + undecided.length + strongestHeld.length < 2) return [];
   const unknown = undecided.filter(
@@ -167,35 +193,34 @@ function describeLevels({ verdicts, ...found }: LevelsFound, isRequested: boolea
   );
   const byReason = new Map<string, Guarantee[]>();
   for (const level of unknown) {
-    const reason = verdicts.get(level)?.reason ?? (isRequested ? 'the budget ran out' : 'not requested');
+    const reason =
+      localized(verdicts.get(level), language)?.reason ?? (isRequested ? words.noBudget : words.notRequested);
     byReason.set(reason, [...(byReason.get(reason) ?? []), level]);
   }
   return [
-    `  strongest that held: ${strongestHeld.length > 0 ? strongestHeld.join(', ') : 'none'}`,
-    ...[...byReason].map(([reason, levels]) => `  unknown for ${listed(levels, 'and')}: ${reason}`),
+    `  ${sharedWords[language].strongestHeld}: ${strongestHeld.length > 0 ? strongestHeld.join(', ') : words.none}`,
+    ...[...byReason].map(([reason, levels]) => `  ${words.unknownFor(levels)}: ${reason}`),
   ];
 }
 
-/** `printed` holds the explanations and drawings shown so far, because the same operations can violate two levels. */
-function describeVerdict(name: string, verdict: Verdict, input: CheckInput, printed: Set<string>): string[] {
+function describeVerdict(name: string, verdict: Verdict, context: Context): string[] {
+  const { language, printed } = context;
+  const words = checkWords[language];
   const { valid, reason, anomalies } = verdict;
   const fresh = anomalies.filter(({ explanation }) => !printed.has(explanation));
   for (const { explanation } of anomalies) printed.add(explanation);
   const shown = fresh.slice(0, shownMax);
   const more = fresh.length - shown.length;
   return [
-    `  ${name} ${verdictWords.get(valid)}${reason === undefined ? '' : `: ${reason}`}`,
-    ...shown.flatMap((anomaly) => describeAnomaly(anomaly, verdict, input, printed)),
-    ...(more > 0 ? [`    … and ${more} more; --json prints all`] : []),
+    `  ${name} ${words.verdicts[`${valid}`]}${reason === undefined ? '' : `: ${reason}`}`,
+    ...shown.flatMap((anomaly) => describeAnomaly(anomaly, verdict, context)),
+    ...(more > 0 ? [`    ${words.moreAnomalies(more)}`] : []),
   ];
 }
 
-function describeAnomaly(
-  anomaly: Anomaly,
-  { heldUntil }: Verdict,
-  input: CheckInput,
-  printed: Set<string>,
-): string[] {
+function describeAnomaly(anomaly: Anomaly, { heldUntil }: Verdict, context: Context): string[] {
+  const { language } = context;
+  const words = checkWords[language];
   const { kind, explanation, prefix = [], minimal } = anomaly;
   const shown = prefix.slice(-prefixShownMax).map(({ op, state }) => `op ${op} → ${elideMiddle(state)}`);
   const earlier = prefix.length > shown.length ? '… ' : '';
@@ -203,32 +228,39 @@ function describeAnomaly(
     `    ${nameOfAnomaly(kind)}: ${explanation.replaceAll('\n', '\n    ')}`,
     ...(shown.length === 0
       ? []
-      : [`      longest valid order (${plural(prefix.length, 'operation')}): ${earlier}${shown.join(', ')}`]),
+      : [
+          `      ${words.longestOrder} (${sharedWords[language].operations(prefix.length)}): ${earlier}${shown.join(', ')}`,
+        ]),
     ...(shown.length > 0 || heldUntil === undefined || heldUntil < 0
       ? []
-      : [`      valid up to op ${heldUntil}`]),
-    ...(minimal === undefined ? [] : describeMinimal(minimal, input, printed)),
+      : [`      ${words.validUpTo} ${heldUntil}`]),
+    ...(minimal === undefined ? [] : describeMinimal(minimal, context)),
   ];
 }
 
 function describeMinimal(
   minimal: readonly number[],
-  { history, spec }: CheckInput,
-  printed: Set<string>,
+  { input: { history, spec }, language, columns, printed }: Context,
 ): string[] {
+  const words = checkWords[language];
   // Several anomalies can share one counterexample.
   const name = minimal.join();
   if (printed.has(name)) return [];
   printed.add(name);
   const operations = operationsAt(history, minimal);
-  const drawing = drawingOf(operations, spec);
-  if (drawing) return ['      minimal counterexample:', ...drawing.map((line) => `        ${line}`)];
-  const lines = operations.map((operation) => `        ${describeOperation(operation, spec)}`);
+  const indent = ' '.repeat(8);
+  const drawing = drawingOf(operations, spec, columns - indent.length);
+  if (drawing) return [`      ${words.minimal}:`, ...drawing.map((line) => indent + line)];
+  const lines = operations.map((operation) => indent + describeOperation(operation, spec));
   const more = lines.length - listedMax;
   return [
-    `      minimal counterexample (${lines.length} operations):`,
+    `      ${words.minimal} (${sharedWords[language].operations(lines.length)}):`,
     ...(more > 0
-      ? [...lines.slice(0, -listedLast - more), `        … ${more} more`, ...lines.slice(-listedLast)]
+      ? [
+          ...lines.slice(0, -listedLast - more),
+          indent + words.moreOperations(more),
+          ...lines.slice(-listedLast),
+        ]
       : lines),
   ];
 }

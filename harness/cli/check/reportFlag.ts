@@ -1,5 +1,7 @@
 /** `check --report FILE`. */
 import { UsageError } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
+import { message } from '../../contract/messages/index.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import type { CheckedFile } from '../../engine/check/evaluate.ts';
 import { spelled } from '../spelling.ts';
@@ -8,8 +10,13 @@ import { spelled } from '../spelling.ts';
 export async function createReportWriter(
   target: string,
   histories: number,
+  language: Language,
 ): Promise<(checked: CheckedFile) => void> {
-  if (histories !== 1) throw new UsageError(`--report takes one input file, not ${histories}`);
+  if (histories !== 1) throw new UsageError(message('cli.one-file', { flag: '--report', files: histories }));
   const { reportWriter } = await import('../../engine/check/writeReport.ts');
-  return reportWriter(target, `${spelled('npm run check --')} ${shellCommand(process.argv.slice(3))}`);
+  return reportWriter(
+    target,
+    `${spelled('npm run check --')} ${shellCommand(process.argv.slice(3))}`,
+    language,
+  );
 }

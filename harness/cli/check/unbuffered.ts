@@ -2,18 +2,29 @@
  * Synchronous output, for work that Ctrl-C can stop at any point (interruptible.ts). A stream that is interrupted in
  * the middle of a write waits for that write forever, and never prints anything else.
  */
-import { writeSync } from 'node:fs';
+import { fstatSync, writeSync } from 'node:fs';
+import { orElse } from '../../base/orElse.ts';
+import type { Screen } from '../terminal.ts';
+
+export interface Stream {
+  write(text: string): unknown;
+  /** Set if the stream is a terminal. */
+  readonly screen?: Screen | undefined;
+}
 
 /** Where the command prints; tests pass their own. */
 export interface Streams {
-  readonly stdout: { write(text: string): unknown };
-  readonly stderr: { write(text: string): unknown };
+  readonly stdout: Stream;
+  readonly stderr: Stream;
 }
 
-export const unbuffered: Streams = {
-  stdout: { write: (text) => writeAll(1, text) },
-  stderr: { write: (text) => writeAll(2, text) },
-};
+export const unbuffered: Streams = { stdout: streamOf(1, 'stdout'), stderr: streamOf(2, 'stderr') };
+
+/** Node takes milliseconds to create its own stream, so that is done only for what may be a terminal. */
+function streamOf(fd: number, name: keyof Streams): Stream {
+  const isTerminal = orElse(() => fstatSync(fd).isCharacterDevice(), false) && process[name].isTTY;
+  return { write: (text) => writeAll(fd, text), screen: isTerminal ? process[name] : undefined };
+}
 
 /** How long to wait when the reader of a pipe is slow, in ms. */
 const pauseMs = 5;

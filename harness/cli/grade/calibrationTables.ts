@@ -4,6 +4,8 @@ import type { Calibration } from '../../grading/calibration/calibrate.ts';
 import type { StyleGrade, StyleResults } from '../../grading/calibration/gradeStyles.ts';
 import type { Flaw, ItemStats } from '../../grading/calibration/itemStats.ts';
 
+type Row = readonly string[];
+
 const flawLabels: Readonly<Record<Flaw, string>> = {
   'blames a right program': 'fails a correct program',
   'catches nothing': 'catches no bugs',
@@ -18,7 +20,10 @@ export function calibrationJson({ items, missed, styles }: Calibration): string 
   })}\n`;
 }
 
-export function calibrationTables({ rubric, model, items, bugs, missed, styles }: Calibration): string {
+export function calibrationTables(
+  { rubric, model, items, bugs, missed, styles }: Calibration,
+  columns = Infinity,
+): string {
   const isRandom = ({ id }: ItemStats): boolean =>
     rubric.items.some((item) => item.id === id && item.random !== undefined);
   const random = items.filter(isRandom);
@@ -31,23 +36,26 @@ export function calibrationTables({ rubric, model, items, bugs, missed, styles }
   const randomly = foundBy(random, Math.max(0, ...random.map(({ tried }) => tried)));
   const failures = sum(items.map(({ falseFailures }) => falseFailures));
   const runs = sum(items.map((item) => item.runs - item.withheld));
+  const itemRows = items.map(({ id, falseFailures, withheld, flaws, tried, catches, ...item }) => [
+    id,
+    shareOf(falseFailures, item.runs - withheld),
+    `${catches.length} of ${tried}`,
+    [...flaws.map((flaw) => `**${flawLabels[flaw]}**`), ...catches].join(', '),
+  ]);
+  const rubricRow = [`\`${model}\``, directly, randomly, shareOf(failures, runs)];
   return [
-    '| item | false failures | bugs caught | details |',
-    '|---|---|---|---|',
-    ...items.map(({ id, falseFailures, withheld, flaws, tried, catches, ...item }) => {
-      const failed = shareOf(falseFailures, item.runs - withheld);
-      const found = `${catches.length} of ${tried}`;
-      return `| ${id} | ${failed} | ${found} | ${[...flaws.map((flaw) => `**${flawLabels[flaw]}**`), ...catches].join(', ')} |`;
-    }),
+    ...table(['item', 'false failures', 'bugs caught', 'details'], itemRows, columns),
     '',
-    '| rubric | caught by directed tests | caught by random runs | false failures |',
-    '|---|---|---|---|',
-    `| \`${model}\` | ${directly} | ${randomly} | ${shareOf(failures, runs)} |`,
+    ...table(
+      ['rubric', 'caught by directed tests', 'caught by random runs', 'false failures'],
+      [rubricRow],
+      columns,
+    ),
     ...missed.map(
       ({ name, revealedBy }, at) =>
         `${at === 0 ? '\n' : ''}No rubric item catches the bug ${name}. With this bug, ${revealedBy}.`,
     ),
-    ...styleLines(styles),
+    ...styleLines(styles, columns),
     '',
   ].join('\n');
 }
@@ -62,17 +70,14 @@ function keepsEveryPoint({ lost, withheld }: StyleGrade): boolean {
   return lost.length === 0 && withheld.length === 0;
 }
 
-function styleLines(styles: StyleResults): readonly string[] {
+function styleLines(styles: StyleResults, columns: number): readonly string[] {
   const { graded, leftOut, untested } = styles;
   const { falseFailures, runs } = styleRate(styles);
   const rows = graded.filter((style) => !keepsEveryPoint(style)).map(styleRow);
-  const header = [
-    '| correct style | the program | lost items | withheld items | report |',
-    '|---|---|---|---|---|',
-  ];
+  const header = ['correct style', 'the program', 'lost items', 'withheld items', 'report'];
   const paragraphs = [
     runs === 0 ? [] : [`Correct styles that lose points: ${shareOf(falseFailures, runs)}`],
-    rows.length === 0 ? [] : [...header, ...rows],
+    rows.length === 0 ? [] : table(header, rows, columns),
     leftOut.map(({ name, why }) => `The style ${name} was not graded: ${why}.`),
     untested.map(({ item, test, why }) => {
       const part = test === undefined ? `the item ${item}` : `the test ${test} of the item ${item}`;
@@ -82,9 +87,19 @@ function styleLines(styles: StyleResults): readonly string[] {
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
 }
 
-function styleRow({ name, description, lost, withheld, report }: StyleGrade): string {
+function styleRow({ name, description, lost, withheld, report }: StyleGrade): Row {
   const items = lost.map(({ id, status }) => `${id} (${status})`).join(', ');
-  return `| ${name} | ${description} | ${items} | ${withheld.join(', ')} | ${report} |`;
+  return [name, description, items, withheld.join(', '), report];
+}
+
+/** If the table is wider than the terminal, each row becomes a list. */
+function table(header: Row, rows: readonly Row[], columns: number): readonly string[] {
+  const lineOf = (row: Row): string => `| ${row.join(' | ')} |`;
+  const lines = [lineOf(header), `|${'---|'.repeat(header.length)}`, ...rows.map(lineOf)];
+  if (lines.every(({ length }) => length <= columns)) return lines;
+  return rows.flatMap((row) =>
+    row.flatMap((cell, at) => (cell === '' ? [] : [`${at === 0 ? '' : '  '}${header[at]}: ${cell}`])),
+  );
 }
 
 /** A rate with its 95 % Wilson interval. */

@@ -6,6 +6,7 @@ import { scaleText } from '../../../reports/grade/rosterWords.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import type { DryRun, SubmissionPreview } from '../../grading/dryRun.ts';
 import { formatSeconds } from '../workProgress.ts';
+import { widthOf } from '../wrap.ts';
 
 const columns = 80;
 /** A longer file name has its owner on the next line. */
@@ -159,10 +160,4 @@ export function wrapped(text: string, indent = ''): readonly string[] {
   }
   endLine();
   return lines;
-}
-
-/** East Asian characters and emoji take two columns, and accents none. */
-function widthOf(text: string): number {
-  const wide = /[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}\p{sc=Katakana}\p{Emoji_Presentation}\uff01-\uff60]/gu;
-  return text.replace(wide, '--').replace(/\p{M}/gu, '').length;
 }

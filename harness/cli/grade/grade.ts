@@ -5,6 +5,7 @@ import { models } from '../../../nodes/index.ts';
 import { jsonLine } from '../../../reports/data/text.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { namesOf } from '../../text/choice.ts';
+import { commandIn } from '../../text/commandIn.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { calibrate, type CalibrateOptions } from '../../grading/calibration/calibrate.ts';
 import { dryRun } from '../../grading/dryRun.ts';
@@ -21,11 +22,13 @@ import { languageFlag } from '../language.ts';
 import { reporterFlag } from '../reporters.ts';
 import { addAlias, addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
+import { columnsOf, print, printNote } from '../terminal.ts';
 import { formatSeconds } from '../workProgress.ts';
 import { calibrationJson, calibrationTables } from './calibrationTables.ts';
 import { dryRunSummary, wrapped } from './dryRunSummary.ts';
 import { noticeOf, printNotice, withProgress } from './progress.ts';
-import { printGrades, type OutputFlags } from './summary.ts';
+import { printGrades, type GradeOutput } from './summary.ts';
+import { noticeWords } from './words.ts';
 
 const examples = `
 Examples:
@@ -94,27 +97,29 @@ export function gradeCommand(): Command {
 
 async function runGrade(
   submissions: readonly string[],
-  flags: GradeOptions & OutputFlags & { readonly dryRun?: boolean },
+  flags: GradeOptions & GradeOutput & { readonly dryRun?: boolean },
 ): Promise<void> {
   const forGradescope = flags.reporter.some(({ kind }) => kind === 'gradescope');
   if (flags.dryRun === true) return runDry({ ...flags, submissions, forGradescope });
   await withProgress(
     (control) => grade({ ...flags, ...control, submissions, forGradescope }),
     (book) => printGrades(book, flags),
+    flags.language,
   );
 }
 
-async function runDry(options: GradeOptions & OutputFlags): Promise<void> {
+async function runDry(options: GradeOptions & GradeOutput): Promise<void> {
   const onProgress = (event: GradingProgress): void => {
     // The summary has the roster's matches.
     if (event.kind === 'roster') return;
-    for (const line of noticeOf(event).flatMap((notice) => wrapped(notice)))
+    for (const line of noticeOf(event, options.language).flatMap((notice) => wrapped(notice)))
       process.stderr.write(`${line}\n`);
   };
   await withProgress(
     ({ signal }) => dryRun({ ...options, signal, onProgress }),
     (run) =>
       process.stdout.write(options.json === true ? jsonLine(run) : dryRunSummary(run, options.language)),
+    options.language,
   );
 }
 
@@ -130,8 +135,11 @@ function mergeCommand(): Command {
     .addOption(languageFlag())
     .addOption(reporterFlag())
     .addOption(flag('json'))
-    .action(async (folders: readonly string[], flags: OutputFlags) =>
-      printGrades(await mergeGrades({ ...flags, folders, onProgress: printNotice }), flags),
+    .action(async (folders: readonly string[], flags: GradeOutput) =>
+      printGrades(
+        await mergeGrades({ ...flags, folders, onProgress: (event) => printNotice(event, flags.language) }),
+        flags,
+      ),
     );
 }
 
@@ -174,7 +182,10 @@ async function runCalibration(
   const options = { ...flags, runs: seeds, ...(path !== undefined && { reference: path }) };
   await withProgress(
     (control) => calibrate({ ...options, ...control }),
-    (result) => process.stdout.write((json === true ? calibrationJson : calibrationTables)(result)),
+    (result) =>
+      json === true
+        ? process.stdout.write(calibrationJson(result))
+        : print(calibrationTables(result, columnsOf(process.stdout))),
   );
 }
 
@@ -195,10 +206,11 @@ function initCommand(): Command {
     .addOption(flag('rubric', { help: 'rubric to hand out', byDefault: "the model's built-in rubric" }))
     .addOption(languageFlag())
     .addOption(flag('out', { help: 'output folder; must be new or empty' }).default('handout'))
-    .action((flags: HandoutOptions) => {
+    .action((flags: HandoutOptions & Pick<GradeOutput, 'language'>) => {
       const folder = writeHandout(flags);
       const args = shellCommand([folder, '--rubric', join(folder, 'rubric.yaml')]);
-      process.stdout.write(spelled(`Wrote ${folder}\nGrade it with: npm run grade -- ${args}\n`));
+      const command = commandIn(spelled(`npm run grade -- ${args}`), flags.language);
+      print(noticeWords[flags.language].wrote(folder, command));
     });
 }
 
@@ -211,12 +223,10 @@ function exportCommand(): Command {
     .addOption(languageFlag())
     .option('--timeout <time>', 'the timeout that is set in Gradescope (default: 10m)', secondsWithUnit)
     .addOption(flag('out', { value: 'file', help: 'output file' }).default('autograder.zip'))
-    .action(async (flags: AutograderOptions) => {
+    .action(async (flags: AutograderOptions & Pick<GradeOutput, 'language'>) => {
       const { file, excessSeconds } = await exportAutograder(flags);
       if (excessSeconds !== undefined)
-        process.stderr.write(
-          `Grading a submission takes about ${formatSeconds(excessSeconds)}, so it would time out before the last rubric items. Raise the timeout in Gradescope, and pass it as --timeout.\n`,
-        );
+        printNote(noticeWords[flags.language].shortTimeout(formatSeconds(excessSeconds)));
       process.stdout.write(`${file}\n`);
     });
   return new Command('export').description('Build an autograder for another platform').addCommand(gradescope);

@@ -2,29 +2,32 @@
 import { plural } from '../../../reports/data/format.ts';
 import { truncated } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
 import type { GradingProgress, JobOptions } from '../../grading/jobs.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
+import { printNote } from '../terminal.ts';
 import { formatSeconds, WorkProgress } from '../workProgress.ts';
+import { noticeWords } from './words.ts';
 
 /** An interrupted run still prints its partial result, then exits with 130. */
 export async function withProgress<Result>(
   run: (control: JobOptions) => Promise<Result>,
   print: (result: Result) => void,
+  language: Language = 'en',
 ): Promise<void> {
+  const words = noticeWords[language];
   let bar: WorkProgress | undefined;
   const onProgress = (event: GradingProgress): void => {
     const startsWork = event.kind === 'grading' || event.kind === 'calibrating' || event.kind === 'styles';
     if (startsWork) bar?.stop();
-    printNotice(event);
-    if (startsWork) bar = new WorkProgress(event.seconds);
+    printNotice(event, language);
+    if (startsWork) bar = new WorkProgress(event.seconds, language);
+    if (event.kind === 'submission')
+      bar?.start(`${truncated(event.name, Infinity)} (${words.done(event.done, event.total)})`);
     if (event.kind === 'step') bar?.start(truncated(event.label, Infinity));
     if (event.kind === 'advance') bar?.end(event.seconds);
   };
-  const stop = stopOnSignals(() =>
-    process.stderr.write(
-      '\nStopping. Run the same command to resume. Press Ctrl-C again to quit immediately.\n',
-    ),
-  );
+  const stop = stopOnSignals(() => printNote(words.stopping));
   const result = await run({ signal: stop.signal, onProgress }).finally(() => {
     bar?.stop();
     stop.release();
@@ -34,31 +37,27 @@ export async function withProgress<Result>(
 }
 
 /** Students choose the names of their files, which may contain terminal escapes. */
-export function printNotice(event: GradingProgress): void {
-  for (const line of noticeOf(event)) process.stderr.write(`${truncated(line, Infinity)}\n`);
+export function printNotice(event: GradingProgress, language: Language): void {
+  for (const line of noticeOf(event, language)) printNote(truncated(line, Infinity));
 }
 
-export function noticeOf(event: GradingProgress): readonly string[] {
+export function noticeOf(event: GradingProgress, language: Language): readonly string[] {
+  const words = noticeWords[language];
   const list = (label: string, names: readonly string[]): readonly string[] =>
     names.length === 0 ? [] : [`${label}: ${names.join(', ')}`];
   switch (event.kind) {
     case 'waiting':
-      return [`Waiting for another grading into the same folder to end (${event.claim})`];
+      return [`${words.waiting} (${event.claim})`];
     case 'roster':
-      return [
-        ...list('No submission from', event.missing),
-        ...list('No unique match in the roster for', event.unmatched),
-      ];
+      return [...list(words.missing, event.missing), ...list(words.unmatched, event.unmatched)];
     case 'adapter':
-      return [`Using the rubric's adapter, ${event.file}. An adapter in a submission is never loaded.`];
+      return [words.adapter(event.file)];
     case 'maxima':
-      return [
-        `Maximum scores differ (${event.maxima.join(', ')}), so the scores are not comparable. Grade with one --rubric to give everyone the same items.`,
-      ];
+      return [words.maxima(event.maxima.join(', '))];
     case 'budget':
-      return budgetNotice(event);
+      return budgetNotice(event, language);
     case 'grading':
-      return [`Grading ${plural(event.total, 'submission')}, about ${formatSeconds(event.seconds)}`];
+      return [words.grading(event.total, formatSeconds(event.seconds))];
     case 'calibrating':
       return [
         `Calibrating with ${plural(event.runs, 'correct run')} and ${plural(event.bugs, 'bug')}, at most ${formatSeconds(event.seconds)}`,
@@ -66,19 +65,21 @@ export function noticeOf(event: GradingProgress): readonly string[] {
     case 'styles':
       return [`Grading ${plural(event.total, 'correct style')}, about ${formatSeconds(event.seconds)}`];
     case 'step':
+    case 'submission':
     case 'advance':
       return [];
   }
 }
 
-function budgetNotice({ budget, seconds, runsMax }: Extract<GradingProgress, { kind: 'budget' }>): string[] {
+function budgetNotice(
+  { budget, seconds, runsMax }: Extract<GradingProgress, { kind: 'budget' }>,
+  language: Language,
+): string[] {
+  const words = noticeWords[language];
   const lines: string[] = [];
   // An estimate that rounds to the budget is not worth a warning.
   if (seconds > budget && formatSeconds(seconds) !== formatSeconds(budget))
-    lines.push(
-      `--budget is too short: the required runs alone take about ${formatSeconds(seconds)}, and all of them will run. ` +
-        'To finish sooner, raise --jobs or use --shard on several machines.',
-    );
-  if (runsMax !== null) lines.push(`To save time, each item is limited to ${plural(runsMax, 'random run')}.`);
+    lines.push(words.shortBudget(formatSeconds(seconds)));
+  if (runsMax !== null) lines.push(words.limited(runsMax));
   return lines;
 }

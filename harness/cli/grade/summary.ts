@@ -16,17 +16,16 @@ import {
 import { gradescopeResults } from '../../grading/exports/gradescope.ts';
 import { suitesOf } from '../../grading/exports/suites.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
-import { reportTo, type Reporter } from '../reporters.ts';
+import { reportTo, type OutputFlags } from '../reporters.ts';
+import { print } from '../terminal.ts';
+import { noticeWords } from './words.ts';
 
-export interface OutputFlags {
+export interface GradeOutput extends OutputFlags {
   readonly out: string;
-  readonly language: string;
-  readonly reporter: readonly Reporter[];
-  readonly json?: boolean;
 }
 
 /** Also sets the exit code. */
-export function printGrades(book: Gradebook, { out, language, reporter, json }: OutputFlags): void {
+export function printGrades(book: Gradebook, { out, language, reporter, json }: GradeOutput): void {
   const { submissions, reconciliation } = book;
   reportTo(reporter, 'grades', suitesOf(submissions, language));
   const [only] = submissions;
@@ -46,11 +45,8 @@ export function printGrades(book: Gradebook, { out, language, reporter, json }: 
       runtimes: [...new Set(trials.map(runtimeOf))],
     })),
   }));
-  process.stdout.write(
-    json === true
-      ? `${JSON.stringify({ submissions: scores, reconciliation })}\n`
-      : gradesSummary(book, { out, language }),
-  );
+  if (json === true) process.stdout.write(`${JSON.stringify({ submissions: scores, reconciliation })}\n`);
+  else print(gradesSummary(book, { out, language }));
   process.exitCode = exitCodeOf(book);
 }
 
@@ -63,12 +59,12 @@ export function exitCodeOf({ submissions, unfinished = [] }: Gradebook): number 
 /** The scores, the reconciliation and a link to the class report. */
 export function gradesSummary(
   book: Gradebook,
-  { out, language }: Pick<OutputFlags, 'out' | 'language'>,
+  { out, language }: Pick<GradeOutput, 'out' | 'language'>,
 ): string {
   const page = pathToFileURL(resolve(out, 'index.html')).href;
   const { totals, lists } = accountOf(book, language);
   const account = [...totals, ...lists.flatMap(listLines)];
-  return `${legible(gradeTable(book.submissions, language))}\n\n${account.join('\n')}\nresults ${page}\n`;
+  return `${legible(gradeTable(book.submissions, language))}\n\n${account.join('\n')}\n${noticeWords[language].results} ${page}\n`;
 }
 
 function listLines({ label, names, remedy }: AccountList): readonly string[] {

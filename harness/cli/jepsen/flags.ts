@@ -9,6 +9,7 @@ import {
 import { faultsDefault } from '../../faults/index.ts';
 import { runDefaults } from '../../results/repro.ts';
 import { wholeNumber } from '../flagValues.ts';
+import { languageFlag } from '../language.ts';
 import { modelFlags } from '../modelFlags.ts';
 import { argumentSettings } from '../pathArgument.ts';
 import { reporterFlag } from '../reporters.ts';
@@ -28,7 +29,7 @@ const maelstromOptions = ['--key-count', '--max-txn-length', '--max-writes-per-k
 /** Accepted and ignored: node output and messages are always logged. */
 const maelstromLogFlags = ['--log-stderr', '--log-net-send', '--log-net-recv'];
 /** Flags that are not settings themselves. */
-const otherFlags = new Set(['json', 'reporter', 'availability', 'repeat']);
+const otherFlags = new Set(['json', 'reporter', 'language', 'availability', 'repeat']);
 
 export function addRunFlags(command: Command): Command {
   const { concurrency, rate, timeLimitSeconds, faultIntervalSeconds } = runDefaults;
@@ -41,6 +42,7 @@ export function addRunFlags(command: Command): Command {
       flag('time-limit', { byDefault: `${timeLimitSeconds}s` }),
       flag('seed'),
       flag('seeds', { help: 'try n seeds, and stop at the first violation' }),
+      languageFlag(),
     ],
     'System under test:': [
       flag('submission', { byDefault: 'the nearest submission.json' }),

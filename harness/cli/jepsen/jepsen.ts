@@ -3,18 +3,22 @@ import { Command } from 'commander';
 import { jsonLine } from '../../../reports/data/text.ts';
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
 import { exitCodes } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
 import type { Checked, RunProgress, RunResult, RunSettings } from '../../contract/runOptions.ts';
 import { runTest } from '../../engine/runTest.ts';
 import { flagArgs } from '../../text/flags.ts';
+import { doctorCommand } from '../doctor.ts';
+import { listCommand } from '../list.ts';
 import { noteUnrevealedBug } from '../modelFlags.ts';
-import { reportTo } from '../reporters.ts';
+import { reportTo, type OutputFlags } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { marked } from '../summary.ts';
-import { doctorCommand } from './doctor.ts';
+import { print, printNote } from '../terminal.ts';
+import { warningLine } from '../words.ts';
 import { addRunFlags, settingsIn } from './flags.ts';
-import { listCommand } from './list.ts';
 import { LiveView } from './liveView.ts';
-import { rejectUntested, verdictText, type OutputFlags } from './output.ts';
+import { rejectUntested, verdictText } from './output.ts';
+import { jepsenWords } from './words.ts';
 
 const examples = `
 Examples:
@@ -24,7 +28,8 @@ Examples:
   npm run jepsen -- --system redis
 
 Exit codes: 0 valid, 1 violation, 2 unknown, 3 the program could not be tested,
-99 --fail-if, 130 interrupted, 254 usage error, 255 harness error.`;
+99 --fail-if, 130 interrupted, 254 usage error, 255 harness error.
+Models, options and bugs: npm run list`;
 
 export function jepsenCommand(): Command {
   const command = new Command('jepsen').description('Test a cluster of real processes under faults');
@@ -34,13 +39,15 @@ export function jepsenCommand(): Command {
     .allowExcessArguments(true)
     .action(jepsen)
     .hook('postAction', noteUnrevealedBug)
-    .addCommand(listCommand())
-    .addCommand(doctorCommand());
+    .addCommand(listCommand(), { hidden: true })
+    .addCommand(doctorCommand(), { hidden: true });
 }
 
 async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Promise<void> {
-  const settings = settingsIn(command);
-  warnOfUnusedLoad(settings);
+  const { language } = flags;
+  const words = jepsenWords[language];
+  const settings = { ...settingsIn(command), language };
+  warnOfUnusedLoad(settings, language);
   if (settings.test === 'all') return (await import('./allTests.ts')).runAllTests(settings, flags);
   const { repeat = 1 } = settings;
   let startedMs = performance.now();
@@ -50,27 +57,24 @@ async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Pro
   let result: RunResult | undefined;
   const onProgress = (progress: RunProgress): void => {
     if (progress.kind === 'planned') {
-      if (repeat > 1) process.stderr.write(`run ${suites.length + 1} of ${repeat}\n`);
-      (live = new LiveView(progress.config)).start();
+      if (repeat > 1) printNote(words.run(suites.length + 1, repeat));
+      (live = new LiveView(progress.config, process.stderr, language)).start();
     }
     if (progress.kind === 'status') live?.onView(progress.view);
     if (progress.kind === 'fault') live?.onRecord(progress.op);
-    if (progress.kind === 'checking') live?.note('checking the history');
+    if (progress.kind === 'checking') live?.note(words.checking);
     if (progress.kind !== 'checked') return;
     live?.stop();
     ({ interrupted, result } = progress);
-    if (flags.json !== true) printSummary(progress);
-    suites.push(suiteOfRun(result, (performance.now() - startedMs) / 1000, progress.explanation));
+    if (flags.json !== true) printSummary(progress, language);
+    suites.push(suiteOfRun(result, (performance.now() - startedMs) / 1000, progress.explanation, language));
     startedMs = performance.now();
   };
-  const stop = stopOnSignals(() =>
-    live?.note('stopping: healing faults and checking the history so far (Ctrl-C again to quit)'),
-  );
+  const stop = stopOnSignals(() => live?.note(words.healing));
   try {
     result = await runTest({ ...settings, signal: stop.signal, onProgress });
-    rejectUntested(result);
-    if (repeat > 1 && flags.json !== true && !interrupted)
-      process.stdout.write(`${tally(result, suites.length)}\n`);
+    rejectUntested(result, language);
+    if (repeat > 1 && flags.json !== true && !interrupted) print(tally(result, suites.length, language));
     process.exitCode = interrupted ? exitCodes.interrupted : exitCodeOf(result);
   } finally {
     live?.stop();
@@ -81,19 +85,16 @@ async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Pro
   }
 }
 
-function printSummary(checked: Checked): void {
-  if (checked.result.problem === undefined) process.stdout.write(`${verdictText(checked)}\n`);
+function printSummary(checked: Checked, language: Language): void {
+  if (checked.result.problem === undefined) print(verdictText(checked, language));
 }
 
 /** The last line of `--seeds`. */
-function tally(result: RunResult, runs: number): string {
-  if (result.valid === 'unknown')
-    return marked('unknown', `No violation in ${runs} runs, but seed ${result.seed} has no verdict`);
+function tally(result: RunResult, runs: number, language: Language): string {
+  const words = jepsenWords[language];
+  if (result.valid === 'unknown') return marked('unknown', words.oneUnknown(runs, result.seed));
   const isValid = exitCodeOf(result) === exitCodes.valid;
-  return marked(
-    isValid,
-    isValid ? `All ${runs} runs are valid` : `Run ${runs} failed, with seed ${result.seed}`,
-  );
+  return marked(isValid, isValid ? words.allValid(runs) : words.runFailed(runs, result.seed));
 }
 
 function exitCodeOf({ valid, traffic }: RunResult): number {
@@ -103,8 +104,8 @@ function exitCodeOf({ valid, traffic }: RunResult): number {
 }
 
 /** A directed test is the same test with or without these flags, so scripts may keep passing them. */
-function warnOfUnusedLoad(settings: RunSettings): void {
+function warnOfUnusedLoad(settings: RunSettings, language: Language): void {
   const unused = flagArgs(settings, ['rate', 'concurrency', 'timeLimit', 'faultInterval']).join(' ');
   if (settings.test !== undefined && unused !== '')
-    process.stderr.write(`warning: --test defines its own operations and faults, and ignores ${unused}\n`);
+    printNote(warningLine(jepsenWords[language].ignores(unused), language));
 }

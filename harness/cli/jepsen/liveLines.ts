@@ -2,10 +2,14 @@
  * Renders the live view of a run as lines of text. Pure, so it can be tested without a terminal. Text from nodes is
  * sanitised first, because it may contain terminal escapes.
  */
-import { count, listed, milliseconds } from '../../../reports/data/format.ts';
+import { milliseconds } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
 import type { RunConfig } from '../../contract/config.ts';
+import type { Language } from '../../contract/language.ts';
 import type { RunView } from '../../contract/runView.ts';
+import { summaryWords } from '../summaryWords.ts';
+import { clipped, widthOf } from '../wrap.ts';
+import { jepsenWords } from './words.ts';
 
 /** Recent completions per second, by outcome. */
 export interface Rates {
@@ -18,6 +22,7 @@ export interface LiveState {
   readonly config: Pick<RunConfig, 'model' | 'workload' | 'nodes' | 'seed' | 'timeLimitSeconds'>;
   readonly view: RunView;
   readonly rates: Rates;
+  readonly language: Language;
   /** The most recent events, oldest first. */
   readonly events: readonly string[];
   /** The current activity after the run, such as checking or writing. */
@@ -39,12 +44,12 @@ const eventsMax = 3;
 
 /** The compact block for a terminal of this width. No line is wider than it. */
 export function renderLive(state: LiveState, columns: number, paint: Paint = plain): string[] {
-  const { view, note } = state;
+  const { view, note, language } = state;
   const lines: Line[] = [
     headLine(state),
     progressLine(state, columns),
     outcomeLine(state),
-    clusterLine(view),
+    clusterLine(view, language),
     ...view.warnings
       .slice(-1)
       .map((warning): Line => [{ text: `! ${visible(warning, 300)}`, style: 'yellow' }]),
@@ -56,21 +61,24 @@ export function renderLive(state: LiveState, columns: number, paint: Paint = pla
 }
 
 /** One line for logs, without styles. */
-export function progressText({ view, rates }: LiveState): string {
+export function progressText({ view, rates, language }: LiveState): string {
+  const words = jepsenWords[language];
+  const { count } = summaryWords[language];
   const { operations, latencyMs, activeFaults } = view;
   const latency = latencyMs ? `; p50 ${milliseconds(latencyMs.p50)}, p99 ${milliseconds(latencyMs.p99)}` : '';
   const faults = activeFaults.map(({ description }) => visible(description, 80));
-  const active = faults.length === 0 ? '' : `; active: ${listed(faults)}`;
+  const active = faults.length === 0 ? '' : `; ${words.active(faults)}`;
   return (
-    `${view.phase}: ${count(operations.ok)} ok (${count(rates.ok)}/s), ${count(operations.fail)} fail, ` +
+    `${words.phaseName(view.phase)}: ${count(operations.ok)} ok (${count(rates.ok)}/s), ${count(operations.fail)} fail, ` +
     `${count(operations.info)} info${latency}${active}`
   );
 }
 
 /** `leader n3 (term 7)`. */
-export function leaderText({ leader, term }: Pick<RunView, 'leader' | 'term'>): string {
-  if (leader === null) return 'no leader known';
-  return `leader ${visible(leader, 40)}${term === null ? '' : ` (term ${term})`}`;
+export function leaderText({ leader, term }: Pick<RunView, 'leader' | 'term'>, language: Language): string {
+  const words = jepsenWords[language];
+  if (leader === null) return words.noLeader;
+  return `${words.leader} ${visible(leader, 40)}${term === null ? '' : ` (${words.term} ${term})`}`;
 }
 
 /** `[  12.3 s] `, the time since the start of the run. */
@@ -78,28 +86,32 @@ export function stamp(elapsedMs: number): string {
   return `[${(elapsedMs / 1000).toFixed(1).padStart(6)} s] `;
 }
 
-function headLine({ config, view }: LiveState): Line {
+function headLine({ config, view, language }: LiveState): Line {
+  const words = jepsenWords[language];
   const { model, workload, nodes, seed } = config;
   return [
     { text: `${visible(model, 40)} · ${visible(workload, 40)}`, style: 'bold' },
-    { text: ` · ${nodes} nodes · seed ${seed} · ` },
-    { text: view.phase, style: 'bold' },
+    { text: ` · ${words.cluster(nodes, seed)} · ` },
+    { text: words.phaseName(view.phase), style: 'bold' },
   ];
 }
 
-function progressLine({ config, view }: LiveState, columns: number): Line {
+function progressLine({ config, view, language }: LiveState, columns: number): Line {
+  const words = jepsenWords[language];
   const limitMs = config.timeLimitSeconds * 1000;
   const size = Math.max(8, Math.min(40, columns - 34));
   const done = Math.round(size * Math.min(1, view.elapsedMs / Math.max(1, limitMs)));
-  const left = view.remainingMs > 0 ? `${seconds(view.remainingMs)} left` : 'time limit reached';
+  const left = view.remainingMs > 0 ? words.left(seconds(view.remainingMs)) : words.limitReached;
   return [
     { text: '━'.repeat(done), style: 'green' },
     { text: '─'.repeat(size - done), style: 'dim' },
-    { text: ` ${seconds(view.elapsedMs)} of ${config.timeLimitSeconds} s, ${left}` },
+    { text: ` ${words.elapsed(seconds(view.elapsedMs), config.timeLimitSeconds)}, ${left}` },
   ];
 }
 
-function outcomeLine({ view, rates }: LiveState): Line {
+function outcomeLine({ view, rates, language }: LiveState): Line {
+  const words = jepsenWords[language];
+  const { count } = summaryWords[language];
   const { operations, latencyMs } = view;
   const outcomes = [
     { name: 'ok', style: 'green' },
@@ -111,39 +123,40 @@ function outcomeLine({ view, rates }: LiveState): Line {
       { text: `${name} ${count(operations[name])}`, style },
       { text: ` (${count(rates[name])}/s)  ` },
     ]),
-    { text: `open ${count(operations.open)}  ` },
+    { text: `${words.open} ${count(operations.open)}  ` },
     {
       text: latencyMs
         ? `p50 ${milliseconds(latencyMs.p50)}  p99 ${milliseconds(latencyMs.p99)}`
-        : 'no latency yet',
+        : words.noLatency,
     },
   ];
 }
 
-function clusterLine(view: RunView): Line {
-  const faults = view.activeFaults.map(
-    ({ description, sinceMs }) =>
-      `${visible(description, 80)} for ${seconds(Math.max(0, view.elapsedMs - sinceMs))}`,
+function clusterLine(view: RunView, language: Language): Line {
+  const words = jepsenWords[language];
+  const faults = view.activeFaults.map(({ description, sinceMs }) =>
+    words.activeFor(visible(description, 80), seconds(Math.max(0, view.elapsedMs - sinceMs))),
   );
   return [
-    { text: leaderText(view), ...(view.leader === null && { style: 'yellow' as const }) },
-    { text: '  faults: ' },
-    faults.length === 0 ? { text: 'none active', style: 'dim' } : { text: faults.join(', '), style: 'red' },
+    { text: leaderText(view, language), ...(view.leader === null && { style: 'yellow' as const }) },
+    { text: `  ${summaryWords[language].faults}: ` },
+    faults.length === 0
+      ? { text: words.noneActive, style: 'dim' }
+      : { text: faults.join(', '), style: 'red' },
   ];
 }
 
-/** Truncates a line to this many characters, marking the cut with `…`. */
-function truncate(line: Line, charactersMax: number): Line {
+/** Truncates a line to this many columns, marking the cut with `…`. */
+function truncate(line: Line, columns: number): Line {
   const kept: Span[] = [];
-  let remaining = charactersMax;
+  let remaining = columns;
   for (const span of line) {
-    const characters = Array.from(span.text);
-    if (characters.length <= remaining) {
+    if (widthOf(span.text) <= remaining) {
       kept.push(span);
-      remaining -= characters.length;
+      remaining -= widthOf(span.text);
       continue;
     }
-    kept.push({ ...span, text: `${characters.slice(0, Math.max(0, remaining - 1)).join('')}…` });
+    kept.push({ ...span, text: clipped(span.text, remaining) });
     break;
   }
   return kept;

@@ -7,12 +7,15 @@ import { styleText } from 'node:util';
 import { breakpointEvent, type BreakpointHit } from '../../contract/breakpoint.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
+import type { Language } from '../../contract/language.ts';
+import { localized } from '../../contract/messages/index.ts';
 import type { RunView } from '../../contract/runView.ts';
 import { describeFault } from '../../faults/faultReports.ts';
 import { visible } from '../../../reports/data/text.ts';
-import { en } from '../../../reports/story/en.ts';
+import { languages } from '../../../reports/story/languages.ts';
 import { rolesOf, withOwnNames } from '../../../reports/story/names.ts';
 import { fieldsOf } from '../../base/json.ts';
+import { canRepaint, columnsOf, fitted } from '../terminal.ts';
 import {
   leaderText,
   progressText,
@@ -22,6 +25,7 @@ import {
   type Paint,
   type Rates,
 } from './liveLines.ts';
+import { jepsenWords } from './words.ts';
 
 /** The part of `process.stderr` that the view uses. */
 export interface LiveStream {
@@ -38,7 +42,6 @@ const progressIntervalMs = 5_000;
 const rateWindowMs = 2_000;
 const silentMs = 3_000;
 const eventsKept = 3;
-const columnsDefault = 80;
 
 const hideCursor = '\u001b[?25l';
 const showCursor = '\u001b[?25h';
@@ -48,6 +51,7 @@ const eraseBelow = '\u001b[0J';
 export class LiveView {
   private readonly config: RunConfig;
   private readonly stream: LiveStream;
+  private readonly language: Language;
   private readonly isTerminal: boolean;
   private readonly restore = (): void => this.write(showCursor);
   private view: RunView | null = null;
@@ -61,10 +65,11 @@ export class LiveView {
   private paintedMs = -Infinity;
   private progressMs = 0;
 
-  constructor(config: RunConfig, stream: LiveStream = process.stderr) {
+  constructor(config: RunConfig, stream: LiveStream = process.stderr, language: Language = 'en') {
     this.config = config;
     this.stream = stream;
-    this.isTerminal = stream.isTTY === true && process.env['TERM'] !== 'dumb';
+    this.isTerminal = canRepaint(stream);
+    this.language = language;
   }
 
   start(): void {
@@ -77,11 +82,11 @@ export class LiveView {
     process.on('exit', this.restore);
   }
 
-  /** Restores the terminal, leaving the last block visible. May be called more than once. */
+  /** Erases the block and restores the terminal. May be called more than once. */
   stop(): void {
     if (!this.running) return;
     if (this.isTerminal) {
-      this.paint();
+      this.replaceBlock([]);
       this.restore();
       process.off('exit', this.restore);
     }
@@ -99,17 +104,19 @@ export class LiveView {
   onRecord(op: Op): void {
     // The summary gives the counts of writes.
     if (op.process === 'nemesis' && op.f !== 'disk-writes')
-      this.event(op.timeNs / 1e6, describeNemesisEvent(op));
+      this.event(op.timeNs / 1e6, describeNemesisEvent(localized(op, this.language), this.language));
   }
 
   onView(view: RunView): void {
     const before = this.view;
-    this.view = view;
+    const words = jepsenWords[this.language];
+    this.view = localized(view, this.language);
     this.sample(view);
-    if (before !== null && before.leader !== view.leader) this.event(view.elapsedMs, leaderText(view));
-    if (before?.phase !== view.phase) this.event(view.elapsedMs, `phase ${view.phase}`);
-    if (isSilent(view) && !(before && isSilent(before)))
-      this.event(view.elapsedMs, 'no node has responded yet');
+    if (before !== null && before.leader !== view.leader)
+      this.event(view.elapsedMs, leaderText(view, this.language));
+    if (before?.phase !== view.phase)
+      this.event(view.elapsedMs, `${words.phase} ${words.phaseName(view.phase)}`);
+    if (isSilent(view) && !(before && isSilent(before))) this.event(view.elapsedMs, words.silent);
     if (this.isTerminal) {
       if (performance.now() - this.paintedMs >= repaintIntervalMs) this.paint();
     } else if (view.elapsedMs - this.progressMs >= progressIntervalMs) {
@@ -126,12 +133,19 @@ export class LiveView {
   }
 
   private state(view: RunView): LiveState {
-    const { config, events } = this;
+    const { config, events, language } = this;
     const activeFaults = view.activeFaults.map((fault) => ({
       ...fault,
       description: withOwnNames(fault.description, rolesOf(config)),
     }));
-    return { config, view: { ...view, activeFaults }, rates: this.rates(), events, note: this.lastNote };
+    return {
+      config,
+      language,
+      view: { ...view, activeFaults },
+      rates: this.rates(),
+      events,
+      note: this.lastNote,
+    };
   }
 
   /** Keeps the samples of the last two seconds, plus the one before them. */
@@ -148,23 +162,20 @@ export class LiveView {
     return { ok: perSecond('ok'), fail: perSecond('fail'), info: perSecond('info') };
   }
 
-  /** A terminal of unknown width reports 0. */
-  private get columns(): number {
-    const { columns = 0 } = this.stream;
-    return columns > 0 ? columns : columnsDefault;
-  }
-
   private paint(): void {
     if (!this.running || this.view === null) return;
     this.paintedMs = performance.now();
-    const lines = renderLive(this.state(this.view), this.columns, paintIn(this.stream));
+    this.replaceBlock(renderLive(this.state(this.view), columnsOf(this.stream), paintIn(this.stream)));
+  }
+
+  private replaceBlock(lines: readonly string[]): void {
     const up = this.paintedLines === 0 ? '' : `\u001b[${this.paintedLines}A`;
     this.write(`${up}\r${lines.map((line) => `${eraseLine}${line}\n`).join('')}${eraseBelow}`);
     this.paintedLines = lines.length;
   }
 
   private writeLine(text: string): void {
-    if (this.running) this.write(`${text}\n`);
+    if (this.running) this.write(`${fitted(text, this.stream)}\n`);
   }
 
   private write(text: string): void {
@@ -188,9 +199,10 @@ function paintIn(stream: LiveStream): Paint {
   return (style, text) => (isColored ? styleText(style, text, { validateStream: false }) : text);
 }
 
-function describeNemesisEvent({ f, value }: Op): string {
+function describeNemesisEvent({ f, value }: Op, language: Language): string {
   const fields = fieldsOf(value);
-  if (f === breakpointEvent) return visible(en.breakpoint(fields as unknown as BreakpointHit), 200);
+  if (f === breakpointEvent)
+    return visible(languages[language]!.breakpoint(fields as unknown as BreakpointHit), 200);
   const { node, error, why = error } = fields;
   const reason = typeof why === 'string' ? `: ${why}` : '';
   const name = typeof node === 'string' ? ` ${node}` : '';

@@ -2,33 +2,30 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { ProgramError } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
+import { localized } from '../../contract/messages/index.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
 import { runPaths } from '../../store/runFolder.ts';
-import type { Reporter } from '../reporters.ts';
 import { summary } from '../summary.ts';
-
-export interface OutputFlags {
-  readonly json?: boolean;
-  readonly reporter: readonly Reporter[];
-}
+import { reportLine } from '../words.ts';
 
 /** Several lines, without a final newline. */
-export function verdictText({ result, explanation }: Checked): string {
-  return [summary(result, explanation), ...reportLine(result)].join('\n');
+export function verdictText({ result, explanation }: Checked, language: Language): string {
+  return [summary(result, explanation, language), ...reportLines(result, language)].join('\n');
 }
 
 /** Throws ProgramError if the program did not start or did not understand its requests. */
-export function rejectUntested(result: RunResult): void {
-  const { problem } = result;
+export function rejectUntested(result: RunResult, language: Language): void {
+  const { problem } = localized(result, language);
   if (problem === undefined) return;
   throw new ProgramError({
     ...problem,
-    explanation: [problem.explanation, ...reportLine(result)].join('\n'),
+    explanation: [problem.explanation, ...reportLines(result, language)].join('\n'),
   });
 }
 
 /** There is no report if the disk was full. */
-function reportLine({ folder }: RunResult): readonly string[] {
+function reportLines({ folder }: RunResult, language: Language): readonly string[] {
   const { report } = runPaths(folder);
-  return existsSync(report) ? [`report  ${pathToFileURL(report).href}`] : [];
+  return existsSync(report) ? [reportLine(pathToFileURL(report).href, language)] : [];
 }

@@ -1,46 +1,44 @@
 /** The progress of a campaign on stderr: one repainted line on a terminal, otherwise a line every ten seconds. */
-import { plural } from '../../../reports/data/format.ts';
 import { legible } from '../../../reports/data/text.ts';
+import type { Language } from '../../contract/language.ts';
+import { phraseIn } from '../../contract/messages/index.ts';
 import type { SimOptions, SimProgress } from '../../engine/sim/simulate.ts';
-
-const clearLine = '\r\x1b[K';
+import { canRepaint, printNote, showStatus } from '../terminal.ts';
+import { warningLine } from '../words.ts';
+import { simWords } from './words.ts';
 
 export function progressPrinter(
   options: SimOptions,
+  language: Language,
 ): Pick<SimOptions, 'onProgress' | 'onTestProgress' | 'onShrink' | 'onRetry' | 'onWarning'> {
-  const print = (line: string): void => {
-    clearProgress();
-    process.stderr.write(`${line}\n`);
-  };
+  const words = simWords[language].progress;
   return {
-    onProgress: seedsPrinter(options),
-    onTestProgress: (done, count) => {
-      if (process.stderr.isTTY) process.stderr.write(`${clearLine}${done}/${count} tests`);
-    },
-    onShrink: (seed) => print(`shrinking seed ${seed} (Ctrl-C skips this)`),
-    onRetry: () => print('the stored scenario did not fail; trying other timings (--exact skips this)'),
-    onWarning: (warning) => print(`warning: ${legible(warning)}`),
+    onProgress: seedsPrinter(options, language),
+    onTestProgress: (done, count) => showStatus(`${done}/${count} ${words.tests}`),
+    onShrink: (seed) => showProgress(words.shrinking(seed)),
+    onRetry: () => showProgress(words.retrying),
+    onWarning: (warning) => printNote(warningLine(legible(phraseIn(warning, language)), language)),
   };
 }
 
-function seedsPrinter({ profile, bug }: SimOptions): (progress: SimProgress) => void {
-  const { isTTY } = process.stderr;
+function seedsPrinter({ profile, bug }: SimOptions, language: Language): (progress: SimProgress) => void {
+  const { progress: words, seed, speed } = simWords[language];
   let printedMs = 0;
   return ({ model, workload, seeds: { first, count }, done, failures, elapsedMs }) => {
     if (done === 0) {
-      const range = count === 1 ? `seed ${first}` : `seeds ${first} to ${first + count - 1}`;
-      const profiles = profile === undefined ? 'all profiles' : `profile ${profile}`;
-      process.stderr.write(`${model}, ${workload}: ${range}, ${profiles}${bug ? `, bug ${bug}` : ''}\n`);
-    } else if (elapsedMs - printedMs >= (isTTY ? 100 : 10_000)) {
+      const range = count === 1 ? seed(first) : words.range(first, first + count - 1);
+      const profiles = profile === undefined ? words.allProfiles : `${words.profile} ${profile}`;
+      printNote(legible(`${model}, ${workload}: ${range}, ${profiles}${bug ? `, ${words.bug} ${bug}` : ''}`));
+    } else if (elapsedMs - printedMs >= (canRepaint() ? 100 : 10_000)) {
       printedMs = elapsedMs;
       const perMinute = Math.round((done / elapsedMs) * 60_000);
       const leftSeconds = Math.ceil(((count - done) * elapsedMs) / done / 1000);
-      const line = `${done}/${count} seeds, ${plural(failures, 'failure')}, ${perMinute} seeds/min, ${leftSeconds} s left`;
-      process.stderr.write(isTTY ? `${clearLine}${line}` : `${line}\n`);
+      showProgress(`${words.done(done, count, failures)}, ${speed(perMinute)}, ${words.left(leftSeconds)}`);
     }
   };
 }
 
-export function clearProgress(): void {
-  if (process.stderr.isTTY) process.stderr.write(clearLine);
+function showProgress(line: string): void {
+  if (canRepaint()) showStatus(line);
+  else printNote(line);
 }

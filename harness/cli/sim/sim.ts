@@ -1,5 +1,6 @@
 /** `ordeal sim`: the flags of a simulation campaign, and `sim merge`. */
 import { Command, Option } from 'commander';
+import { message } from '../../contract/messages/index.ts';
 import { namesOf } from '../../text/choice.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
 import { simDefaults } from '../../engine/sim/campaign.ts';
@@ -8,20 +9,23 @@ import { mergeShards, readShard } from '../../engine/sim/shards.ts';
 import { simBounds, simSecondsMax, simulate, type SimOptions } from '../../engine/sim/simulate.ts';
 import { simProfiles } from '../../engine/sim/trials/profiles.ts';
 import { effectiveOptions } from '../../engine/sim/userOptions.ts';
+import { shellQuote } from '../../text/shellQuote.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
+import { languageFlag } from '../language.ts';
 import { modelFlags, noteUnrevealedBug } from '../modelFlags.ts';
 import { argumentSettings } from '../pathArgument.ts';
+import { reporterFlag, type OutputFlags } from '../reporters.ts';
 import { addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
-import { clearProgress, progressPrinter } from './progress.ts';
+import { clearStatus } from '../terminal.ts';
+import { progressPrinter } from './progress.ts';
 import { printSuite } from './suite.ts';
 import { printCampaign } from './summary.ts';
 import { printTests } from './tests.ts';
 
-interface Flags extends SimOptions {
-  readonly json?: boolean;
+interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
   readonly sandbox?: boolean;
 }
 
@@ -50,6 +54,7 @@ function addSimFlags(command: Command): Command {
         '--replay <path>',
         'test the current code against a run folder, a scenario file or a folder of runs',
       ),
+      languageFlag(),
     ],
     'System under test:': [
       flag('submission'),
@@ -86,6 +91,7 @@ function addSimFlags(command: Command): Command {
       flag('out', { help: 'where the first failure is stored', byDefault: 'runs' }),
       new Option('--no-shrink', 'store the first failure without shrinking it'),
       new Option('--no-store', 'do not shrink or store the first failure'),
+      reporterFlag(),
       flag('json'),
     ],
   });
@@ -103,28 +109,35 @@ const examples = `Examples:
 
 Exit codes: 0 no violation, 1 violation, 2 unknown, 3 the program does not start,
 130 interrupted, 254 usage error, 255 internal error.
-Models, options and bugs: npm run jepsen -- list
+Models, options and bugs: npm run list
 Manual: harness/docs/simulation.md`;
 
 async function simulateCampaign(_path: unknown, given: Flags, command: Command): Promise<void> {
-  const { json = false, sandbox = false, ...flags } = given;
+  const { json, language, reporter, sandbox = false, ...flags } = given;
+  const output = { json, language, reporter };
   const { system, ...selected } = argumentSettings(command);
   if (system !== undefined)
-    throw new UsageError(
-      `sim cannot run your own test. Run it on real processes: npm run jepsen -- ${system}`,
-    );
+    throw new UsageError(message('cli.own-test-in-sim', { path: shellQuote(system) }));
   const options = effectiveOptions({ ...flags, ...selected, ...(sandbox && { isolation: 'sandbox' }) });
-  const stop = stopOnSignals(clearProgress);
+  const stop = stopOnSignals(clearStatus);
   const { signal } = stop;
-  const running = { ...options, ...progressPrinter(options), signal, spell: spelled };
+  const describeIn = json ? 'en' : language;
+  const running = {
+    ...options,
+    ...progressPrinter(options, language),
+    signal,
+    language,
+    describeIn,
+    spell: spelled,
+  };
   const release = (): void => {
     stop.release();
-    clearProgress();
+    clearStatus();
   };
-  if (flags.test !== undefined) return printTests(running, json).finally(release);
+  if (flags.test !== undefined) return printTests(running, output).finally(release);
   if (flags.replay !== undefined && isFolderOfRuns(flags.replay))
-    return printSuite(flags.replay, running, json).finally(release);
-  printCampaign(await simulate(running).finally(release), json);
+    return printSuite(flags.replay, running, output).finally(release);
+  printCampaign(await simulate(running).finally(release), output);
   if (signal.aborted) process.exitCode = exitCodes.interrupted;
 }
 
@@ -132,8 +145,10 @@ function mergeCommand(): Command {
   return new Command('merge')
     .description('Combine the results of several shards')
     .argument('<files...>', 'the --json output of each shard')
+    .addOption(languageFlag())
+    .addOption(reporterFlag())
     .addOption(flag('json'))
-    .action((files: readonly string[], { json = false }: Flags) =>
-      printCampaign(mergeShards(files.map(readShard)), json),
+    .action((files: readonly string[], output: OutputFlags) =>
+      printCampaign(mergeShards(files.map(readShard)), output),
     );
 }

@@ -1,32 +1,31 @@
 /** Prints places in a user's program: those behind a failure, and those that a campaign never reached. */
-import { plural } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
 import { siteText } from '../../../reports/source/places.ts';
+import type { Language } from '../../contract/language.ts';
 import type { KeyLine, NeverRan } from '../../contract/source.ts';
+import { simWords } from './words.ts';
 
 /** `--json` has all. */
 const shown = { places: 3, files: 5, ranges: 12 };
 
-export function sourceLines(lines: readonly KeyLine[] = []): readonly string[] {
+export function sourceLines(lines: readonly KeyLine[], language: Language): readonly string[] {
   if (lines.length === 0) return [];
   return [
-    'In the program:',
+    simWords[language].source.heading,
     ...new Set(lines.map((line) => `  ${visible(line.what)} ${siteText(line, shown.places)}`)),
   ];
 }
 
-export function neverRanLines(files: readonly NeverRan[] = []): readonly string[] {
+export function neverRanLines(files: readonly NeverRan[], language: Language): readonly string[] {
+  const words = simWords[language].source;
   if (files.length === 0) return [];
-  const total = plural(
-    files.reduce((sum, { statements }) => sum + statements, 0),
-    'statement',
-  );
+  const total = files.reduce((sum, { statements }) => sum + statements, 0);
   const missed = files.filter(({ lines }) => lines.length > 0);
-  if (missed.length === 0) return [`all ${total} ran`];
+  if (missed.length === 0) return [words.allRan(total)];
   const count = missed.flatMap(({ lines }) => lines.flat()).length;
   const isCut = missed.length > shown.files || missed.some(({ lines }) => lines.length > shown.ranges);
   return [
-    `${count} of ${total} never ran${isCut ? ' (--json lists all)' : ''}:`,
+    `${words.neverRan(count, total)}${isCut ? ` (${words.listsAll})` : ''}:`,
     ...missed.slice(0, shown.files).map(fileLine),
   ];
 }

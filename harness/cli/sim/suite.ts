@@ -1,7 +1,8 @@
 /** `ordeal sim --replay` of a folder of runs: prints each stored failure as it ends, then the totals. */
-import { plural } from '../../../reports/data/format.ts';
-import { legible } from '../../../reports/data/text.ts';
+import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import { exitCodes } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
+import { localized } from '../../contract/messages/index.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { replayLine } from '../../engine/sim/failureFolder.ts';
 import type { ReplayOptions } from '../../engine/sim/replay/replay.ts';
@@ -9,21 +10,32 @@ import type { SkippedRun } from '../../engine/sim/replay/storedFailures.ts';
 import { replaySuite, type SuiteResult, type SuiteRun } from '../../engine/sim/replay/suite.ts';
 import type { SimResult } from '../../engine/sim/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
+import { type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
-import { marked } from '../summary.ts';
-import { campaignFields, exitCodeOf, whyUnknown } from './summary.ts';
+import { paragraph } from '../summary.ts';
+import { print } from '../terminal.ts';
+import { commandLine, reportLine, sharedWords, warningLine } from '../words.ts';
+import { campaignFields, exitCodeOf, reportCases, secondsOf, whyUnknown } from './summary.ts';
 import { triedLines } from './tried.ts';
+import { simWords } from './words.ts';
 
 /** Also sets the exit code. */
 export async function printSuite(
   folder: string,
   { onRetry: _, ...options }: ReplayOptions,
-  isJson: boolean,
+  { json, language, reporter }: OutputFlags,
 ): Promise<void> {
+  const cases: Case[] = [];
   const suite = await replaySuite(folder, options, (run) => {
-    if (!isJson) process.stdout.write(`${runText(run)}\n`);
+    const details = runLines(run, language);
+    if (!json) print(paragraph(run.valid, run.path, details));
+    cases.push(
+      caseOfText(run.path, run.valid, 'result' in run ? secondsOf(run.result) : 0, details.join('\n')),
+    );
   });
-  process.stdout.write(isJson ? `${suiteJson(suite)}\n` : `\n${totalsText(suite)}\n`);
+  if (json) process.stdout.write(`${suiteJson(suite)}\n`);
+  else print(`\n${totalsText(suite, language)}`);
+  reportCases(reporter, cases);
   process.exitCode = options.signal?.aborted === true ? exitCodes.interrupted : exitCodeOf(suite.valid);
 }
 
@@ -34,53 +46,52 @@ function suiteJson(suite: SuiteResult): string {
   return JSON.stringify({ ...suite, runs });
 }
 
-function runText(run: SuiteRun): string {
-  const details =
-    'error' in run ? [`not replayed: ${spelled(run.error)}`] : resultLines(run.path, run.result);
-  return paragraph(run.valid, run.path, details);
+function runLines(given: SuiteRun, language: Language): readonly string[] {
+  const run = localized(given, language);
+  if ('error' in run) return [`${simWords[language].suite.notReplayed}: ${spelled(run.error)}`];
+  return resultLines(run.path, run.result, language);
 }
 
-function resultLines(path: string, result: SimResult): readonly string[] {
-  const tried = result.replay === undefined ? [] : triedLines(result.replay);
+function resultLines(path: string, result: SimResult, language: Language): readonly string[] {
+  const tried = result.replay === undefined ? [] : triedLines(result.replay, language);
   const [failure] = result.failures;
   if (failure === undefined)
-    return [...tried, ...whyUnknown(result), ...result.caveats.map((caveat) => `warning: ${caveat}`)];
+    return [
+      ...tried,
+      ...whyUnknown(result, language),
+      ...result.caveats.map((caveat) => warningLine(caveat, language)),
+    ];
   return [
     ...tried,
     `${failure.kind}: ${failure.explanation}`,
-    ...(failure.folder === undefined ? [] : [`report  ${runPaths(failure.folder).report}`]),
-    `replay  ${spelled(replayLine(path))}`,
+    ...(failure.folder === undefined ? [] : [reportLine(runPaths(failure.folder).report, language)]),
+    commandLine('replay', spelled(replayLine(path)), language),
   ];
 }
 
-function totalsText({ valid, count, runs, skipped }: SuiteResult): string {
+function totalsText({ valid, count, runs, skipped }: SuiteResult, language: Language): string {
+  const words = simWords[language].suite;
   const countOf = (wanted: Validity): number => runs.filter((run) => run.valid === wanted).length;
   const parts = [
-    `${countOf(true)} of ${plural(count, 'stored failure')} passed`,
-    ...(countOf(false) > 0 ? [`${countOf(false)} failed`] : []),
-    ...(countOf('unknown') > 0 ? [`${countOf('unknown')} unknown`] : []),
-    ...(runs.length < count ? ['interrupted'] : []),
+    words.passed(countOf(true), count),
+    ...(countOf(false) > 0 ? [words.failed(countOf(false))] : []),
+    ...(countOf('unknown') > 0 ? [simWords[language].unknown(countOf('unknown'))] : []),
+    ...(runs.length < count ? [sharedWords[language].interrupted] : []),
   ];
-  return paragraph(valid, parts.join('; '), skippedLines(skipped));
+  return paragraph(valid, parts.join('; '), skippedLines(skipped, language));
 }
 
 /** Names those that may hold a failure, and counts the others. */
-function skippedLines(skipped: readonly SkippedRun[]): readonly string[] {
+function skippedLines(skipped: readonly SkippedRun[], language: Language): readonly string[] {
+  const words = simWords[language].suite;
   const pathsOf = (wanted: SkippedRun['reason']): string[] =>
     skipped.filter(({ reason }) => reason === wanted).map(({ path }) => path);
   const passes = pathsOf('no-failure').length;
   const duplicates = pathsOf('duplicate').length;
   return [
-    ...pathsOf('real-failure').map(
-      (path) => `skipped ${path}: it failed on real processes, which cannot be replayed`,
-    ),
-    ...pathsOf('not-a-run').map((path) => `skipped ${path}: it is not a run folder`),
-    ...(passes > 0 ? [`skipped ${plural(passes, 'run')} without a failure`] : []),
-    ...(duplicates > 0 ? [`skipped ${plural(duplicates, 'duplicate')}`] : []),
+    ...pathsOf('real-failure').map(words.realFailure),
+    ...pathsOf('not-a-run').map(words.notARun),
+    ...(passes > 0 ? [words.passes(passes)] : []),
+    ...(duplicates > 0 ? [words.duplicates(duplicates)] : []),
   ];
-}
-
-function paragraph(valid: Validity, title: string, details: readonly string[]): string {
-  const lines = details.flatMap((text) => legible(text).split('\n'));
-  return [marked(valid, legible(title)), ...lines.map((line) => `  ${line}`)].join('\n');
 }

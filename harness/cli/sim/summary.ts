@@ -1,23 +1,43 @@
 /** Prints the result of a campaign, as text or as JSON. */
-import { plural } from '../../../reports/data/format.ts';
+import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
+import { localized } from '../../contract/messages/index.ts';
 import { stallKind } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import type { PlaygroundReplay, ShrunkFailure, SimFailure, SimResult } from '../../engine/sim/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
+import { commandIn } from '../../text/commandIn.ts';
+import { reportTo, type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
 import { explanationLines, marked } from '../summary.ts';
+import { print } from '../terminal.ts';
+import { commandLine, reportLine, sharedWords, warningLine } from '../words.ts';
+import { unstyled } from '../wrap.ts';
 import { replayHeadline, triedLines } from './tried.ts';
 import { neverRanLines, sourceLines } from './sourceLines.ts';
+import { simWords } from './words.ts';
 
 /** `--json` lists all failures. */
 const failuresShown = 5;
 
 /** Also sets the exit code. */
-export function printCampaign(result: SimResult, isJson: boolean): void {
-  process.stdout.write(isJson ? `${campaignJson(result)}\n` : campaignSummary(withSpelling(result)));
+export function printCampaign(result: SimResult, { json, language, reporter }: OutputFlags): void {
+  const text = campaignSummary(withSpelling(result), language);
+  if (json) process.stdout.write(`${campaignJson(result)}\n`);
+  else print(text);
+  reportCases(reporter, [caseOfText('verdict', result.valid, secondsOf(result), unstyled(text))]);
   process.exitCode = exitCodeOf(result.valid);
+}
+
+export function reportCases(reporters: OutputFlags['reporter'], cases: readonly Case[]): void {
+  reportTo(reporters, 'ordeal', [{ name: 'sim', cases }]);
+}
+
+/** The real time that the seeds took. */
+export function secondsOf({ seeds, seedsPerMinute }: SimResult): number {
+  return seedsPerMinute > 0 ? (60 * seeds) / seedsPerMinute : 0;
 }
 
 export function exitCodeOf(valid: Validity): number {
@@ -43,42 +63,46 @@ function withSpelling(result: SimResult): SimResult {
 }
 
 /** The verdict, the first failures, then the totals. */
-export function campaignSummary(result: SimResult): string {
-  if (result.playground) return playgroundSummary(result, result.playground);
+export function campaignSummary(given: SimResult, language: Language = 'en'): string {
+  const words = simWords[language];
+  const result = localized(given, language);
+  if (result.playground) return playgroundSummary(result, result.playground, language);
   const { seeds, failures, unknown, vacuous, operations, seedsPerMinute, hash, notInjected, caveats } =
     result;
   const details = [
-    ...(result.replay ? triedLines(result.replay).map((line) => `  ${line}`) : []),
+    ...(result.replay ? triedLines(result.replay, language).map((line) => `  ${line}`) : []),
     ...failures
       .slice(0, failuresShown)
       .flatMap((failure) => [
-        `  seed ${failure.seed} (${failure.profile}): ${failure.kind}`,
+        `  ${words.seed(failure.seed)} (${failure.profile}): ${failure.kind}`,
         ...briefLines(failure, result).map((line) => `    ${line}`),
-        `    ${failure.repro}`,
+        `    ${commandIn(failure.repro, language)}`,
       ]),
-    ...(failures.length > failuresShown ? [`  … and ${failures.length - failuresShown} more`] : []),
-    ...whyUnknown(result)
+    ...(failures.length > failuresShown ? [`  ${words.campaign.more(failures.length - failuresShown)}`] : []),
+    ...whyUnknown(result, language)
       .slice(result.valid === 'unknown' ? 1 : 0)
       .map((why) => `  ${why}`),
-    ...(notInjected.length > 0 && failures.length === 0 ? [`  not injected: ${notInjected.join(', ')}`] : []),
-    ...(result.invariants ? [`  invariants checked: ${result.invariants.join(', ')}`] : []),
-    ...(result.valid === true && !result.replay ? neverRanLines(result.neverRan) : []).map(
+    ...(notInjected.length > 0 && failures.length === 0
+      ? [`  ${words.campaign.notInjected}: ${notInjected.join(', ')}`]
+      : []),
+    ...(result.invariants ? [`  ${sharedWords[language].invariants}: ${result.invariants.join(', ')}`] : []),
+    ...(result.valid === true && !result.replay ? neverRanLines(result.neverRan ?? [], language) : []).map(
       (line) => `  ${line}`,
     ),
-    ...caveats.map((caveat) => `  warning: ${caveat}`),
+    ...caveats.map((caveat) => `  ${warningLine(caveat, language)}`),
   ];
   const counts = [
-    plural(seeds, 'seed'),
-    plural(operations, 'operation'),
-    `${seedsPerMinute} seeds/min`,
-    ...(unknown > 0 ? [`${unknown} unknown`] : []),
-    ...(vacuous > 0 ? [`${vacuous} with nothing to check`] : []),
+    words.campaign.seeds(seeds),
+    sharedWords[language].operations(operations),
+    words.speed(seedsPerMinute),
+    ...(unknown > 0 ? [words.unknown(unknown)] : []),
+    ...(vacuous > 0 ? [words.campaign.vacuous(vacuous)] : []),
   ];
   const totals = result.replay ? [] : [`  ${counts.join(', ')}`];
-  const stored = failures.flatMap((failure) => storedLines(failure, result));
+  const stored = failures.flatMap((failure) => storedLines(failure, result, language));
   const lines = [...details, ...totals, ...stored, `hash ${hash}`, ''];
   // Explanations quote the program, which may print terminal escapes.
-  return `${headline(result)}\n${legible(lines.join('\n'))}`;
+  return `${headline(result, language)}\n${legible(lines.join('\n'))}`;
 }
 
 /** A stall lists every node, which is done once, for the run that is stored. */
@@ -87,22 +111,29 @@ function briefLines({ kind, explanation }: SimFailure, { failures: [first] }: Si
   return explanation.split('\n', isShownBelow ? 1 : undefined);
 }
 
-function playgroundSummary({ operations, hash }: SimResult, replay: PlaygroundReplay): string {
+function playgroundSummary(
+  { operations, hash }: SimResult,
+  replay: PlaygroundReplay,
+  language: Language,
+): string {
+  const words = simWords[language];
   const { valid, reasons, diagnosis, warnings, moves, folder, repro } = replay;
   const [first = '', ...explanation] = diagnosis ? diagnosisLines(diagnosis) : (reasons[0] ?? '').split('\n');
-  const verdict = valid === 'unknown' ? `verdict unknown: ${first}` : valid ? 'no violation found' : first;
+  const verdict =
+    valid === 'unknown' ? `${words.campaign.unknown}: ${first}` : valid ? words.campaign.noViolation : first;
   const details = [
     ...explanation,
-    ...warnings.map((warning) => `warning: ${warning}`),
-    `${plural(moves, 'move')} from the playground, ${plural(operations, 'operation')}`,
-    `report  ${runPaths(folder).report}`,
-    `replay  ${repro}`,
+    ...warnings.map((warning) => warningLine(warning, language)),
+    `${words.campaign.moves(moves)}, ${sharedWords[language].operations(operations)}`,
+    reportLine(runPaths(folder).report, language),
+    commandLine('replay', repro, language),
   ];
   const lines = [...details.map((line) => `  ${line}`), `hash ${hash}`, ''];
   return `${marked(valid, legible(verdict))}\n${legible(lines.join('\n'))}`;
 }
 
-function storedLines(failure: SimFailure, { replay }: SimResult): readonly string[] {
+function storedLines(failure: SimFailure, { replay }: SimResult, language: Language): readonly string[] {
+  const words = simWords[language];
   const { seed, folder, shrunk, unshrunk, explanation } = failure;
   const stored = shrunk ?? unshrunk;
   if (folder === undefined || stored === undefined) return [];
@@ -111,25 +142,33 @@ function storedLines(failure: SimFailure, { replay }: SimResult): readonly strin
   const isShownAbove = stored.explanation === explanation && failure.kind !== stallKind;
   const proof = isShownAbove ? [] : stored.explanation.split('\n');
   const details = diagnosis === undefined ? proof : diagnosisLines(diagnosis);
-  const ofSeed = `Seed ${seed}, ${shrunk ? 'shrunk to' : 'not shrunk, has'}`;
+  const ofSeed = shrunk ? words.stored.shrunk(seed) : words.stored.unshrunk(seed);
   return [
     '',
-    `${replay ? 'The failing run has' : ofSeed} ${sizeText(stored)}:`,
+    `${replay ? words.stored.replayed : ofSeed} ${sizeText(stored, language)}:`,
     ...[
       ...rounds,
       ...details,
-      ...sourceLines(stored.lines),
-      `report  ${runPaths(folder).report}`,
-      `replay  ${repro}`,
+      ...sourceLines(stored.lines ?? [], language),
+      reportLine(runPaths(folder).report, language),
+      commandLine('replay', repro, language),
     ].map((line) => `  ${line}`),
     '',
   ];
 }
 
-function sizeText({ faults, rounds, operations, finalOperations = 0, nodes }: ShrunkFailure): string {
-  const steps = rounds === undefined ? plural(faults, 'fault') : plural(rounds, 'round');
-  const size = `${steps} and ${plural(operations - finalOperations, 'operation')} on ${plural(nodes, 'node')}`;
-  return finalOperations === 0 ? size : `${size}, followed by the final reads`;
+function sizeText(
+  { faults, rounds, operations, finalOperations = 0, nodes }: ShrunkFailure,
+  language: Language,
+): string {
+  const words = simWords[language];
+  const steps = rounds === undefined ? words.stored.faults(faults) : words.stored.rounds(rounds);
+  const size = words.stored.size(
+    steps,
+    sharedWords[language].operations(operations - finalOperations),
+    nodes,
+  );
+  return finalOperations === 0 ? size : `${size}, ${words.stored.finalReads}`;
 }
 
 /** Values come from the system under test, and may contain terminal escapes. */
@@ -138,22 +177,32 @@ export function diagnosisLines(diagnosis: NonNullable<ShrunkFailure['diagnosis']
 }
 
 /** The reasons why the campaign is not a pass, apart from its failures. */
-export function whyUnknown({ firstUnknown, unknownRepro, gaps, failures }: SimResult): readonly string[] {
+export function whyUnknown(
+  { firstUnknown, unknownRepro, gaps, failures }: SimResult,
+  language: Language,
+): readonly string[] {
+  const words = simWords[language];
   return [
     ...(firstUnknown === null
       ? []
-      : [`seed ${firstUnknown.seed} has no verdict: ${firstUnknown.reason.replaceAll('\n', '\n    ')}`]),
-    ...(unknownRepro === undefined ? [] : [`repeat  ${spelled(unknownRepro)}`]),
-    ...(firstUnknown?.folder === undefined ? [] : [`report  ${runPaths(firstUnknown.folder).report}`]),
+      : [
+          `${words.campaign.noVerdict(firstUnknown.seed)}: ${firstUnknown.reason.replaceAll('\n', '\n    ')}`,
+        ]),
+    ...(unknownRepro === undefined ? [] : [commandLine('repeat', spelled(unknownRepro), language)]),
+    ...(firstUnknown?.folder === undefined
+      ? []
+      : [reportLine(runPaths(firstUnknown.folder).report, language)]),
     ...(failures.length > 0 ? [] : gaps.map(({ text }) => text)),
   ].map(legible);
 }
 
-function headline(result: SimResult): string {
+function headline(result: SimResult, language: Language): string {
+  const words = simWords[language];
   const { valid, failures, seeds, vacuous } = result;
-  if (valid === 'unknown') return marked(valid, `verdict unknown: ${whyUnknown(result)[0]}`);
-  if (result.replay) return marked(valid, replayHeadline(result.replay));
+  if (valid === 'unknown')
+    return marked(valid, `${words.campaign.unknown}: ${whyUnknown(result, language)[0]}`);
+  if (result.replay) return marked(valid, replayHeadline(result.replay, language));
   return valid
-    ? marked(valid, `no violation found in ${plural(seeds - vacuous, 'seed')}`)
-    : marked(valid, `${failures.length} of ${plural(seeds, 'seed')} failed`);
+    ? marked(valid, words.campaign.passed(seeds - vacuous))
+    : marked(valid, words.campaign.failed(failures.length, seeds));
 }

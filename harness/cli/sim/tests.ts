@@ -1,54 +1,59 @@
 /** `ordeal sim --test`: prints one line for a test that passes, and the findings of one that does not. */
-import { plural } from '../../../reports/data/format.ts';
-import { legible } from '../../../reports/data/text.ts';
+import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import { exitCodes } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
+import { localized } from '../../contract/messages/index.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { SimOptions } from '../../engine/sim/simulate.ts';
 import { simulateTests, type TestResult } from '../../engine/sim/simulateTests.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { testsVerdict } from '../jepsen/testsVerdict.ts';
+import { type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
-import { marked } from '../summary.ts';
-import { clearProgress } from './progress.ts';
-import { campaignJson, diagnosisLines, whyUnknown } from './summary.ts';
+import { marked, paragraph } from '../summary.ts';
+import { clearStatus, print } from '../terminal.ts';
+import { commandLine, reportLine, warningLine } from '../words.ts';
+import { campaignJson, diagnosisLines, reportCases, secondsOf, whyUnknown } from './summary.ts';
 import { sourceLines } from './sourceLines.ts';
+import { simWords } from './words.ts';
 
 /** Also sets the exit code. */
-export async function printTests(options: SimOptions, isJson: boolean): Promise<void> {
+export async function printTests(
+  options: SimOptions,
+  { json, language, reporter }: OutputFlags,
+): Promise<void> {
   const verdicts = new Map<string, Validity>();
+  const cases: Case[] = [];
   const count = await simulateTests(options, (result, total) => {
     verdicts.set(result.test, result.valid);
-    clearProgress();
+    clearStatus();
     const title = total === 1 ? result.test : `${result.test} (${verdicts.size}/${total})`;
-    process.stdout.write(`${isJson ? campaignJson(result) : testText(title, result)}\n`);
+    const details = testLines(localized(result, language), language);
+    if (json) process.stdout.write(`${campaignJson(result)}\n`);
+    else print(paragraph(result.valid, title, details));
+    cases.push(caseOfText(result.test, result.valid, secondsOf(result), details.join('\n')));
   });
-  const { valid, text, exitCode } = testsVerdict(verdicts, count);
-  if (!isJson && count > 1) process.stdout.write(`\n${marked(valid, text)}\n`);
+  const { valid, text, exitCode } = testsVerdict(verdicts, count, language);
+  if (!json && count > 1) print(`\n${marked(valid, text)}`);
+  reportCases(reporter, cases);
   process.exitCode = options.signal?.aborted === true ? exitCodes.interrupted : exitCode;
 }
 
-function testText(title: string, result: TestResult): string {
-  const { valid, seeds, failures, caveats, test } = result;
+function testLines(result: TestResult, language: Language): readonly string[] {
+  const words = simWords[language].campaign;
+  const { seeds, failures, caveats, test } = result;
   const [first] = failures;
-  const diagnosis = (first?.shrunk ?? first?.unshrunk)?.diagnosis;
-  const details =
-    first === undefined
-      ? [...whyUnknown(result), ...caveats.map((caveat) => `warning: ${caveat}`)]
-      : [
-          ...(diagnosis === undefined
-            ? [
-                `${first.kind}: ${first.explanation}`,
-                `This test catches a program that ${directedTestNamed(test)?.mistake}.`,
-              ]
-            : diagnosisLines(diagnosis)),
-          ...sourceLines((first.shrunk ?? first.unshrunk)?.lines),
-          ...(seeds > 1 ? [`${failures.length} of ${plural(seeds, 'seed')} failed`] : []),
-          ...(first.folder === undefined ? [] : [`report  ${runPaths(first.folder).report}`]),
-          `repeat  ${spelled(first.repro)}`,
-        ];
+  if (first === undefined)
+    return [...whyUnknown(result, language), ...caveats.map((caveat) => warningLine(caveat, language))];
+  const { diagnosis, lines = [] } = first.shrunk ?? first.unshrunk ?? {};
   return [
-    marked(valid, title),
-    ...details.flatMap((text) => legible(text).split('\n')).map((line) => `  ${line}`),
-  ].join('\n');
+    ...(diagnosis === undefined
+      ? [`${first.kind}: ${first.explanation}`, words.catches(directedTestNamed(test)!.mistake)]
+      : diagnosisLines(diagnosis)),
+    ...sourceLines(lines, language),
+    ...(seeds > 1 ? [words.failed(failures.length, seeds)] : []),
+    ...(first.folder === undefined ? [] : [reportLine(runPaths(first.folder).report, language)]),
+    commandLine('repeat', spelled(first.repro), language),
+  ];
 }

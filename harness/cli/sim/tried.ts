@@ -1,38 +1,43 @@
 /** Says what a replay tried, and how each part ended. */
-import { plural } from '../../../reports/data/format.ts';
+import type { Language } from '../../contract/language.ts';
 import type { Replay, ReplayStage } from '../../engine/sim/result.ts';
+import { simWords } from './words.ts';
 
 /** For a replay with a verdict. */
-export function replayHeadline({ tried }: Replay): string {
+export function replayHeadline({ tried }: Replay, language: Language): string {
+  const words = simWords[language].replay;
   const failing = tried.find(({ failure }) => failure !== null);
   if (failing === undefined) {
     const runs = tried.reduce((sum, stage) => sum + stage.runs, 0);
-    return `no violation found in ${runs === 1 ? 'this one timing' : plural(runs, 'run')}`;
+    return words.passed(runs);
   }
-  if (failing.what === 'scenario') return 'the stored scenario fails';
-  return `the stored scenario no longer fails, but ${failing.what === 'seed' ? 'its original seed' : 'another timing'} does`;
+  if (failing.what === 'scenario') return words.scenarioFails;
+  return failing.what === 'seed' ? words.seedFails : words.timingFails;
 }
 
-export function triedLines({ seed, tried }: Replay): readonly string[] {
-  return tried.length < 2 ? [] : tried.map((stage) => `tried ${subjectOf(stage, seed)}: ${outcomeOf(stage)}`);
+export function triedLines({ seed, tried }: Replay, language: Language): readonly string[] {
+  return tried.length < 2
+    ? []
+    : tried.map((stage) => `${subjectOf(stage, seed, language)}: ${outcomeOf(stage, language)}`);
 }
 
-function subjectOf({ what, runs }: ReplayStage, seed: number): string {
-  const timings = plural(runs, 'other timing');
+function subjectOf({ what, runs }: ReplayStage, seed: number, language: Language): string {
+  const words = simWords[language].replay;
   return {
-    scenario: 'the stored scenario',
-    timings: `${timings} of it`,
-    seed: `the original seed ${seed}`,
-    'seed-timings': `${timings} of that seed`,
+    scenario: words.triedScenario,
+    timings: words.triedTimings(runs),
+    seed: words.triedSeed(seed),
+    'seed-timings': words.triedSeedTimings(runs),
   }[what];
 }
 
-function outcomeOf({ runs, failure, unknown, vacuous }: ReplayStage): string {
+function outcomeOf({ runs, failure, unknown, vacuous }: ReplayStage, language: Language): string {
+  const words = simWords[language].replay;
   const counts = {
-    passed: runs - unknown - vacuous - (failure === null ? 0 : 1),
-    'had nothing to check': vacuous,
-    'had no verdict': unknown,
-    ...(failure !== null && { [`failed (${failure})`]: 1 }),
+    [words.outcomes.passed]: runs - unknown - vacuous - (failure === null ? 0 : 1),
+    [words.outcomes.vacuous]: vacuous,
+    [words.outcomes.unknown]: unknown,
+    ...(failure !== null && { [`${words.outcomes.failed} (${failure})`]: 1 }),
   };
   return Object.entries(counts)
     .filter(([, count]) => count > 0)

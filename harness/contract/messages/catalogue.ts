@@ -1,4 +1,5 @@
 /** Every message, by its code. */
+import { commandLineMessages } from './commandLine.ts';
 import { generalMessages } from './general.ts';
 
-export const catalogue = { ...generalMessages };
+export const catalogue = { ...generalMessages, ...commandLineMessages };

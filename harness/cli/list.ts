@@ -1,31 +1,31 @@
-/**
- * `npm run jepsen -- list`: lists the models with their options and bugs, and the workloads, faults and guarantees.
- */
+/** `ordeal list`: the models with their options and bugs, and the workloads, faults and guarantees. */
 import { Command } from 'commander';
-import { models } from '../../../nodes/index.ts';
-import { defaultOptions } from '../../contract/options.ts';
-import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
-import { guarantees, type Guarantee } from '../../contract/guarantee.ts';
-import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { OptionSpec } from '../../contract/system.ts';
-import { workloads } from '../../../workloads/index.ts';
-import { directedTests } from '../../directed/index.ts';
-import { faults, faultsDefault, survivedBy } from '../../faults/index.ts';
-import { specs } from '../../specs/index.ts';
-import { checkerOf } from '../../verdict/levels.ts';
-import { accessOf, systemOf } from '../../targets/database/asSystem.ts';
-import type { Database } from '../../targets/database/database.ts';
-import { databases } from '../../targets/database/index.ts';
-import { challenges } from '../../targets/maelstrom/challenges.ts';
-import { dialects } from '../../targets/maelstrom/dialects.ts';
-import { topologies } from '../../targets/maelstrom/topology.ts';
-import { networkForms } from '../../latency/networks.ts';
-import { metricNames } from '../../results/traffic.ts';
-import { choose } from '../../text/choice.ts';
-import { spelled } from '../spelling.ts';
-import { workloadLines, workloadsOf, workloadTable } from '../../engine/workloadSupport.ts';
-import { applicableFaults } from '../../engine/faultChoice.ts';
-import { processRuntime } from '../../runtime/process/abilities.ts';
+import { models } from '../../nodes/index.ts';
+import { defaultOptions } from '../contract/options.ts';
+import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
+import { guarantees, type Guarantee } from '../contract/guarantee.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+import type { OptionSpec } from '../contract/system.ts';
+import { workloads } from '../../workloads/index.ts';
+import { directedTests } from '../directed/index.ts';
+import { faults, faultsDefault, survivedBy } from '../faults/index.ts';
+import { specs } from '../specs/index.ts';
+import { checkerOf } from '../verdict/levels.ts';
+import { accessOf, systemOf } from '../targets/database/asSystem.ts';
+import type { Database } from '../targets/database/database.ts';
+import { databases } from '../targets/database/index.ts';
+import { challenges } from '../targets/maelstrom/challenges.ts';
+import { dialects } from '../targets/maelstrom/dialects.ts';
+import { topologies } from '../targets/maelstrom/topology.ts';
+import { networkForms } from '../latency/networks.ts';
+import { metricNames } from '../results/traffic.ts';
+import { choose } from '../text/choice.ts';
+import { flag } from './sharedFlags.ts';
+import { spelled } from './spelling.ts';
+import { workloadLines, workloadsOf, workloadTable } from '../engine/workloadSupport.ts';
+import { applicableFaults } from '../engine/faultChoice.ts';
+import { processRuntime } from '../runtime/process/abilities.ts';
+import { print } from './terminal.ts';
 
 function describeOption(option: OptionSpec): string {
   const values = option.type === 'choice' ? option.choices.join('|') : `${option.min}..${option.max}`;
@@ -149,15 +149,14 @@ function asJson(): unknown {
 
 export function listCommand(): Command {
   return new Command('list')
-    .description(
-      'List models, options, bugs, workloads, faults and guarantees, or describe one model or database',
-    )
+    .description('List models, options, bugs, workloads, faults and guarantees')
     .argument('[name]', 'show only this model or database')
-    .option('--json', 'print everything as JSON')
+    .addOption(flag('json'))
     .action((name: string | undefined, _: unknown, command: Command) => {
-      // `jepsen` has its own --json, and parses the flag before this command sees it.
+      // In `jepsen list`, the parent parses the flag before this command sees it.
       const { json } = command.optsWithGlobals<{ json?: boolean }>();
       const text = name === undefined ? asText : () => descriptionOf(name);
-      process.stdout.write(json ? `${JSON.stringify(asJson())}\n` : spelled(text()));
+      if (json) process.stdout.write(`${JSON.stringify(asJson())}\n`);
+      else print(spelled(text()));
     });
 }

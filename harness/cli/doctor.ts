@@ -1,20 +1,21 @@
-/** `npm run jepsen -- doctor`: checks this machine's capabilities, and explains their effect on runs and tests. */
+/** `ordeal doctor`: checks this machine's capabilities, and explains their effect on runs and tests. */
 import { closeSync, fdatasyncSync, openSync, writeSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { aligned } from '../../../reports/data/format.ts';
-import { compileUnplug } from '../../runtime/power/unplug.ts';
-import { faketimeLibrary } from '../../runtime/process/faketime.ts';
-import { freePort } from '../../runtime/process/freePort.ts';
-import { whyNoNamespaces, whyNoSandbox } from '../../runtime/netns/machine.ts';
-import { findProgram } from '../../runtime/netns/systemPath.ts';
-import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
-import { databases } from '../../targets/database/index.ts';
-import { isLinux, requirePosix, stateOf } from '../../runtime/platform.ts';
-import { installProblem, versionOf } from '../../targets/database/installed.ts';
-import type { Database } from '../../targets/database/database.ts';
-import { HarnessError, messageOf } from '../../contract/exit.ts';
+import { compileUnplug } from '../runtime/power/unplug.ts';
+import { faketimeLibrary } from '../runtime/process/faketime.ts';
+import { freePort } from '../runtime/process/freePort.ts';
+import { whyNoNamespaces, whyNoSandbox } from '../runtime/netns/machine.ts';
+import { findProgram } from '../runtime/netns/systemPath.ts';
+import { withTemporaryFolder } from '../runtime/temporaryFolder.ts';
+import { databases } from '../targets/database/index.ts';
+import { isLinux, requirePosix, stateOf } from '../runtime/platform.ts';
+import { installProblem, versionOf } from '../targets/database/installed.ts';
+import type { Database } from '../targets/database/database.ts';
+import { HarnessError, messageOf } from '../contract/exit.ts';
+import { flag } from './sharedFlags.ts';
+import { print } from './terminal.ts';
 
 /**
  * One line of the diagnosis. `note` affects only optional features; `bad` breaks runs or invalidates measurements.
@@ -31,6 +32,7 @@ interface Finding {
 const nodeMin = [20, 19] as const;
 const syncCount = 20;
 const slowSyncMs = 20;
+const labelColumns = 18;
 
 /** System programs that optional features need. */
 const programs = [
@@ -45,12 +47,13 @@ const programs = [
 export function doctorCommand(): Command {
   return new Command('doctor')
     .description('Check which features this machine supports')
-    .option('--json', 'print the findings as JSON')
+    .addOption(flag('json'))
     .action(async (_: unknown, command: Command) => {
-      // The parent command has an option of the same name, and parses it first.
+      // In `jepsen doctor`, the parent parses the flag before this command sees it.
       const flags = command.optsWithGlobals<{ json?: boolean }>();
       const findings = await examine();
-      process.stdout.write(flags.json === true ? `${JSON.stringify(findings)}\n` : `${asText(findings)}\n`);
+      if (flags.json === true) process.stdout.write(`${JSON.stringify(findings)}\n`);
+      else print(asText(findings));
       const bad = findings.filter(({ state }) => state === 'bad');
       if (bad.length > 0) throw new HarnessError(bad.map(({ name, so }) => `${name}: ${so}`).join('; '));
     });
@@ -215,9 +218,12 @@ function isolation(name: string, flag: string, why: string | null, good: string)
 
 function asText(findings: readonly Finding[]): string {
   const marks = { good: 'ok ', note: '-  ', bad: 'BAD' };
-  const rows = findings.map(({ name, value, state, so }) => [
-    `${marks[state]} ${name}`,
-    `${value ?? 'not found'}: ${so}`,
-  ]);
-  return aligned(rows).join('\n');
+  const lines = findings.map(({ name, value, state, so }) => {
+    const label = `${marks[state]} ${name}`;
+    // A name with a path in it would leave no room for the second column.
+    const start =
+      label.length + 2 > labelColumns ? `${label}\n${' '.repeat(labelColumns)}` : label.padEnd(labelColumns);
+    return `${start}${value ?? 'not found'}: ${so}`;
+  });
+  return lines.join('\n');
 }

@@ -1,0 +1,64 @@
+/** The words and labelled lines that several commands print. */
+import { plural } from '../../reports/data/format.ts';
+import type { ByLanguage, Language } from '../contract/language.ts';
+import { commandIn } from '../text/commandIn.ts';
+
+/** `1 semilla`, `2 semillas`. Digits are not grouped, since a comma is the decimal mark in many countries. */
+export function spanishPlural(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
+}
+
+const english = {
+  report: 'report',
+  repeat: 'repeat',
+  replay: 'replay',
+  warning: 'warning',
+  interrupted: 'interrupted',
+  invariants: 'invariants checked',
+  strongestHeld: 'strongest that held',
+  operations: (count: number): string => plural(count, 'operation'),
+  testsPassed: (passed: number, all: number): string => `${passed} of ${plural(all, 'test')} passed`,
+  failedTests: 'failed',
+  unknownTests: 'unknown',
+  replaces: (later: string, earlier: string): string => `${later} replaces ${earlier}`,
+  notRevealed: (bug: string, revealedBy: string): string =>
+    `the planted bug ${bug} was not revealed: ${revealedBy}`,
+  showsBest: (flags: string): string => `It shows best with ${flags}`,
+  systemCall: 'system call failed',
+  ownBug: 'this is a bug in Ordeal; please report it',
+};
+
+export const sharedWords: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    report: 'informe',
+    repeat: 'repetir',
+    replay: 'repetir',
+    warning: 'aviso',
+    interrupted: 'interrumpido',
+    invariants: 'invariantes comprobados',
+    strongestHeld: 'la garantía más fuerte que se cumplió',
+    operations: (count) => spanishPlural(count, 'operación', 'operaciones'),
+    testsPassed: (passed, all) => `pruebas superadas: ${passed} de ${all}`,
+    failedTests: 'fallidas',
+    unknownTests: 'sin veredicto',
+    replaces: (later, earlier) => `${later} sustituye a ${earlier}`,
+    notRevealed: (bug) => `el error plantado ${bug} no se manifestó; el comando list dice qué lo revela`,
+    showsBest: (flags) => `Se ve mejor con ${flags}`,
+    systemCall: 'falló una llamada al sistema',
+    ownBug: 'esto es un error de Ordeal; por favor, repórtalo',
+  },
+};
+
+export function warningLine(text: string, language: Language): string {
+  return `${sharedWords[language].warning}: ${text}`;
+}
+
+export function reportLine(place: string, language: Language): string {
+  return `${sharedWords[language].report}  ${place}`;
+}
+
+/** The command answers in the same language. */
+export function commandLine(label: 'repeat' | 'replay', command: string, language: Language): string {
+  return `${sharedWords[language][label]}  ${commandIn(command, language)}`;
+}

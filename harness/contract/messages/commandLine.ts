@@ -1,0 +1,75 @@
+/** Mistakes in the arguments of a command. */
+import { entry } from './message.ts';
+
+export const commandLineMessages = {
+  'cli.two-targets': entry<{ path: string; other: string }>({
+    en: ({ path, other }) =>
+      `both ${path} and ${other} say what to test: omit one. A program names its model in submission.json`,
+    es: ({ path, other }) =>
+      `tanto ${path} como ${other} indican qué probar: quita uno. Un programa declara su modelo en submission.json`,
+  }),
+  'cli.not-a-target': entry<{ path: string }>({
+    en: ({ path }) =>
+      `${path} is neither a folder with a submission.json nor a file that exports a test. For a server, give its folder (npm run init writes the submission.json). For a Maelstrom program, use --maelstrom ${path}`,
+    es: ({ path }) =>
+      `${path} no es una carpeta con un submission.json ni un archivo que exporte una prueba. Si es un servidor, indica su carpeta (npm run init escribe el submission.json). Si es un programa de Maelstrom, usa --maelstrom ${path}`,
+  }),
+  'cli.stored-run': entry<{ path: string; command: string }>({
+    en: ({ path, command }) => `${path} is a stored run, not a program. To repeat it: ${command}`,
+    es: ({ path, command }) =>
+      `${path} es una ejecución guardada, no un programa. Para repetirla: ${command}`,
+  }),
+  'cli.not-a-history': entry<{ path: string; command: string }>({
+    en: ({ path, command }) =>
+      `${path} is a program or a test, and check reads histories. To test it: ${command}`,
+    es: ({ path, command }) =>
+      `${path} es un programa o una prueba, y check lee historiales. Para probarlo: ${command}`,
+  }),
+  'cli.stray-word': entry<{ word: string; nearest: string | null }>({
+    en: ({ word, nearest }) =>
+      `too many arguments: '${word}' is not the value of any flag, and no such file or folder exists. ` +
+      (nearest === null ? '' : `Did you mean '${nearest}'? `) +
+      'Values follow their flags, as in --model raft, and lists have no spaces, as in a,b',
+    es: ({ word, nearest }) =>
+      `sobran argumentos: '${word}' no es el valor de ninguna opción, y no existe ese archivo ni esa carpeta. ` +
+      (nearest === null ? '' : `¿Querías decir '${nearest}'? `) +
+      'Cada valor va tras su opción, como en --model raft, y las listas no llevan espacios, como en a,b',
+  }),
+  'cli.guessed-command': entry<{ name: string; commands: string }>({
+    en: ({ name, commands }) => `unknown command '${name}'. Try:\n${commands}`,
+    es: ({ name, commands }) => `no existe el comando '${name}'. Prueba con:\n${commands}`,
+  }),
+  'cli.forgotten-dashes': entry<{ command: string }>({
+    en: ({ command }) => `npm did not pass the flags on, because '--' is missing. Run:\n  ${command}`,
+    es: ({ command }) => `npm no pasó las opciones, porque falta '--'. Ejecuta:\n  ${command}`,
+  }),
+  'cli.inapplicable-flag': entry<{ flag: string; command: string }>({
+    en: ({ flag, command }) => `${flag} does not apply to ${command}: omit it`,
+    es: ({ flag, command }) => `la opción ${flag} no se aplica a ${command}: quítala`,
+  }),
+  'cli.two-bugs': entry<{ first: string; second: string }>({
+    en: ({ first, second }) => `a run has one planted bug: choose ${first} or ${second}`,
+    es: ({ first, second }) => `una ejecución tiene un solo error plantado: elige ${first} o ${second}`,
+  }),
+  'cli.own-test-in-sim': entry<{ path: string }>({
+    en: ({ path }) => `sim cannot run your own test. Run it on real processes: npm run jepsen -- ${path}`,
+    es: ({ path }) =>
+      `sim no puede ejecutar una prueba propia. Ejecútala con procesos reales: npm run jepsen -- ${path}`,
+  }),
+  'cli.no-sandbox': entry<{ why: string }>({
+    en: ({ why }) =>
+      `the sandbox is unavailable: ${why}\nIf you trust the program, run it without --sandbox, with your own permissions`,
+    es: ({ why }) =>
+      `el aislamiento no está disponible: ${why}\nSi confías en el programa, ejecútalo sin --sandbox, con tus propios permisos`,
+  }),
+  'cli.one-file': entry<{ flag: string; files: number }>({
+    en: ({ flag, files }) => `${flag} takes one input file, not ${files}`,
+    es: ({ flag, files }) => `${flag} admite un solo archivo de entrada, no ${files}`,
+  }),
+  'cli.no-report': entry<{ path: string }>({
+    en: ({ path }) =>
+      `there is no report in ${path}. Name a run's folder, or the folder that you passed to --out`,
+    es: ({ path }) =>
+      `no hay ningún informe en ${path}. Indica la carpeta de una ejecución, o la que pasaste a --out`,
+  }),
+};
