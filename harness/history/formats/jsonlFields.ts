@@ -110,10 +110,25 @@ export class FieldScanner {
 function scanRounded(bytes: Buffer, at: number, field: Field): number {
   let end = endOfDigits(bytes, at);
   if (end === unrecognised || (bytes[at] === zero && end > at + 1)) return unrecognised;
-  if (bytes[end] === point) end = endOfDigits(bytes, end + 1);
+  field.isDigits = bytes[end] !== point;
+  if (!field.isDigits) end = endOfDigits(bytes, end + 1);
   field.kind = 'rounded';
   field.end = end;
   return end - at > roundedBytesMax ? unrecognised : end;
+}
+
+/** The value of a `rounded` field. */
+export function nearestDouble(bytes: Buffer, { start, end, isDigits }: Field): number {
+  const billions = isDigits ? naturalIn(bytes, start, end - 9) : Infinity;
+  // 10⁹ has 21 significant bits, so the product is exact, and the sum is the only rounding.
+  if (billions < 2 ** 32) return billions * 1e9 + naturalIn(bytes, end - 9, end);
+  return Number(bytes.toString('latin1', start, end));
+}
+
+function naturalIn(bytes: Buffer, start: number, end: number): number {
+  let number = 0;
+  for (let at = start; at < end; at++) number = 10 * number + (bytes[at]! - zero);
+  return number;
 }
 
 function endOfDigits(bytes: Buffer, from: number): number {

@@ -13,7 +13,7 @@ import type { HistoryBuilder } from '../columns/history.ts';
 import { falseId, noName, nullId, trueId, type Names } from '../columns/interner.ts';
 import { endOfLiteral, mayBeExactNumber, unrecognised } from './canonicalJson.ts';
 import type { Layout } from './jsonEvent.ts';
-import { Field, FieldScanner } from './jsonlFields.ts';
+import { Field, FieldScanner, nearestDouble } from './jsonlFields.ts';
 import { fieldsMax, JsonlLayouts } from './jsonlLayouts.ts';
 
 const quoted = (text: string): Uint8Array => Uint8Array.from(`"${text}"`, (c) => c.charCodeAt(0));
@@ -111,7 +111,7 @@ export class JsonlScanner {
   private timeNs(bytes: Buffer, layout: Layout): number {
     const given = this.fields[layout.timeNs]!;
     const time = given.kind === 'null' ? this.fields[layout.time]! : given;
-    if (time.kind === 'rounded') return Number(bytes.toString('latin1', time.start, time.end));
+    if (time.kind === 'rounded') return nearestDouble(bytes, time);
     return isTime(time) ? time.number : this.builder.length;
   }
 

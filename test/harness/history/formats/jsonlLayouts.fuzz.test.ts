@@ -44,6 +44,15 @@ describe('the fast reader of JSON Lines in other layouts', () => {
     assert.equal(new JsonlScanner(started()).take(Buffer.from(text), 0), text.length);
   });
 
+  agreesOn('rounds a long time as JSON.parse does', fc.bigInt(10n ** 14n, 10n ** 19n), (time) => {
+    const builder = started();
+    new JsonlScanner(builder).take(
+      Buffer.from(`{"process":0,"type":"invoke","f":"read","time":${time}}\n`),
+      0,
+    );
+    assert.equal([...builder.build().ops()][1]?.timeNs, Number(time));
+  });
+
   agreesOn('takes only lines that the slow path reads alike, without a warning', fc.array(line), (lines) => {
     const [fast, slow, unchecked] = [started(), started(), new Unchecked()];
     const scanner = new JsonlScanner(fast);
