@@ -1,6 +1,6 @@
 /**
- * `npm test` runs the type check of the source, lint, the format check, the light tests, and each main use end to end.
- * `npm run test:all` runs those checks and every test. Words select test files by their path, from all of them.
+ * `npm test` runs the light tests, and each main use end to end. `npm run test:all` runs every test, the type check of the
+ * source, lint and the format check. Words select test files by their path, from all of them.
  * Failures come last, each with the command that reproduces it, followed by `N passed, N failed`. With CI set, a skipped test
  * is a failure.
  *
@@ -20,6 +20,7 @@ import { compiled } from '../harness/build/compiled.js';
 import { $ } from '../harness/build/shell.ts';
 import { shellQuote } from '../harness/text/shellQuote.ts';
 import type { Failure, Outcome, TestFile } from './lane.ts';
+import { slowFiles } from './slowFiles.ts';
 
 const lanesMax = 4;
 /**
@@ -42,9 +43,10 @@ const kinds = {
 type Kind = keyof typeof kinds;
 
 /** Testing a model, comparing quorum sizes, and grading. */
-const mainUses = ['jepsen', 'bench', 'grade'].map((use) => `test/e2e/${use}.test.ts`);
+const mainUses = ['test/e2e/mainUses.test.ts', 'test/e2e/grade.test.ts'];
 
 function kindOf(file: string): Kind {
+  if (slowFiles.includes(file)) return 'heavy';
   return (Object.keys(kinds) as Kind[]).find((kind) => kinds[kind].test(file)) ?? 'light';
 }
 
@@ -193,9 +195,10 @@ if (words.length > 0)
     [],
     all.filter((file) => words.some((word) => file.includes(word))),
   );
+else if (values.all) await runAll(['typecheck', 'lint'], all);
 else
   await runAll(
-    ['typecheck', 'lint'],
-    all.filter((file) => values.all || kindOf(file) === 'light' || mainUses.includes(file)),
+    [],
+    all.filter((file) => kindOf(file) === 'light' || mainUses.includes(file)),
   );
 report(performance.now() / 1000);
