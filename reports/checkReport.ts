@@ -2,7 +2,8 @@
 import { guarantees } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
-import type { Language } from '../harness/contract/language.ts';
+import type { ByLanguage, Language } from '../harness/contract/language.ts';
+import { localized } from '../harness/contract/messages/index.ts';
 import type { InternalFailure, Problem } from '../harness/contract/results.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
 import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.ts';
@@ -11,6 +12,11 @@ import { viewOfColumns } from './data/columns.ts';
 import { describerOf } from './data/describe.ts';
 import { type HistoryResults, type HistoryView } from './data/view.ts';
 import { renderPage } from './report.tsx';
+
+const texts: ByLanguage<Readonly<Record<'history' | 'spec', string>>> = {
+  en: { history: 'history', spec: 'spec' },
+  es: { history: 'historial', spec: 'especificación' },
+};
 
 export interface CheckReportInput {
   readonly outcome: CheckOutcome;
@@ -35,13 +41,13 @@ export interface CheckReportInput {
 }
 
 export function renderCheckReport(input: CheckReportInput): string {
-  const { outcome, spec, title, budget, hasUnknownUnit = false } = input;
+  const { outcome, spec, title, budget, hasUnknownUnit = false, language = 'en' } = input;
   const { plan } = outcome;
   const { timeNs } = outcome.history.events;
   const isTimed = !hasUnknownUnit && hasTimes(timeNs);
   const zeroNs = isTimed ? zeroOf(timeNs) : 0;
   const timeOf = (index: number): number => (isTimed ? (timeNs[index] ?? 0) - zeroNs : index);
-  const results = resultsOf(input);
+  const results = localized(resultsOf(input), language);
   const checkers = [
     ...plan.measures,
     ...guarantees.flatMap((level) => plan.checkerOf(level) ?? []),
@@ -51,9 +57,9 @@ export function renderCheckReport(input: CheckReportInput): string {
     // The other records do not follow a history whose times were changed.
     ...(isTimed && zeroNs === 0 && input.records),
     results,
-    ...viewOfColumns(outcome.history, timeOf, describerOf(spec)),
+    ...viewOfColumns(outcome.history, timeOf, describerOf(spec), language),
     isTimed,
-    language: input.language,
+    language,
     meanings: Object.fromEntries(checkers.map(({ name, meaning }) => [name, meaning])),
     linearizations: linearizationsOf(
       outcome.history,
@@ -63,8 +69,8 @@ export function renderCheckReport(input: CheckReportInput): string {
     ),
   };
   const facts = [
-    { name: 'history', value: title },
-    { name: 'spec', value: spec.name },
+    { name: texts[language].history, value: title },
+    { name: texts[language].spec, value: spec.name },
   ];
   return renderPage(view, { title, facts });
 }

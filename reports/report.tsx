@@ -4,6 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import type { ByLanguage } from '../harness/contract/language.ts';
 import { describeTarget } from '../harness/contract/target.ts';
 import { anomaliesOf } from './data/anomalies.ts';
 import { faultPlotsOf, type FaultPlot } from './data/faultPlots.ts';
@@ -14,6 +15,7 @@ import { Explorer } from './explorer/panel.tsx';
 import { explorerStyle } from './explorer/style.ts';
 import { runScript } from '../harness/build/reportScripts.ts';
 import { documentOf } from './page/document.ts';
+import { PageLanguage } from './page/language.ts';
 import { Navigation } from './page/navigation.tsx';
 import { style } from './page/style.ts';
 import { slowestStory, violationStory } from './messages/panel.tsx';
@@ -28,21 +30,25 @@ import { Guide } from './panels/guide.tsx';
 import { Logs } from './panels/logs.tsx';
 import { Rounds } from './panels/rounds.tsx';
 import { Overview } from './panels/overview.tsx';
-import { headline, runFacts, VerdictHeader } from './panels/verdict.tsx';
+import { runFacts } from './panels/runFacts.ts';
+import { headline, VerdictHeader } from './panels/verdict.tsx';
+import { Counterexample } from './panels/violation.tsx';
 import { Violations } from './panels/violations.tsx';
 import { Patterns } from './plots/patterns.tsx';
-import { en } from './story/en.ts';
 import { explainFirst } from './story/explanation.ts';
+import { languages } from './story/languages.ts';
+
+const seedWord: ByLanguage<string> = { en: 'seed', es: 'semilla' };
 
 export type { Environment, ReportInput } from './data/view.ts';
 
 /** Renders the report of a run. */
 export function renderReport(input: ReportInput): string {
   const view = viewOf(input);
-  const { config, results, nodeFiles = [] } = view;
+  const { config, results, nodeFiles = [], language = 'en' } = view;
   const hasLogs = nodeFiles.some(({ files }) => files.length > 0);
   return renderPage(view, {
-    title: `${describeTarget(config).name} · ${config.workload} · seed ${config.seed}`,
+    title: `${describeTarget(config).name} · ${config.workload} · ${seedWord[language]} ${config.seed}`,
     facts: runFacts(view),
     hasLogs,
     plannedFaults: Object.keys(results.faults),
@@ -69,21 +75,22 @@ export function renderPage(
   view: HistoryView,
   { title, facts, hasLogs = false, plannedFaults = [], runPanels }: Source,
 ): string {
-  const { results } = view;
+  const { results, language = 'en' } = view;
   const anomalies = anomaliesOf(view);
   const explanation =
     results.valid === false && !results.internalFailure
-      ? explainFirst(en, results, anomalies, view)
+      ? explainFirst(languages[language]!, results, anomalies, view)
       : undefined;
-  const faults = faultPlotsOf([
-    ...plannedFaults.map((name) => visible(name, 40)),
-    ...view.bands.map(({ fault }) => fault),
-  ]);
+  const faults = faultPlotsOf(
+    [...plannedFaults.map((name) => visible(name, 40)), ...view.bands.map(({ fault }) => fault)],
+    language,
+  );
   // Metrics are meaningless if the program could not be tested.
   const isChecked = results.problem === undefined;
   const isRun = runPanels !== undefined;
   const hasTimeline = view.isTimed && !isShortRun(view);
   const isViolated = anomalies.length > 0 || results.internalFailure !== undefined;
+  const leading = explanation && anomalies[0];
   const story = isViolated ? violationStory(view, anomalies[0], faults) : null;
   const slowest = isChecked && !isViolated ? slowestStory(view, faults) : null;
   const sections = {
@@ -99,14 +106,16 @@ export function renderPage(
     guide: isChecked,
   };
   const body = renderToString(
-    <>
+    <PageLanguage.Provider value={language}>
       <Patterns faults={[...faults.values()]} />
       <Navigation valid={results.valid} headline={headline({ view, explanation })} sections={sections} />
       <main>
-        <VerdictHeader view={view} explanation={explanation} facts={facts} isRun={isRun} />
+        <VerdictHeader view={view} explanation={explanation} facts={facts} isRun={isRun} title={title}>
+          {leading && <Counterexample view={view} found={leading} faults={faults} />}
+        </VerdictHeader>
         <Rounds view={view} />
         {story}
-        <Violations view={view} anomalies={anomalies} faults={faults} />
+        <Violations view={view} leading={leading} anomalies={anomalies} faults={faults} />
         {sections.nodes && <Nodes view={view} faults={faults} />}
         {isChecked && (
           <>
@@ -119,11 +128,12 @@ export function renderPage(
         {runPanels?.(faults)}
         {isChecked && <Guide sections={sections} />}
       </main>
-    </>,
+    </PageLanguage.Provider>,
   );
   return documentOf({
     title: visible(`${headline({ view, explanation })} · ${title}`),
     body,
+    language,
     style: style + explorerStyle + nodeStateStyle + nodesStyle + (story || slowest ? storyStyle : ''),
     ownScript: runScript(),
     ...(isChecked && { packed: pack({ view, anomalies, faults }) }),

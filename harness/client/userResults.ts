@@ -2,6 +2,7 @@
 import type { Json } from '../base/json.ts';
 import type { ActionKind } from '../contract/action.ts';
 import { Rejected } from '../contract/definiteErrors.ts';
+import { returnedFalse } from '../contract/operationError.ts';
 
 /** Actions with a precondition. Returning `false` means that it failed. */
 const conditional: ReadonlySet<ActionKind> = new Set(['cas', 'txn', 'transfer', 'acquire', 'release']);
@@ -13,7 +14,7 @@ const withoutResult: ReadonlySet<ActionKind> = new Set([
 
 /** Throws `Rejected` for a failed precondition, and TypeError for a result that is not JSON. */
 export function resultOfOperation(kind: ActionKind, returned: unknown): Json {
-  if (returned === false && conditional.has(kind)) throw new Rejected(`${kind} returned false`);
+  if (returned === false && conditional.has(kind)) throw new Rejected(returnedFalse(kind));
   return withoutResult.has(kind) ? null : copyAsJson(returned, 'the result');
 }
 

@@ -45,6 +45,11 @@ export function decodeError(stored: string = ''): OperationError {
   return { code: 'other' };
 }
 
+/** The error of a user's conditional operation whose precondition failed. */
+export function returnedFalse(kind: string): string {
+  return `${kind} returned false`;
+}
+
 /** Whether the node responded with one of these statuses. */
 export function hasStatus(stored: string | undefined, ...statuses: readonly number[]): boolean {
   const error = decodeError(stored);

@@ -2,6 +2,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
 import type { Claim } from './claim.ts';
+import type { Language } from './language.ts';
 import type { Redundancy } from './redundancy.ts';
 import type { DeclaredFault } from './schedule.ts';
 import type { RaftState } from './trace.ts';
@@ -150,7 +151,7 @@ export interface System {
  * Short labels for diagrams. These functions also receive proxy messages and statuses, and return undefined for them.
  */
 export interface Descriptions {
-  message?(message: unknown): string | undefined;
+  message?(message: unknown, language?: Language): string | undefined;
   status(status: unknown): string | undefined;
   /** Set if the model implements Raft. Takes a status as JSON. */
   raft?(status: Json): RaftState | undefined;

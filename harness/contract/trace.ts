@@ -52,6 +52,8 @@ export interface RaftState {
   readonly log?: readonly number[];
   /** Default: 1. It is higher after a snapshot, or if only the end of a long log was kept. */
   readonly logFrom?: number;
+  /** What the last entries of `log` hold, in short, such as `x=2`. It is only shown, never checked. */
+  readonly values?: readonly string[];
 }
 
 export const raftFields = ['role', 'term', 'votedFor', 'commit', 'log', 'logFrom'] as const;

@@ -50,6 +50,7 @@ export async function writeResults(
       history: outcome.history,
       environment: environment(),
       ...(results.problem === undefined && explorerInput(outcome.history, workload, results)),
+      describe: model.describe,
       nodeFiles: nodeFilesIn(folder.paths.nodes),
       changedOptions: changedOptions(config, model),
       mistake: directedTestNamed(config.test ?? '')?.mistake,

@@ -9,6 +9,7 @@ import {
   type NodeLook,
 } from '../../nodes/kernel/display.ts';
 import type { NodeId } from '../base/ids.ts';
+import type { Language } from '../contract/language.ts';
 import type { Link } from '../engine/sim/session/cuts.ts';
 import type { SessionRun } from '../engine/sim/session/sessionRun.ts';
 import type { Flight } from '../runtime/sim/flights.ts';
@@ -41,7 +42,7 @@ interface Followed {
   readonly incarnation: number;
   readonly display: NodeDisplay;
   readonly status: unknown;
-  look?: NodeLook;
+  readonly looks: Partial<Record<Language, NodeLook>>;
 }
 
 /** Follows every status of every node, because most models report only what has changed. */
@@ -49,7 +50,7 @@ export class Displays {
   private readonly run: SessionRun;
   private readonly context: DisplayContext;
   private readonly byNode = new Map<NodeId, Followed>();
-  private readonly byFlight = new WeakMap<Flight, MessageLook>();
+  private readonly byFlight = new WeakMap<Flight, Partial<Record<Language, MessageLook>>>();
 
   constructor(run: SessionRun) {
     const { model, config } = run.plan;
@@ -69,21 +70,23 @@ export class Displays {
         ? known.display
         : this.displayOf(node).node(this.context, () => cluster.host(node).disk.recover());
     display.update?.(status);
-    this.byNode.set(node, { incarnation, display, status });
+    this.byNode.set(node, { incarnation, display, status, looks: {} });
   }
 
-  ofNode(node: NodeId): NodeLook {
+  ofNode(node: NodeId, language: Language): NodeLook {
     const known = this.byNode.get(node);
-    return known === undefined ? { fields: {} } : (known.look ??= known.display.look(known.status));
+    return known === undefined
+      ? { fields: {} }
+      : (known.looks[language] ??= known.display.look(known.status, language));
   }
 
-  ofMessage(flight: Flight): MessageLook {
+  ofMessage(flight: Flight, language: Language): MessageLook {
     const { from, to, content } = flight;
     // Traffic to and from a proxy belongs to the proxy's protocol.
     const owner = this.context.nodes.includes(from) ? to : from;
-    const look = this.byFlight.get(flight) ?? messageLookOf(this.displayOf(owner), content, this.context);
-    this.byFlight.set(flight, look);
-    return look;
+    const looks = this.byFlight.get(flight) ?? {};
+    this.byFlight.set(flight, looks);
+    return (looks[language] ??= messageLookOf(this.displayOf(owner), content, { ...this.context, language }));
   }
 
   private displayOf(node: NodeId): Display {
@@ -99,7 +102,7 @@ function patienceOf(run: SessionRun, node: NodeId): number | null {
   return Math.min(1, Math.max(0, dueUs - nowUs) / longestUs);
 }
 
-export function clusterViewOf(run: SessionRun, displays: Displays): ClusterView {
+export function clusterViewOf(run: SessionRun, displays: Displays, language: Language): ClusterView {
   const { simulation, flights, cuts } = run;
   const { all, network } = simulation.cluster;
   const isCut = (from: NodeId, to: NodeId): boolean => network.ruleOf(from, to).mode !== 'pass';
@@ -111,7 +114,7 @@ export function clusterViewOf(run: SessionRun, displays: Displays): ClusterView 
         condition: !isUp ? 'down' : isPaused ? 'paused' : 'up',
         isLeader: status !== null && model.leader(status)?.leader === id,
         patience: patienceOf(run, id),
-        ...displays.ofNode(id),
+        ...displays.ofNode(id, language),
       };
     }),
     links: cuts.links.map((ends) => ({ ends, isCut: isCut(...ends) })),
@@ -126,7 +129,7 @@ export function clusterViewOf(run: SessionRun, displays: Displays): ClusterView 
         progress,
         isHeld: heldSinceUs !== null,
         isCut: isCut(from, to),
-        ...displays.ofMessage(flight),
+        ...displays.ofMessage(flight, language),
       };
     }),
   };

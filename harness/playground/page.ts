@@ -11,8 +11,8 @@ const texts: ByLanguage<{ readonly title: string; readonly needsScript: string }
     needsScript: 'The playground runs a cluster in your browser, so it needs JavaScript.',
   },
   es: {
-    title: 'Laboratorio de Ordeal',
-    needsScript: 'El laboratorio ejecuta un clúster en tu navegador, así que necesita JavaScript.',
+    title: 'Playground de Ordeal',
+    needsScript: 'El playground ejecuta un clúster en tu navegador, así que necesita JavaScript.',
   },
 };
 

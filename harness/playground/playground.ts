@@ -3,6 +3,7 @@
  * session again from its start. Nothing is kept of the past but the moves and the history.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { Language } from '../contract/language.ts';
 import {
   sessionLimits,
   type Move,
@@ -62,7 +63,11 @@ export class Playground {
   }
 
   get view(): ClusterView {
-    return clusterViewOf(this.run, this.take.displays);
+    return this.viewIn('en');
+  }
+
+  viewIn(language: Language): ClusterView {
+    return clusterViewOf(this.run, this.take.displays, language);
   }
 
   get verdict(): LiveVerdict {

@@ -79,7 +79,7 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .request.culprit text{fill:var(--on-verdict)}
 .legend{grid-area:legend;gap:0 .9rem;margin:0;font-size:.8rem}
 .legend svg{width:1.2em;height:1.2em;vertical-align:-.25em}
-.legend .log i{margin-right:.2em;min-width:1.1em;line-height:1.1}
+.legend .log i{margin-right:.2em;min-width:1.1em;line-height:1.5}
 
 .states{grid-area:states;display:grid;grid-auto-rows:1fr;list-style:none;margin:0;padding:0}
 .states li{display:flex;gap:.6rem;align-items:center;padding:.15rem .3rem;border-top:1px solid var(--grid)}
@@ -92,7 +92,7 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .states .raft{flex:1;font-size:.92rem;display:flex;flex-wrap:wrap;align-items:baseline;white-space:pre;min-width:0}
 .states .raft>div{color:var(--muted);font-size:.8rem}
 .states .log{order:1;flex:1 0 100%;min-height:1.4rem}
-.states .log i{min-width:1.4rem;font-size:.9rem;line-height:1.25rem}
+.states .log i{min-width:1.4rem;font-size:.8rem;line-height:1.25rem}
 .states .fields{display:flex;flex-wrap:wrap;gap:0 1.4rem;font-size:1.2rem;line-height:1.25;white-space:pre-wrap;min-width:0}
 .states .fields>div{display:flex}
 .states .fields dt{flex:none}

@@ -1,5 +1,6 @@
 /** How the causal store looks in the playground: its values, the writes it has applied, and how many must still wait. */
 import { call, reply, type Display } from '../kernel/display.ts';
+import { displayWords } from '../kernel/displayWords.ts';
 import { valueText, vectorText } from '../kernel/notation.ts';
 import { entriesText, keyFields } from '../kernel/shownKeys.ts';
 import type { CausalProtocol, Version } from './messages.ts';
@@ -23,7 +24,8 @@ export const display: Display<CausalProtocol> = {
       }),
     };
   },
-  message(message, { nodes }) {
+  message(message, { nodes, language }) {
+    const words = displayWords(language);
     switch (message.type) {
       case 'writes': {
         const { writes } = message;
@@ -34,13 +36,15 @@ export const display: Display<CausalProtocol> = {
         );
         return call(
           'data',
-          only ? `write ${text}, deps ${vectorText(only.dependencies, nodes)}` : `writes ${text}`,
+          only
+            ? `${words.write} ${text}, deps ${vectorText(only.dependencies, nodes)}`
+            : `${words.writes} ${text}`,
         );
       }
       case 'have':
         return call('control', `VC ${vectorText(message.applied, nodes)}`);
       case 'state':
-        return reply('data', `snapshot ${vectorText(message.state.applied, nodes)}`);
+        return reply('data', `${words.snapshot} ${vectorText(message.state.applied, nodes)}`);
     }
   },
 };

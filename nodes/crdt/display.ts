@@ -1,6 +1,8 @@
 /** How CRDTs look in the playground. It formats what a read returns, so a new data type needs nothing here. */
 import type { Json } from '../../harness/base/json.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import { call, reply, type Display, type DisplayContext } from '../kernel/display.ts';
+import { displayWords } from '../kernel/displayWords.ts';
 import { listText, valueText } from '../kernel/notation.ts';
 import { entriesText, keyFields } from '../kernel/shownKeys.ts';
 import { dataTypeNamed, type AnyType, type State } from './dataTypes.ts';
@@ -37,11 +39,11 @@ function contentText(type: AnyType, state: State, size: number): string {
     : (values ?? [value]).map(valueText).join('|');
 }
 
-function stateText(type: AnyType, state: State, size: number): string {
+function stateText(type: AnyType, state: State, size: number, language?: Language): string {
   const view: View = type.view(state, size);
   const content = contentText(type, state, size);
   if (view.components !== undefined)
-    return `${valueText(view.value)} = ${content}${view.rights ? `\nrights [${view.rights.join()}]` : ''}`;
+    return `${valueText(view.value)} = ${content}${view.rights ? `\n${displayWords(language).rights} [${view.rights.join()}]` : ''}`;
   if ('by' in state) return `${content} v${state.counter}.${state.by + 1}`;
   if (type.family === 'register' && 'dots' in state)
     return state.dots
@@ -58,14 +60,18 @@ export const display: Display<CrdtProtocol> = {
       update({ changed }) {
         for (const [key, state] of changed) states.set(nameOf(key), state);
       },
-      look: () => ({ fields: keyFields(states, (state) => stateText(type, state, context.nodes.length)) }),
+      look: (_, language) => ({
+        fields: keyFields(states, (state) => stateText(type, state, context.nodes.length, language)),
+      }),
     };
   },
   message(message, context) {
-    if (message.type === 'rights-wanted') return call('control', `rights? ${message.key} ${message.amount}`);
+    const words = displayWords(context.language);
+    if (message.type === 'rights-wanted')
+      return call('control', `${words.ask(words.rights)} ${message.key} ${message.amount}`);
     if (message.type !== 'rights') return undefined;
     const { rights = [] }: View = typeOf(context).view(message.state, context.nodes.length);
-    return reply('data', `rights ${message.key} [${rights.join()}]`);
+    return reply('data', `${words.rights} ${message.key} [${rights.join()}]`);
   },
   request({ body = {} }, context) {
     const request = syncRequest(body);
@@ -76,7 +82,8 @@ export const display: Display<CrdtProtocol> = {
       .filter(([, state]) => type.merge(type.bottom, state) !== type.bottom)
       .map(([key, state]) => [nameOf(key), state] as const);
     const text = entriesText(entries, (state) => contentText(type, state, context.nodes.length));
-    return call(entries.length === 0 ? 'control' : 'data', `sync ${text}`);
+    return call(entries.length === 0 ? 'control' : 'data', `${displayWords(context.language).sync} ${text}`);
   },
-  response: ({ status }) => (status === 200 ? reply('control', 'ack') : undefined),
+  response: ({ status }, { language }) =>
+    status === 200 ? reply('control', displayWords(language).ack) : undefined,
 };

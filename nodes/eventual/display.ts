@@ -1,5 +1,6 @@
 /** How the eventual store looks in the playground: every version of a key, with its vector clock. */
 import { call, reply, type Display } from '../kernel/display.ts';
+import { displayWords } from '../kernel/displayWords.ts';
 import { valueText, vectorText } from '../kernel/notation.ts';
 import { entriesText, keyFields } from '../kernel/shownKeys.ts';
 import { syncRequest } from './http.ts';
@@ -23,18 +24,21 @@ export const display: Display<EventualProtocol> = {
       look: () => ({ fields: keyFields(stored, (versions) => versions.map(lineOf).join('\n')) }),
     };
   },
-  message(message) {
-    if (message.type === 'digest') return call('control', `digest ${message.root.slice(0, 6)}`);
-    if (message.type === 'summary') return reply('control', `diff, buckets #${message.buckets.length}`);
+  message(message, { language }) {
+    const words = displayWords(language);
+    if (message.type === 'digest') return call('control', `${words.digest} ${message.root.slice(0, 6)}`);
+    if (message.type === 'summary')
+      return reply('control', `${words.diff}, ${words.buckets} #${message.buckets.length}`);
     return undefined;
   },
-  request({ body = {} }) {
+  request({ body = {} }, { language }) {
     const request = syncRequest(body);
     if (request.type !== 'sync') return undefined;
     const text = entriesText(request.entries, (versions) =>
       versions.map(({ value }) => valueText(value)).join('|'),
     );
-    return call(request.entries.length === 0 ? 'control' : 'data', `sync ${text}`);
+    return call(request.entries.length === 0 ? 'control' : 'data', `${displayWords(language).sync} ${text}`);
   },
-  response: ({ status }) => (status === 200 ? reply('control', 'ack') : undefined),
+  response: ({ status }, { language }) =>
+    status === 200 ? reply('control', displayWords(language).ack) : undefined,
 };

@@ -1,9 +1,11 @@
 /** How a model's nodes and messages look in the playground. */
 import type { NodeId } from '../../harness/base/ids.ts';
 import { fieldsOf } from '../../harness/base/json.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import type { OptionValues } from '../../harness/contract/system.ts';
 import type { RaftState } from '../../harness/contract/trace.ts';
 import type { WireRequest, WireResponse } from '../../harness/contract/wire.ts';
+import { displayWords } from './displayWords.ts';
 import { clipped, valueText } from './notation.ts';
 import type { Protocol } from './protocol.ts';
 import { linesMax } from './shownKeys.ts';
@@ -28,7 +30,7 @@ export interface MessageLook {
 export interface NodeDisplay<Status = unknown> {
   /** Receives every released status, in order. O(change). */
   update?(status: Status): void;
-  look(latest: Status): NodeLook;
+  look(latest: Status, language?: Language): NodeLook;
 }
 
 /** Describes the nodes that hold the data, never the proxies in front of them. */
@@ -36,6 +38,8 @@ export interface DisplayContext {
   readonly options: OptionValues;
   readonly bug: string | null;
   readonly nodes: readonly NodeId[];
+  /** The language of a message's label. Default: English. */
+  readonly language?: Language;
 }
 
 /** A message without a look gets a plain one. */
@@ -47,7 +51,7 @@ export interface Display<P extends Protocol = Protocol> {
   message?(message: P['message'], context: DisplayContext): MessageLook | undefined;
   /** A message that this model sends as a request (`NodeModel.carried`), and the response to it. */
   request?(request: WireRequest, context: DisplayContext): MessageLook | undefined;
-  response?(response: WireResponse): MessageLook | undefined;
+  response?(response: WireResponse, context: DisplayContext): MessageLook | undefined;
 }
 
 const labelLengthMax = 40;
@@ -72,11 +76,11 @@ export const plainDisplay: Display = {
 
 /** `content` is a message, a carried request, its response, or null for a refused or broken connection. */
 export function messageLookOf(display: Display, content: unknown, context: DisplayContext): MessageLook {
-  if (content === null) return reply('control', '✗ connection');
+  if (content === null) return reply('control', `✗ ${displayWords(context.language).connection}`);
   const { type, method, path, status } = fieldsOf(content);
   if (type === undefined && typeof method === 'string' && typeof path === 'string')
     return display.request?.(content as WireRequest, context) ?? call('control', `${method} ${path}`);
   if (type === undefined && typeof status === 'number')
-    return display.response?.(content as WireResponse) ?? reply('control', `HTTP ${status}`);
+    return display.response?.(content as WireResponse, context) ?? reply('control', `HTTP ${status}`);
   return display.message?.(content, context) ?? call('control', typeof type === 'string' ? type : 'message');
 }

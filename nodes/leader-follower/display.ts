@@ -1,5 +1,6 @@
 /** How leader–follower replication looks in the playground. */
 import { call, reply, type Display } from '../kernel/display.ts';
+import { displayWords } from '../kernel/displayWords.ts';
 import { AppliedValues } from '../log/appliedValues.ts';
 import { lastTermsOf, logEntriesText, readMessageLook } from '../log/display.ts';
 import type { LeaderFollowerProtocol } from './messages.ts';
@@ -25,31 +26,37 @@ export const display: Display<LeaderFollowerProtocol> = {
       }),
     };
   },
-  message(message) {
+  message(message, { language }) {
+    const words = displayWords(language);
     switch (message.type) {
       case 'append':
         return message.entries.length === 0
-          ? call('control', `heartbeat, commit ${message.safeIndex}`)
-          : call('data', `append ${logEntriesText(message.entries)}`);
+          ? call('control', `${words.heartbeat}, ${words.commit} ${message.safeIndex}`)
+          : call('data', `${words.append} ${logEntriesText(message.entries)}`);
       case 'install':
-        return call('data', `snapshot ≤ ${message.snapshot.index}`);
+        return call('data', `${words.snapshot} ≤ ${message.snapshot.index}`);
       case 'confirmed':
-        return reply('control', `ack, match ${message.matchIndex}`);
+        return reply('control', `${words.ack}, ${words.match} ${message.matchIndex}`);
       case 'mismatch':
-        return reply('control', `mismatch, index ${message.previousIndex}`);
+        return reply('control', `${words.mismatch}, ${words.index} ${message.previousIndex}`);
       case 'fenced':
-        return reply('election', `fenced, epoch ${message.epoch}`);
+        return reply('election', `${words.fenced}, ${words.epoch} ${message.epoch}`);
       case 'ask':
-        return call('election', `${message.binding ? 'promise' : 'failover'}? epoch ${message.epoch}`);
+        return call(
+          'election',
+          `${words.ask(message.binding ? words.promise : words.failover)} ${words.epoch} ${message.epoch}`,
+        );
       case 'promise': {
         const { binding, epoch, end } = message;
         return reply(
           'election',
-          binding ? `promise, epoch ${epoch}, index ${end.lastIndex}` : `failover ✓ epoch ${epoch}`,
+          binding
+            ? `${words.promise}, ${words.epoch} ${epoch}, ${words.index} ${end.lastIndex}`
+            : `${words.failover} ✓ ${words.epoch} ${epoch}`,
         );
       }
       case 'lead':
-        return call('election', `lead, epoch ${message.epoch}`);
+        return call('election', `${words.lead}, ${words.epoch} ${message.epoch}`);
       default:
         return readMessageLook(message);
     }

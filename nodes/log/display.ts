@@ -3,14 +3,19 @@ import type { RaftState } from '../../harness/contract/trace.ts';
 import { call, reply, type MessageLook } from '../kernel/display.ts';
 import { operationText } from '../machines/notation.ts';
 import type { Entry } from './appliedValues.ts';
-import type { Index, LogEntry, LogView } from './log.ts';
+import type { Index, LogView } from './log.ts';
 
 const termsMax = 20;
 
-export function lastTermsOf<E extends LogEntry>(log: LogView<E>): Pick<RaftState, 'log' | 'logFrom'> {
+export function lastTermsOf<E extends Entry>(log: LogView<E>): Pick<RaftState, 'log' | 'logFrom' | 'values'> {
   const length = Math.min(termsMax, log.length);
   const logFrom = log.lastIndex - length + 1;
-  return { log: Array.from({ length }, (_, at) => log.termAt(logFrom + at) ?? 0), logFrom };
+  const indexes = Array.from({ length }, (_, at) => logFrom + at);
+  return {
+    log: indexes.map((index) => log.termAt(index) ?? 0),
+    logFrom,
+    values: indexes.map((index) => entryText(log.entryAt(index)!)),
+  };
 }
 
 type ReadMessage =
@@ -33,8 +38,11 @@ export function readMessageLook(message: ReadMessage): MessageLook {
 
 /** `[4: no-op, 5: x=1]` */
 export function logEntriesText(entries: readonly Entry[]): string {
-  const texts = entries.map(
-    ({ index, command: { type, operation } }) => `${index}: ${operation ? operationText(operation) : type}`,
-  );
+  const texts = entries.map((entry) => `${entry.index}: ${entryText(entry)}`);
   return `[${texts.join(', ')}]`;
+}
+
+/** `x=1`, `no-op` */
+export function entryText({ command: { type, operation } }: Entry): string {
+  return operation ? operationText(operation) : type;
 }

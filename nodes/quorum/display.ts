@@ -1,5 +1,6 @@
 /** How quorum replication looks in the playground: each node's own copy of a key, and whom it keeps hints for. */
 import { call, reply, type Display } from '../kernel/display.ts';
+import { displayWords } from '../kernel/displayWords.ts';
 import { valueText } from '../kernel/notation.ts';
 import { entriesText, keyFields } from '../kernel/shownKeys.ts';
 import type { JournalRecord, QuorumProtocol, Timestamp, Version } from './messages.ts';
@@ -41,37 +42,38 @@ export const display: Display<QuorumProtocol> = {
           if (change.type === 'delivered') hinted.get(change.node)?.delete(change.key);
         }
       },
-      look({ hints }) {
+      look({ hints }, language) {
         const records = journal();
         const owed = nodes.filter((node) => hinted.get(node)?.size !== 0);
         const named = owed.length > 2 ? `${owed[0]},…` : owed.join();
-        const rest = hints === 0 ? {} : { hints: `→ ${named}` };
+        const rest = hints === 0 ? {} : { [displayWords(language).hints]: `→ ${named}` };
         return { fields: keyFields(stored, (timestamp, key) => storedText(records, key, timestamp), rest) };
       },
     };
   },
-  message(message) {
+  message(message, { language }) {
+    const words = displayWords(language);
     switch (message.type) {
       case 'read':
-        return call('control', `read ${message.key}`);
+        return call('control', `${words.read} ${message.key}`);
       case 'version':
         return reply('data', `${message.key}=${versionText(message.version)}`);
       case 'write': {
         const { key, version, standsFor, isHandoff } = message;
         const text = `${key}=${versionText(version)}`;
-        if (standsFor !== undefined) return call('data', `hint ${text} → ${standsFor}`);
-        return call('data', `${isHandoff ? 'handoff' : 'write'} ${text}`);
+        if (standsFor !== undefined) return call('data', `${words.hint} ${text} → ${standsFor}`);
+        return call('data', `${isHandoff ? words.handoff : words.write} ${text}`);
       }
       case 'written':
-        return reply('control', `ack ${message.key} ${timestampText(message.timestamp)}`);
+        return reply('control', `${words.ack} ${message.key} ${timestampText(message.timestamp)}`);
       case 'compare':
-        return call('control', `Merkle, level ${message.level}`);
+        return call('control', `Merkle, ${words.level} ${message.level}`);
       case 'summaries':
-        return reply('control', `Merkle, keys #${message.summaries.length}`);
+        return reply('control', `Merkle, ${words.keys} #${message.summaries.length}`);
       case 'versions':
         return message.versions.length === 0
-          ? call('control', `repair? ${message.wanted.join(', ')}`)
-          : call('data', `repair ${entriesText(message.versions, versionText)}`);
+          ? call('control', `${words.ask(words.repair)} ${message.wanted.join(', ')}`)
+          : call('data', `${words.repair} ${entriesText(message.versions, versionText)}`);
     }
   },
 };

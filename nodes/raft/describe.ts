@@ -2,6 +2,8 @@
 import { raftSummary } from '../../harness/contract/state.ts';
 import type { Descriptions } from '../../harness/contract/system.ts';
 import type { RaftState } from '../../harness/contract/trace.ts';
+import { displayWords } from '../kernel/displayWords.ts';
+import { entryText } from '../log/display.ts';
 import type { LogJson } from '../log/log.ts';
 import { describeCommand, describeOperation } from '../machines/describe.ts';
 import type { Entry, Message, Role, Status } from './messages.ts';
@@ -13,20 +15,21 @@ export function describeEntry({ index, term, command }: Entry): string {
 }
 
 export const describe: Descriptions = {
-  message(given) {
+  message(given, language) {
+    const words = displayWords(language);
     const message = given as Message;
     if (message.type === 'request-vote')
-      return `${message.preVote ? 'PreVote' : 'RequestVote'}, term ${message.term}`;
+      return `${message.preVote ? 'PreVote' : 'RequestVote'}, ${words.term} ${message.term}`;
     if (message.type === 'vote')
-      return `${message.preVote ? 'pre-vote' : 'vote'} ${message.granted ? 'granted' : 'denied'}`;
+      return `${message.preVote ? words.preVote : words.vote} ${message.granted ? words.granted : words.denied}`;
     if (message.type === 'appended')
-      return message.success ? `success, match ${message.matchIndex}` : 'rejected';
+      return message.success ? `${words.success}, ${words.match} ${message.matchIndex}` : words.rejected;
     if (message.type !== 'append-entries') return undefined;
     const entries = message.entries.map(
       ({ index, command }) =>
         `${index}: ${command.type === 'operation' ? describeOperation(command.operation) : command.type}`,
     );
-    return `${entries.length === 0 ? 'heartbeat' : `AppendEntries [${entries.join(', ')}]`}, commit ${message.commitIndex}`;
+    return `${entries.length === 0 ? words.heartbeat : `AppendEntries [${entries.join(', ')}]`}, ${words.commit} ${message.commitIndex}`;
   },
   status(given) {
     if (!Object.hasOwn(given as object, 'log')) return undefined;
@@ -36,7 +39,14 @@ export const describe: Descriptions = {
   raft(given) {
     const { role, term, votedFor, log, commitIndex: commit } = given as unknown as StatusJson;
     if (log === undefined) return undefined;
-    return { role: paperRoleOf(role), term, votedFor, commit, ...termsOf(log) };
+    return {
+      role: paperRoleOf(role),
+      term,
+      votedFor,
+      commit,
+      ...termsOf(log),
+      values: log.lastEntries.map(entryText),
+    };
   },
 };
 

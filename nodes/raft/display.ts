@@ -1,5 +1,6 @@
 /** How Raft looks in the playground. */
 import { call, reply, type Display } from '../kernel/display.ts';
+import { displayWords } from '../kernel/displayWords.ts';
 import { AppliedValues } from '../log/appliedValues.ts';
 import { lastTermsOf, logEntriesText, readMessageLook } from '../log/display.ts';
 import { rulesOf } from './bugs.ts';
@@ -21,8 +22,9 @@ export const display: Display<RaftProtocol> = {
       }),
     };
   },
-  message(message) {
-    const described = describe.message?.(message) ?? message.type;
+  message(message, { language }) {
+    const words = displayWords(language);
+    const described = describe.message?.(message, language) ?? message.type;
     switch (message.type) {
       case 'request-vote':
         return call('election', described);
@@ -42,7 +44,9 @@ export const display: Display<RaftProtocol> = {
       case 'snapshot-received':
         return reply(
           'control',
-          message.installed ? `installed ≤ ${message.lastIndex}` : `offset ${message.offset}`,
+          message.installed
+            ? `${words.installed} ≤ ${message.lastIndex}`
+            : `${words.offset} ${message.offset}`,
         );
       default:
         return readMessageLook(message);

@@ -6,6 +6,7 @@ import { outcomes } from '../explorer/packed.ts';
 import { characterWidth, type Scene } from '../explorer/scene.ts';
 import { clamp, rect, secondTicks, svg } from './dom.ts';
 import { arrowsOf, type Box } from '../data/arrows.ts';
+import { language, say } from './words.ts';
 
 /** The width of the row labels. */
 export const margin = 100;
@@ -212,8 +213,7 @@ export class Clients {
     const note = (text: string, x: number): SVGElement =>
       svg('text', { class: 'tick', x: Math.max(0, this.clipped(x)) + 6, y: this.stateTop + 15 }, text);
     // The steps of hidden operations take no space.
-    if (last - first > barsMax && !scene.isolated)
-      return { below: [note('zoom in to see states', 0)], above: [] };
+    if (last - first > barsMax && !scene.isolated) return { below: [note(say('zoomIn'), 0)], above: [] };
 
     const below: SVGElement[] = [];
     let [from, state] = [-8, steps[first - 1]?.state ?? order.initial];
@@ -227,10 +227,7 @@ export class Clients {
     // The last state is the one that rules out the blocked operation, so it gets room for its text.
     const roomy = blocked ? Math.max(end, from + Math.min(state.length, 24) * characterWidth + 12) : end;
     if (end > from) below.push(this.box('state', from, roomy, this.stateTop, state));
-    if (valid !== true)
-      below.push(
-        note(blocked ? 'no linearization from here' : 'the search stopped here', end > from ? roomy : end),
-      );
+    if (valid !== true) below.push(note(say(blocked ? 'stuck' : 'stopped'), end > from ? roomy : end));
 
     const around = Math.max(0, first - 1);
     const marks = steps
@@ -269,7 +266,7 @@ export class Clients {
     const gap = 140 * unit;
     for (let at = Math.floor(from / gap); !scene.isToScale && at * gap < from + width * unit; at++) {
       const event = firstWhere(positions.length, (one) => scene.positionOf(one) > Math.max(0, at * gap));
-      const text = model.isTimed ? atSeconds(model.timesNs[event] ?? 0) : `op ${event}`;
+      const text = model.isTimed ? atSeconds(model.timesNs[event] ?? 0, language) : `op ${event}`;
       if (event < positions.length && scene.positionOf(event) < (at + 0.5) * gap)
         ticks.push([scene.positionOf(event), text]);
     }
@@ -298,7 +295,12 @@ export class Clients {
     return [
       ...this.faultNames.map((name, at) => label(name, axisHeight + at * rowHeight + 15)),
       ...(this.scene.order
-        ? [label(`state${this.scene.order.key && ` of ${this.scene.order.key}`}`, this.stateTop + 15)]
+        ? [
+            label(
+              say('state') + (this.scene.order.key && say('of', this.scene.order.key)),
+              this.stateTop + 15,
+            ),
+          ]
         : []),
       ...[...this.tops].map(([lane, top]) => label(processes.get(lane) ?? '', top + this.laneHeight / 2 + 4)),
     ];

@@ -6,6 +6,8 @@ import { margin } from './clients.ts';
 import { listedRows, positionIn } from './details.ts';
 import { boundsOf, byId, clamp, html } from './dom.ts';
 import { Explorer } from './explorer.ts';
+import { reveal } from './folds.ts';
+import { say } from './words.ts';
 
 /** Returns a function that follows a link such as `#op=12`. */
 export function startExplorer(model: Model): (link: string) => void {
@@ -19,30 +21,23 @@ export function startExplorer(model: Model): (link: string) => void {
   const open = (link: string): void => {
     const { op, filter } = parseLink(link) ?? {};
     if (filter === undefined) return;
+    reveal(stage);
+    explorer.measure();
     const row = rowOfEvent(model, op);
     scene.arrange(filter, scene.isToScale, row);
     scene.select(row);
     // A link with other filters was made from a view, and restores it.
     if (filterFields.every((name) => name === 'key' || filter[name] === '')) scene.revealProof();
     update();
-    if (op && !row)
-      byId('selected').prepend(html('p', { class: 'warning' }, `This history has no op ${op}.`));
+    if (op && !row) byId('selected').prepend(html('p', { class: 'warning' }, say('noOp', op)));
     byId('history').scrollIntoView();
     stage.focus({ preventScroll: true });
   };
 
-  if (parseLink(location.hash)) open(location.hash);
-  else {
-    const [blamed] = explorer.blamed;
-    if (blamed === undefined) showFirstServed(scene);
-    else showViolation(scene, blamed);
-    explorer.draw();
-  }
-  addEventListener('hashchange', () => open(location.hash));
-  // Clicking a link to the current URL does not fire hashchange.
-  addEventListener('click', ({ target }) => {
-    if ((target as Element).closest('a')?.getAttribute('href') === location.hash) open(location.hash);
-  });
+  const [blamed] = explorer.blamed;
+  if (blamed === undefined) showFirstServed(scene);
+  else showViolation(scene, blamed);
+  explorer.draw();
   new ResizeObserver(() => {
     const { width } = scene;
     explorer.measure();

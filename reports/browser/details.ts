@@ -1,20 +1,14 @@
 /** The two panes below the lanes: the linearization steps, and the details of the selected operation. */
-import { count, duration, plural } from '../data/format.ts';
+import { count, decimal, duration } from '../data/format.ts';
 import { linkTo } from '../explorer/filter.ts';
 import type { Order, Row } from '../explorer/model.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { html, type Child } from './dom.ts';
+import { counted, language, say } from './words.ts';
 
 /** Number of table rows rendered on each side of the selected row. */
 const rowsAround = 60;
 const linksMax = 12;
-
-const meanings = {
-  ok: '',
-  fail: ' (did not take effect)',
-  info: ' (may take effect at any later time, or never)',
-  open: ' (still pending at the end of the history)',
-};
 
 /** The rows of the table: the selected key's linearization, or all filtered operations if it has none. */
 export function listedRows({ order, rows }: Scene): readonly Row[] {
@@ -36,7 +30,7 @@ export function stepsPane(scene: Scene, selected: Row): HTMLElement[] {
   const lines = listed.slice(Math.max(0, position - rowsAround), position + rowsAround).map((row) => {
     const cells = order
       ? stepCells(row, order)
-      : [String(row.id), scene.labelOf(row), row.client, row.outcome];
+      : [String(row.id), scene.labelOf(row), row.client, say(row.outcome)];
     const isBlocked = row === order?.blocked?.row;
     const isUnchanged = order !== undefined && !isBlocked && stateBefore(row, order) === cells[3];
     const kind = isBlocked ? 'impossible' : isUnchanged ? 'unchanged' : '';
@@ -44,30 +38,23 @@ export function stepsPane(scene: Scene, selected: Row): HTMLElement[] {
     return html('tr', attributes, ...cells.map((cell) => html('td', {}, cell)));
   });
   const names = order
-    ? ['step', 'operation', 'process', 'state after']
-    : ['op', 'operation', 'process', 'outcome'];
+    ? [say('step'), say('operation'), say('process'), say('stateAfter')]
+    : ['op', say('operation'), say('process'), say('outcome')];
   const head = html('thead', {}, html('tr', {}, ...names.map((name) => html('th', { scope: 'col' }, name))));
   return [
-    html('h3', {}, order ? titleOf(order) : 'Operations'),
-    html('div', {}, html('table', {}, head, html('tbody', {}, ...lines))),
+    html('h3', {}, order ? titleOf(order) : say('listTitle')),
+    html('div', { tabindex: 0 }, html('table', {}, head, html('tbody', {}, ...lines))),
   ];
 }
 
 function titleOf({ key, valid, steps }: Order): string {
-  const name =
-    valid === true
-      ? 'Linearization'
-      : valid === false
-        ? 'Longest partial linearization'
-        : 'Partial linearization';
-  const note = valid === 'unknown' ? ' (the search for this order was cut short)' : '';
-  return `${name}${key && ` of ${key}`}: ${plural(steps.length, 'step')}${note}`;
+  return say(`${valid}Order`, key && say('of', key), counted(steps.length, 'step'));
 }
 
 function stepCells({ step, label, client }: Row, { steps }: Order): string[] {
   return step === undefined
-    ? ['✗', label, client, 'impossible']
-    : [count(step + 1), label, client, steps[step]?.state ?? ''];
+    ? ['✗', label, client, say('impossible')]
+    : [count(step + 1, language), label, client, steps[step]?.state ?? ''];
 }
 
 function stateBefore({ step = 0 }: Row, { steps, initial }: Order): string {
@@ -86,7 +73,7 @@ export function selectedPane(scene: Scene, row: Row): HTMLElement[] {
     );
   const links = (rows: readonly Row[]): Child[] => [
     ...rows.slice(0, linksMax).map(link),
-    ...(rows.length > linksMax ? [` and ${count(rows.length - linksMax)} more`] : []),
+    ...(rows.length > linksMax ? [say('more', rows.length - linksMax)] : []),
   ];
   const concurrent = model.rows.filter(
     (other) =>
@@ -96,20 +83,21 @@ export function selectedPane(scene: Scene, row: Row): HTMLElement[] {
       (keys.length === 0 || other.keys.some((key) => keys.includes(key))),
   );
   const [startNs = 0, endNs = 0] = [model.timesNs[id], model.timesNs[end]];
-  const time = `${(startNs / 1e9).toFixed(6)} s${outcome === 'open' ? '' : `, for ${duration(endNs - startNs)}`}`;
+  const lasting = outcome === 'open' ? '' : say('lasting', duration(endNs - startNs, language));
+  const time = `${decimal((startNs / 1e9).toFixed(6), language)} s${lasting}`;
   const facts: Record<string, readonly Child[]> = {
-    events: [
+    [say('events')]: [
       html('a', { href: linkTo(id, filter) }, outcome === 'open' ? `op ${id}` : `ops ${id}–${end}`),
-      model.isTimed ? ` at ${time}` : '',
+      model.isTimed ? say('at', time) : '',
     ],
-    client: [`process ${row.client}${row.node && `, served by ${row.node}`}`],
-    [keys.length > 1 ? 'keys' : 'key']: keys.length > 0 ? [keys.join(', ')] : [],
-    outcome: [`${outcome}${row.error && `: ${row.error}`}${meanings[outcome]}`],
-    linearization: row.order && !violation?.isMutual ? describePosition(row, row.order) : [],
-    concurrent: links(concurrent),
+    [say('client')]: [`${say('process')} ${row.client}${row.node && say('servedBy', row.node)}`],
+    [say(keys.length > 1 ? 'keys' : 'key')]: keys.length > 0 ? [keys.join(', ')] : [],
+    [say('outcome')]: [`${say(outcome)}${row.error && `: ${row.error}`}${say(`${outcome}Means`)}`],
+    [say('linearization')]: row.order && !violation?.isMutual ? describePosition(row, row.order) : [],
+    [say('concurrent')]: links(concurrent),
     ...(violation && {
-      [`violation ${violation.number}`]: [violation.explanation],
-      proof: links(violation.rows.filter((other) => other !== row).reverse()),
+      [say('violation', violation.number)]: [violation.explanation],
+      [say('proof')]: links(violation.rows.filter((other) => other !== row).reverse()),
     }),
   };
   const entries = Object.entries(facts).filter(([, children]) => children.length > 0);
@@ -129,22 +117,15 @@ function describePosition(row: Row, order: Order): Child[] {
   const code = (state = ''): HTMLElement => html('code', {}, state);
   if (row.step !== undefined)
     return [
-      `step ${count(row.step + 1)}: `,
+      `${say('step')} ${count(row.step + 1, language)}: `,
       code(stateBefore(row, order)),
       ' → ',
       code(steps[row.step]?.state),
     ];
   if (row === blocked?.row) {
-    const states = blocked.states.flatMap((state, at) => [
-      at === 0 ? ' While it ran, the state could only be ' : ' or ',
-      code(state),
-    ]);
-    return [html('span', { class: 'bad' }, '✗ No order explains it.'), ...states];
+    const states = blocked.states.flatMap((state, at) => [say(at === 0 ? 'couldBe' : 'or'), code(state)]);
+    return [html('span', { class: 'bad' }, say('unexplained')), ...states];
   }
-  if (row.outcome === 'fail') return ['left out'];
-  return [
-    valid === true
-      ? 'left out of the linearization, because no result depends on it'
-      : 'not in the partial linearization',
-  ];
+  if (row.outcome === 'fail' || row.outcome === 'mismatch') return [say('leftOut')];
+  return [say(valid === true ? 'unneeded' : 'notReached')];
 }

@@ -1,4 +1,6 @@
 /** Builds elements. Strings become text nodes and never markup, so text from a history cannot inject anything. */
+import { decimal } from '../data/format.ts';
+import { language } from './words.ts';
 
 type Attributes = Readonly<Record<string, string | number>>;
 export type Child = Node | string;
@@ -41,6 +43,6 @@ export function secondTicks(fromNs: number, toNs: number, count: number): { ns: 
   const digits = Math.max(0, 9 - Math.floor(Math.log10(step) + 1e-9));
   const ticks = [];
   for (let at = Math.ceil(Math.max(0, fromNs) / step); at * step <= toNs; at++)
-    ticks.push({ ns: at * step, text: ((at * step) / 1e9).toFixed(digits) });
+    ticks.push({ ns: at * step, text: decimal(((at * step) / 1e9).toFixed(digits), language) });
   return ticks;
 }

@@ -1,5 +1,5 @@
 /** Keeps the explorer's DOM in sync with its scene. */
-import { count, plural } from '../data/format.ts';
+import { count } from '../data/format.ts';
 import { filterFields } from '../explorer/filter.ts';
 import { isBlamed, type Model, type Row } from '../explorer/model.ts';
 import { Scene } from '../explorer/scene.ts';
@@ -7,6 +7,7 @@ import { Clients, lanesIn, margin } from './clients.ts';
 import { selectedPane, stepsPane } from './details.ts';
 import { boundsOf, byId, html, rect } from './dom.ts';
 import { minimapHeight, minimapOf } from './minimap.ts';
+import { counted, language, say } from './words.ts';
 
 /** A longer drop-down would be slow and unusable. Other values are reachable by text search or by link. */
 const choicesMax = 1_000;
@@ -43,13 +44,15 @@ export class Explorer {
     fillChoices(
       'violation',
       violations.map(({ number }) => String(number)),
-      (number) => `only ${number}`,
+      (number) => say('only', number),
     );
-    fillChoices('outcome', ['ok', 'fail', 'info']);
+    fillChoices('outcome', ['ok', 'mismatch', 'fail', 'info'], say);
     this.measure();
   }
 
   measure(): void {
+    // A folded stage may have no width.
+    if (this.stage.clientWidth === 0) return;
     this.scene.width = Math.max(100, this.stage.clientWidth - margin);
     this.scene.lanesInView = lanesIn(stageShare * innerHeight, this.scene.model);
   }
@@ -87,18 +90,16 @@ export class Explorer {
       // The drop-down lacks the value if it was truncated, or if the link refers to a value that does not exist.
       if (field.value !== filter[name]) field.append(new Option(filter[name], filter[name], true, true));
     }
-    const all = plural(model.rows.length, 'operation');
+    const all = counted(model.rows.length, 'operation');
     byId('matching').textContent =
-      rows.length === model.rows.length ? all : `${count(rows.length)} of ${all}`;
+      rows.length === model.rows.length ? all : count(rows.length, language) + say('of', all);
   }
 
   private drawPanes(): void {
     const { scene } = this;
     const { selected } = scene;
     byId('steps').replaceChildren(...(selected ? stepsPane(scene, selected) : []));
-    byId('selected').replaceChildren(
-      ...(selected ? selectedPane(scene, selected) : ['No operation matches the filters.']),
-    );
+    byId('selected').replaceChildren(...(selected ? selectedPane(scene, selected) : [say('noMatch')]));
     const [list] = byId('steps').getElementsByTagName('div');
     if (list === undefined) return;
     const current = list.querySelector<HTMLElement>('[aria-current=true]');
@@ -112,13 +113,13 @@ export class Explorer {
   }
 }
 
-function fillChoices(
+function fillChoices<Value extends string>(
   name: string,
-  values: readonly string[],
-  textOf = (value: string): string => value,
+  values: readonly Value[],
+  textOf = (value: Value): string => value,
 ): void {
   const options = values.slice(0, choicesMax).map((value) => html('option', { value }, textOf(value)));
   const list = byId(`filter-${name}`);
-  list.append(html('option', { value: '' }, 'all'), ...options);
+  list.append(html('option', { value: '' }, say('all')), ...options);
   (list.parentElement as HTMLElement).hidden = values.length === 0;
 }

@@ -5,16 +5,18 @@ import { unpack } from '../explorer/model.ts';
 import type { PackedHistory } from '../explorer/packed.ts';
 import { startExplorer } from './controls.ts';
 import { boundsOf, byId } from './dom.ts';
+import { onLink, startFolds, unfoldAll } from './folds.ts';
 import { startSteps } from './steps.ts';
 import { startTimeline } from './timeline.ts';
 
 function startCopyButton(button: HTMLElement): void {
   const command = byId('repro');
+  const label = button.textContent;
   button.hidden = false;
-  button.onpointerleave = () => (button.textContent = 'Copy');
+  button.onpointerleave = () => (button.textContent = label);
   button.onclick = () =>
     navigator.clipboard.writeText(command.textContent).then(
-      () => (button.textContent = 'Copied'),
+      () => (button.textContent = button.dataset['done']!),
       () => getSelection()?.selectAllChildren(command),
     );
 }
@@ -44,13 +46,16 @@ async function embeddedHistory(): Promise<PackedHistory> {
 async function start(): Promise<void> {
   const copy = document.getElementById('copy');
   if (copy && 'clipboard' in navigator) startCopyButton(copy);
-  document.querySelectorAll('.lane-names').forEach(startDiagram);
   if (document.getElementById('story')) startSteps(byId('story'));
-  if (document.getElementById('explorer')) {
-    const model = unpack(await embeddedHistory());
-    const open = startExplorer(model);
-    if (document.getElementById('scatter')) startTimeline(model, open);
-  }
+  const model = document.getElementById('explorer') && unpack(await embeddedHistory());
+  // What is folded cannot be measured.
+  const foldAgain = unfoldAll();
+  document.querySelectorAll('.lane-names').forEach(startDiagram);
+  const open = model && startExplorer(model);
+  if (open && document.getElementById('scatter')) startTimeline(model, open);
+  foldAgain();
+  startFolds();
+  if (open) onLink(open);
   document.documentElement.classList.add('scripted');
 }
 

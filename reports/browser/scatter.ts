@@ -3,14 +3,17 @@ import { atSeconds, duration } from '../data/format.ts';
 import { firstWhere, type Model, type Row } from '../explorer/model.ts';
 import { outcomes } from '../explorer/packed.ts';
 import { boundsOf, byId, clamp, html } from './dom.ts';
+import { language, say } from './words.ts';
 
 /** The geometry used by plots/latencyScatter.tsx, in plot units. */
 type Plot = Readonly<
   Record<'left' | 'top' | 'width' | 'height' | 'page' | 'endNs' | 'lowNs' | 'highNs', number>
 >;
 
+const dot = 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0';
 const shapes = {
-  ok: 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0',
+  ok: dot,
+  mismatch: dot,
   fail: 'M-3 -3l6 6m0 -6l-6 6',
   info: 'M0 -4.5l4.5 8h-9z',
   open: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
@@ -96,12 +99,12 @@ export class Scatter {
     if (row === undefined) return;
     const { x, y, startNs, latencyNs } = this.markOf(row);
     tip.replaceChildren(
-      html('b', {}, `${[...row.keys, row.label].join(' ')}: ${row.outcome}`),
+      html('b', {}, `${[...row.keys, row.label].join(' ')}: ${say(row.outcome)}`),
       html('div', {}, `op ${row.id}${row.node && ` · ${row.node}`}`),
       html(
         'div',
         {},
-        `${atSeconds(startNs)} · ${row.outcome === 'open' ? 'no response' : duration(latencyNs)}`,
+        `${atSeconds(startNs, language)} · ${row.outcome === 'open' ? say('noResponse') : duration(latencyNs, language)}`,
       ),
     );
     tip.style.left = `${(plot.left + x) * scale}px`;
@@ -138,8 +141,8 @@ function stampOf(outcome: Row['outcome']): HTMLCanvasElement {
   context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, stamp.width / 2, stamp.width / 2);
   context.fillStyle = context.strokeStyle = color;
   context.lineWidth = 1.4;
-  context.globalAlpha = outcome === 'ok' ? 0.6 : 1;
-  if (outcome === 'ok' || outcome === 'info') context.fill(new Path2D(shapes[outcome]));
+  context.globalAlpha = shapes[outcome] === dot ? 0.6 : 1;
+  if (shapes[outcome] === dot || outcome === 'info') context.fill(new Path2D(shapes[outcome]));
   else context.stroke(new Path2D(shapes[outcome]));
   return stamp;
 }

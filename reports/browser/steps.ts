@@ -24,7 +24,8 @@ export function startSteps(story: HTMLElement): void {
     const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     // Other panels use the same keys when they have focus.
     const isOurs = event.target === document.body || story.contains(event.target as Node);
-    if (by === undefined || !isOurs || event.altKey || event.metaKey) return;
+    if (by === undefined || !isOurs || !story.querySelector('details')?.open || event.altKey || event.metaKey)
+      return;
     event.preventDefault();
     move(by);
   });

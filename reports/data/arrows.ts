@@ -1,4 +1,5 @@
 /** The geometry of the arrows between the transactions of a cycle, shared by the diagrams and the explorer. */
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Dependency } from '../../harness/contract/verdict.ts';
 import { truncated } from './text.ts';
 
@@ -30,14 +31,19 @@ const characterWidth = 6.4;
 /** Where a label may go, as fractions of its curve, in order of preference. */
 const labelPlaces = [0.5, 0.35, 0.65, 0.22, 0.78, 0.12, 0.88];
 
-const kindNames: Partial<Record<Dependency['kind'], string>> = { realtime: 'real time', process: 'session' };
+const kindNames: ByLanguage<Partial<Record<Dependency['kind'], string>>> = {
+  en: { realtime: 'real time', process: 'session' },
+  es: { realtime: 'tiempo real', process: 'sesión' },
+};
 
-export const arrowLegend =
-  'an arrow points to a transaction that must come later: it read (wr) or overwrote (ww) a write of the other, overwrote what the other read (rw), or started after it';
+export const arrowLegend: ByLanguage<string> = {
+  en: 'an arrow points to a transaction that must come later: it read (wr) or overwrote (ww) a write of the other, overwrote what the other read (rw), or started after it',
+  es: 'una flecha apunta a una transacción que debe ir después: leyó (wr) o sobrescribió (ww) una escritura de la otra, sobrescribió lo que la otra leyó (rw), o empezó después de ella',
+};
 
 /** `rw x`, `real time`. */
-export function dependencyLabel({ kind, key }: Dependency): string {
-  return `${kindNames[kind] ?? kind}${key === undefined ? '' : ` ${truncated(key, 16)}`}`;
+export function dependencyLabel({ kind, key }: Dependency, language: Language = 'en'): string {
+  return `${kindNames[language][kind] ?? kind}${key === undefined ? '' : ` ${truncated(key, 16)}`}`;
 }
 
 /** Lays out the arrows so that opposite ones stay apart. Labels avoid each other and the bars where they can. */

@@ -144,11 +144,3 @@ export function valueInWords(value: Json): string {
 function formatSafely(value: Json, format: (value: Json) => string): string {
   return orElse(() => format(value), tooDeep);
 }
-
-/** User-facing explanation of each outcome. */
-export const outcomeMeaning: Readonly<Record<OperationEnding, string>> = {
-  ok: 'took effect',
-  fail: 'did not take effect',
-  info: 'outcome unknown: may take effect later, or never',
-  open: 'still pending at the end of the history',
-};

@@ -3,12 +3,13 @@
  * active.
  */
 import type { Band } from './bands.ts';
+import { isMismatch } from './outcomes.ts';
 import type { HistoryData, ReportView } from './view.ts';
 
 export interface Progress {
   readonly activeNs: number;
   readonly okPerSecond: number;
-  /** Fraction of completed operations whose outcome was not ok. */
+  /** Fraction of completed operations that failed or have an unknown outcome. A cas mismatch is neither. */
   readonly notOkRatio: number;
 }
 
@@ -56,15 +57,16 @@ function union(bands: readonly Band[]): Span[] {
 
 function progressIn(view: ReportView, spans: readonly Span[]): Progress {
   const activeNs = spans.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0);
-  let [ok, all] = [0, 0];
-  for (const { endNs, outcome } of view.operations) {
+  let [ok, notOk, all] = [0, 0, 0];
+  for (const { endNs, outcome, operation } of view.operations) {
     if (outcome === 'open' || !spans.some(({ fromNs, toNs }) => fromNs <= endNs && endNs < toNs)) continue;
     all += 1;
     if (outcome === 'ok') ok += 1;
+    else if (!isMismatch(operation)) notOk += 1;
   }
   return {
     activeNs,
     okPerSecond: activeNs === 0 ? 0 : (ok * 1e9) / activeNs,
-    notOkRatio: all === 0 ? 0 : (all - ok) / all,
+    notOkRatio: all === 0 ? 0 : notOk / all,
   };
 }

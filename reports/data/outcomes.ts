@@ -1,7 +1,7 @@
 /** Outcomes and errors as pages show them. A cas that found another value is recorded as `fail`, but nothing went wrong. */
 import type { Operation } from '../../harness/contract/event.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
-import { decodeError, hasStatus } from '../../harness/contract/operationError.ts';
+import { decodeError, hasStatus, returnedFalse } from '../../harness/contract/operationError.ts';
 
 export type ShownOutcome = 'ok' | 'mismatch' | 'fail' | 'info' | 'open';
 
@@ -9,7 +9,12 @@ export type ShownOutcome = 'ok' | 'mismatch' | 'fail' | 'info' | 'open';
 export function isMismatch({ invocation, completion }: Operation): boolean {
   if (completion?.type !== 'fail' || invocation.f !== 'cas') return false;
   const { error } = completion;
-  return error === undefined || hasStatus(error, 409, 412) || error.includes('precondition-failed');
+  return (
+    error === undefined ||
+    hasStatus(error, 409, 412) ||
+    error === returnedFalse('cas') ||
+    error.includes('precondition-failed')
+  );
 }
 
 export function shownOutcomeOf({

@@ -16,6 +16,7 @@ import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import { errorIn, localized } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
+import type { Descriptions } from '../../harness/contract/system.ts';
 import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { FindMessages } from '../messages/transit.ts';
@@ -49,6 +50,8 @@ interface HistoryInput {
   readonly printedBy?: (node: string, timeNs: number) => PrintedLines | undefined;
   /** The message log, if the harness relayed the messages. */
   readonly messages?: FindMessages;
+  /** How a reference model labels its messages. The log has the labels only in English. */
+  readonly describe?: Descriptions | undefined;
   /** The trace of a simulated run. Replaces the message log. */
   readonly trace?: SimTrace;
   /** The sampled states of a real run, sorted by time. A simulated run has them in its trace. */

@@ -1,4 +1,5 @@
 /** Splits a run into equal time windows, each with its counts by outcome and the latencies of successful operations. */
+import { shownOutcomeOf } from './outcomes.ts';
 import type { TimedOperation } from './view.ts';
 
 export interface Window {
@@ -7,6 +8,7 @@ export interface Window {
   /** The nominal length, even if the last window is cut short: a rate over a sliver of time would be meaningless. */
   readonly lengthNs: number;
   readonly ok: number;
+  readonly mismatch: number;
   readonly fail: number;
   readonly info: number;
   /** Latencies of the `ok` operations, ascending. */
@@ -21,20 +23,26 @@ const niceSteps = [1, 2, 2.5, 5, 10];
 export function windowsOf(operations: readonly TimedOperation[], endNs: number): Window[] {
   const lengthNs = roundLengthNs(endNs);
   const number = Math.max(1, Math.ceil(endNs / lengthNs));
-  const tallies = Array.from({ length: number }, () => ({ ok: [] as number[], fail: 0, info: 0 }));
-  for (const { startNs, endNs: operationEndNs, outcome } of operations) {
+  const tallies = Array.from({ length: number }, () => ({
+    ok: [] as number[],
+    mismatch: 0,
+    fail: 0,
+    info: 0,
+  }));
+  for (const timed of operations) {
+    const { startNs, endNs: operationEndNs } = timed;
+    const outcome = shownOutcomeOf(timed);
     const tally = tallies[Math.min(number - 1, Math.floor(operationEndNs / lengthNs))];
     if (!tally || outcome === 'open') continue;
     if (outcome === 'ok') tally.ok.push(operationEndNs - startNs);
     else tally[outcome] += 1;
   }
-  return tallies.map(({ ok, fail, info }, at) => ({
+  return tallies.map(({ ok, ...others }, at) => ({
     fromNs: at * lengthNs,
     toNs: Math.min(endNs, (at + 1) * lengthNs),
     lengthNs,
     ok: ok.length,
-    fail,
-    info,
+    ...others,
     latenciesNs: Float64Array.from(ok).sort(),
   }));
 }

@@ -60,7 +60,10 @@ export function unpack(packed: PackedHistory): Model {
   const rows = sumsOf(packed.invocationGaps).map((id, at): Row => {
     const length = packed.lengths[at] ?? 0;
     const process = packed.processes[at] ?? 0;
-    const [client, laneLabel] = packed.clients[process] ?? [String(process), `process ${process}`];
+    const [client, laneLabel] = packed.clients[process] ?? [
+      String(process),
+      `${packed.processWord} ${process}`,
+    ];
     return {
       id,
       end: length === 0 ? timesNs.length - 1 : id + length,

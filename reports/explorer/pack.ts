@@ -1,6 +1,7 @@
 /** Packs a checked history for the page's script. Long strings are shortened until the page fits its size limit. */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Op, Operation } from '../../harness/contract/event.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import { keyText } from '../../harness/specs/describe.ts';
 import type { Json } from '../../harness/base/json.ts';
@@ -8,7 +9,8 @@ import type { FoundAnomaly } from '../data/anomalies.ts';
 import { dependencyLabel } from '../data/arrows.ts';
 import { describeOperation } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { laneLabel, shortened } from '../data/text.ts';
+import { errorText, shownOutcomeOf } from '../data/outcomes.ts';
+import { laneLabel, processWord, shortened } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
 import { culpritIn, isMutual, tagOf } from '../data/violationWindow.ts';
 import { batchesOf, deflatedJson, type Streamed } from './deflatedJson.ts';
@@ -35,9 +37,9 @@ interface Parts {
 
 /** The deflated JSON of a PackedHistory. */
 export function pack(parts: Parts): Uint8Array {
-  const { operations } = parts.view;
+  const { operations, language = 'en' } = parts.view;
   const bytesMax = bytesPerOperationMax * Math.max(operationsMin, operations.length);
-  const labels = labelsOf(operations);
+  const labels = labelsOf(operations, language);
   for (const lengthMax of textLengths) {
     const bytes = deflatedJson(packed(parts, labels(), lengthMax), bytesMax);
     if (bytes) return bytes;
@@ -46,8 +48,8 @@ export function pack(parts: Parts): Uint8Array {
 }
 
 /** The full labels, for any number of passes. They are slow to compute and large, so they are kept compressed. */
-function labelsOf(operations: readonly TimedOperation[]): () => Iterable<string> {
-  const labels = mapped(operations, ({ operation }) => describeOperation(operation, Infinity));
+function labelsOf(operations: readonly TimedOperation[], language: Language): () => Iterable<string> {
+  const labels = mapped(operations, ({ operation }) => describeOperation(operation, Infinity, language));
   const kept = Array.from(batchesOf(labels), (batch) => deflateRawSync(JSON.stringify(batch), { level: 1 }));
   return function* () {
     for (const batch of kept) yield* JSON.parse(inflateRawSync(batch).toString()) as string[];
@@ -60,7 +62,7 @@ function packed(
   labels: Iterable<string>,
   lengthMax: number,
 ): Streamed<PackedHistory> {
-  const { operations, history, bands, linearizations = [] } = view;
+  const { operations, history, bands, linearizations = [], language = 'en' } = view;
   const short = (text: string): string => shortened(text, lengthMax);
   const ids = new Map<string | undefined, number>([[undefined, 0]]);
   const idOf = (name: string | undefined): number => ids.get(name) ?? ids.set(name, ids.size).size - 1;
@@ -80,12 +82,13 @@ function packed(
     invocationGaps: gapsOf(mapped(operations, ({ index }) => index)),
     lengths: column(({ invocation, completion = invocation }) => completion.index - invocation.index),
     processes: column(({ invocation }) => Number(invocation.process)),
-    clients: clientsOf(operations),
-    outcomes: mapped(operations, ({ outcome }) => outcomes.indexOf(outcome)),
+    processWord: processWord[language],
+    clients: clientsOf(operations, language),
+    outcomes: mapped(operations, (timed) => outcomes.indexOf(shownOutcomeOf(timed))),
     labels: mapped(labels, (label) => shortened(label, lengthMax + 8)),
     keys: column(({ invocation }) => keysOf(invocation).map(idOf)),
     nodes: column(({ invocation, completion }) => idOf(completion?.node ?? invocation.node)),
-    errors: column(({ completion }) => idOf(completion?.error)),
+    errors: column(({ completion }) => idOf(completion?.error && errorText(completion.error, language))),
     orders: mapped(linearizations, (order) => ({
       key: idOf(order.key),
       ...packedOrder(order, rowOf, short),
@@ -99,15 +102,15 @@ function packed(
       const to = firstWhere(history.length - 1, (at) => at >= index && (history.at(at)?.timeNs ?? 0) >= toNs);
       return { name, label, color, from: index, to };
     }),
-    violations: anomalies.slice(0, violationsMax).flatMap((found) => packedViolation(found, rowOf)),
+    violations: anomalies.slice(0, violationsMax).flatMap((found) => packedViolation(found, rowOf, language)),
   };
 }
 
-function clientsOf(operations: readonly TimedOperation[]): PackedHistory['clients'] {
+function clientsOf(operations: readonly TimedOperation[], language: Language): PackedHistory['clients'] {
   const clients: Record<number, readonly [string, string]> = {};
   for (const { operation } of operations) {
     const { process, processName: name } = operation.invocation;
-    if (name !== undefined) clients[Number(process)] ??= [name, laneLabel(name)];
+    if (name !== undefined) clients[Number(process)] ??= [name, laneLabel(name, processWord[language])];
   }
   return clients;
 }
@@ -127,7 +130,11 @@ function packedOrder(
   };
 }
 
-function packedViolation(found: FoundAnomaly, rowOf: (index: number) => number): PackedViolation[] {
+function packedViolation(
+  found: FoundAnomaly,
+  rowOf: (index: number) => number,
+  language: Language,
+): PackedViolation[] {
   const culprit = culpritIn(found);
   if (culprit === undefined) return [];
   const { anomaly } = found;
@@ -148,7 +155,7 @@ function packedViolation(found: FoundAnomaly, rowOf: (index: number) => number):
       isMutual: isMutual(anomaly),
       arrows: dependencies
         .filter(({ from, to }) => proof.includes(from) && proof.includes(to))
-        .map((one) => ({ from: rowOf(one.from), to: rowOf(one.to), label: dependencyLabel(one) })),
+        .map((one) => ({ from: rowOf(one.from), to: rowOf(one.to), label: dependencyLabel(one, language) })),
     },
   ];
 }

@@ -4,7 +4,7 @@
  */
 
 /** `open` means that the operation is still pending at the end of the history. */
-export const outcomes = ['ok', 'fail', 'info', 'open'] as const;
+export const outcomes = ['ok', 'mismatch', 'fail', 'info', 'open'] as const;
 
 export interface PackedHistory {
   /** The unit of `timeGaps`; null if the history has no timestamps. */
@@ -16,6 +16,8 @@ export interface PackedHistory {
   /** Per row: number of events until the completion, or 0 if there is none. */
   readonly lengths: readonly number[];
   readonly processes: readonly number[];
+  /** What a lane calls a process without a name. */
+  readonly processWord: string;
   /** The file's names for its processes, by number: in full, and shortened to fit beside a lane. */
   readonly clients: Readonly<Record<number, readonly [name: string, laneLabel: string]>>;
   /** Per row: an index into `outcomes`. */

@@ -7,6 +7,7 @@ export const explorerStyle = `
 #matching{margin-right:auto;font-size:inherit}
 #minimap{display:block;width:100%;height:44px;margin:10px 0 4px;cursor:pointer;touch-action:pan-y}
 #minimap .ok,#clients .dense.ok{fill:var(--ok);opacity:.45}
+#minimap .mismatch,#clients .dense.mismatch{fill:var(--mismatch);opacity:.45}
 #minimap .fail,#clients .dense.fail{fill:var(--fail)}
 #minimap .info,#minimap .open,#clients .dense.info,#clients .dense.open{fill:var(--info)}
 #minimap .blamed{fill:var(--bad)}
@@ -22,6 +23,7 @@ export const explorerStyle = `
 #clients .op,#clients .state,#steps td,#selected h3,#selected code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"Liberation Mono",monospace}
 #clients .op{cursor:pointer;--tint:var(--ok)}
 #clients .op rect{fill:color-mix(in srgb,var(--tint) 14%,var(--panel));stroke:var(--tint)}
+#clients .op.mismatch{--tint:var(--mismatch)}
 #clients .op.fail{--tint:var(--fail)}
 #clients .op.fail rect{fill:var(--panel);stroke-dasharray:1.5 3}
 #clients .op.info,#clients .op.open{--tint:var(--info)}

@@ -10,6 +10,7 @@ import {
 } from '../../harness/contract/grading.ts';
 import { headline, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
+import { Panel } from '../page/panel.tsx';
 import { accountOf, type Account } from './reconciliation.ts';
 import { sorting } from './sorting.ts';
 import { style } from './style.ts';
@@ -28,42 +29,54 @@ export function renderClass(book: Gradebook, language: string): string {
   const part = { submissions, words, language };
   // One table per rubric, since different models have different items.
   const rubrics = [...new Set(submissions.map(({ rubric }) => rubric.hash))];
+  const account = accountOf(book, language);
   const body = renderToString(
     <main>
-      <Overview {...part} />
-      <Reconciliation {...accountOf(book, language)} />
-      <ManualReview {...part} />
-      <NotRunning {...part} />
+      <Overview {...part} account={account} />
       {rubrics.map((hash) => (
         <Matrix key={hash} {...part} submissions={submissions.filter(({ rubric }) => rubric.hash === hash)} />
       ))}
+      <Reconciliation {...account} />
+      <ManualReview {...part} />
+      <NotRunning {...part} />
     </main>,
   );
   return documentOf({ title: words.class.title, body, style, language, ownScript: sorting });
 }
 
-function Overview({ submissions, words }: Part): JSX.Element {
+/** Also counts what is left over, since the marks of a large class would hide it. */
+function Overview({ submissions, words, account }: Part & { readonly account: Account }): JSX.Element {
   const shares = submissions
     .filter((grade) => grade.max > 0 && !isUnscored(grade))
     .map(({ score, max }) => score / max);
+  const leftOver = new Set(account.lists.flatMap(({ names }) => names)).size;
   const mean = shares.length === 0 ? 0 : shares.reduce((sum, share) => sum + share, 0) / shares.length;
   return (
-    <header class="verdict score">
-      <h1>{words.class.title}</h1>
-      <p class="story">
-        {words.class.submissions(submissions.length)} · {words.class.mean} {Math.round(100 * mean)} %
-      </p>
-      {new Set(submissions.map(({ max }) => max)).size > 1 && (
-        <p class="reason">{words.class.maximaDiffer}</p>
-      )}
-      <Distribution shares={shares} label={words.class.distribution} />
-      <p class="note">{words.class.distribution}</p>
+    <header class="verdict score overview">
+      <div>
+        <h1>{words.class.title}</h1>
+        <p class="story">
+          {words.class.submissions(submissions.length)} · {words.class.mean} {Math.round(100 * mean)} %
+        </p>
+        {new Set(submissions.map(({ max }) => max)).size > 1 && (
+          <p class="reason">{words.class.maximaDiffer}</p>
+        )}
+        {leftOver > 0 && (
+          <p>
+            <a href="#reconciliation">⚠ {words.class.leftOver(leftOver)}</a>
+          </p>
+        )}
+      </div>
+      <figure>
+        <Distribution shares={shares} label={words.class.distribution} />
+        <figcaption class="note">{words.class.distribution}</figcaption>
+      </figure>
     </header>
   );
 }
 
 const bins = 10;
-const barHeight = 70;
+const barHeight = 44;
 
 /** A histogram of scores, in steps of 10 %. */
 function Distribution({
@@ -116,8 +129,7 @@ function Distribution({
 
 function Reconciliation({ title, totals, lists }: Account): JSX.Element {
   return (
-    <section id="reconciliation">
-      <h2>{title}</h2>
+    <Panel id="reconciliation" title={title} isOpen={lists.length > 0}>
       <ul>
         {totals.map((total) => (
           <li key={total}>{total}</li>
@@ -129,32 +141,28 @@ function Reconciliation({ title, totals, lists }: Account): JSX.Element {
           {remedy !== undefined && <small> · {remedy}</small>}
         </p>
       ))}
-    </section>
+    </Panel>
   );
 }
 
 /** The withheld items, as a checklist. */
-function ManualReview({ submissions, words, language }: Part): JSX.Element {
+function ManualReview({ submissions, words, language }: Part): JSX.Element | null {
   const withheld = submissions.flatMap((grade) =>
     grade.items.filter(({ status }) => status === 'withheld').map((item) => ({ grade, item })),
   );
+  if (withheld.length === 0) return null;
   return (
-    <section>
-      <h2>{words.class.needsPerson}</h2>
-      {withheld.length === 0 ? (
-        <p class="note">{words.class.noneToReview}</p>
-      ) : (
-        <ul>
-          {withheld.map(({ grade, item }) => (
-            <li key={`${grade.name} ${item.id}`}>
-              <a href={`${pageOf(grade)}#${item.id}`}>{visible(grade.student ?? grade.name, 80)}</a>,{' '}
-              {visible(textIn(item.title, language))}:{' '}
-              {visible(words.translate(textIn(item.why ?? '', language)), 300)}
-            </li>
-          ))}
-        </ul>
-      )}
-    </section>
+    <Panel id="review" title={words.class.needsPerson} gist={String(withheld.length)}>
+      <ul>
+        {withheld.map(({ grade, item }) => (
+          <li key={`${grade.name} ${item.id}`}>
+            <a href={`${pageOf(grade)}#${item.id}`}>{visible(grade.student ?? grade.name, 80)}</a>,{' '}
+            {visible(textIn(item.title, language))}:{' '}
+            {visible(words.translate(textIn(item.why ?? '', language)), 300)}
+          </li>
+        ))}
+      </ul>
+    </Panel>
   );
 }
 
@@ -166,8 +174,7 @@ function NotRunning({ submissions, words }: Part): JSX.Element | null {
   });
   if (broken.length === 0) return null;
   return (
-    <section>
-      <h2>{words.class.notRunning}</h2>
+    <Panel id="not-running" title={words.class.notRunning} gist={String(broken.length)}>
       <ul>
         {broken.map(({ grade, why }) => (
           <li key={grade.name}>
@@ -182,7 +189,7 @@ function NotRunning({ submissions, words }: Part): JSX.Element | null {
           </li>
         ))}
       </ul>
-    </section>
+    </Panel>
   );
 }
 
@@ -238,14 +245,17 @@ function Matrix({ submissions, words, language }: Part): JSX.Element | null {
         </table>
       </div>
       <p class="note">{words.class.signs}</p>
-      <dl class="advice">
-        {first.items.map((item) => (
-          <div key={item.id}>
-            <dt>{visible(item.id, 40)}</dt>
-            <dd>{visible(textIn(item.title, language), 200)}</dd>
-          </div>
-        ))}
-      </dl>
+      <details>
+        <summary>{words.class.items}</summary>
+        <dl class="advice">
+          {first.items.map((item) => (
+            <div key={item.id}>
+              <dt>{visible(item.id, 40)}</dt>
+              <dd>{visible(textIn(item.title, language), 200)}</dd>
+            </div>
+          ))}
+        </dl>
+      </details>
     </section>
   );
 }

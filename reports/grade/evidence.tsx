@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { anomaliesOf, type FoundAnomaly } from '../data/anomalies.ts';
 import { valueInWords } from '../data/describe.ts';
@@ -26,8 +27,8 @@ export interface Proof {
 }
 
 /** `number` keeps element ids unique among a page's diagrams. Returns undefined if there is no violation. */
-export function proofIn(evidence: Evidence, number: number): Proof | undefined {
-  const view = viewOf({ ...evidence, environment: {} });
+export function proofIn(evidence: Evidence, number: number, language: Language): Proof | undefined {
+  const view = viewOf({ ...evidence, environment: {}, language });
   const [found] = anomaliesOf(view);
   return found && { view, found: { ...found, number } };
 }
@@ -47,14 +48,7 @@ export function Picture({
   const of = minimal === undefined ? 'surroundings' : 'minimal';
   return (
     <figure>
-      <SwimLanes
-        view={view}
-        found={found}
-        window={window}
-        faults={faults}
-        of={of}
-        translate={words.translate}
-      />
+      <SwimLanes view={view} found={found} window={window} faults={faults} of={of} noun={words.client} />
       {minimal?.culprit && <figcaption class="note">{words.proof}</figcaption>}
     </figure>
   );

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { textIn, type Omission } from '../../harness/contract/grading.ts';
 import { visible } from '../data/text.ts';
+import { Panel } from '../page/panel.tsx';
 import type { GradeWords } from './words.ts';
 
 interface Props {
@@ -15,8 +16,7 @@ export function Omitted({ omitted, words, language }: Props): JSX.Element | null
   const items = omitted.filter(({ points }) => points !== undefined);
   const others = omitted.filter(({ points }) => points === undefined);
   return (
-    <section id="omitted">
-      <h2>{words.omitted}</h2>
+    <Panel id="omitted" title={words.omitted} isOpen={items.length > 0}>
       <Reasons omitted={items} words={words} language={language} />
       {others.length > 0 && (
         <details>
@@ -24,7 +24,7 @@ export function Omitted({ omitted, words, language }: Props): JSX.Element | null
           <Reasons omitted={others} words={words} language={language} />
         </details>
       )}
-    </section>
+    </Panel>
   );
 }
 

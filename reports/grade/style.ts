@@ -23,7 +23,13 @@ figure{margin:.8rem 0}
 .earned svg{vertical-align:-4px}
 .earned small{color:var(--muted)}
 .earned .evidence{display:block;margin-left:23px}
-.distribution{width:100%;max-width:480px;height:auto;margin-top:12px}
+.consequences details>div{scroll-margin-top:2rem}
+.overview{display:flex;flex-wrap:wrap;gap:8px 32px;justify-content:space-between;align-items:center}
+.overview>div{flex:1 1 18rem}
+.overview figure{flex:0 1 400px;margin:0;text-align:center}
+.distribution{display:block;width:100%;height:auto}
+.matrix tbody th{position:sticky;left:0;background:var(--panel)}
+@media (max-width:640px){.matrix tbody th{white-space:normal}}
 .distribution text{fill:var(--ink);font-size:11px}
 .distribution .tick{fill:var(--muted)}
 .distribution-bar{fill:var(--ok)}

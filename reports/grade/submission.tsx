@@ -13,9 +13,12 @@ import {
   type SubmissionGrade,
   type GradedTrial,
 } from '../../harness/contract/grading.ts';
+import { isLanguage, type Language } from '../../harness/contract/language.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
+import { PageLanguage } from '../page/language.ts';
+import { Panel } from '../page/panel.tsx';
 import { VerdictIcon } from '../panels/validity.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
@@ -40,19 +43,24 @@ interface ItemView {
   readonly proof: Proof | undefined;
 }
 
-export function renderSubmission({ grade, book, language, evidence }: SubmissionPage): string {
+export function renderSubmission(page: SubmissionPage): string {
+  const { grade, book, evidence } = page;
+  const language = isLanguage(page.language) ? page.language : 'en';
   const words = gradeWords(language);
   const visibleItems = grade.items.filter(({ visibility }) => visibility === 'visible');
   const hidden = grade.items.filter(({ visibility }) => visibility !== 'visible');
   const lost = visibleItems
     .filter(({ points, max }) => points < max)
-    .map((item, at) => shown(item, at + 1, evidence));
+    .map((item, at) => shown(item, at + 1, evidence, language));
   const earned = visibleItems.filter(({ points, max }) => points === max);
   const proofs = lost.flatMap(({ proof }) => proof ?? []);
-  const faults = faultPlotsOf(proofs.flatMap(({ view }) => view.bands.map(({ fault }) => fault)));
+  const faults = faultPlotsOf(
+    proofs.flatMap(({ view }) => view.bands.map(({ fault }) => fault)),
+    language,
+  );
   const part = { words, language };
   const body = renderToString(
-    <>
+    <PageLanguage.Provider value={language}>
       <Patterns faults={[...faults.values()]} />
       <main>
         <Score grade={grade} {...part} />
@@ -85,7 +93,7 @@ export function renderSubmission({ grade, book, language, evidence }: Submission
         />
         <Method grade={grade} book={book} {...part} />
       </main>
-    </>,
+    </PageLanguage.Provider>,
   );
   return documentOf({
     title: `${visible(grade.student ?? grade.name, 80)}: ${words.of(grade.score, grade.max)}`,
@@ -95,12 +103,17 @@ export function renderSubmission({ grade, book, language, evidence }: Submission
   });
 }
 
-function shown(item: ItemGrade, number: number, evidence: ReadonlyMap<string, Evidence>): ItemView {
+function shown(
+  item: ItemGrade,
+  number: number,
+  evidence: ReadonlyMap<string, Evidence>,
+  language: Language,
+): ItemView {
   const trial = decidingTrial(item.trials, item.status === 'withheld');
   // A request that was not served proves nothing against an item that is about something else.
   const isProof = trial?.isUnavailable !== true || trial.outcome === 'violated';
   const run = isProof ? evidence.get(trial?.evidence ?? '') : undefined;
-  return { item, trial, proof: run && proofIn(run, number) };
+  return { item, trial, proof: run && proofIn(run, number, language) };
 }
 
 interface Part {
@@ -122,19 +135,22 @@ function Score({ grade, words, language }: Part & { readonly grade: SubmissionGr
         </div>
       </div>
       {grade.needsPerson && <p class="note">{words.provisional}</p>}
-      <ul class="points">
-        {grade.items
-          .filter(({ visibility }) => visibility === 'visible')
-          .map((item) => (
-            <li
-              key={item.id}
-              class={item.points === item.max ? 'full' : item.status === 'withheld' ? 'open' : 'lost'}
-            >
-              <span>{visible(textIn(item.title, language), 120)}</span>
-              <b>{pointsOf(item, words)}</b>
-            </li>
-          ))}
-      </ul>
+      <details open={valid === true}>
+        <summary>{words.byItem}</summary>
+        <ul class="points">
+          {grade.items
+            .filter(({ visibility }) => visibility === 'visible')
+            .map((item) => (
+              <li
+                key={item.id}
+                class={item.points === item.max ? 'full' : item.status === 'withheld' ? 'open' : 'lost'}
+              >
+                <span>{visible(textIn(item.title, language), 120)}</span>
+                <b>{pointsOf(item, words)}</b>
+              </li>
+            ))}
+        </ul>
+      </details>
     </header>
   );
 }
@@ -147,8 +163,7 @@ function Earned({
 }: Part & Readonly<Record<'earned' | 'hidden', readonly ItemGrade[]>>): JSX.Element | null {
   if (earned.length + hidden.length === 0) return null;
   return (
-    <section>
-      <h2>{words.earned}</h2>
+    <Panel id="earned" title={words.earned}>
       <ul class="earned">
         {earned.map((item) => (
           <li key={item.id}>
@@ -163,7 +178,7 @@ function Earned({
           </li>
         )}
       </ul>
-    </section>
+    </Panel>
   );
 }
 
@@ -204,11 +219,14 @@ function Cause({
       <div class="consequences">
         <p class="note">{note}</p>
         {others.map((item) => (
-          <details key={item.id} id={item.id}>
+          <details key={item.id}>
             <summary>
               {visible(textIn(item.title, language))} <small>{pointsOf(item, words)}</small>
             </summary>
-            <Deduction shown={viewOf(item)} {...rest} />
+            {/* A browser unfolds what surrounds the target of a link. */}
+            <div id={item.id}>
+              <Deduction shown={viewOf(item)} {...rest} />
+            </div>
           </details>
         ))}
       </div>
@@ -248,6 +266,7 @@ function Deduction({
           {text}
         </p>
       ))}
+      {proof && <Picture proof={proof} faults={faults} words={words} />}
       <dl class="advice">
         {expected !== undefined && <Row label={words.correct} text={expected} />}
         {printed !== undefined && <Row label={words.printed} text={printed} />}
@@ -258,7 +277,6 @@ function Deduction({
           <Row key={at} label={words.hints} text={textIn(hint, language)} />
         ))}
       </dl>
-      {proof && <Picture proof={proof} faults={faults} words={words} />}
       {trial && (
         <p class="repro">
           <span>{words.repeat}</span>
@@ -308,8 +326,7 @@ function Method({
     [facts.files, hash],
   ] as const;
   return (
-    <section id="environment">
-      <h2>{method}</h2>
+    <Panel id="environment" title={method}>
       <p class="note">{isSimulated ? `${pure} ${evidence.repeats}` : pure}</p>
       <table>
         <tbody>
@@ -321,7 +338,7 @@ function Method({
           ))}
         </tbody>
       </table>
-    </section>
+    </Panel>
   );
 }
 

@@ -20,6 +20,8 @@ export interface GradeWords {
   readonly printed: string;
   readonly hints: string;
   readonly proof: string;
+  readonly client: string;
+  readonly byItem: string;
   /** Introduce the items with the same likely cause as the one above, and those that it kept from being tested. */
   readonly sameCause: string;
   readonly blocks: string;
@@ -49,7 +51,8 @@ export interface ClassWords {
   readonly mean: string;
   readonly submissions: (count: number) => string;
   readonly needsPerson: string;
-  readonly noneToReview: string;
+  readonly items: string;
+  readonly leftOver: (count: number) => string;
   readonly distribution: string;
   readonly passed: string;
   readonly sort: string;
@@ -81,6 +84,8 @@ const english: GradeWords = {
   correct: 'Expected',
   printed: 'Program output',
   hints: 'Hint',
+  client: 'client',
+  byItem: 'Points for each item',
   proof:
     'These operations are enough to show the violation. Overlapping bars ran concurrently; ✗ marks the incorrect response.',
   sameCause: 'These items probably have the same cause. Fix it first, then test again.',
@@ -118,7 +123,8 @@ const english: GradeWords = {
     mean: 'mean',
     submissions: (count) => (count === 1 ? '1 submission' : `${count} submissions`),
     needsPerson: 'Needs manual review',
-    noneToReview: 'None. Every item has a definite result.',
+    items: 'What each column tests',
+    leftOver: (count) => `${count} to look at in the reconciliation`,
     distribution: 'Number of submissions by score',
     passed: 'full points',
     sort: 'Sort by this column',
@@ -153,6 +159,8 @@ const spanish: GradeWords = {
   correct: 'Valor esperado',
   printed: 'Salida del programa',
   hints: 'Pista',
+  client: 'cliente',
+  byItem: 'Puntos de cada criterio',
   proof:
     'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
   sameCause: 'Estos criterios probablemente tienen la misma causa. Corrígela primero y vuelve a probar.',
@@ -190,7 +198,8 @@ const spanish: GradeWords = {
     mean: 'media',
     submissions: (count) => (count === 1 ? '1 entrega' : `${count} entregas`),
     needsPerson: 'Requiere revisión manual',
-    noneToReview: 'Nada. Todos los criterios tienen un resultado definitivo.',
+    items: 'Qué prueba cada columna',
+    leftOver: (count) => `${count} por revisar en el recuento`,
     distribution: 'Número de entregas por nota',
     passed: 'puntuación completa',
     sort: 'Ordenar por esta columna',

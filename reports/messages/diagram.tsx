@@ -4,13 +4,16 @@
  * fits on a narrow screen.
  */
 import type { JSX } from 'preact';
+import type { Language } from '../../harness/contract/language.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds } from '../data/format.ts';
 import { truncated } from '../data/text.ts';
+import { useLanguage } from '../page/language.ts';
 import { round } from '../plots/frame.tsx';
 import { RaftView } from '../state/nodeState.tsx';
 import { clients, type AtStep, type Step, type Story } from './story.ts';
+import { stepWords } from './words.ts';
 
 interface DiagramProps {
   readonly story: Story;
@@ -21,17 +24,18 @@ interface DiagramProps {
   readonly captions?: readonly JSX.Element[];
 }
 
-export function nameOfLane(lane: string): string {
-  return lane === clients ? 'clients' : truncated(lane, 30);
+export function nameOfLane(lane: string, language: Language): string {
+  return lane === clients ? stepWords[language].clients : truncated(lane, 30);
 }
 
 export function MessageDiagram(props: DiagramProps): JSX.Element {
+  const language = useLanguage();
   const { lanes, steps } = props.story;
   return (
     <div class={`sequence of-${lanes.length}`}>
       <div class="cells heads">
         {lanes.map((lane) => (
-          <b key={lane}>{nameOfLane(lane)}</b>
+          <b key={lane}>{nameOfLane(lane, language)}</b>
         ))}
       </div>
       <svg class="lines" aria-hidden="true">
@@ -45,7 +49,7 @@ export function MessageDiagram(props: DiagramProps): JSX.Element {
           <div class={classOf(step, lanes)}>
             <Marks {...props} at={at} />
             <span class="when">
-              <b>{at + 1}</b> {atSeconds(step.timeNs)}
+              <b>{at + 1}</b> {atSeconds(step.timeNs, language)}
             </span>
             <p>
               <span>
@@ -57,7 +61,7 @@ export function MessageDiagram(props: DiagramProps): JSX.Element {
               <div
                 class="arrow"
                 role="img"
-                aria-label={`${nameOfLane(step.arrow.from)} to ${nameOfLane(step.arrow.to)}`}
+                aria-label={`${nameOfLane(step.arrow.from, language)} ${stepWords[language].to} ${nameOfLane(step.arrow.to, language)}`}
               />
             )}
           </div>

@@ -3,13 +3,44 @@
  * steps it holds, so a state is in the page only once. browser/steps.ts shows the parts of the current step.
  */
 import type { ComponentChildren, JSX } from 'preact';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { NodeLog, NodeState } from '../../harness/contract/trace.ts';
-import { atSeconds, plural } from '../data/format.ts';
+import { atSeconds, plural, pluralEs } from '../data/format.ts';
 import { visible } from '../data/text.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { Fields } from '../state/fields.tsx';
 import { NodeStateView } from '../state/nodeState.tsx';
 import { nameOfLane } from './diagram.tsx';
 import type { AtStep, Step, Story } from './story.ts';
+
+const english = {
+  previous: 'Previous step',
+  next: 'Next step',
+  hint: 'Step through the diagram, or click a row.',
+  step: (number: number, all: number) => `Step ${number} of ${all}`,
+  asks: (node: string) => `a client asks ${node}`,
+  responds: (node: string) => `${node} responds`,
+  lost: (from: string, to: string) => `a message from ${from} does not reach ${to}`,
+  receives: (from: string, to: string) => `${to} receives a message from ${from}`,
+  asOf: 'as of',
+  earlier: (lines: number) => plural(lines, 'earlier line'),
+};
+
+const texts: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    previous: 'Paso anterior',
+    next: 'Paso siguiente',
+    hint: 'Recorre el diagrama paso a paso, o haz clic en una fila.',
+    step: (number, all) => `Paso ${number} de ${all}`,
+    asks: (node) => `un cliente envía una solicitud a ${node}`,
+    responds: (node) => `${node} responde`,
+    lost: (from, to) => `un mensaje de ${from} no llega a ${to}`,
+    receives: (from, to) => `${to} recibe un mensaje de ${from}`,
+    asOf: 'a los',
+    earlier: (lines) => pluralEs(lines, 'línea anterior', 'líneas anteriores'),
+  },
+};
 
 interface StepperProps {
   readonly story: Story;
@@ -23,29 +54,29 @@ interface StepperProps {
 const logLinesMax = 8;
 
 export function Stepper({ story: { lanes, steps }, states, logs, code }: StepperProps): JSX.Element {
+  const language = useLanguage();
+  const words = texts[language];
   const nodes = lanes.filter((lane) => [...states, ...logs].some(({ recorded }) => recorded.node === lane));
   return (
     <div id="story-steps" hidden>
       <div class="step-bar">
-        <button type="button" id="step-back" aria-label="Previous step">
+        <button type="button" id="step-back" aria-label={words.previous}>
           ←
         </button>
-        <button type="button" id="step-on" aria-label="Next step">
+        <button type="button" id="step-on" aria-label={words.next}>
           →
         </button>
         <div aria-live="polite">
-          <Part from={-1}>Step through the diagram, or click a row.</Part>
+          <Part from={-1}>{words.hint}</Part>
           {steps.map((step, at) => (
             <Part key={at} from={at}>
-              <b>
-                Step {at + 1} of {steps.length}
-              </b>
-              , {atSeconds(step.timeNs)}: {describeStep(step)}
+              <b>{words.step(at + 1, steps.length)}</b>, {atSeconds(step.timeNs, language)}:{' '}
+              {describeStep(step, language)}
             </Part>
           ))}
         </div>
       </div>
-      <div class="step-panes" data-from={0} data-to={steps.length} hidden>
+      <div class="step-panes" tabindex={0} data-from={0} data-to={steps.length} hidden>
         <div class="step-body">
           {steps.map(({ content, label, aside }, at) => (
             <Part key={at} from={at}>
@@ -89,14 +120,13 @@ function Part(props: {
   );
 }
 
-function describeStep({ arrow, kind, label }: Step): string {
+function describeStep({ arrow, kind, label }: Step, language: Language): string {
+  const words = texts[language];
   if (arrow === undefined) return label;
-  const [from, to] = [nameOfLane(arrow.from), nameOfLane(arrow.to)];
-  if (kind === 'request') return `a client asks ${to}`;
-  if (kind === 'answer') return `${from} responds`;
-  return arrow.isLost
-    ? `a message from ${from} does not reach ${to}`
-    : `${to} receives a message from ${from}`;
+  const [from, to] = [nameOfLane(arrow.from, language), nameOfLane(arrow.to, language)];
+  if (kind === 'request') return words.asks(to);
+  if (kind === 'answer') return words.responds(from);
+  return arrow.isLost ? words.lost(from, to) : words.receives(from, to);
 }
 
 function States({
@@ -104,12 +134,15 @@ function States({
   states,
   to,
 }: Pick<StepperProps, 'states'> & { readonly node: string; readonly to: number }): JSX.Element {
+  const language = useLanguage();
   return (
     <>
-      <h5>{nameOfLane(node)}</h5>
+      <h5>{nameOfLane(node, language)}</h5>
       {states.map(({ step, recorded }, at) => (
         <Part key={step} from={step} to={(states[at + 1]?.step ?? to) - 1}>
-          <small>as of {atSeconds(recorded.timeNs)}</small>
+          <small>
+            {texts[language].asOf} {atSeconds(recorded.timeNs, language)}
+          </small>
           <NodeStateView now={recorded} before={states[at - 1]?.recorded} />
         </Part>
       ))}
@@ -119,19 +152,20 @@ function States({
 
 /** What a node printed between each step and the next. The first step also has what came before it. */
 function Output({ logs }: Pick<StepperProps, 'logs'>): JSX.Element {
-  const texts = new Map<number, string>();
+  const words = useWords(texts);
+  const printed = new Map<number, string>();
   for (const { step, recorded } of logs) {
     const at = Math.max(0, step);
-    texts.set(at, (texts.get(at) ?? '') + recorded.text);
+    printed.set(at, (printed.get(at) ?? '') + recorded.text);
   }
   return (
     <>
-      {[...texts].map(([step, text]) => {
+      {[...printed].map(([step, text]) => {
         const lines = text.split('\n').filter(Boolean);
         return (
           <Part key={step} from={step}>
             <pre>
-              {lines.length > logLinesMax && `(${plural(lines.length - logLinesMax, 'earlier line')})\n`}
+              {lines.length > logLinesMax && `(${words.earlier(lines.length - logLinesMax)})\n`}
               {lines.slice(-logLinesMax).map((line) => `${visible(line, 200)}\n`)}
             </pre>
           </Part>

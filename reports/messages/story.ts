@@ -3,6 +3,7 @@ import type { Language } from '../../harness/contract/language.ts';
 import { roundEvents } from '../../harness/contract/round.ts';
 import { messageFault } from '../../harness/faults/triggered.ts';
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
+import { orElse } from '../../harness/base/orElse.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { Band } from '../data/bands.ts';
@@ -67,7 +68,7 @@ const attemptsMax = 4;
 const endLagNs = 20e6;
 
 export function storyOf(
-  run: Run & Pick<HistoryView, 'history' | 'language'>,
+  run: Run & Pick<HistoryView, 'history' | 'language' | 'describe'>,
   selection: Selection,
   trace: Highlights,
 ): Story {
@@ -78,7 +79,7 @@ export function storyOf(
     ...[...operations]
       .flatMap(([one, repeats]) => clientSteps(run, one, repeats, trace, language))
       .filter(({ timeNs }) => timeNs <= endNs),
-    ...deliveries.map((one) => messageStep(one, key, trace, run.bands, language)),
+    ...deliveries.map((one) => messageStep(relabelled(one, run), key, trace, run.bands, language)),
   ];
   const names = new Set([
     ...arrows.flatMap(({ arrow }) => (arrow ? [arrow.from, arrow.to] : [])),
@@ -235,6 +236,16 @@ function responseText(timed: TimedOperation, { subject }: Highlights, language: 
   if (subject === undefined) return elements;
   const has = (value as readonly Json[]).includes(subject.value);
   return `${elements}, ${has ? words.including : words.missing} ${visibleJson(subject.value, 20)}`;
+}
+
+function relabelled(
+  delivery: Delivery,
+  { describe, language = 'en' }: Pick<HistoryView, 'describe' | 'language'>,
+): Delivery {
+  if (language === 'en' || delivery.label === undefined) return delivery;
+  // The log may have only a part of a long message.
+  const label = orElse(() => describe?.message?.(delivery.message, language), undefined);
+  return { ...delivery, label: label ?? delivery.label };
 }
 
 function messageStep(

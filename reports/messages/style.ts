@@ -18,7 +18,7 @@ export const storyStyle = `${positions}
 .row{position:relative;display:flow-root;padding:3px 0 5px;--color:var(--muted)}
 .row.cells{display:grid;padding:2px 0}
 .when{position:absolute;right:100%;bottom:0;width:92px;color:var(--muted);font-size:11.5px;font-variant-numeric:tabular-nums;white-space:nowrap}
-.when b{display:inline-block;min-width:22px;font-weight:400;opacity:.8}
+.when b{display:inline-block;min-width:22px;font-weight:400}
 .row p{position:relative;margin:0 0 3px calc((var(--at) + .5)*var(--lane) + 12px);overflow-wrap:anywhere}
 .row p>span{background:var(--panel);padding:0 3px;border-radius:3px;box-decoration-break:clone}
 .back:not(.answer) p{margin-left:0;margin-right:calc(100% - (var(--at) + var(--span) + .5)*var(--lane) + 12px);text-align:right}

@@ -1,9 +1,11 @@
 /** The sticky navigation bar: the verdict and links to the panels. */
 import type { JSX } from 'preact';
+import type { ByLanguage } from '../../harness/contract/language.ts';
 import { validityClass, VerdictIcon } from '../panels/validity.tsx';
 import type { Validity } from '../../harness/contract/verdict.ts';
+import { useWords } from './language.ts';
 
-const names = {
+const english = {
   story: 'Messages',
   violations: 'Violations',
   nodes: 'Nodes',
@@ -16,6 +18,25 @@ const names = {
   guide: 'Glossary',
 };
 
+type Section = keyof typeof english;
+
+const texts: ByLanguage<Readonly<Record<Section | 'label', string>>> = {
+  en: { ...english, label: 'Panels' },
+  es: {
+    label: 'Secciones',
+    story: 'Mensajes',
+    violations: 'Violaciones',
+    nodes: 'Nodos',
+    history: 'Historial',
+    overview: 'Cronología',
+    checks: 'Comprobaciones',
+    faults: 'Fallos',
+    logs: 'Registros',
+    environment: 'Entorno',
+    guide: 'Glosario',
+  },
+};
+
 export function Navigation({
   valid,
   headline,
@@ -24,17 +45,18 @@ export function Navigation({
   readonly valid: Validity;
   readonly headline: string;
   /** Whether the page has each section, keyed by id. */
-  readonly sections: Readonly<Record<keyof typeof names, boolean>>;
+  readonly sections: Readonly<Record<Section, boolean>>;
 }): JSX.Element {
-  const ids = (Object.keys(names) as (keyof typeof names)[]).filter((id) => sections[id]);
+  const words = useWords(texts);
+  const ids = (Object.keys(english) as Section[]).filter((id) => sections[id]);
   return (
-    <nav aria-label="Panels">
+    <nav aria-label={words.label}>
       <a class={`nav-verdict ${validityClass(valid)}`} href="#verdict">
-        <VerdictIcon valid={valid} size={18} /> {headline}
+        <VerdictIcon valid={valid} size={18} /> <span>{headline}</span>
       </a>
       {ids.map((id) => (
         <a key={id} href={`#${id}`}>
-          {names[id]}
+          {words[id]}
         </a>
       ))}
     </nav>

@@ -12,6 +12,7 @@ export interface Theme {
   readonly line: string;
   readonly grid: string;
   readonly ok: string;
+  readonly mismatch: string;
   readonly info: string;
   readonly fail: string;
   readonly good: string;
@@ -30,6 +31,7 @@ export const light: Theme = {
   line: '#c9d0d8',
   grid: '#e4e8ed',
   ok: '#0067a5',
+  mismatch: '#62788a',
   info: '#a86800',
   fail: '#b0457f',
   good: '#00694c',
@@ -47,6 +49,7 @@ export const dark: Theme = {
   line: '#3a444f',
   grid: '#262e36',
   ok: '#56b4e9',
+  mismatch: '#8ca0b0',
   info: '#e69f00',
   fail: '#e58bbd',
   good: '#4fd0a5',

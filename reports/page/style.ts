@@ -19,6 +19,11 @@ a{color:var(--link)}
 :focus-visible{outline:3px solid var(--link);outline-offset:2px}
 code,.bar-label,.step{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"Liberation Mono",monospace}
 section,header.verdict{background:var(--panel);border:1px solid var(--line);border-radius:10px;padding:20px 22px;margin-top:18px}
+section.panel{margin-top:8px;padding-block:0}
+.panel>details{margin:0}
+.panel>details[open]{padding-bottom:18px}
+.panel>details>summary{padding:9px 0;color:inherit}
+.panel>details>summary h2{display:inline;margin:0 .5rem 0 .2rem;font-size:1.05rem}
 .note{color:var(--muted);font-size:.9rem}
 .warning{border-left:4px solid var(--undecided);padding:.3rem .7rem;background:var(--ground)}
 .scroll{overflow-x:auto}
@@ -27,7 +32,9 @@ section,header.verdict{background:var(--panel);border:1px solid var(--line);bord
 nav{position:sticky;top:0;z-index:2;display:flex;gap:4px 18px;align-items:center;overflow-x:auto;white-space:nowrap;padding:8px max(16px,calc((100vw - 1188px)/2));background:var(--panel);border-bottom:1px solid var(--line);font-size:.9rem}
 nav a{text-decoration:none}
 nav a:hover{text-decoration:underline}
-.nav-verdict{display:inline-flex;gap:7px;align-items:center;font-weight:650;margin-right:auto}
+.nav-verdict{display:inline-flex;gap:7px;align-items:center;font-weight:650;margin-right:auto;min-width:18px}
+.nav-verdict svg{flex:none}
+.nav-verdict span{overflow:hidden;text-overflow:ellipsis}
 .nav-verdict::first-letter{text-transform:uppercase}
 .nav-verdict.valid,.badge.valid,.good{color:var(--good)}
 .nav-verdict.invalid,.badge.invalid{color:var(--bad)}
@@ -43,8 +50,10 @@ header.undecided{border-top-color:var(--undecided)}
 .invalid h1{color:var(--bad)}
 .undecided h1{color:var(--undecided)}
 .lead{font-size:1.05rem;margin:.35rem 0 0;overflow-wrap:anywhere;max-width:95ch}
+#counterexample{margin-top:14px}
+#counterexample h2{margin:0;font-size:.95rem}
 .advice{margin:.7rem 0 0;max-width:105ch}
-.advice>div{display:grid;grid-template-columns:6.5rem 1fr;gap:0 12px;padding:2px 0}
+.advice>div{display:grid;grid-template-columns:8rem 1fr;gap:0 12px;padding:2px 0}
 .advice dt{color:var(--muted)}
 .advice dd{margin:0;overflow-wrap:anywhere}
 .icon-ground{fill:var(--muted)}
@@ -127,12 +136,14 @@ summary{cursor:pointer;color:var(--link)}
 .violation-mark path{fill:var(--bad)}
 .plot .violation-mark text{fill:var(--on-verdict);font-weight:700;font-size:12px}
 .mark{fill:none}
-.mark.ok{stroke:var(--ok);stroke-width:3.6;stroke-linecap:round;opacity:.65}
-.mark.ok.sample{stroke-width:6;opacity:1}
+.mark.ok,.mark.mismatch{stroke:var(--ok);stroke-width:3.6;stroke-linecap:round;opacity:.65}
+.mark.mismatch{stroke:var(--mismatch)}
+.mark:is(.ok,.mismatch).sample{stroke-width:6;opacity:1}
 .mark.fail{stroke:var(--fail);stroke-width:1.4}
 .mark.info{fill:var(--info)}
 .mark.open{stroke:var(--info);stroke-width:1.4}
 .bars.ok{fill:var(--ok)}
+.bars.mismatch{fill:var(--mismatch);fill-opacity:.45}
 .bars.fail{fill:url(#hatch-fail);stroke:var(--fail)}
 .bars.info{fill:url(#hatch-info);stroke:var(--info)}
 .hatch-fail{stroke:var(--fail);stroke-width:1.5}
@@ -171,7 +182,7 @@ summary{cursor:pointer;color:var(--link)}
 .step-number{font-weight:700}
 
 .narrow{display:none}
-@media (max-width:640px){nav{position:static;flex-wrap:wrap;gap:2px 14px}.nav-verdict{display:none}.wide{display:none}.narrow{display:block}.narrow .lanes{width:100%}#checks thead{display:none}#checks tr,#checks tbody th,#checks td{display:block}#checks tbody th,#checks td{padding:3px 0;border:0}#checks tr{padding:6px 0;border-top:1px solid var(--line)}main{padding:0 8px 32px}section,header.verdict{padding:14px 12px;border-radius:0;margin-left:-8px;margin-right:-8px}h1{font-size:1.45rem}.verdict-head svg{width:38px;height:38px}.advice>div{display:block;padding:4px 0}}
-@media print{nav,button,.zoom-note,.tip{display:none}section,header.verdict{break-inside:avoid-page;border:0;padding:8px 0}.stack,.lanes{min-width:0;max-width:100%}.scroll{overflow:visible}.scripted .marks{display:inline}.scripted .scatter .static-only{display:block}.scatter canvas{display:none}}
+@media (max-width:640px){nav:has(.nav-verdict){display:none}nav{position:static;flex-wrap:wrap;gap:2px 14px}html{scroll-padding-top:0}main>header.verdict{margin-top:0}.verdict-head{gap:12px}.lead{font-size:1rem}.wide{display:none}.narrow{display:block}.narrow .lanes{width:100%}#checks thead{display:none}#checks tr,#checks tbody th,#checks td{display:block}#checks tbody th,#checks td{padding:3px 0;border:0}#checks tr{padding:6px 0;border-top:1px solid var(--line)}main{padding:0 8px 32px}section,header.verdict{padding:14px 12px;border-radius:0;margin-left:-8px;margin-right:-8px}h1{font-size:1.45rem}.verdict-head svg{width:38px;height:38px}.advice>div{display:block;padding:4px 0}}
+@media print{::details-content{content-visibility:visible}nav,button,.zoom-note,.tip{display:none}section,header.verdict{break-inside:avoid-page;border:0;padding:8px 0}.stack,.lanes{min-width:0;max-width:100%}.scroll{overflow:visible}.scripted .marks{display:inline}.scripted .scatter .static-only{display:block}.scatter canvas{display:none}}
 @media (forced-colors:active){.icon-ground,.mark,.bars,.violation-mark path,.bar.culprit .bar-body{forced-color-adjust:none}}
 `;

@@ -3,12 +3,16 @@ import type { JSX } from 'preact';
 import { guarantees, type Guarantee } from '../../harness/contract/guarantee.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
-import { atSeconds, count, listed, plural, words } from '../data/format.ts';
+import { fieldName } from '../data/fieldNames.ts';
+import { atSeconds, count, decimal, listed } from '../data/format.ts';
 import { applicableClaim } from '../data/claim.ts';
 import { visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
+import { useLanguage, useWords } from '../page/language.ts';
+import { Panel } from '../page/panel.tsx';
 import { VerdictBadge } from './validity.tsx';
 import type { Verdict } from '../../harness/contract/verdict.ts';
+import { checkWords } from './checkWords.ts';
 
 export function Checks({
   view,
@@ -17,25 +21,25 @@ export function Checks({
   readonly view: HistoryView;
   readonly anomalies: readonly FoundAnomaly[];
 }): JSX.Element {
+  const words = useWords(checkWords);
   const { checkers, guarantee } = view.results;
   const rows = Object.entries(checkers).sort(([, a], [, b]) => rank(a) - rank(b));
   const isOptional = (name: string): boolean =>
     guarantees.some((level) => level === name) && !isRequired(guarantee, name);
   const optional = rows.filter(([name]) => isOptional(name));
   return (
-    <section id="checks">
-      <h2>Checks</h2>
+    <Panel id="checks" title={words.title} gist={words.gist}>
       <Guarantees view={view} />
       <CheckTable view={view} anomalies={anomalies} rows={rows.filter(([name]) => !isOptional(name))} />
-      {rows.length === 0 && <p class="note">Nothing was checked.</p>}
+      {rows.length === 0 && <p class="note">{words.nothing}</p>}
       <NotMeasured view={view} />
       {optional.length > 0 && (
         <details>
-          <summary>{plural(optional.length, 'check')} of guarantees that this run did not require</summary>
+          <summary>{words.optional(optional.length)}</summary>
           <CheckTable view={view} anomalies={anomalies} rows={optional} />
         </details>
       )}
-    </section>
+    </Panel>
   );
 }
 
@@ -53,15 +57,17 @@ function CheckTable({
   readonly anomalies: readonly FoundAnomaly[];
   readonly rows: readonly (readonly [string, Verdict])[];
 }): JSX.Element {
+  const words = useWords(checkWords);
   return (
-    <div class="scroll" tabindex={0} role="group" aria-label="Table of checks">
+    <div class="scroll" tabindex={0} role="group" aria-label={words.table}>
       <table>
         <thead>
           <tr>
-            <th scope="col">check</th>
-            <th scope="col">verdict</th>
-            <th scope="col">what it checks</th>
-            <th scope="col">statistics</th>
+            {words.columns.map((name) => (
+              <th key={name} scope="col">
+                {name}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -71,7 +77,7 @@ function CheckTable({
               <td>
                 {/* Staleness is a measurement: it never fails, however many reads were stale. */}
                 {name === 'staleness' && verdict.valid === true ? (
-                  'measured'
+                  words.measured
                 ) : (
                   <VerdictBadge valid={verdict.valid} />
                 )}
@@ -95,14 +101,17 @@ function CheckTable({
 
 /** Lists the metrics that are missing from the header, each with a reason. */
 function NotMeasured({ view: { results } }: { readonly view: HistoryView }): JSX.Element | null {
+  const words = useWords(checkWords);
   const { convergedMs, lost, staleReads } = results.figures?.whyNot ?? {};
   const reasons = [
-    ...(convergedMs === undefined ? [] : [`convergence time (${convergedMs})`]),
-    ...(lost === undefined ? [] : [`lost writes (${lost})`]),
-    ...(staleReads === undefined ? [] : [`stale reads (${staleReads})`]),
+    ...(convergedMs === undefined ? [] : [`${words.convergence} (${convergedMs})`]),
+    ...(lost === undefined ? [] : [`${words.lost} (${lost})`]),
+    ...(staleReads === undefined ? [] : [`${words.stale} (${staleReads})`]),
   ];
   return reasons.length === 0 ? null : (
-    <p class="note">Not measured: {reasons.map((reason) => visible(reason, 300)).join('; ')}.</p>
+    <p class="note">
+      {words.notMeasured}: {reasons.map((reason) => visible(reason, 300)).join('; ')}.
+    </p>
   );
 }
 
@@ -114,14 +123,15 @@ function HeldUntil({
   readonly view: HistoryView;
   readonly verdict: Verdict;
 }): JSX.Element | null {
+  const words = useWords(checkWords);
   const { heldUntil } = verdict;
   if (heldUntil === undefined) return null;
   const event = heldUntil < 0 ? undefined : view.history.at(heldUntil);
   return (
     <p>
       {event
-        ? `Held until event ${heldUntil}${view.isTimed ? `, at ${atSeconds(event.timeNs)}` : ''}.`
-        : 'Failed from the first event.'}
+        ? `${words.heldUntil} ${heldUntil}${view.isTimed ? `, ${words.at} ${atSeconds(event.timeNs, view.language)}` : ''}.`
+        : words.neverHeld}
     </p>
   );
 }
@@ -140,37 +150,37 @@ function Evidence({
   readonly verdict: Verdict;
   readonly anomalies: readonly FoundAnomaly[];
 }): JSX.Element | null {
+  const words = useWords(checkWords);
   const { length } = verdict.anomalies;
   if (length === 0) return null;
   const first = anomalies.find(({ checkers }) => checkers.includes(name));
   if (!first)
     return (
       <p>
-        {plural(length, 'violation')}
-        {length > 1 ? ', the first: ' : ': '}
+        {words.violations(length)}
+        {length > 1 ? `, ${words.first}: ` : ': '}
         {visible(verdict.anomalies[0]?.explanation ?? '', 600)}
       </p>
     );
   return (
     <p>
-      <a href={`#violation-${first.number}`}>{plural(length, 'violation')}</a>
+      <a href={`#violation-${first.number}`}>{words.violations(length)}</a>
     </p>
   );
 }
 
-/** Statistics whose names in the literature say nothing by themselves. */
-const statNames = new Map([
-  ['deltaMs', 'ms that reads must start earlier to be linearizable (Δ)'],
-  ['gammaMs', 'ms that operations must widen at both ends to be linearizable (Γ)'],
-]);
-
 export function Stats({ stats }: { readonly stats: Readonly<Record<string, number>> }): JSX.Element {
+  const language = useLanguage();
   return (
     <ul class="stats">
       {Object.entries(stats).map(([name, value]) => (
         <li key={name}>
-          {statNames.get(name) ?? words(visible(name, 60))}{' '}
-          <b>{Number.isInteger(value) ? count(value) : String(Number(value.toPrecision(4)))}</b>
+          {fieldName(visible(name, 60), language)}{' '}
+          <b>
+            {Number.isInteger(value)
+              ? count(value, language)
+              : decimal(String(Number(value.toPrecision(4))), language)}
+          </b>
         </li>
       ))}
     </ul>
@@ -178,12 +188,15 @@ export function Stats({ stats }: { readonly stats: Readonly<Record<string, numbe
 }
 
 function Guarantees({ view }: { readonly view: HistoryView }): JSX.Element {
+  const words = useWords(checkWords);
   const { guarantee } = view.results;
   const { judged, held, violated, undecided, strongestHeld } = guarantee;
   const rows = [
-    ...(view.results.isRecorded === true ? [] : [{ name: 'claimed', levels: applicableClaim(guarantee) }]),
-    { name: 'checked', levels: judged },
-    { name: 'strongest that held', levels: strongestHeld },
+    ...(view.results.isRecorded === true
+      ? []
+      : [{ name: words.claimed, levels: applicableClaim(guarantee) }]),
+    { name: words.checked, levels: judged },
+    { name: words.strongest, levels: strongestHeld },
   ];
   const marked: readonly MarkedLevel[] = [
     ...violated.map((level) => ({ level, mark: '✗', outcome: 'invalid' })),
@@ -197,14 +210,21 @@ function Guarantees({ view }: { readonly view: HistoryView }): JSX.Element {
         {rows.map(({ name, levels }) => (
           <div key={name}>
             <dt>{name}</dt>
-            <dd>{levels.length === 0 ? 'none' : listed(levels.map((level) => visible(level, 60)))}</dd>
+            <dd>
+              {levels.length === 0
+                ? words.none
+                : listed(
+                    levels.map((level) => visible(level, 60)),
+                    view.language,
+                  )}
+            </dd>
           </div>
         ))}
       </dl>
       <Levels view={view} marked={marked.filter(({ level }) => isRequired(guarantee, level))} />
       {optional.length > 0 && (
         <details class="further">
-          <summary>{plural(optional.length, 'other guarantee')}</summary>
+          <summary>{words.others(optional.length)}</summary>
           <Levels view={view} marked={optional} />
         </details>
       )}
@@ -225,8 +245,9 @@ function Levels({
   readonly view: HistoryView;
   readonly marked: readonly MarkedLevel[];
 }): JSX.Element {
+  const words = useWords(checkWords);
   return (
-    <ul class="levels" aria-label="Guarantees: ✗ violated, ? unknown, ✓ no violation found">
+    <ul class="levels" aria-label={words.levels}>
       {marked.map(({ level, mark, outcome }) => (
         <li key={level} class={`level ${outcome}`}>
           {mark} {visible(level, 60)}
@@ -245,8 +266,9 @@ function Implication({
   readonly view: HistoryView;
   readonly level: Guarantee;
 }): JSX.Element | null {
+  const words = useWords(checkWords);
   const { impliedBy = {}, held } = view.results.guarantee;
   const by = impliedBy[level];
   if (by === undefined) return null;
-  return <small>{held.includes(level) ? ` implied by ${by}` : ` requires ${by}`}</small>;
+  return <small>{held.includes(level) ? ` ${words.impliedBy} ${by}` : ` ${words.requires} ${by}`}</small>;
 }

@@ -1,30 +1,55 @@
 /** The environment panel: machine, versions, configuration and fault schedule. */
 import type { JSX } from 'preact';
-import { duration, plural, words } from '../data/format.ts';
+import type { ByLanguage } from '../../harness/contract/language.ts';
+import { fieldName } from '../data/fieldNames.ts';
+import { duration, plural, pluralEs } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { Json } from '../../harness/base/json.ts';
 import type { ReportView } from '../data/view.ts';
+import { useLanguage, useWords } from '../page/language.ts';
+import { Panel } from '../page/panel.tsx';
+
+const english = {
+  title: 'Environment and configuration',
+  environment: 'Environment',
+  configuration: 'Configuration',
+  schedule: (faults: number) => `Fault schedule: ${plural(faults, 'planned fault')}`,
+  showing: (shown: number, all: number) => `Showing ${shown} of ${all}.`,
+  columns: ['entry', 'fault', 'start', 'duration', 'parameters'],
+};
+
+const texts: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    title: 'Entorno y configuración',
+    environment: 'Entorno',
+    configuration: 'Configuración',
+    schedule: (faults) => `Calendario: ${pluralEs(faults, 'fallo previsto', 'fallos previstos')}`,
+    showing: (shown, all) => `Se muestran ${shown} de ${all}.`,
+    columns: ['entrada', 'fallo', 'inicio', 'duración', 'parámetros'],
+  },
+};
 
 /** Maximum number of schedule entries shown. The rest are in config.json. */
 const scheduleMax = 200;
 
 export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.Element {
+  const words = useWords(texts);
   const { schedule, ...config } = view.config;
   return (
-    <section id="environment">
-      <h2>Environment and configuration</h2>
+    <Panel id="environment" title={words.title}>
       <div class="columns">
         <Facts
-          name="Environment"
+          name={words.environment}
           facts={Object.entries(view.environment).map(([name, value]) => [name, String(value)])}
         />
         <Facts
-          name="Configuration"
+          name={words.configuration}
           facts={Object.entries(config).flatMap(([name, value]) => factsOf(name, value))}
         />
       </div>
       {schedule.length > 0 && <Schedule view={view} />}
-    </section>
+    </Panel>
   );
 }
 
@@ -32,7 +57,7 @@ export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.E
 function factsOf(name: string, value: unknown): (readonly [name: string, value: string])[] {
   const text = (item: unknown): string => (typeof item === 'string' ? item : visibleJson(item as Json, 400));
   if (value === null) return [[name, '–']];
-  if (Array.isArray(value)) return [[name, value.map(text).join(', ') || 'none']];
+  if (Array.isArray(value)) return [[name, value.map(text).join(', ') || '–']];
   if (typeof value !== 'object') return [[name, text(value)]];
   return Object.entries(value).map(([field, setting]) => [
     name === 'options' ? field : `${name} ${field}`,
@@ -48,13 +73,14 @@ export function Facts({
   readonly name: string;
   readonly facts: readonly (readonly [name: string, value: string])[];
 }): JSX.Element {
+  const language = useLanguage();
   return (
     <table>
       <caption>{name}</caption>
       <tbody>
         {facts.map(([label, value]) => (
           <tr key={label}>
-            <th scope="row">{words(visible(label, 60))}</th>
+            <th scope="row">{fieldName(visible(label, 60), language)}</th>
             <td>{visible(value, 400)}</td>
           </tr>
         ))}
@@ -64,19 +90,16 @@ export function Facts({
 }
 
 function Schedule({ view }: { readonly view: ReportView }): JSX.Element {
+  const words = useWords(texts);
   const { schedule } = view.config;
   return (
     <details>
-      <summary>Fault schedule: {plural(schedule.length, 'planned fault')}</summary>
-      {schedule.length > scheduleMax && (
-        <p class="note">
-          Showing {scheduleMax} of {schedule.length}.
-        </p>
-      )}
+      <summary>{words.schedule(schedule.length)}</summary>
+      {schedule.length > scheduleMax && <p class="note">{words.showing(scheduleMax, schedule.length)}</p>}
       <table class="figures">
         <thead>
           <tr>
-            {['entry', 'fault', 'start', 'duration', 'parameters'].map((name) => (
+            {words.columns.map((name) => (
               <th key={name} scope="col">
                 {name}
               </th>
@@ -88,8 +111,8 @@ function Schedule({ view }: { readonly view: ReportView }): JSX.Element {
             <tr key={id}>
               <td>{id}</td>
               <td>{visible(fault, 40)}</td>
-              <td>{duration(atMs * 1e6)}</td>
-              <td>{duration(durationMs * 1e6)}</td>
+              <td>{duration(atMs * 1e6, view.language)}</td>
+              <td>{duration(durationMs * 1e6, view.language)}</td>
               <td>{visibleJson(params, 300)}</td>
             </tr>
           ))}

@@ -1,8 +1,13 @@
 /** The glossary at the end of the report, for readers who have only this page. */
 import type { JSX } from 'preact';
+import type { ByLanguage } from '../../harness/contract/language.ts';
+import { useWords } from '../page/language.ts';
+import { Panel } from '../page/panel.tsx';
 
 /** A term with a `section` is listed only if the page has that section. */
-const entries: readonly (readonly [term: string, meaning: string, section?: string])[] = [
+type Entry = readonly [term: string, meaning: string, section?: string];
+
+const english: readonly Entry[] = [
   [
     'No violation found',
     'The recorded history passed every check. This is evidence, not proof: another seed or another fault may still expose a violation.',
@@ -12,6 +17,10 @@ const entries: readonly (readonly [term: string, meaning: string, section?: stri
     'A check ran out of time, or the history gave it nothing to check. The reason appears next to the check. Unknown is never a pass.',
   ],
   ['ok', 'The operation took effect and returned the result shown.'],
+  [
+    'mismatch (≠)',
+    'A cas found another value than it expected, and changed nothing. That is normal when clients compete. The history records it as fail.',
+  ],
   [
     'fail',
     'The operation did not take effect: the node rejected it, or it was a read that timed out or got an error.',
@@ -45,10 +54,66 @@ const entries: readonly (readonly [term: string, meaning: string, section?: stri
   ['took effect (faults)', 'The fault changed the state of the cluster while clients were active.', 'faults'],
 ];
 
+const spanish: readonly Entry[] = [
+  [
+    'Ninguna violación',
+    'El historial registrado superó todas las comprobaciones. Es un indicio, no una demostración: otra semilla u otro fallo aún podrían revelar una violación.',
+  ],
+  [
+    'Desconocido',
+    'Una comprobación se quedó sin tiempo, o el historial no le dio nada que comprobar. El motivo aparece junto a ella. Un resultado desconocido nunca supera la prueba.',
+  ],
+  ['ok', 'La operación tuvo efecto y devolvió el resultado que se muestra.'],
+  [
+    'no coincide (≠)',
+    'Un cas encontró un valor distinto del esperado y no cambió nada. Es normal cuando los clientes compiten. El historial lo registra como fail.',
+  ],
+  [
+    'fallida (fail)',
+    'La operación no tuvo efecto: el nodo la rechazó, o era una lectura que agotó su plazo o recibió un error.',
+  ],
+  [
+    'incierta (info)',
+    'El resultado se desconoce, por ejemplo al agotarse el plazo. La operación puede tener efecto en cualquier momento posterior, o nunca, así que el cliente continúa con otro número de proceso.',
+  ],
+  [
+    'proceso',
+    'Un cliente que hace una operación cada vez. En los diagramas, el nombre que sigue a una operación es el nodo que la recibió.',
+  ],
+  ['ops 12–15', 'Una operación, invocada en el índice 12 del historial y completada en el 15.'],
+  [
+    'linealización',
+    'Un orden de las operaciones de una clave que respeta el tiempo real y explica todos los resultados. Se dibuja como una línea de puntos verdes. Si no existe, la línea sigue el prefijo válido más largo y termina en la operación que no puede ir a continuación.',
+  ],
+  [
+    'contraejemplo mínimo',
+    'Unas pocas operaciones que por sí solas no superan la misma comprobación. Es el conjunto más pequeño que encontró Ordeal.',
+  ],
+  [
+    'se deduce de, requiere',
+    'Las garantías forman una jerarquía. Un historial linealizable también es secuencial, así que una comprobación puede decidir varias garantías.',
+  ],
+  [
+    'gráfica de latencia',
+    'Cada marca es una operación, situada según su inicio y su latencia (en escala logarítmica). Las zonas sombreadas son fallos activos.',
+    'overview',
+  ],
+  [
+    'tuvo efecto (fallos)',
+    'El fallo cambió el estado del clúster mientras había clientes activos.',
+    'faults',
+  ],
+];
+
+const texts: ByLanguage<{ readonly title: string; readonly entries: readonly Entry[] }> = {
+  en: { title: 'Glossary', entries: english },
+  es: { title: 'Glosario', entries: spanish },
+};
+
 export function Guide({ sections }: { readonly sections: Readonly<Record<string, boolean>> }): JSX.Element {
+  const { title, entries } = useWords(texts);
   return (
-    <section id="guide">
-      <h2>Glossary</h2>
+    <Panel id="guide" title={title}>
       <dl class="guide">
         {entries
           .filter(([, , section = 'guide']) => sections[section])
@@ -59,6 +124,6 @@ export function Guide({ sections }: { readonly sections: Readonly<Record<string,
             </div>
           ))}
       </dl>
-    </section>
+    </Panel>
   );
 }

@@ -1,25 +1,37 @@
 /** Links to the files that the nodes wrote. They are relative, so they work wherever the run folder is moved. */
 import type { JSX } from 'preact';
+import type { ByLanguage } from '../../harness/contract/language.ts';
 import { visible } from '../data/text.ts';
 import type { NodeFiles, ReportView } from '../data/view.ts';
+import { useWords } from '../page/language.ts';
+import { Panel } from '../page/panel.tsx';
 import { ownNamesOf, withOwnNames } from '../story/names.ts';
 
-export function Logs({ view: { config, nodeFiles = [] } }: { readonly view: ReportView }): JSX.Element {
+const texts: ByLanguage<Readonly<Record<'title' | 'none', string>>> = {
+  en: { title: 'Logs', none: 'no output' },
+  es: { title: 'Registros', none: 'sin salida' },
+};
+
+export function Logs({
+  view: { config, results, nodeFiles = [] },
+}: {
+  readonly view: ReportView;
+}): JSX.Element {
+  const words = useWords(texts);
   const names = ownNamesOf(config);
   return (
-    <section id="logs">
-      <h2>Logs</h2>
+    <Panel id="logs" title={words.title} isOpen={results.problem !== undefined}>
       <table>
         <tbody>
           {nodeFiles.map(({ node, files }) => (
             <tr key={node}>
               <th scope="row">{withOwnNames(visible(node, 30), names)}</th>
-              <td>{files.length === 0 ? 'no output' : <Links node={node} files={files} />}</td>
+              <td>{files.length === 0 ? words.none : <Links node={node} files={files} />}</td>
             </tr>
           ))}
         </tbody>
       </table>
-    </section>
+    </Panel>
   );
 }
 

@@ -4,6 +4,8 @@ import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import type { HistoryView } from '../data/view.ts';
 import { windowsOf } from '../data/windows.ts';
+import { useWords } from '../page/language.ts';
+import { Panel } from '../page/panel.tsx';
 import { FaultBands } from '../plots/faultBands.tsx';
 import { stageOf } from '../plots/frame.tsx';
 import { LatencyQuantiles } from '../plots/latencyQuantiles.tsx';
@@ -12,6 +14,7 @@ import { Throughput } from '../plots/throughput.tsx';
 import { TimeAxis } from '../plots/timeAxis.tsx';
 import { ViolationMarks } from '../plots/violationMarks.tsx';
 import { detailedMax } from './violations.tsx';
+import { plotWords } from '../plots/words.ts';
 
 export function Overview({
   view,
@@ -22,18 +25,17 @@ export function Overview({
   readonly anomalies: readonly FoundAnomaly[];
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
+  const words = useWords(plotWords);
   const violationsNs = anomalies.flatMap(({ timeNs }) => (timeNs === null ? [] : [timeNs])).slice(0, 100);
   const stage = stageOf(view, faults, violationsNs);
   const windows = windowsOf(view.operations, view.endNs);
   const kept = new Set(anomalies.slice(0, 50).flatMap(({ offending }) => offending));
   return (
-    <section id="overview">
-      <h2>Timeline</h2>
+    <Panel id="overview" title={words.title} gist={words.gist}>
       <p class="note zoom-note" id="zoom-note" hidden>
-        Drag across a plot to zoom in, and double-click or press Escape to reset. Click a mark to open its
-        operation in the history.
+        {words.zoom}
       </p>
-      <div class="scroll" tabindex={0} role="group" aria-label="Plots of the run over time">
+      <div class="scroll" tabindex={0} role="group" aria-label={words.plots}>
         <div class="stack" id="stack">
           <FaultBands stage={stage} />
           <ViolationMarks stage={stage} anomalies={anomalies} detailed={detailedMax} />
@@ -43,6 +45,6 @@ export function Overview({
           <TimeAxis stage={stage} />
         </div>
       </div>
-    </section>
+    </Panel>
   );
 }

@@ -1,12 +1,18 @@
 /** Shows a verdict as an icon, a word and a colour. Each must convey the verdict on its own. */
 import type { JSX } from 'preact';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Validity } from '../../harness/contract/verdict.ts';
+import { useLanguage } from '../page/language.ts';
+
+const verdictWords: ByLanguage<Readonly<Record<`${Validity}`, string>>> = {
+  en: { true: 'no violation found', false: 'violated', unknown: 'unknown' },
+  es: { true: 'ninguna violación', false: 'violada', unknown: 'desconocido' },
+};
 
 const appearances = {
-  true: { word: 'no violation found', className: 'valid', path: 'M7 16.5L13 22.5L25 9.5' },
-  false: { word: 'violated', className: 'invalid', path: 'M9 9L23 23M23 9L9 23' },
+  true: { className: 'valid', path: 'M7 16.5L13 22.5L25 9.5' },
+  false: { className: 'invalid', path: 'M9 9L23 23M23 9L9 23' },
   unknown: {
-    word: 'unknown',
     className: 'undecided',
     path: 'M11.5 12.5a4.5 4.5 0 1 1 6.5 4c-1.5.9-2 1.7-2 3.2M16 23.8v.2',
   },
@@ -16,8 +22,8 @@ function appearanceOf(valid: Validity): (typeof appearances)[keyof typeof appear
   return valid === 'unknown' ? appearances.unknown : valid ? appearances.true : appearances.false;
 }
 
-export function verdictWord(valid: Validity): string {
-  return appearanceOf(valid).word;
+export function verdictWord(valid: Validity, language: Language): string {
+  return verdictWords[language][`${valid}`];
 }
 
 export function validityClass(valid: Validity): string {
@@ -52,7 +58,7 @@ export function VerdictIcon({
 export function VerdictBadge({ valid }: { readonly valid: Validity }): JSX.Element {
   return (
     <span class={`badge ${validityClass(valid)}`}>
-      <VerdictIcon valid={valid} size={18} /> {verdictWord(valid)}
+      <VerdictIcon valid={valid} size={18} /> {verdictWord(valid, useLanguage())}
     </span>
   );
 }

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { arrowsOf, dependencyLabel, type Box } from '../data/arrows.ts';
+import { useLanguage } from '../page/language.ts';
 import { barHeight, barTop, laneHeight, type LaneLayout } from './lanes.ts';
 
 export function Dependencies({
@@ -11,6 +12,7 @@ export function Dependencies({
   readonly layout: LaneLayout;
   readonly found: FoundAnomaly;
 }): JSX.Element {
+  const language = useLanguage();
   const boxes = new Map(
     layout.bars.map(({ operation, lane, from, to, isOpenEnded }): [number, Box] => {
       const top = lane * laneHeight + barTop;
@@ -21,7 +23,7 @@ export function Dependencies({
   );
   const links = (found.anomaly.dependencies ?? []).flatMap((dependency) => {
     const [from, to] = [boxes.get(dependency.from), boxes.get(dependency.to)];
-    return from && to ? [{ from, to, label: dependencyLabel(dependency) }] : [];
+    return from && to ? [{ from, to, label: dependencyLabel(dependency, language) }] : [];
   });
   // The bars' own labels are below them.
   const texts = [...boxes.values()].map(({ left, bottom }) => ({

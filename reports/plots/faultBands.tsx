@@ -1,7 +1,8 @@
 /** Plots when each fault was active: one row per fault and one band per schedule entry, labelled with its target. */
 import type { JSX } from 'preact';
 import type { Band } from '../data/bands.ts';
-import { atSeconds, duration, plural } from '../data/format.ts';
+import { faultName } from '../data/faultNames.ts';
+import { atSeconds, duration } from '../data/format.ts';
 import { left, EventLines, plotWidth, round, width, Zoomed, type Stage } from './frame.tsx';
 
 const rowHeight = 30;
@@ -13,7 +14,7 @@ export function FaultBands({ stage }: { readonly stage: Stage }): JSX.Element | 
   );
   if (rows.length === 0) return null;
   const height = rows.length * rowHeight;
-  const description = `${plural(stage.view.bands.length, 'fault')}: ${rows
+  const description = `${stage.words.faults(stage.view.bands.length)}: ${rows
     .map(({ name, label }) => `${label} ${stage.view.bands.filter(({ fault }) => fault === name).length}×`)
     .join(', ')}.`;
   return (
@@ -24,10 +25,10 @@ export function FaultBands({ stage }: { readonly stage: Stage }): JSX.Element | 
       role="img"
       aria-labelledby="faults-t faults-d"
     >
-      <title id="faults-t">Active faults</title>
+      <title id="faults-t">{stage.words.activeFaults}</title>
       <desc id="faults-d">{description}</desc>
       <text class="plot-title" x={left} y={14}>
-        Active faults
+        {stage.words.activeFaults}
       </text>
       <g transform={`translate(${left} ${headroom})`}>
         <rect class="plot-ground" width={plotWidth} height={height} />
@@ -69,6 +70,8 @@ interface BandProps {
 }
 
 function BandShape({ stage, band, y }: BandProps): JSX.Element {
+  const { words, language } = stage;
+  const span = words.span(atSeconds(band.fromNs, language), atSeconds(band.toNs, language));
   const x = stage.x(band.fromNs);
   return (
     <rect
@@ -78,7 +81,7 @@ function BandShape({ stage, band, y }: BandProps): JSX.Element {
       height={rowHeight - 8}
       vector-effect="non-scaling-stroke"
     >
-      <title>{`${band.fault} from ${atSeconds(band.fromNs)} to ${atSeconds(band.toNs)} (${duration(band.toNs - band.fromNs)}): ${band.detail}`}</title>
+      <title>{`${faultName(band.fault, language)} ${span} (${duration(band.toNs - band.fromNs, language)}): ${band.detail}`}</title>
     </rect>
   );
 }
@@ -113,7 +116,7 @@ function HealLabel({ stage }: { readonly stage: Stage }): JSX.Element | null {
       text-anchor="middle"
       data-at={Math.round(stage.healedNs / 1e3)}
     >
-      healed
+      {stage.words.healed}
     </text>
   );
 }

@@ -2,10 +2,11 @@
 import type { JSX } from 'preact';
 import { activeIn, type Band } from '../data/bands.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { atSeconds } from '../data/format.ts';
 import type { ViolationWindow } from '../data/violationWindow.ts';
+import { useWords } from '../page/language.ts';
 import { round } from './frame.tsx';
 import type { LaneLayout } from './lanes.ts';
+import { laneWords } from './laneWords.ts';
 
 /** Space above the first row, for the time labels. */
 export const head = 26;
@@ -31,22 +32,21 @@ export function FaultRows({
   layout,
   bands,
   faults,
-  translate,
   isTimed,
 }: {
-  readonly translate: (english: string) => string;
   readonly isTimed: boolean;
   readonly layout: LaneLayout;
   readonly bands: Bands;
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
+  const words = useWords(laneWords);
   return (
     <g>
       {bands.map((band, at) => {
         const [from, to] = [Math.max(0, layout.xOf(band.fromNs)), layout.xOf(band.toNs)];
         const plot = faults.get(band.fault);
-        const label = translate(plot?.label ?? band.fault);
-        const times = translate(`${atSeconds(band.fromNs)} to ${atSeconds(band.toNs)}`);
+        const label = plot?.label ?? band.fault;
+        const times = words.span(band.fromNs, band.toNs);
         const text = `${[label, band.shortLabel].join(' ').trim()}${isTimed ? ` (${times})` : ''}`;
         const fits = from + 8 + text.length * characterWidth < layout.width;
         const y = head + at * bandHeight;

@@ -5,19 +5,23 @@
  */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
+import type { Language } from '../../harness/contract/language.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { nemesisEventsOf, type HistoryView } from '../data/view.ts';
+import { plotWords } from './words.ts';
 
 /** In SVG units. The page scales the plot to the window's width. */
 export const width = 1160;
 /** Wide enough for the longest fault name. */
 export const left = 108;
-export const right = 74;
+export const right = 104;
 export const plotWidth = width - left - right;
 
 /** Drawing context shared by all plots on a page. */
 export interface Stage {
   readonly view: HistoryView;
+  readonly language: Language;
+  readonly words: (typeof plotWords)[Language];
   readonly faults: ReadonlyMap<string, FaultPlot>;
   /** Nanoseconds → x inside the plot. */
   readonly x: ScaleLinear<number, number>;
@@ -36,7 +40,16 @@ export function stageOf(
     .domain([0, Math.max(view.endNs, 1e9)])
     .range([0, plotWidth]);
   const healed = nemesisEventsOf(view.history).findLast(({ f }) => f === 'heal');
-  return { view, faults, x, violationsNs, healedNs: healed?.timeNs ?? null };
+  const { language = 'en' } = view;
+  return {
+    view,
+    language,
+    words: plotWords[language],
+    faults,
+    x,
+    violationsNs,
+    healedNs: healed?.timeNs ?? null,
+  };
 }
 
 export interface YTick {

@@ -37,7 +37,7 @@ export function LatencyQuantiles({
     <Frame
       stage={stage}
       id="quantiles"
-      title={`Latency percentiles of successful operations (${duration(first?.lengthNs ?? 0)} windows)`}
+      title={stage.words.quantiles(duration(first?.lengthNs ?? 0, stage.language))}
       description={describe(stage)}
       height={height}
       yTicks={latencyTicks(y)}
@@ -77,9 +77,9 @@ function describe(stage: Stage): string {
     .map(({ startNs, endNs }) => endNs - startNs);
   const ascending = Float64Array.from(latencies).sort();
   const summaries = quantiles.map(
-    ({ share, name }) => `${name} ${duration(quantile(ascending, share) ?? NaN)}`,
+    ({ share, name }) => `${name} ${duration(quantile(ascending, share) ?? NaN, stage.language)}`,
   );
-  return `Latency percentiles of successful operations over time. Whole run: ${summaries.join(', ')}.`;
+  return `${stage.words.aboutQuantiles}: ${summaries.join(', ')}.`;
 }
 
 /** Labels each line at its right end, spreading out labels that would overlap. */

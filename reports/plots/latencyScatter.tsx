@@ -4,10 +4,12 @@
  */
 import { scaleLog, type ScaleLogarithmic } from 'd3-scale';
 import type { JSX } from 'preact';
-import type { OperationEnding } from '../data/describe.ts';
+
 import { count, duration } from '../data/format.ts';
+import { outcomeNames, shownOutcomeOf, type ShownOutcome } from '../data/outcomes.ts';
 import { sampled } from '../data/sample.ts';
 import type { TimedOperation } from '../data/view.ts';
+import { useLanguage } from '../page/language.ts';
 import { Frame, headroom, left, plotWidth, width, round, type Stage, type YTick } from './frame.tsx';
 
 const height = 260;
@@ -15,14 +17,15 @@ const height = 260;
 const geometry = { left, top: headroom, width: plotWidth, height, page: width };
 
 /** The mark of each outcome, as path commands around a point: a dot, a cross, a triangle, an open circle. */
-const shapes: Readonly<Record<OperationEnding, string>> = {
+const shapes: Readonly<Record<ShownOutcome, string>> = {
   ok: 'h0',
+  mismatch: 'h0',
   fail: 'm-3 -3l6 6m0 -6l-6 6',
   info: 'm0 -4.5l4.5 8h-9z',
   open: 'm-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
 };
 /** Rare outcomes are drawn last, on top. */
-const drawingOrder: readonly OperationEnding[] = ['ok', 'fail', 'info', 'open'];
+const drawingOrder: readonly ShownOutcome[] = ['ok', 'mismatch', 'fail', 'info', 'open'];
 
 export type LatencyScale = ScaleLogarithmic<number, number>;
 
@@ -60,10 +63,12 @@ export function LatencyScatter({
   /** Operations that the sample must include. */
   readonly kept: ReadonlySet<TimedOperation>;
 }): JSX.Element {
+  const { words, language } = stage;
   const { operations, endNs } = stage.view;
   const y = latencyScaleOf(operations, height);
   const [fromNs = 1, toNs = 1] = y.domain();
   const shown = sampled(operations, endNs, kept);
+  const all = count(operations.length, language);
   const partial = shown.length < operations.length;
   return (
     <div
@@ -74,8 +79,11 @@ export function LatencyScatter({
       <Frame
         stage={stage}
         id="latency"
-        title="Latency of each operation"
-        description={`${count(operations.length)} operations by invocation time and latency, from ${duration(fromNs)} to ${duration(toNs)} on a logarithmic scale.`}
+        title={words.latency}
+        description={words.aboutLatency(
+          all,
+          words.span(duration(fromNs, language), duration(toNs, language)),
+        )}
         height={height}
         yTicks={latencyTicks(y)}
         labels={<ScatterLegend />}
@@ -86,12 +94,7 @@ export function LatencyScatter({
           ))}
         </g>
       </Frame>
-      {partial && (
-        <p class="note static-only">
-          Showing {count(shown.length)} of {count(operations.length)} operations. Without JavaScript, the plot
-          shows a sample that includes the slowest operation of each interval.
-        </p>
-      )}
+      {partial && <p class="note static-only">{words.sample(count(shown.length, language), all)}</p>}
     </div>
   );
 }
@@ -100,10 +103,10 @@ function markPath(
   stage: Stage,
   y: LatencyScale,
   shown: readonly TimedOperation[],
-  outcome: OperationEnding,
+  outcome: ShownOutcome,
 ): string {
   return shown
-    .filter((operation) => operation.outcome === outcome)
+    .filter((operation) => shownOutcomeOf(operation) === outcome)
     .map(
       ({ startNs, endNs }) =>
         `M${roundToTenth(stage.x(startNs))} ${roundToTenth(y(Math.max(1, endNs - startNs)))}${shapes[outcome]}`,
@@ -112,13 +115,14 @@ function markPath(
 }
 
 function ScatterLegend(): JSX.Element {
+  const names = outcomeNames[useLanguage()];
   return (
     <g transform={`translate(${plotWidth + 12} 14)`}>
       {drawingOrder.map((outcome, at) => (
         <g key={outcome} transform={`translate(0 ${at * 20})`}>
           <path class={`mark ${outcome} sample`} d={`M5 -4${shapes[outcome]}`} />
           <text class="tick" x={16} y={0}>
-            {outcome}
+            {names[outcome]}
           </text>
         </g>
       ))}

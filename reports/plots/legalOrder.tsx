@@ -2,8 +2,10 @@
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { truncated, visible } from '../data/text.ts';
+import { useWords } from '../page/language.ts';
 import { round } from './frame.tsx';
 import { barTop, laneHeight, type LaneLayout } from './lanes.ts';
+import { laneWords } from './laneWords.ts';
 
 const stateLengthMax = 14;
 
@@ -14,12 +16,11 @@ const stateLengthMax = 14;
 export function LegalOrder({
   layout,
   found,
-  translate,
 }: {
   readonly layout: LaneLayout;
   readonly found: FoundAnomaly;
-  readonly translate: (english: string) => string;
 }): JSX.Element | null {
+  const words = useWords(laneWords);
   const bars = new Map(layout.bars.map((bar) => [bar.operation.index, bar]));
   const points: { x: number; y: number; step: number; state: string }[] = [];
   let x = 0;
@@ -42,9 +43,7 @@ export function LegalOrder({
           <text class="step" x={7} y={-4}>
             <tspan class="step-number">{step}:</tspan> {truncated(state, stateLengthMax)}
           </text>
-          <title>
-            {translate(`step ${step} of the longest valid order; the state is then ${visible(state, 200)}`)}
-          </title>
+          <title>{words.step(step, visible(state, 200))}</title>
         </g>
       ))}
     </g>

@@ -5,19 +5,23 @@
  * round.
  */
 import type { JSX } from 'preact';
+import type { Language } from '../../harness/contract/language.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
-import { describeOperation, labelOf, outcomeMeaning } from '../data/describe.ts';
+import { describeOperation, labelOf } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds, duration } from '../data/format.ts';
-import { laneLabel, visible } from '../data/text.ts';
+import { outcomeMeanings, shownOutcomeOf } from '../data/outcomes.ts';
+import { laneLabel, processWord, visible } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
 import { tagOf, type ViolationWindow } from '../data/violationWindow.ts';
+import { useLanguage } from '../page/language.ts';
 import { bandHeight, bandRows, FaultRows, head } from './faultRows.tsx';
 import { round } from './frame.tsx';
 import { barHeight, barTop, laneHeight, layOut, type LaneBar, type LaneLayout } from './lanes.ts';
 import { LegalOrder } from './legalOrder.tsx';
 import { processName } from '../../harness/checkers/describe.ts';
 import { Dependencies } from './dependencies.tsx';
+import { laneWords } from './laneWords.ts';
 
 const leftMargin = 112;
 const drawingWidthMin = 1020;
@@ -34,13 +38,9 @@ export interface SwimLanesProps {
   readonly faults: ReadonlyMap<string, FaultPlot>;
   /** Whether to draw the violation's surroundings with the legal order, or only the minimal sub-history. */
   readonly of?: 'surroundings' | 'minimal';
-  /** Translates labels into the language of the page. */
-  readonly translate?: (english: string) => string;
+  /** What to call a process. */
+  readonly noun?: string;
 }
-
-type Translating = Required<Pick<SwimLanesProps, 'translate'>>;
-
-const untranslated = (english: string): string => english;
 
 /**
  * A minimal counterexample gets a second layout for phones, but only if all of it fits, since a partial one proves
@@ -59,7 +59,10 @@ export function SwimLanes(props: SwimLanesProps): JSX.Element {
   );
 }
 
-function layoutOf({ window, found }: SwimLanesProps, widthMin: number): LaneLayout {
+function layoutOf(
+  { view: { language = 'en' }, window, found }: SwimLanesProps,
+  widthMin: number,
+): LaneLayout {
   const tagWidth = ({ index }: TimedOperation): number => (tagOf(found.anomaly, index) === '' ? 0 : 36);
   const first = (found.anomaly.dependencies ?? []).flatMap(({ from }) =>
     window.shown.filter(({ index }) => index === from),
@@ -67,7 +70,7 @@ function layoutOf({ window, found }: SwimLanesProps, widthMin: number): LaneLayo
   return layOut(window.shown, {
     first,
     widthMin,
-    labelWidth: (one) => labelWidth(one) + tagWidth(one),
+    labelWidth: (one) => labelWidth(one, language) + tagWidth(one),
     barWidthMin: first.length > 0 ? cycleBarWidthMin : barWidthMin,
   });
 }
@@ -79,9 +82,11 @@ interface DrawingProps extends SwimLanesProps {
 }
 
 function Drawing(props: DrawingProps): JSX.Element {
-  const { view, found, window, faults, layout, screen, translate = untranslated } = props;
-  const { isTimed } = view;
-  const isMinimal = props.of === 'minimal';
+  const { view, found, window, faults, layout, screen, of = 'surroundings' } = props;
+  const { isTimed, language = 'en' } = view;
+  const noun = props.noun ?? processWord[language];
+  const words = laneWords[language];
+  const isMinimal = of === 'minimal';
   const id = `${isMinimal ? 'minimal' : 'lanes'}${screen === 'narrow' ? '-narrow' : ''}-${found.number}`;
   const relevant = found.diagnosis.fault?.band;
   const bands = bandRows(isMinimal ? [] : view.bands, window, relevant);
@@ -92,11 +97,7 @@ function Drawing(props: DrawingProps): JSX.Element {
       class={screen === undefined ? 'scroll' : `scroll ${screen}`}
       tabindex={0}
       role="group"
-      aria-label={translate(
-        isMinimal
-          ? 'Timeline of the minimal counterexample'
-          : 'Timeline of the operations around the violation',
-      )}
+      aria-label={words.frame[of]}
     >
       <svg
         class="lanes"
@@ -105,28 +106,24 @@ function Drawing(props: DrawingProps): JSX.Element {
         role="img"
         aria-labelledby={`${id}-t ${id}-d`}
       >
-        <title id={`${id}-t`}>
-          {translate(
-            `${isMinimal ? 'Minimal counterexample for' : 'Operations around'} violation ${found.number}`,
-          )}
-        </title>
+        <title id={`${id}-t`}>{`${words.title[of]} ${found.number}`}</title>
         <desc id={`${id}-d`}>
-          {translate(isMinimal ? minimalDescriptionOf(window) : descriptionOf(window))}
+          {isMinimal ? words.minimal(window.shown.length, window.ofKey) : descriptionOf(window, language)}
         </desc>
         <g transform={`translate(${leftMargin} 0)`}>
-          {isTimed && <Times layout={layout} window={window} height={height} translate={translate} />}
-          <FaultRows isTimed={isTimed} layout={layout} bands={bands} faults={faults} translate={translate} />
+          {isTimed && <Times layout={layout} window={window} height={height} />}
+          <FaultRows isTimed={isTimed} layout={layout} bands={bands} faults={faults} />
           <g transform={`translate(0 ${top})`}>
             <Lanes layout={layout} />
             {layout.bars.map((bar) => (
               <Bar
                 key={bar.operation.index}
-                {...{ bar, window, translate, isTimed }}
+                {...{ bar, window, noun, isTimed }}
                 tag={tagOf(found.anomaly, bar.operation.index)}
               />
             ))}
             <Dependencies layout={layout} found={found} />
-            {!isMinimal && <LegalOrder layout={layout} found={found} translate={translate} />}
+            {!isMinimal && <LegalOrder layout={layout} found={found} />}
           </g>
         </g>
         <Names
@@ -136,31 +133,30 @@ function Drawing(props: DrawingProps): JSX.Element {
               y: head + at * bandHeight + 14,
             })),
             ...layout.lanes.map((process, lane) => ({
-              name: laneLabelIn(window, process),
+              name: laneLabelIn(window, process, noun),
               y: top + lane * laneHeight + laneHeight / 2 + 4,
             })),
           ]}
           height={height}
-          translate={translate}
         />
       </svg>
     </div>
   );
 }
 
-function laneLabelIn({ shown }: ViolationWindow, process: number): string {
+function laneLabelIn({ shown }: ViolationWindow, process: number, noun: string): string {
   const first = shown.find(({ operation }) => operation.invocation.process === process);
-  return laneLabel(processName(first?.operation.invocation ?? { process }));
+  return laneLabel(processName(first?.operation.invocation ?? { process }), noun);
 }
 
 /** Long labels would make the diagram wide and sparse. A bar's tooltip has a longer description. */
 const labelLengthMax = 48;
 
 /** Width needed for the label and its node name, or for the state above the bar. */
-function labelWidth(operation: TimedOperation): number {
+function labelWidth(operation: TimedOperation, language: Language): number {
   return Math.max(
     96,
-    (labelOf(operation.operation, labelLengthMax).length + nodeOf(operation).length) * 7.1 + 22,
+    (labelOf(operation.operation, labelLengthMax, language).length + nodeOf(operation).length) * 7.1 + 22,
   );
 }
 
@@ -168,23 +164,19 @@ function nodeOf({ operation: { invocation, completion } }: TimedOperation): stri
   return visible(completion?.node ?? invocation.node ?? '', 12);
 }
 
-function descriptionOf(window: ViolationWindow): string {
+function descriptionOf(window: ViolationWindow, language: Language): string {
+  const words = laneWords[language];
   const culprit = window.culprit
-    ? ` The incorrect one is ${labelOf(window.culprit.operation, labelLengthMax)}.`
+    ? ` ${words.culprit} ${labelOf(window.culprit.operation, labelLengthMax, language)}.`
     : '';
-  return `${window.shown.length} operations, one lane per process; the ${window.offending.size} outlined ones prove the violation.${culprit}`;
-}
-
-function minimalDescriptionOf({ shown, ofKey }: ViolationWindow): string {
-  return `${shown.length} of ${ofKey} operations, one lane per process; these are enough to prove the violation.`;
+  return words.surroundings(window.shown.length, window.offending.size) + culprit;
 }
 
 /** The row labels. The page's script keeps them in view when the diagram is scrolled. */
 function Names({
   names,
   height,
-  translate,
-}: Translating & {
+}: {
   readonly names: readonly { readonly name: string; readonly y: number }[];
   readonly height: number;
 }): JSX.Element {
@@ -193,7 +185,7 @@ function Names({
       <rect width={leftMargin - 4} height={height} />
       {names.map(({ name, y }) => (
         <text key={y} class="tick" x={leftMargin - 10} y={y} text-anchor="end">
-          {translate(name)}
+          {name}
         </text>
       ))}
     </g>
@@ -207,12 +199,12 @@ function Times({
   layout,
   window,
   height,
-  translate,
-}: Translating & {
+}: {
   readonly layout: LaneLayout;
   readonly window: ViolationWindow;
   readonly height: number;
 }): JSX.Element {
+  const language = useLanguage();
   const bars = layout.bars.filter(({ operation }) => window.offending.has(operation));
   const marks = bars.flatMap(({ operation, from, to, isOpenEnded }) => [
     { x: from, timeNs: operation.startNs },
@@ -243,7 +235,7 @@ function Times({
                   y={13}
                   text-anchor={x > layout.width - 40 ? 'end' : x < 40 ? 'start' : 'middle'}
                 >
-                  {translate(atSeconds(timeNs))}
+                  {atSeconds(timeNs, language)}
                 </text>
               )}
             </g>
@@ -268,25 +260,33 @@ function Lanes({ layout }: { readonly layout: LaneLayout }): JSX.Element {
 function Bar({
   bar,
   window,
-  translate,
+  noun,
   isTimed,
   tag,
-}: Translating & {
+}: {
   readonly tag: string;
+  readonly noun: string;
   readonly isTimed: boolean;
   readonly bar: LaneBar;
   readonly window: ViolationWindow;
 }): JSX.Element {
+  const language = useLanguage();
+  const words = laneWords[language];
   const { operation, from, to, lane, isOpenEnded } = bar;
   const { outcome, startNs, endNs, index } = operation;
   const { invocation } = operation.operation;
   const offending = window.offending.has(operation);
   const culprit = operation === window.culprit;
-  const label = `${tag && `${tag}: `}${translate(labelOf(operation.operation, labelLengthMax))}`;
-  const solidTo = isOpenEnded ? Math.min(to, from + labelWidth(operation)) : to;
+  const label = `${tag && `${tag}: `}${labelOf(operation.operation, labelLengthMax, language)}`;
+  const solidTo = isOpenEnded ? Math.min(to, from + labelWidth(operation, language)) : to;
   const times = isOpenEnded
-    ? `from ${atSeconds(startNs)}`
-    : `${atSeconds(startNs)} to ${atSeconds(endNs)} (${duration(endNs - startNs)})`;
+    ? words.from(startNs)
+    : `${words.span(startNs, endNs)} (${duration(endNs - startNs, language)})`;
+  const event = words.event(
+    index,
+    describeOperation(operation.operation, 300, language),
+    `${noun} ${processName(invocation)}`,
+  );
   return (
     <g
       class={`bar ${outcome}${offending ? ' offending' : ''}${culprit ? ' culprit' : ''}`}
@@ -303,9 +303,7 @@ function Bar({
         </tspan>
       </text>
       <title>
-        {translate(
-          `event ${index}: ${describeOperation(operation.operation, 300)} by process ${processName(invocation)}${isTimed ? `, ${times}` : ''}; ${outcomeMeaning[outcome]}`,
-        )}
+        {`${event}${isTimed ? `, ${times}` : ''}; ${outcomeMeanings[language][shownOutcomeOf(operation)]}`}
       </title>
     </g>
   );

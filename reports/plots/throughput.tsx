@@ -2,11 +2,13 @@
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import { count, duration } from '../data/format.ts';
+import { outcomeNames } from '../data/outcomes.ts';
 import type { Window } from '../data/windows.ts';
+import { useLanguage } from '../page/language.ts';
 import { Frame, plotWidth, round, type Stage } from './frame.tsx';
 
 const height = 130;
-const outcomes = ['ok', 'fail', 'info'] as const;
+const outcomes = ['ok', 'mismatch', 'fail', 'info'] as const;
 
 export function Throughput({
   stage,
@@ -15,6 +17,7 @@ export function Throughput({
   readonly stage: Stage;
   readonly windows: readonly Window[];
 }): JSX.Element {
+  const { words, language } = stage;
   const y = scaleLinear()
     .domain([0, Math.max(1, ...windows.map((window) => perSecond(window, total(window))))])
     .nice(3)
@@ -25,10 +28,10 @@ export function Throughput({
     <Frame
       stage={stage}
       id="throughput"
-      title={`Throughput in operations per second (${duration(first?.lengthNs ?? 0)} windows)`}
-      description={`${count(completed)} completed operations over time, stacked by outcome: ok, then fail, then info.`}
+      title={words.throughput(duration(first?.lengthNs ?? 0, language))}
+      description={words.aboutThroughput(count(completed, language))}
       height={height}
-      yTicks={y.ticks(3).map((value) => ({ y: y(value), text: count(value) }))}
+      yTicks={y.ticks(3).map((value) => ({ y: y(value), text: count(value, language) }))}
       labels={<Legend />}
     >
       {outcomes.map((outcome, at) => (
@@ -44,7 +47,7 @@ export function Throughput({
 }
 
 function total(window: Window): number {
-  return window.ok + window.fail + window.info;
+  return window.ok + window.mismatch + window.fail + window.info;
 }
 
 function perSecond(window: Window, number: number): number {
@@ -73,13 +76,14 @@ function barsPath(
 }
 
 function Legend(): JSX.Element {
+  const names = outcomeNames[useLanguage()];
   return (
     <g transform={`translate(${plotWidth + 10} 8)`}>
       {[...outcomes].reverse().map((outcome, at) => (
         <g key={outcome} transform={`translate(0 ${at * 20})`}>
           <rect class={`bars ${outcome}`} width={13} height={11} y={-1} />
           <text class="tick" x={19} y={9}>
-            {outcome}
+            {names[outcome]}
           </text>
         </g>
       ))}

@@ -1,5 +1,6 @@
 /** The x axis below the stacked plots, in seconds since the start of the run. The script redraws it on zoom. */
 import type { JSX } from 'preact';
+import { decimal } from '../data/format.ts';
 import { left, plotWidth, round, width, type Stage } from './frame.tsx';
 
 export function TimeAxis({ stage }: { readonly stage: Stage }): JSX.Element {
@@ -11,13 +12,13 @@ export function TimeAxis({ stage }: { readonly stage: Stage }): JSX.Element {
             <g key={second} transform={`translate(${round(stage.x(second * 1e9))} 0)`}>
               <line class="tick-mark" y2={6} />
               <text class="tick" y={20} text-anchor="middle">
-                {second}
+                {decimal(String(second), stage.language)}
               </text>
             </g>
           ))}
         </g>
         <text class="tick" x={plotWidth / 2} y={36} text-anchor="middle">
-          seconds since the start
+          {stage.words.axis}
         </text>
       </g>
     </svg>

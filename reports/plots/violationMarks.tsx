@@ -1,7 +1,7 @@
 /** Marks each violation on the timeline with a numbered diamond that links to its counterexample. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
-import { atSeconds, plural } from '../data/format.ts';
+import { atSeconds, capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { anomalyName } from '../story/explanation.ts';
 import { left, plotWidth, round, width, type Stage } from './frame.tsx';
@@ -19,23 +19,24 @@ export function ViolationMarks({
   /** Number of anomalies that have their own panel. */
   readonly detailed: number;
 }): JSX.Element | null {
+  const { words, language } = stage;
   const located = anomalies.filter(({ timeNs }) => timeNs !== null).slice(0, marksMax);
   if (located.length === 0) return null;
   const firstNs = Math.min(...located.map(({ timeNs }) => timeNs ?? 0));
-  const description = `${plural(located.length, 'violation')}, the first at ${atSeconds(firstNs)}.`;
+  const description = words.firstViolation(located.length, atSeconds(firstNs, language));
   return (
     <svg
       class="plot"
       id="violation-marks"
       viewBox={`0 0 ${width} 34`}
-      role="img"
+      role="group"
       aria-labelledby="marks-t marks-d"
     >
-      <title id="marks-t">Violations</title>
+      <title id="marks-t">{capitalised(words.violations)}</title>
       <desc id="marks-d">{description}</desc>
       <g transform={`translate(${left} 0)`}>
         <text class="tick" x={-8} y={21} text-anchor="end">
-          violations
+          {words.violations}
         </text>
         <rect class="plot-edge" width={plotWidth} height={34} />
         {/* The first violation is drawn last, so that its neighbours do not cover it. */}
@@ -50,8 +51,8 @@ export function ViolationMarks({
               <text y={4.5} text-anchor="middle">
                 {number}
               </text>
-              <title>{`${number}: ${visible(anomalyName(found), 60)} at ${atSeconds(timeNs ?? 0)}`}</title>
             </g>
+            <title>{`${number}: ${visible(anomalyName(found), 60)} ${words.at} ${atSeconds(timeNs ?? 0, language)}`}</title>
           </a>
         ))}
       </g>

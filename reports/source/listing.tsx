@@ -1,21 +1,24 @@
 /** Shows a program's lines: their places in the diagram, the code of the current step, and a listing for the whole story. */
 import type { JSX } from 'preact';
+import type { Language } from '../../harness/contract/language.ts';
 import { contextLines, type Excerpt, type Place } from '../../harness/contract/source.ts';
 import { visible } from '../data/text.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { placeText, siteText } from './places.ts';
 import type { StepLine } from './stepLines.ts';
+import { sourceWords } from './words.ts';
 
 const placesShown = 3;
 const stepsShown = 6;
 
-export function captionOf(lines: readonly StepLine[]): JSX.Element {
+export function captionOf(lines: readonly StepLine[], language: Language): JSX.Element {
   return (
     <>
       {lines.map((line, at) => (
         <small key={at} class="caption">
           <span>
-            {line.kind === 'caught' && 'then '}
-            {visible(line.what)} {siteText(line, placesShown)}
+            {line.kind === 'caught' && `${sourceWords[language].afterwards} `}
+            {visible(line.what)} {siteText(line, placesShown, language)}
           </span>
         </small>
       ))}
@@ -24,7 +27,12 @@ export function captionOf(lines: readonly StepLine[]): JSX.Element {
 }
 
 /** Like a traceback: each place with its line of code. */
-export function codeOf(lines: readonly StepLine[], excerpts: readonly Excerpt[]): JSX.Element {
+export function codeOf(
+  lines: readonly StepLine[],
+  excerpts: readonly Excerpt[],
+  language: Language,
+): JSX.Element {
+  const words = sourceWords[language];
   const quoted = (word: string, place: Place): JSX.Element => {
     const [, text = ''] =
       excerpts.find(({ file }) => file === place.file)?.lines.find(([line]) => line === place.line) ?? [];
@@ -42,8 +50,8 @@ export function codeOf(lines: readonly StepLine[], excerpts: readonly Excerpt[])
       {lines.map(({ what, calls, before }, at) => (
         <div key={at}>
           <h5>{visible(what)}</h5>
-          {calls.map((place, depth) => quoted(depth === 0 ? 'at' : '←', place))}
-          {before.map((place) => quoted('after', place))}
+          {calls.map((place, depth) => quoted(depth === 0 ? words.at : '←', place))}
+          {before.map((place) => quoted(words.after, place))}
         </div>
       ))}
     </>
@@ -57,17 +65,15 @@ interface ListingProps {
 }
 
 export function Listing({ lines, excerpts }: ListingProps): JSX.Element | null {
+  const words = useWords(sourceWords);
   const files = excerpts
     .map((excerpt) => ({ excerpt, steps: stepsByLine(lines, excerpt.file) }))
     .filter(({ steps }) => steps.size > 0);
   if (files.length === 0) return null;
   return (
-    <details id="source" open>
-      <summary>The program’s lines in these steps</summary>
-      <p class="note">
-        The marked lines ran; that does not make them wrong. In the diagram, “←” leads to the caller, and
-        “after” names the last statement of each function that had just run.
-      </p>
+    <details id="source">
+      <summary>{words.listing}</summary>
+      <p class="note">{words.legend}</p>
       {files.map((file) => (
         <FileListing key={file.excerpt.file} {...file} />
       ))}
@@ -84,6 +90,7 @@ function FileListing({
   readonly excerpt: Excerpt;
   readonly steps: StepsByLine;
 }): JSX.Element {
+  const language = useLanguage();
   const marked = [...steps.keys()];
   const shown = excerpt.lines.filter(([line]) => marked.some((one) => Math.abs(one - line) <= contextLines));
   return (
@@ -100,7 +107,7 @@ function FileListing({
                 <span>{numbered}</span>
               ) : (
                 <mark>
-                  {numbered} <i>{stepsText([...own])}</i>
+                  {numbered} <i>{stepsText([...own], language)}</i>
                 </mark>
               )}
             </>
@@ -120,9 +127,9 @@ function stepsByLine(lines: ListingProps['lines'], file: string): StepsByLine {
   return steps;
 }
 
-function stepsText(steps: readonly number[]): string {
+function stepsText(steps: readonly number[], language: Language): string {
   const shown = [...(steps.length > stepsShown ? ['…'] : []), ...steps.slice(-stepsShown)];
-  return `${steps.length === 1 ? 'step' : 'steps'} ${shown.join(', ')}`;
+  return `${sourceWords[language][steps.length === 1 ? 'step' : 'steps']} ${shown.join(', ')}`;
 }
 
 function codeText(text: string): string {

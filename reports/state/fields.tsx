@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { Json, JsonObject } from '../../harness/base/json.ts';
 import { truncated } from '../data/text.ts';
+import { useWords } from '../page/language.ts';
 
 /** A list or object that fits in this many characters stays on one line. */
 const lineLengthMax = 60;
@@ -53,6 +54,7 @@ interface FieldsProps {
 }
 
 export function Fields({ json, before }: FieldsProps): JSX.Element {
+  const more = useWords({ en: 'more', es: 'más' });
   let rowsLeft = rowsMax;
   const list = (value: Json, earlier: Json | undefined, depth: number): JSX.Element => {
     const entries = entriesOf(value);
@@ -74,7 +76,14 @@ export function Fields({ json, before }: FieldsProps): JSX.Element {
             </div>
           );
         })}
-        {shown.length < entries.length && <div>… {entries.length - shown.length} more</div>}
+        {shown.length < entries.length && (
+          <div>
+            <dt>…</dt>
+            <dd>
+              {entries.length - shown.length} {more}
+            </dd>
+          </div>
+        )}
       </dl>
     );
   };

@@ -4,14 +4,18 @@
  */
 import { scaleLinear } from 'd3-scale';
 import type { ComponentChildren, JSX } from 'preact';
+import type { Language } from '../../harness/contract/language.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
-import { atSeconds, duration, plural } from '../data/format.ts';
+import { atSeconds, decimal, duration } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { statesOf, type HistoryView } from '../data/view.ts';
+import { useLanguage, useWords } from '../page/language.ts';
+import { Panel } from '../page/panel.tsx';
 import { round } from '../plots/frame.tsx';
 import { logLegend, NodeStateView } from './nodeState.tsx';
 import { leaderlessSpans, periodsOf, type Period, type Span } from './roles.ts';
+import { nodeWords } from './words.ts';
 
 export const nodesStyle = `
 .tracks{display:grid;grid-template-columns:auto 1fr;gap:3px 10px;margin:10px 0 4px;font-size:12px;line-height:22px}
@@ -44,6 +48,8 @@ interface NodesProps {
 }
 
 export function Nodes({ view, faults }: NodesProps): JSX.Element {
+  const language = useLanguage();
+  const words = nodeWords[language];
   const states = statesOf(view);
   const last = [...new Map(states.map((one) => [one.node, one])).values()].sort((a, b) =>
     a.node.localeCompare(b.node, 'en', { numeric: true }),
@@ -54,9 +60,8 @@ export function Nodes({ view, faults }: NodesProps): JSX.Element {
   const periods = last.map(({ node }) => (isRaft ? periodsOf(node, states, view.bands, endNs) : []));
   const leaderless = leaderlessSpans(periods);
   return (
-    <section id="nodes">
-      <h2>{isRaft ? 'Roles and terms' : 'Node states'}</h2>
-      {hasRoles && <p>{summaryOf(states, leaderless, endNs, view.trace !== undefined)}</p>}
+    <Panel id="nodes" title={isRaft ? words.roles : words.states}>
+      {hasRoles && <p>{summaryOf(states, leaderless, endNs, view.trace !== undefined, language)}</p>}
       <div class="tracks">
         <FaultTracks view={view} faults={faults} endNs={endNs} />
         {last.map(({ node }, at) => (
@@ -64,14 +69,26 @@ export function Nodes({ view, faults }: NodesProps): JSX.Element {
             {isRaft
               ? periods[at]?.map((period) => <Role key={period.fromNs} period={period} endNs={endNs} />)
               : changesOf(node, states, endNs).map((span) => (
-                  <Bar key={span.fromNs} span={span} endNs={endNs} kind="period change" title="new state" />
+                  <Bar
+                    key={span.fromNs}
+                    span={span}
+                    endNs={endNs}
+                    kind="period change"
+                    title={words.change}
+                  />
                 ))}
           </Track>
         ))}
         {hasRoles && (
-          <Track name="no leader">
+          <Track name={words.noLeader}>
             {leaderless.map((span) => (
-              <Bar key={span.fromNs} span={span} endNs={endNs} kind="period leaderless" title="no leader" />
+              <Bar
+                key={span.fromNs}
+                span={span}
+                endNs={endNs}
+                kind="period leaderless"
+                title={words.noLeader}
+              />
             ))}
           </Track>
         )}
@@ -79,13 +96,11 @@ export function Nodes({ view, faults }: NodesProps): JSX.Element {
       </div>
       <Key roles={[...new Set(periods.flat().map(({ role }) => role))].sort()} />
       <p class="note">
-        {isRaft ? 'Numbers are terms. ' : 'Each mark is a change of state. '}
-        {hasRoles && 'A leader that is cut off counts as a leader until it steps down. '}
-        {!states.some(({ summary }) => view.trace !== undefined && summary !== undefined) &&
-          'States are sampled, so a change appears late, and a brief one may be missing.'}
+        {isRaft ? words.numbers : words.marks} {hasRoles && `${words.cutOff} `}
+        {!states.some(({ summary }) => view.trace !== undefined && summary !== undefined) && words.sampled}
       </p>
       <LastStates last={last} isOpen={!isRaft} />
-    </section>
+    </Panel>
   );
 }
 
@@ -94,20 +109,22 @@ function summaryOf(
   leaderless: readonly Span[],
   endNs: number,
   isSimulated: boolean,
+  language: Language,
 ): string {
+  const words = nodeWords[language];
   const terms = new Set(states.flatMap(({ raft }) => (raft?.role === 'leader' ? [raft.term] : [])));
-  if (terms.size === 0) return 'No node was seen as leader.';
-  const seen = terms.has(undefined) ? '' : `A leader was seen in ${plural(terms.size, 'term')}.`;
-  if (leaderless.length === 0) return `${seen} No time without a leader was observed.`;
+  if (terms.size === 0) return words.neverLed;
+  const seen = terms.has(undefined) ? '' : words.led(terms.size);
+  if (leaderless.length === 0) return `${seen} ${words.alwaysLed}`;
   const lengthsNs = leaderless.map(({ fromNs, toNs }) => toNs - fromNs);
   const totalNs = lengthsNs.reduce((sum, ns) => sum + ns, 0);
   // Real nodes are sampled a few times a second.
   const about = (ns: number): string =>
-    isSimulated ? duration(ns) : `${Math.max(0.1, ns / 1e9).toFixed(1)} s`;
-  const longest = lengthsNs.length > 1 ? `; the longest gap was about ${about(Math.max(...lengthsNs))}` : '';
+    isSimulated ? duration(ns, language) : `${decimal(Math.max(0.1, ns / 1e9).toFixed(1), language)} s`;
+  const longest = lengthsNs.length > 1 ? `; ${words.longest} ${about(Math.max(...lengthsNs))}` : '';
   const share = Math.round((100 * totalNs) / endNs);
-  const ofRun = share === 0 ? '' : ` (${share} % of the run)`;
-  return `${seen} There was no leader for about ${about(totalNs)}${ofRun}${longest}.`;
+  const ofRun = share === 0 ? '' : ` (${share} % ${words.ofRun})`;
+  return `${seen} ${words.leaderless} ${about(totalNs)}${ofRun}${longest}.`;
 }
 
 /** At most one change for each position on the track. */
@@ -167,9 +184,10 @@ function FaultTracks({
 }
 
 function Role({ period, endNs }: { readonly period: Period; readonly endNs: number }): JSX.Element {
+  const words = useWords(nodeWords);
   const { role, term } = period;
-  const title = term === undefined ? role : `${role}, term ${term}`;
-  const labels = term === undefined ? [role] : [title, `term ${term}`, `${term}`];
+  const title = term === undefined ? words[role] : `${words[role]}, ${words.term} ${term}`;
+  const labels = term === undefined ? [title] : [title, `${words.term} ${term}`, `${term}`];
   return <Bar span={period} endNs={endNs} kind={`period ${role}`} title={title} labels={labels} />;
 }
 
@@ -184,10 +202,11 @@ interface BarProps {
 }
 
 function Bar({ span: { fromNs, toNs }, endNs, kind, title, labels = [], plot }: BarProps): JSX.Element {
+  const language = useLanguage();
   const [from, share] = [Math.max(0, fromNs) / endNs, (toNs - fromNs) / endNs];
   return (
     <g class={kind}>
-      <title>{`${title}, ${atSeconds(fromNs)}${toNs > fromNs ? ` to ${atSeconds(toNs)}` : ''}`}</title>
+      <title>{`${title}, ${atSeconds(fromNs, language)}${toNs > fromNs ? ` ${nodeWords[language].to} ${atSeconds(toNs, language)}` : ''}`}</title>
       <rect
         x={`${round(100 * from)}%`}
         width={`${round(Math.max(0.1, 100 * share))}%`}
@@ -215,19 +234,21 @@ function Bar({ span: { fromNs, toNs }, endNs, kind, title, labels = [], plot }: 
 }
 
 function Axis({ endNs }: { readonly endNs: number }): JSX.Element {
+  const language = useLanguage();
   const x = scaleLinear([0, endNs / 1e9], [0, 100]);
   return (
-    <Track name="seconds">
+    <Track name={nodeWords[language].seconds}>
       {x.ticks(7).map((second) => (
         <text key={second} x={`${round(x(second))}%`} y={15} text-anchor="middle">
-          {second}
+          {decimal(String(second), language)}
         </text>
       ))}
     </Track>
   );
 }
 
-function Key({ roles }: { readonly roles: readonly string[] }): JSX.Element {
+function Key({ roles }: { readonly roles: readonly Period['role'][] }): JSX.Element {
+  const words = useWords(nodeWords);
   return (
     <p class="note key">
       {roles.map((role) => (
@@ -235,7 +256,7 @@ function Key({ roles }: { readonly roles: readonly string[] }): JSX.Element {
           <svg class={`period ${role}`} width="20" height="13" aria-hidden="true">
             <rect width="20" height="13" />
           </svg>{' '}
-          {role}
+          {words[role]}
         </span>
       ))}
     </p>
@@ -249,20 +270,25 @@ function LastStates({
   readonly last: readonly NodeState[];
   readonly isOpen: boolean;
 }): JSX.Element {
+  const language = useLanguage();
+  const words = nodeWords[language];
   return (
     <details open={isOpen}>
-      <summary>The last state of each node</summary>
+      <summary>{words.last}</summary>
       <div class="last-states">
         {last.map((now) => (
           <div key={now.node}>
             <h4>
-              {visible(now.node, 30)} <small>at {atSeconds(now.timeNs)}</small>
+              {visible(now.node, 30)}{' '}
+              <small>
+                {words.at} {atSeconds(now.timeNs, language)}
+              </small>
             </h4>
             <NodeStateView now={now} />
           </div>
         ))}
       </div>
-      {last.some(({ raft }) => raft?.log !== undefined) && <p class="note">{logLegend}</p>}
+      {last.some(({ raft }) => raft?.log !== undefined) && <p class="note">{logLegend[language]}</p>}
     </details>
   );
 }

@@ -2,7 +2,9 @@
  * The page's address: `#lesson=NAME`, optionally with `&fixed`, or `#session=…`; and `lang=es`. It follows the page, so that a
  * reload keeps the session, and the browser's Back button returns to the previous one.
  */
-import { messageOf, UsageError } from '../../contract/exit.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { isLanguage } from '../../contract/language.ts';
+import { errorIn } from '../../contract/messages/index.ts';
 import { namesOf } from '../../text/choice.ts';
 import { lessons } from '../lessons/index.ts';
 import { decodeSession, encodeSession } from '../link.ts';
@@ -27,7 +29,10 @@ export class Address {
     try {
       await open(player, new URLSearchParams(location.hash.slice(1)));
     } catch (error) {
-      player.set({ isPlaying: false, notice: { text: `${player.words.badLink}: ${messageOf(error)}` } });
+      player.set({
+        isPlaying: false,
+        notice: { text: `${player.words.badLink}: ${errorIn(error, player.language)}` },
+      });
     }
     this.shown = this.state;
   }
@@ -52,11 +57,11 @@ export class Address {
 
 async function open(player: Player, params: URLSearchParams): Promise<void> {
   const [language, session, name] = [params.get('lang'), params.get('session'), params.get('lesson')];
-  if (language === 'en' || language === 'es') player.language = language;
+  if (language !== null && isLanguage(language)) player.language = language;
   if (session !== null) return player.openSession(await decodeSession(session));
   if (name === null) return player.configure(defaultSetup('raft'));
   const lesson = lessons.find((one) => one.name === name);
-  if (lesson === undefined) throw new UsageError(`the lessons are ${namesOf(lessons)}`);
+  if (lesson === undefined) throw new UsageError(`${player.words.lessonsAre} ${namesOf(lessons)}`);
   player.openLesson(lesson, params.has('fixed'));
 }
 

@@ -1,6 +1,7 @@
 /** Lays out the panels. It is rendered for every frame, so the panels that do not move are memoised. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { PageLanguage } from '../../../reports/page/language.ts';
 import { violationOf } from '../verdict.ts';
 import { Actions } from './actions.tsx';
 import { HistoryPanel } from './historyPanel.tsx';
@@ -21,9 +22,10 @@ export function App({ player }: PlayerProps): JSX.Element {
   if (seekingUs === null || panels.current === null) panels.current = <Panels player={player} />;
   useLayoutEffect(() => {
     document.documentElement.lang = language;
+    document.title = words.title;
   }, [language]);
   return (
-    <>
+    <PageLanguage.Provider value={language}>
       {panels.current}
       {seekingUs !== null && (
         <label class="seeking">
@@ -31,19 +33,23 @@ export function App({ player }: PlayerProps): JSX.Element {
         </label>
       )}
       <footer class="note keys">{words.keys}</footer>
-    </>
+    </PageLanguage.Provider>
   );
 }
 
 function Panels({ player }: PlayerProps): JSX.Element {
-  const { playground, words, lesson, notice } = player;
-  const { view, verdict, run, session, isFull } = playground;
+  const { playground, words, lesson, notice, language } = player;
+  const view = playground.viewIn(language);
+  const { verdict, run, session, isFull } = playground;
   const { history, failure } = run.simulation;
   const violation = useMemo(
     () => (verdict.valid === false && failure === null ? violationOf(session, verdict.results) : undefined),
     [verdict],
   );
-  const operations = useMemo(() => operationRows(history, violation), [history, history.length, violation]);
+  const operations = useMemo(
+    () => operationRows(history, violation, language),
+    [language, history, history.length, violation],
+  );
   const top = useMemo(() => <TopBar player={player} />, [words, lesson, notice]);
   const setup = useMemo(() => <SetupPanel player={player} />, [words, lesson, playground, notice]);
   const outcome = useMemo(

@@ -1,8 +1,11 @@
 /** The history as a list. Each operation has a bar, drawn by the order of events, that shows which others it overlaps. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { visible } from '../../../reports/data/text.ts';
+import { decimal } from '../../../reports/data/format.ts';
+import { processWord, visible } from '../../../reports/data/text.ts';
+import { useLanguage } from '../../../reports/page/language.ts';
 import { en } from '../../../reports/story/en.ts';
+import type { Language } from '../../contract/language.ts';
 import type { Violation } from '../verdict.ts';
 import { classes } from './controls.tsx';
 import { moveRows, type MoveRow, type OperationRow } from './historyRows.ts';
@@ -54,7 +57,7 @@ export function HistoryPanel({
             />
           ) : (
             <li key={`${row.atUs} ${row.text}`} class="fault">
-              <time>{seconds(row.atUs)}</time>
+              <time>{seconds(row.atUs, player.language)}</time>
               <span>{row.text}</span>
             </li>
           ),
@@ -72,6 +75,7 @@ interface ItemProps {
 }
 
 function OperationItem({ row, words, percentOf, hasNumbers }: ItemProps): JSX.Element {
+  const language = useLanguage();
   const { atUs, endUs, node, process, text, outcome, error = '', isOffending, isCulprit, omitted } = row;
   // An operation with an unknown outcome may take effect at any later time.
   const [from, to] = [percentOf(atUs), percentOf(outcome === 'info' ? Infinity : endUs)];
@@ -84,15 +88,15 @@ function OperationItem({ row, words, percentOf, hasNumbers }: ItemProps): JSX.El
       )}
       <li
         class={classes('bar', outcome, isOffending && 'offending', isCulprit && 'culprit')}
-        title={`process ${process}`}
+        title={`${processWord[language]} ${process}`}
       >
-        <time>{seconds(atUs)}</time>
+        <time>{seconds(atUs, language)}</time>
         <b>{node}</b>
         <span>{text}</span>
         <svg aria-hidden="true">
           <rect class="bar-body" x={`${from}%`} width={`${to - from}%`} height="100%" rx="2" />
         </svg>
-        {hasNumbers && isOffending && <small>{`process ${process}, op ${row.index}`}</small>}
+        {hasNumbers && isOffending && <small>{`${processWord[language]} ${process}, op ${row.index}`}</small>}
         {(outcome === 'fail' || outcome === 'info') && (
           <small>{`${words.outcomes[outcome]}: ${visible(error, 80)}`}</small>
         )}
@@ -101,6 +105,6 @@ function OperationItem({ row, words, percentOf, hasNumbers }: ItemProps): JSX.El
   );
 }
 
-export function seconds(timeUs: number): string {
-  return (timeUs / 1e6).toFixed(3);
+export function seconds(timeUs: number, language: Language): string {
+  return decimal((timeUs / 1e6).toFixed(3), language);
 }

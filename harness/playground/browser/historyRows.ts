@@ -1,8 +1,11 @@
 /** The part of the history that the page lists: the latest operations and moves, and all operations of a violation. */
-import { labelOf, type OperationEnding } from '../../../reports/data/describe.ts';
+import { labelOf } from '../../../reports/data/describe.ts';
+import { errorText, shownOutcomeOf, type ShownOutcome } from '../../../reports/data/outcomes.ts';
 import { historyDataOf, type TimedOperation } from '../../../reports/data/view.ts';
 import { fieldsOf } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
+import type { ByLanguage, Language } from '../../contract/language.ts';
+import { decodeError } from '../../contract/operationError.ts';
 import type { RequestMove, TimedMove } from '../../engine/sim/session/session.ts';
 import type { Playground } from '../playground.ts';
 import type { Violation } from '../verdict.ts';
@@ -18,7 +21,7 @@ export interface OperationRow {
   readonly node: string | undefined;
   readonly process: Op['process'];
   readonly text: string;
-  readonly outcome: OperationEnding;
+  readonly outcome: ShownOutcome;
   readonly error: string | undefined;
   readonly isOffending: boolean;
   readonly isCulprit: boolean;
@@ -34,6 +37,7 @@ export interface MoveRow {
 export function operationRows(
   history: readonly Op[],
   violation: Violation | undefined,
+  language: Language = 'en',
 ): readonly OperationRow[] {
   const { operations } = historyDataOf(history);
   const offending = new Set(violation?.offending);
@@ -47,10 +51,12 @@ export function operationRows(
     }
     const { node, process, error } = operation.completion ?? operation.invocation;
     rows.push({
-      ...{ index, outcome, node, process, error, omitted },
+      ...{ index, node, process, omitted },
+      outcome: shownOutcomeOf(timed),
+      error: error && reasonOf(error, language),
       atUs: timed.startNs / 1000,
       endUs: outcome === 'open' ? Infinity : timed.endNs / 1000,
-      text: textOf(timed),
+      text: textOf(timed, language),
       isOffending: offending.has(index),
       isCulprit: index === violation?.culprit,
     });
@@ -60,12 +66,38 @@ export function operationRows(
 }
 
 /** `x: write 2`, as a report labels it. */
-function textOf({ operation: { invocation, completion }, outcome }: TimedOperation): string {
+function textOf(
+  { operation: { invocation, completion }, outcome }: TimedOperation,
+  language: Language = 'en',
+): string {
   const label = labelOf(
     { invocation: brief(invocation), ...(completion && { completion: brief(completion) }) },
     60,
+    language,
   );
   return `${invocation.key}: ${outcome === 'open' ? label.replace(/\?$/, '…') : label}`;
+}
+
+/** The reference nodes respond in English, so another language goes by the status. */
+const statusMeanings: ByLanguage<Readonly<Record<number, string>>> = {
+  en: {},
+  es: {
+    400: 'solicitud no válida',
+    403: 'solicitud no permitida',
+    404: 'la clave no existe',
+    409: 'conflicto',
+    421: 'el nodo no es el líder',
+    500: 'error interno',
+    503: 'no disponible',
+    504: 'tiempo de espera agotado',
+  },
+};
+
+function reasonOf(stored: string, language: Language): string {
+  const error = decodeError(stored);
+  if (error.code !== 'status') return errorText(stored, language);
+  const meaning = statusMeanings[language][error.status];
+  return meaning === undefined ? stored : `${error.status} ${meaning}`;
 }
 
 /** Keeps only the siblings of a read, or the quantity of a lot. */

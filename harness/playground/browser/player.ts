@@ -1,11 +1,12 @@
 /** The state of the page: a session, how it is being played, and what is selected. It knows nothing of the DOM. */
 import { nodeId, type NodeId } from '../../base/ids.ts';
-import { messageOf } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
+import { errorIn } from '../../contract/messages/index.ts';
 import type { Move, RequestMove, Session, Setup } from '../../engine/sim/session/session.ts';
 import { readyUs } from '../../engine/sim/session/sessionRun.ts';
 import { parseSession } from '../../engine/sim/session/parse.ts';
 import { recordLesson } from '../lessons/index.ts';
-import type { Language, Lesson, RecordedLesson } from '../lessons/lesson.ts';
+import type { Lesson, RecordedLesson } from '../lessons/lesson.ts';
 import { Playground } from '../playground.ts';
 import { defaultSetup } from '../setupChoices.ts';
 import { words, type Words } from './words.ts';
@@ -74,7 +75,7 @@ export class Player {
       this.skipToFirstElection();
       this.set({ isPlaying: !this.isCalm });
     } catch (error) {
-      this.set({ notice: { text: `${this.words.badSetup}: ${messageOf(error)}` } });
+      this.set({ notice: { text: `${this.words.badSetup}: ${errorIn(error, this.language)}` } });
     }
   }
 

@@ -1,6 +1,7 @@
 /** Draws the cluster: its links, its nodes with their latest request, and the messages. The panels offer the same clicks by keyboard. */
 import type { JSX } from 'preact';
 import { truncated } from '../../../reports/data/text.ts';
+import { LogBox } from '../../../reports/state/nodeState.tsx';
 import type { NodeId } from '../../base/ids.ts';
 import type { ClusterView, NodeView } from '../clusterView.ts';
 import { classes } from './controls.tsx';
@@ -145,6 +146,7 @@ export function Legend({ player: { words, playground }, view }: ClusterProps): J
   const notation = new Map(Object.entries(words.notations)).get(String(options['type'] ?? model));
   const hasElections = playground.run.failoverTimeoutMs !== null;
   const hasLog = view.nodes.some(({ raft }) => raft !== undefined);
+  const box = { index: 1, term: 1, termWord: words[view.nodes[0]?.termName ?? 'term'], value: 'x=5' };
   const entry = (name: string, kind: string, mark: JSX.Element): JSX.Element => (
     <span class={kind}>
       <svg viewBox="-11 -11 22 22" aria-hidden="true">
@@ -164,10 +166,10 @@ export function Legend({ player: { words, playground }, view }: ClusterProps): J
       {hasLog && (
         <>
           <span class="log">
-            <i>1</i> {legend.entry}
+            <LogBox {...box} isCommitted={false} /> {legend.entry}
           </span>
           <span class="log">
-            <i class="committed">1</i> {legend.committed}
+            <LogBox {...box} isCommitted /> {legend.committed}
           </span>
         </>
       )}

@@ -18,9 +18,7 @@ export function States({ player, view: { nodes } }: ClusterProps): JSX.Element {
           >
             {id}
           </button>
-          {raft && (
-            <RaftView raft={raft} boxesMax={7} words={{ ...words, term: words[termName ?? 'term'] }} />
-          )}
+          {raft && <RaftView raft={raft} boxesMax={4} termName={termName && words[termName]} />}
           <dl class="fields">
             {Object.entries(fields).map(([name, text]) => (
               <div key={name}>

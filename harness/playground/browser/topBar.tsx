@@ -1,8 +1,8 @@
 /** The title, the choice of lesson and language, sharing and saving, and the current notice. */
 import type { JSX } from 'preact';
 import { visible } from '../../../reports/data/text.ts';
+import type { Language } from '../../contract/language.ts';
 import { lessons } from '../lessons/index.ts';
-import type { Language } from '../lessons/lesson.ts';
 import { scenarioFileOf } from '../scenarioFile.ts';
 import { linkTo } from './address.ts';
 import { Button, Select } from './controls.tsx';
@@ -20,7 +20,7 @@ export function TopBar({ player }: PlayerProps): JSX.Element {
   };
   return (
     <div class="top line">
-      <h1>Ordeal playground</h1>
+      <h1>{words.title}</h1>
       <Select
         label={words.lesson}
         value={lesson?.lesson.name ?? ''}
@@ -75,9 +75,10 @@ function save(player: Player): void {
   anchor.href = `data:application/json,${encodeURIComponent(json)}`;
   anchor.download = 'scenario.json';
   anchor.click();
+  const flag = player.language === 'en' ? '' : ` --language ${player.language}`;
   player.set({
     isPlaying: false,
-    notice: { text: player.words.saved, copy: `npx ordeal sim --replay ${anchor.download}` },
+    notice: { text: player.words.saved, copy: `npx ordeal sim --replay ${anchor.download}${flag}` },
   });
 }
 

@@ -49,7 +49,7 @@ export function Transport({ player }: PlayerProps): JSX.Element {
       <input
         type="range"
         aria-label={words.time}
-        aria-valuetext={`${seconds(nowUs)} s`}
+        aria-valuetext={`${seconds(nowUs, player.language)} s`}
         max={Math.ceil(tape.endUs / notchUs)}
         value={nowUs > readyUs ? Math.ceil(nowUs / notchUs) : 0}
         onInput={({ currentTarget }) =>
@@ -65,7 +65,7 @@ export function Transport({ player }: PlayerProps): JSX.Element {
           <VerdictIcon valid={verdict.valid} size={24} />
         </button>
       )}
-      <time>{seconds(nowUs)} s</time>
+      <time>{seconds(nowUs, player.language)} s</time>
     </section>
   );
 }

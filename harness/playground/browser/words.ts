@@ -1,14 +1,16 @@
-/** The page's own words. The names of models, options, bugs, operations and messages are not translated. */
+/** The page's own words. The names of models, options and bugs are not translated. */
 import { raftWords } from '../../../reports/state/nodeState.tsx';
-import type { Language } from '../lessons/lesson.ts';
+import type { ByLanguage } from '../../contract/language.ts';
 
 const en = {
-  ...raftWords,
+  ...raftWords.en,
   epoch: 'epoch',
   down: 'down',
   empty: 'no data yet',
   paused: 'frozen',
 
+  title: 'Ordeal playground',
+  lessonsAre: 'the lessons are',
   language: 'Language',
   lesson: 'Lesson',
   chooseLesson: 'Take a lesson…',
@@ -89,7 +91,7 @@ const en = {
     control: 'control',
     reply: 'reply',
     timer: 'election timer',
-    entry: 'log entry, with its term',
+    entry: 'log entry, coloured by term',
     committed: 'committed',
   },
   /** By model, or by the type of a CRDT. */
@@ -156,16 +158,14 @@ const en = {
 export type Words = typeof en;
 
 const es: Words = {
-  leader: 'líder',
-  candidate: 'candidato',
-  follower: 'seguidor',
-  term: 'término',
-  votedFor: 'votó por',
+  ...raftWords.es,
   epoch: 'época',
   down: 'caído',
   empty: 'aún sin datos',
   paused: 'congelado',
 
+  title: 'Playground de Ordeal',
+  lessonsAre: 'las lecciones son',
   language: 'Idioma',
   lesson: 'Lección',
   chooseLesson: 'Elige una lección…',
@@ -246,7 +246,7 @@ const es: Words = {
     control: 'control',
     reply: 'respuesta',
     timer: 'plazo de elección',
-    entry: 'entrada del log, con su término',
+    entry: 'entrada del log, del color de su término',
     committed: 'confirmada',
   },
   notations: {
@@ -308,4 +308,4 @@ const es: Words = {
   keys: 'Teclas: Espacio anima o pausa, → avanza un paso, ← rebobina, 1–9 eligen un nodo, R lee, W escribe. En pausa, Tab llega a cada mensaje.',
 };
 
-export const words: Readonly<Record<Language, Words>> = { en, es };
+export const words: ByLanguage<Words> = { en, es };

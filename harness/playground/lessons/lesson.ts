@@ -1,10 +1,9 @@
 /** A lesson is a session that a script plays, in steps that each have a text. It is shown twice: as it goes wrong, and fixed. */
+import type { ByLanguage } from '../../contract/language.ts';
 import type { Session, Setup } from '../../engine/sim/session/session.ts';
 
-export type Language = 'en' | 'es';
-
 /** Plain text, in which `backticks` mark code. */
-export type Text = Readonly<Record<Language, string>>;
+export type Text = ByLanguage<string>;
 
 export interface Fix {
   readonly label: Text;

@@ -2,6 +2,7 @@
 import { isObject, type Json } from '../../base/json.ts';
 import type { RaftReading } from '../../contract/state.ts';
 import { raftFields, type RaftField, type RaftFieldNames, type RaftState } from '../../contract/trace.ts';
+import { entryValuesOf } from './entryValues.ts';
 
 /** A pre-candidate has not started an election, and a learner takes no part in one. */
 const roles: readonly (readonly [RegExp, NonNullable<RaftState['role']>])[] = [
@@ -27,7 +28,7 @@ export function readRaft(state: Json, names: RaftFieldNames = {}): RaftReading {
   const problems: string[] = [];
   const fields = raftFields.flatMap((field) => {
     const name = names[field] ?? field;
-    const given = name.split('.').reduce<Json | undefined>(fieldOf, state);
+    const given = fieldAt(state, name);
     // JSON encoders often omit a null.
     if (given === undefined && names[field] !== undefined && field !== 'votedFor')
       problems.push(`it has no field "${name}"`);
@@ -35,7 +36,9 @@ export function readRaft(state: Json, names: RaftFieldNames = {}): RaftReading {
     if (given !== undefined && value === undefined) problems.push(`"${name}" is not ${expected[field]}`);
     return value === undefined ? [] : [[field, value] as const];
   });
-  return { ...fromFirstEntry(Object.fromEntries(fields)), problems };
+  const raft: RaftState = Object.fromEntries(fields);
+  const values = raft.log && entryValuesOf(fieldAt(state, names.log ?? 'log') as readonly Json[]);
+  return { ...fromFirstEntry({ ...raft, ...(values && { values }) }), problems };
 }
 
 /** Drops a placeholder, and gives a whole log the index 1. */
@@ -49,6 +52,10 @@ function fromFirstEntry(given: RaftState): RaftReading {
   if (logFrom === undefined) return reading;
   const givenFrom = hasPlaceholder ? logFrom + 1 : logFrom;
   return { ...reading, raft: { ...reading.raft, logFrom: logFrom <= 1 ? 1 : givenFrom }, givenFrom };
+}
+
+function fieldAt(state: Json, path: string): Json | undefined {
+  return path.split('.').reduce<Json | undefined>(fieldOf, state);
 }
 
 function fieldOf(owner: Json | undefined, name: string): Json | undefined {

@@ -1,0 +1,61 @@
+/** The words of the checks panel. The header and the violations share some of them. */
+import type { ByLanguage } from '../../harness/contract/language.ts';
+import { plural, pluralEs } from '../data/format.ts';
+
+const english = {
+  title: 'Checks',
+  gist: 'the verdict on each guarantee',
+  table: 'Table of checks',
+  columns: ['check', 'verdict', 'what it checks', 'statistics'],
+  nothing: 'Nothing was checked.',
+  optional: (checks: number) => `${plural(checks, 'check')} of guarantees that this run did not require`,
+  measured: 'measured',
+  notMeasured: 'Not measured',
+  convergence: 'convergence time',
+  lost: 'lost writes',
+  stale: 'stale reads',
+  heldUntil: 'Held until event',
+  at: 'at',
+  neverHeld: 'Failed from the first event.',
+  violations: (number: number) => plural(number, 'violation'),
+  first: 'the first',
+  claimed: 'claimed',
+  checked: 'checked',
+  strongest: 'strongest that held',
+  none: 'none',
+  others: (number: number) => plural(number, 'other guarantee'),
+  levels: 'Guarantees: ✗ violated, ? unknown, ✓ no violation found',
+  impliedBy: 'implied by',
+  requires: 'requires',
+};
+
+export const checkWords: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    title: 'Comprobaciones',
+    gist: 'el veredicto de cada garantía',
+    table: 'Tabla de comprobaciones',
+    columns: ['comprobación', 'veredicto', 'qué comprueba', 'estadísticas'],
+    nothing: 'No se comprobó nada.',
+    optional: (checks) =>
+      `${pluralEs(checks, 'comprobación', 'comprobaciones')} de garantías que esta ejecución no exigía`,
+    measured: 'medido',
+    notMeasured: 'Sin medir',
+    convergence: 'tiempo de convergencia',
+    lost: 'escrituras perdidas',
+    stale: 'lecturas obsoletas',
+    heldUntil: 'Se cumplió hasta el evento',
+    at: 'a los',
+    neverHeld: 'Falló desde el primer evento.',
+    violations: (number) => pluralEs(number, 'violación', 'violaciones'),
+    first: 'la primera',
+    claimed: 'prometidas',
+    checked: 'comprobadas',
+    strongest: 'la más fuerte que se cumplió',
+    none: 'ninguna',
+    others: (number) => `${pluralEs(number, 'garantía')} más`,
+    levels: 'Garantías: ✗ violada, ? desconocida, ✓ ninguna violación',
+    impliedBy: 'se deduce de',
+    requires: 'requiere',
+  },
+};
