@@ -14,6 +14,7 @@ import {
   type GradedTrial,
 } from '../../harness/contract/grading.ts';
 import { isLanguage, type Language } from '../../harness/contract/language.ts';
+import { commandIn } from '../../harness/text/commandIn.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
@@ -280,7 +281,7 @@ function Deduction({
       {trial && (
         <p class="repro">
           <span>{words.repeat}</span>
-          <code>{visible(trial.repeat, 1000)}</code>
+          <code>{visible(commandIn(trial.repeat, language), 1000)}</code>
         </p>
       )}
       {trial && (

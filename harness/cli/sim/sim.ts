@@ -1,6 +1,7 @@
 /** `ordeal sim`: the flags of a simulation campaign, and `sim merge`. */
 import { Command, Option } from 'commander';
 import { message } from '../../contract/messages/index.ts';
+import { whyNoOfflineSandbox } from '../../runtime/netns/machine.ts';
 import { namesOf } from '../../text/choice.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
 import { simDefaults } from '../../engine/sim/campaign.ts';
@@ -119,6 +120,8 @@ async function simulateCampaign(_path: unknown, given: Flags, command: Command):
   if (system !== undefined)
     throw new UsageError(message('cli.own-test-in-sim', { path: shellQuote(system) }));
   const options = effectiveOptions({ ...flags, ...selected, ...(sandbox && { isolation: 'sandbox' }) });
+  const why = sandbox ? whyNoOfflineSandbox() : null;
+  if (why !== null) throw new UsageError(message('cli.no-sandbox', { why }));
   const stop = stopOnSignals(clearStatus);
   const { signal } = stop;
   const describeIn = json ? 'en' : language;

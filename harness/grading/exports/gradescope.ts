@@ -8,6 +8,7 @@ import {
 } from '../../contract/grading.ts';
 import { evidenceLine } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
+import { commandIn } from '../../text/commandIn.ts';
 import { feedbackOf, itemFeedback } from './feedback.ts';
 
 const visibilities: Readonly<Record<Visibility, string>> = {
@@ -50,7 +51,7 @@ function testOf(item: ItemGrade, language: string): object {
       status: points === max ? 'passed' : 'failed',
     }),
     output: [
-      ...(points === max ? [] : [itemFeedback(item, language), repeat]),
+      ...(points === max ? [] : [itemFeedback(item, language), repeat && commandIn(repeat, language)]),
       evidenceLine(item, gradeWords(language)),
     ]
       .filter(Boolean)

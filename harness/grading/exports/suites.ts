@@ -7,6 +7,7 @@ import {
   type SubmissionGrade,
 } from '../../contract/grading.ts';
 import type { Case, CaseOutcome, Suite } from '../../../reports/ci/cases.ts';
+import { commandIn } from '../../text/commandIn.ts';
 import { itemFeedback } from './feedback.ts';
 
 const outcomes: Readonly<Record<ItemStatus, CaseOutcome>> = {
@@ -32,6 +33,6 @@ function caseOf(item: ItemGrade, language: string): Case {
     outcome: outcomes[item.status],
     seconds: item.trials.reduce((sum, { seconds }) => sum + seconds, 0),
     ...(item.status !== 'passed' && { message: itemFeedback(item, language) }),
-    ...(repeat !== undefined && { detail: repeat }),
+    ...(repeat !== undefined && { detail: commandIn(repeat, language) }),
   };
 }

@@ -1,5 +1,6 @@
 /** The README of a hand-out, in English and Spanish. */
 import { textIn, type Rubric } from '../../contract/grading.ts';
+import { commandIn } from '../../text/commandIn.ts';
 import { programsOf } from '../trials/plan.ts';
 
 interface ReadmeSpec {
@@ -101,8 +102,8 @@ export function readme({ rubric, model, starter, language }: ReadmeSpec): string
   const commands = [
     starter && `${starter.program} ${starter.name} --id 1 --port 5001 --peers 5002,5003`,
     'npm install /path/to/ordeal.tgz',
-    'npx ordeal jepsen --submission .',
-    `npx ordeal grade . --rubric rubric.yaml${language === 'es' ? ' --language es' : ''}`,
+    commandIn('npx ordeal jepsen .', language),
+    commandIn('npx ordeal grade . --rubric rubric.yaml', language),
   ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(54)} # ${words.steps[at]}`]));
   const paragraphs = [
     `# ${textIn(rubric.title, language)}`,

@@ -13,12 +13,12 @@ import {
   type CampaignOptions,
 } from '../../engine/sim/campaign.ts';
 import { openProgram } from '../../engine/sim/programCampaign.ts';
-import { spellFor } from '../../engine/spelling.ts';
 import { WorkerLost, WorkerPool, type QueuedTask } from '../../engine/workerPool.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import { watchdogReportIn } from '../../runtime/guest/watchdog.ts';
 import type { PlannedTrial } from '../trials/plan.ts';
 import { secondsSince, type TrialContext } from '../trials/runTrial.ts';
+import { studentCommand } from '../trials/studentCommand.ts';
 import { combineOptions, type TrialOptions } from '../trials/trialOptions.ts';
 import type { SimulatedLanguage } from './language.ts';
 import { earlyVerdictOf, verdictOfRuns } from '../scoring/seedList.ts';
@@ -260,10 +260,9 @@ function campaignOptions(given: TrialOptions): Partial<CampaignOptions> {
 function repeatLine(
   options: SimRun['options'],
   { seed, profile, seeds = 1 }: { readonly seed: number; readonly profile?: string; readonly seeds?: number },
-  { studentOptions = {} }: SimContext,
+  { studentOptions }: SimContext,
 ): string {
-  const { network: _, ...own } = studentOptions;
-  return spellFor('', simReproLine({ ...options, ...own }, { seed, profile, seeds }));
+  return studentCommand(simReproLine(options, { seed, profile, seeds }), studentOptions);
 }
 
 /** Without the grader's paths, and without the advice for users of `sim` that follows it. */

@@ -1,5 +1,5 @@
 /** Plans one rubric item for one submission: the program, its manifest overrides and the trials. */
-import { basename, join, resolve } from 'node:path';
+import { basename, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkKind } from '../../contract/config.ts';
 import {
@@ -18,6 +18,7 @@ import { conflictWith } from '../rubrics/fit.ts';
 import { requiredFields, requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
 import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
 import { simulatedLanguage, type SimulatedLanguage } from '../simulation/language.ts';
+import { withoutWrappers } from '../submissions/folders.ts';
 import { missingTools } from '../submissions/missingPackages.ts';
 import { programOf } from '../submissions/program.ts';
 import { rulesFor } from './plan.ts';
@@ -27,7 +28,7 @@ export interface ItemPlan {
   /** The item, reduced to the trials that apply. */
   readonly item: RubricItem;
   readonly program: TrialOptions;
-  /** The equivalent of `program` on the student's machine, for reproduction commands. */
+  /** The equivalent of `program` in the student's folder, which also holds the files of the hand-out. */
   readonly studentOptions: TrialOptions;
   readonly omission?: Omission;
   /** Why the item cannot be run. The student may not be at fault. */
@@ -45,9 +46,6 @@ export interface GradedProgram {
   readonly teacher?: TeacherFiles | undefined;
 }
 
-/** The folder in which students keep the files from `grade init`. */
-const handoutFolder = 'handout';
-
 /**
  * `crashes`: whether the item's random runs may crash nodes. Throws UsageError if the program is missing or its submission.json
  * is invalid.
@@ -61,13 +59,14 @@ export function planItem(
   const item = crashes ? given : withoutCrashes(given);
   const durability = crashes ? {} : { durable: false };
   const submission = programOf(folder, rubric, item, teacher?.folder);
-  if (teacher === undefined) return basePlan(item, submission, durability, network);
+  const path = studentPath(folder, submission.folder, item.program);
+  if (teacher === undefined) return basePlan(item, submission, durability, network, { path });
   const { client, ...itemRules } = rulesFor(rubric, item);
   const options = { ...itemRules.options, ...item.options };
   const adapterPath = client === undefined ? {} : { client: resolve(teacher.source, client) };
   const required = { ...itemRules, ...adapterPath, ...durability, options };
   const fields = requiredFields(submission.manifest, required, item);
-  const plan = basePlan(item, submission, fields, network, client);
+  const plan = basePlan(item, submission, fields, network, { path, client });
 
   const manifest = { ...submission.manifest, ...itemRules, ...fields };
   const chosen = { ...fields.options, ...options };
@@ -87,13 +86,19 @@ export function planItem(
   return unlessInConflict({ ...plan, item: applicable, ...(omission.tests.length > 0 && { omission }) });
 }
 
-/** `client` is the path of the teacher's adapter, as written in the rubric. */
+/** Students run a single program from its own folder, and one of several from the folder that holds them all. */
+function studentPath(root: string, folder: string, program: string | undefined): string {
+  const path = program === undefined ? '' : relative(withoutWrappers(root, [program]), folder);
+  return path === '' ? '.' : `./${path}`;
+}
+
+/** `path` is where the student has the program. `client` is the path of the teacher's adapter, as written in the rubric. */
 function basePlan(
   item: RubricItem,
   submission: Submission,
   fields: Partial<Manifest>,
   network: NetworkKind,
-  client?: string,
+  { path, client }: { readonly path: string; readonly client?: string | undefined },
 ): ItemPlan {
   requireGradable({ ...submission, rules: fields });
   const { folder, manifestFile } = submission;
@@ -111,11 +116,11 @@ function basePlan(
       ...asFlag(rules),
     },
     studentOptions: {
-      submission: basename(folder),
-      ...(manifestFile !== undefined && { manifest: join(handoutFolder, basename(manifestFile)) }),
+      submission: path,
+      ...(manifestFile !== undefined && { manifest: basename(manifestFile) }),
       ...asFlag({
         ...rules,
-        ...(rules.client !== undefined && { client: join(handoutFolder, client ?? '') }),
+        ...(rules.client !== undefined && { client }),
       }),
       // Without namespaces, the links between hard-coded ports cannot be cut.
       ...(network === 'netns' && manifest.ports !== undefined && { network }),

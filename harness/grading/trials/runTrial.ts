@@ -1,12 +1,12 @@
 /** Runs one trial in a worker process, so that grading continues whatever the program does. */
 import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, relative } from 'node:path';
+import { relative } from 'node:path';
 import { Interrupted, messageOf, UsageError } from '../../contract/exit.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
-import { shellCommand, shellQuote } from '../../text/shellQuote.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 import { messageLogVariable } from '../../engine/messageCapture.ts';
 import { settingsOf } from '../../engine/options.ts';
 import { runInWorker } from '../../engine/worker.ts';
@@ -23,6 +23,7 @@ import { machineFaultAfter } from '../blame/probe.ts';
 import { explanations } from './explanations.ts';
 import { failureOf, outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
+import { studentCommand } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 
 export interface TrialContext {
@@ -74,7 +75,7 @@ export async function runTrial(
     const command = `npm run jepsen -- ${shellCommand(flagsOf(options))}`;
     const failure =
       fullFolder === undefined ? result : { outcome: 'disturbed' as const, ...diskFull(fullFolder) };
-    return { ...common, ...failure, repeat: studentCommand(command, context) };
+    return { ...common, ...failure, repeat: studentCommand(command, context.studentOptions) };
   }
   const { folder, ...results } = result;
   // Empty if nothing was recorded.
@@ -105,7 +106,7 @@ export async function runTrial(
     ...(results.problem && {
       problem: { ...results.problem, explanation: relativePaths(results.problem.explanation) },
     }),
-    repeat: studentCommand(results.repro, context),
+    repeat: studentCommand(results.repro, context.studentOptions),
     ...(outcome !== 'held' && { evidence: relative(context.out, folder) }),
   };
 }
@@ -166,21 +167,6 @@ async function execute(
   const why = messageOf(error);
   if (error instanceof UsageError) return { outcome: 'undecided', why };
   return { outcome: 'disturbed', why, cause: causeOfError(why).cause };
-}
-
-/** Adapts a command for the student, who has the submission in a folder of the same name and needs no sandbox. */
-function studentCommand(command: string, { program, studentOptions }: TrialContext): string {
-  const student = { submission: basename(program.submission ?? ''), ...studentOptions };
-  let local = command.replace(
-    student.network === 'netns' ? / --sandbox\b/g : / --(network netns|sandbox)\b/g,
-    '',
-  );
-  for (const flag of ['submission', 'manifest', 'rules'] as const) {
-    const [from, to] = [program[flag], student[flag]];
-    if (from !== undefined && to !== undefined)
-      local = local.replace(`--${flag} ${shellQuote(from)}`, () => `--${flag} ${shellQuote(to)}`);
-  }
-  return local;
 }
 
 /** Rounded to tenths of a second. */

@@ -62,6 +62,12 @@ export function whyNoSandbox(): string | null {
     missingPrograms([...namespaceTools, ...sandboxTools]) ?? probeFailure(`${probe}\n${sandboxProbe}`));
 }
 
+/** Like `whyNoSandbox`, for a simulated program. It has no network, so it needs fewer tools. */
+export function whyNoOfflineSandbox(): string | null {
+  const script = sandboxProbe.replace('bwrap', 'bwrap --unshare-net');
+  return missingPrograms(sandboxTools) ?? probeFailure(script, (command) => command);
+}
+
 /** Why nodes cannot get host names and how to fix that; null if they can. Call it inside a run's namespaces. */
 export function whyNoHostNames(hostsFile: string): string | null {
   const address = { host: 'probe', address: '127.0.0.1', port: 0 };
@@ -84,8 +90,11 @@ function missingPrograms(programs: readonly string[]): string | null {
   return `${missing.join(', ')} cannot be found: apt-get install ${needed}`;
 }
 
-function probeFailure(script: string): string | null {
-  const [program = '', ...args] = isolatedCommand(['sh', '-e', '-c', script]);
+function probeFailure(
+  script: string,
+  wrap: (command: readonly string[]) => readonly string[] = isolatedCommand,
+): string | null {
+  const [program = '', ...args] = wrap(['sh', '-e', '-c', script]);
   const env = { ...process.env, PATH: systemPath() };
   const { status, stderr, error } = spawnSync(program, args, {
     env,

@@ -100,6 +100,7 @@ describe('the progress of a check', () => {
     const onProgress = progressPrinter(
       'h.edn',
       (line) => printed.push(line),
+      'en',
       () => nowMs,
     );
     for (; nowMs < 9_000; nowMs += 1_000) onProgress({ phase: 'checking', operations: 5 });

@@ -39,7 +39,7 @@ const partition: RunView['activeFaults'][number] = {
 };
 
 function stateOf(view: RunView, more: Partial<LiveState> = {}): LiveState {
-  return { config, view, rates: { ok: 493, fail: 2, info: 0 }, events: [], note: null, ...more };
+  return { config, view, rates: { ok: 493, fail: 2, info: 0 }, events: [], note: null, language: 'en', ...more };
 }
 
 class FakeStream implements LiveStream {

@@ -89,7 +89,7 @@ describe('grading in virtual time', () => {
     assert(first.history.split('"invoke"').length < 20, 'it is shrunk');
 
     const command =
-      /^npm run sim -- --submission forgets --rules '(.*)' --seeds 1 --seed (\d+) --profile (\S+) --time-limit 3 --faults restart-all$/;
+      /^npx ordeal sim \. --rules '(.*)' --seeds 1 --seed (\d+) --profile (\S+) --time-limit 3 --faults restart-all$/;
     const [, rules = '', seed, profile = ''] =
       command.exec(first.trial.repeat) ?? assert.fail(first.trial.repeat);
     const flags = {

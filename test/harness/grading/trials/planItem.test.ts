@@ -237,7 +237,7 @@ describe('the plan of an item', () => {
     const rubric = { title: 'R', model: 'raft', run: ['node', 'node.mjs'], client: 'adapter.mjs', items };
     const { program, studentOptions, item } = await planOf(rubric, 'a');
     assert.deepEqual(item.tests, ['write-and-read']);
-    assert.deepEqual(studentOptions, { submission: 'lab', manifest: 'handout/submission.json' });
+    assert.deepEqual(studentOptions, { submission: '.', manifest: 'submission.json' });
     assert.equal((await planTest({ ...program, test: 'write-and-read' })).profile.name, 'adapter');
   });
 
@@ -255,6 +255,6 @@ describe('the plan of an item', () => {
     );
     const { program, studentOptions } = await planOf({ title: 'R', client: 'adapter.mjs', items }, 'a');
     assert.equal(program.rules, JSON.stringify({ client: join(folder(), 'adapter.mjs') }));
-    assert.equal(studentOptions.rules, '{"client":"handout/adapter.mjs"}');
+    assert.equal(studentOptions.rules, '{"client":"adapter.mjs"}');
   });
 });

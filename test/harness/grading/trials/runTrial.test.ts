@@ -38,19 +38,24 @@ describe('a trial', () => {
     const repeat = async (studentOptions: TrialOptions): Promise<string | undefined> =>
       (await runTrial(trial, { program, studentOptions, out, runs: out, deadline: AbortSignal.abort() }))
         ?.repeat;
-    assert.equal(await repeat({}), 'npm run jepsen -- --submission ana --time-limit 600');
-    assert.match((await repeat({ network: 'netns' })) ?? '', /--submission ana --network netns --time-limit/);
+    assert.equal(await repeat({}), 'npx ordeal jepsen . --time-limit 600');
+    assert.match((await repeat({ network: 'netns' })) ?? '', /jepsen \. --network netns --time-limit/);
   });
 
   it('that cannot start has a repro command that is safe from shell expansion', async () => {
     const out = folder();
     const name = "ana's $HOME $& `id`";
     const program = { submission: join(out, name), rules: '{"api":"$PATH"}' };
-    const done = await runTrial(trial, { program, out, runs: join(out, 'runs') });
+    const done = await runTrial(trial, {
+      program,
+      studentOptions: { submission: name },
+      out,
+      runs: join(out, 'runs'),
+    });
     assert.equal(done?.outcome, 'undecided');
-    const script = done.repeat.replace('npm run jepsen --', "printf '%s\\n'");
+    const script = done.repeat.replace('npx ordeal jepsen', "printf '%s\\n'");
     assert.deepEqual(execFileSync('sh', ['-c', script], { encoding: 'utf8' }).trimEnd().split('\n'), [
-      ...['--submission', name, '--rules', program.rules, '--time-limit', '600'],
+      ...[name, '--rules', program.rules, '--time-limit', '600'],
     ]);
   });
 });
