@@ -3,15 +3,16 @@ import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { legible } from '../../reports/data/text.ts';
 import { exitCodes, ProgramError, UsageError } from '../contract/exit.ts';
-import { runLimits } from '../contract/runOptions.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { manifestToCreate, tryAndWrite, type InitResult } from '../init/init.ts';
 import { demonstratedDraft } from '../init/demonstration/demonstrate.ts';
 import { composeFileIn, draftOf, type Draft, type InitSettings } from '../init/draft.ts';
 import { wholeNumber } from './flagValues.ts';
 import { completed } from './initQuestions.ts';
+import { flag } from './sharedFlags.ts';
 import { spelled } from './spelling.ts';
 import { stopOnSignals } from './stopOnSignals.ts';
+import { print, printNote } from './terminal.ts';
 
 type Flags = InitSettings & { readonly force?: boolean };
 
@@ -38,13 +39,13 @@ export function initCommand(): Command {
         .conflicts(['run', 'compose', 'ports', 'hosts']),
     )
     .option('--client <command>', 'commands that write a key, then read it; repeatable', repeated)
-    .option('--model <name>', 'the reference model that your program implements')
+    .addOption(flag('model', { help: 'the reference model that your program implements' }))
     .option('--run <command>', 'command with placeholders that starts any one node')
     .addOption(
       new Option('--compose <file>', "the compose file, relative to the program's folder").conflicts('run'),
     )
     .option('--build <command>', 'command to run once, before the nodes start')
-    .option('--nodes <n>', 'cluster size', wholeNumber(...runLimits.nodes))
+    .addOption(flag('nodes'))
     .option('--ports <list>', 'ports that your program hard-codes', (text) =>
       list(text).map(wholeNumber(1, 65_535)),
     )
@@ -94,7 +95,7 @@ function report(folder: string, file: string, result: InitResult): void {
     ...notes,
     `next  ${command}`,
   ];
-  process.stdout.write(`${legible(lines.join('\n'))}\n`);
+  print(legible(lines.join('\n')));
   process.exitCode = exitCodes.valid;
 }
 
@@ -109,5 +110,5 @@ async function draftFor(folder: string, settings: InitSettings, signal: AbortSig
 }
 
 function note(line: string): void {
-  process.stderr.write(`${legible(line)}\n`);
+  printNote(legible(line));
 }

@@ -88,7 +88,7 @@ function violationLines(
     ...(explanation && also.length > 0 ? [`  ${words.alsoViolated}: ${also.join(', ')}`] : []),
     ...unknownLines(results, language),
     ...(lost > 0 ? [lostLine(results, lost, language)] : []),
-    ...(undoneBytes === undefined ? [] : [`  ${undoneText(undoneBytes)}`]),
+    ...(undoneBytes === undefined ? [] : [`  ${undoneText(undoneBytes, undefined, language)}`]),
     // The steps of a directed test already name its faults.
     ...('expectations' in results.checkers ? [] : faultLines(results, language)),
     ...(guarantee.strongestHeld.length > 0
@@ -183,7 +183,7 @@ function lostLine({ figures, checkers }: Results, lost: number, language: Langua
   const what = figures?.isLostOrRepeated ? words.wrongTotals : words.lostWrites;
   const conflicts = lostConflictsIn(checkers['no-lost-writes']);
   const conflictNote = conflicts === 0 ? '' : `; ${words.lostConflicts(conflicts)}`;
-  return `  ${what}: ${lost === 0 ? words.none : words.count(lost)}${unreadNote(checkers)}${conflictNote}`;
+  return `  ${what}: ${lost === 0 ? words.none : words.count(lost)}${unreadNote(checkers, language)}${conflictNote}`;
 }
 
 /** The metrics of Maelstrom runs, and whether a challenge is solved. */
@@ -203,7 +203,9 @@ function trafficLines({ traffic }: Results, language: Language): string[] {
     ...missed.map((miss) => `  ${words.missed}: ${miss}`),
     ...(challenge === undefined
       ? []
-      : [`  ${words.challenge} ${challenge.name}, ${challenge.title}: ${challengeOutcome(challenge)}`]),
+      : [
+          `  ${words.challenge} ${challenge.name}, ${challenge.title}: ${challengeOutcome(challenge, language)}`,
+        ]),
   ];
 }
 
@@ -215,7 +217,7 @@ function faultLines({ faults, valid }: Results, language: Language): string[] {
       ...(leaderHit > 0 ? [`${words.leaderHit} ${leaderHit}×`] : []),
       ...(leaderUnknown === undefined ? [] : [`${words.leaderUnknown} ${leaderUnknown}×`]),
       // A violation has a line of its own for this.
-      ...(undoneBytes === undefined || valid === false ? [] : [undoneText(undoneBytes, writes)]),
+      ...(undoneBytes === undefined || valid === false ? [] : [undoneText(undoneBytes, writes, language)]),
     ];
     return `${name} ${injected}×${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;
   });

@@ -1,10 +1,9 @@
 /** The words of a run's summary. */
-import { count, plural } from '../../reports/data/format.ts';
+import { count, plural, pluralEs } from '../../reports/data/format.ts';
 import type { ByLanguage } from '../contract/language.ts';
-import { spanishPlural } from './words.ts';
 
 const english = {
-  count,
+  count: (value: number): string => count(value),
   moreViolations: (more: number): string => `${plural(more, 'more violation')} in the report`,
   alsoViolated: 'also violated',
   noReason: 'no reason given',
@@ -32,8 +31,8 @@ const english = {
 export const summaryWords: ByLanguage<typeof english> = {
   en: english,
   es: {
-    count: (value) => String(Math.round(value)),
-    moreViolations: (more) => `${spanishPlural(more, 'violación', 'violaciones')} más en el informe`,
+    count: (value) => count(value, 'es'),
+    moreViolations: (more) => `${pluralEs(more, 'violación', 'violaciones')} más en el informe`,
     alsoViolated: 'tampoco cumple',
     noReason: 'no se indicó el motivo',
     noVerdictOn: 'sin veredicto sobre',
@@ -44,7 +43,7 @@ export const summaryWords: ByLanguage<typeof english> = {
     lostWrites: 'escrituras confirmadas que se perdieron',
     none: '0',
     lostConflicts: (writes) =>
-      `${spanishPlural(writes, 'perdió', 'perdieron')} un conflicto ante una escritura anterior`,
+      `${pluralEs(writes, 'perdió', 'perdieron')} un conflicto ante una escritura anterior`,
     messagesPerOperation: 'mensajes por operación',
     propagation: (median, max) =>
       `tiempo de propagación: un valor llegó a todos los nodos en ${median} ms (mediana), ${max} ms (máximo)`,

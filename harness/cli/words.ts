@@ -1,12 +1,7 @@
 /** The words and labelled lines that several commands print. */
-import { plural } from '../../reports/data/format.ts';
+import { plural, pluralEs } from '../../reports/data/format.ts';
 import type { ByLanguage, Language } from '../contract/language.ts';
 import { commandIn } from '../text/commandIn.ts';
-
-/** `1 semilla`, `2 semillas`. Digits are not grouped, since a comma is the decimal mark in many countries. */
-export function spanishPlural(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
-}
 
 const english = {
   report: 'report',
@@ -38,7 +33,7 @@ export const sharedWords: ByLanguage<typeof english> = {
     interrupted: 'interrumpido',
     invariants: 'invariantes comprobados',
     strongestHeld: 'la garantía más fuerte que se cumplió',
-    operations: (count) => spanishPlural(count, 'operación', 'operaciones'),
+    operations: (count) => pluralEs(count, 'operación', 'operaciones'),
     testsPassed: (passed, all) => `pruebas superadas: ${passed} de ${all}`,
     failedTests: 'fallidas',
     unknownTests: 'sin veredicto',

@@ -286,6 +286,7 @@ function Deduction({
       )}
       {trial && (
         <p class="note">
+          {/^npx ordeal \w+ '?\./.test(trial.repeat) && `${words.evidence.where} `}
           {trial.repeat.includes(' --rules ') && `${words.evidence.rules} `}
           {evidenceLine(item, words)}
         </p>

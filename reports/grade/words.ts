@@ -35,7 +35,7 @@ export interface GradeWords {
   readonly pure: string;
   readonly evidence: Readonly<
     Record<
-      Runtime | 'history' | 'historyAndState' | 'repeats' | 'notSimulated' | 'setAside' | 'rules',
+      Runtime | 'history' | 'historyAndState' | 'repeats' | 'notSimulated' | 'setAside' | 'where' | 'rules',
       string
     >
   > & {
@@ -112,6 +112,7 @@ const english: GradeWords = {
       'Simulated tests run in virtual time, so they give the same result every time, however busy the machine is.',
     setAside: 'Not counted, because the situation did not arise',
     notSimulated: 'not simulated',
+    where: 'Run it in your own folder, which has the files of the hand-out and Ordeal installed.',
     rules:
       '--rules sets the fields of submission.json that the rubric requires, and the measured pace of a slow program.',
     trial: (name) => name,
@@ -187,6 +188,7 @@ const spanish: GradeWords = {
       'Las pruebas simuladas corren en tiempo virtual, así que siempre dan el mismo resultado, sea cual sea la carga de la máquina.',
     setAside: 'No se cuenta, porque la situación no llegó a darse',
     notSimulated: 'sin simular',
+    where: 'Ejecútalo en tu carpeta, con los archivos del enunciado y Ordeal instalado.',
     rules:
       '--rules fija los campos de submission.json que exige la rúbrica, y el ritmo medido de un programa lento.',
     trial: (name) => name.replace(/^seed(s?) /, 'semilla$1 '),

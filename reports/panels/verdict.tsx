@@ -1,5 +1,6 @@
 /** The header of the report: the verdict, its counterexample, what was tested, and how to reproduce the run. */
 import type { ComponentChildren, JSX } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 import type { Explanation } from '../../harness/contract/explanation.ts';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import { stallKind } from '../../harness/contract/results.ts';
@@ -117,7 +118,7 @@ export function VerdictHeader({
       {results.repro !== undefined && (
         <div class="repro">
           <span>{words.reproduce}</span>
-          <code id="repro">{visible(results.repro, 1000)}</code>
+          <Repro command={results.repro} />
           <button type="button" id="copy" data-done={words.copied} hidden>
             {words.copy}
           </button>
@@ -170,4 +171,13 @@ function leadOf({ results, bands, language = 'en' }: HistoryView, isRun: boolean
   const passed = levels === '' ? words.passedAll : `${words.passed} ${levels}`;
   if (!isRun) return `${passed}.`;
   return `${passed}, ${words.under(bands.length)}.`;
+}
+
+function Repro({ command }: { readonly command: string }): JSX.Element {
+  return <code id="repro">{visible(command, 1000)}</code>;
+}
+
+/** A stored report with another command to reproduce it, for a reader on another machine. */
+export function withRepro(report: string, command: string): string {
+  return report.replace(/<code id="repro">[^<]*<\/code>/, () => renderToString(<Repro command={command} />));
 }

@@ -1,7 +1,6 @@
 /** The words of `check`. */
-import { listed, plural } from '../../../reports/data/format.ts';
+import { listed, plural, pluralEs } from '../../../reports/data/format.ts';
 import type { ByLanguage } from '../../contract/language.ts';
-import { spanishPlural } from '../words.ts';
 
 const english = {
   verdicts: { true: 'holds', false: 'is violated', unknown: 'is unknown' },
@@ -41,8 +40,7 @@ export const checkWords: ByLanguage<typeof english> = {
     holdsBecause: 'se cumple, porque',
     notChecked: 'no se comprobó',
     failedInside: 'esta ejecución falló dentro del clúster',
-    moreViolations: (count) =>
-      `${spanishPlural(count, 'violación', 'violaciones')} más; --json las muestra todas`,
+    moreViolations: (count) => `${pluralEs(count, 'violación', 'violaciones')} más; --json las muestra todas`,
     moreAnomalies: (count) => `… y ${count} más; --json las muestra todas`,
     moreOperations: (count) => `… ${count} más`,
     noBudget: 'se agotó el tiempo',

@@ -1,7 +1,6 @@
 /** The notices of `grade`. The words of the grades themselves are in reports/grade. */
-import { plural } from '../../../reports/data/format.ts';
+import { plural, pluralEs } from '../../../reports/data/format.ts';
 import type { ByLanguage } from '../../contract/language.ts';
-import { spanishPlural } from '../words.ts';
 
 const english = {
   stopping: 'Stopping. Run the same command to resume. Press Ctrl-C again to quit immediately.',
@@ -36,13 +35,13 @@ export const noticeWords: ByLanguage<typeof english> = {
       `Se usa el adaptador de la rúbrica, ${file}. Nunca se carga el adaptador de una entrega.`,
     maxima: (maxima) =>
       `Las notas máximas difieren (${maxima}), así que las notas no son comparables. Califica con una sola --rubric para que todos tengan los mismos criterios.`,
-    grading: (total, time) => `Calificando ${spanishPlural(total, 'entrega')}; tiempo estimado: ${time}`,
+    grading: (total, time) => `Calificando ${pluralEs(total, 'entrega')}; tiempo estimado: ${time}`,
     done: (done, total) => `${done} de ${total} listas`,
     shortBudget: (time) =>
       `--budget no alcanza: solo las ejecuciones obligatorias tardan cerca de ${time}, y se harán todas. ` +
       'Para terminar antes, aumenta --jobs o usa --shard en varias máquinas.',
     limited: (runs) =>
-      `Para ahorrar tiempo, cada criterio se limita a ${spanishPlural(runs, 'ejecución aleatoria', 'ejecuciones aleatorias')}.`,
+      `Para ahorrar tiempo, cada criterio se limita a ${pluralEs(runs, 'ejecución aleatoria', 'ejecuciones aleatorias')}.`,
     results: 'resultados',
     wrote: (folder, command) => `Se creó ${folder}\nPara calificarlo: ${command}`,
     shortTimeout: (time) =>

@@ -12,7 +12,7 @@ export function sourceLines(lines: readonly KeyLine[], language: Language): read
   if (lines.length === 0) return [];
   return [
     simWords[language].source.heading,
-    ...new Set(lines.map((line) => `  ${visible(line.what)} ${siteText(line, shown.places)}`)),
+    ...new Set(lines.map((line) => `  ${visible(line.what)} ${siteText(line, shown.places, language)}`)),
   ];
 }
 

@@ -1,7 +1,6 @@
 /** The words of `sim`. */
-import { plural } from '../../../reports/data/format.ts';
+import { plural, pluralEs } from '../../../reports/data/format.ts';
 import type { ByLanguage } from '../../contract/language.ts';
-import { spanishPlural } from '../words.ts';
 
 const english = {
   seed: (seed: number): string => `seed ${seed}`,
@@ -87,38 +86,38 @@ const spanish: typeof english = {
     allProfiles: 'todos los perfiles',
     bug: 'error plantado',
     tests: 'pruebas',
-    done: (done, all, failures) => `${done}/${all} semillas, ${spanishPlural(failures, 'fallida')}`,
+    done: (done, all, failures) => `${done}/${all} semillas, ${pluralEs(failures, 'fallida')}`,
     left: (seconds) => `quedan ${seconds} s`,
     shrinking: (seed) => `reduciendo la semilla ${seed} (Ctrl-C omite este paso)`,
     retrying: 'el escenario guardado no falló; probando otros tiempos (--exact lo omite)',
   },
   campaign: {
     noViolation: 'ninguna violación',
-    passed: (seeds) => `ninguna violación en ${spanishPlural(seeds, 'semilla')}`,
+    passed: (seeds) => `ninguna violación en ${pluralEs(seeds, 'semilla')}`,
     failed: (failures, seeds) =>
-      `${failures === 1 ? 'falló' : 'fallaron'} ${failures} de ${spanishPlural(seeds, 'semilla')}`,
+      `${failures === 1 ? 'falló' : 'fallaron'} ${failures} de ${pluralEs(seeds, 'semilla')}`,
     unknown: 'resultado desconocido',
     noVerdict: (seed) => `la semilla ${seed} no tiene veredicto`,
     more: (count) => `… y ${count} más`,
     notInjected: 'fallos no inyectados',
-    seeds: (count) => spanishPlural(count, 'semilla'),
+    seeds: (count) => pluralEs(count, 'semilla'),
     vacuous: (count) => `${count} sin nada que comprobar`,
-    moves: (count) => `${spanishPlural(count, 'acción', 'acciones')} del laboratorio`,
+    moves: (count) => `${pluralEs(count, 'acción', 'acciones')} del laboratorio`,
     catches: (mistake) => `Esta prueba busca un programa que ${mistake}.`,
   },
   stored: {
     shrunk: (seed) => `Semilla ${seed}, reducida a`,
     unshrunk: (seed) => `La semilla ${seed}, sin reducir, tiene`,
     replayed: 'La ejecución que falla tiene',
-    faults: (count) => spanishPlural(count, 'fallo'),
-    rounds: (count) => spanishPlural(count, 'ronda'),
-    size: (steps, operations, nodes) => `${steps} y ${operations} en ${spanishPlural(nodes, 'nodo')}`,
+    faults: (count) => pluralEs(count, 'fallo'),
+    rounds: (count) => pluralEs(count, 'ronda'),
+    size: (steps, operations, nodes) => `${steps} y ${operations} en ${pluralEs(nodes, 'nodo')}`,
     finalReads: 'más las lecturas finales',
   },
   source: {
     heading: 'En el programa:',
     allRan: (all) => `se ejecutaron todas las sentencias (${all})`,
-    neverRan: (count, all) => `${count} de ${spanishPlural(all, 'sentencia')} sin ejecutar`,
+    neverRan: (count, all) => `${count} de ${pluralEs(all, 'sentencia')} sin ejecutar`,
     listsAll: '--json las muestra todas',
   },
   replay: {
@@ -128,9 +127,9 @@ const spanish: typeof english = {
     seedFails: 'el escenario guardado ya no falla, pero su semilla original sí',
     timingFails: 'el escenario guardado ya no falla, pero con otros tiempos sí',
     triedScenario: 'el escenario guardado',
-    triedTimings: (runs) => `${spanishPlural(runs, 'variante')} con otros tiempos`,
+    triedTimings: (runs) => `${pluralEs(runs, 'variante')} con otros tiempos`,
     triedSeed: (seed) => `la semilla original ${seed}`,
-    triedSeedTimings: (runs) => `${spanishPlural(runs, 'variante')} de esa semilla con otros tiempos`,
+    triedSeedTimings: (runs) => `${pluralEs(runs, 'variante')} de esa semilla con otros tiempos`,
     outcomes: {
       passed: 'sin violaciones',
       vacuous: 'sin nada que comprobar',
@@ -141,7 +140,7 @@ const spanish: typeof english = {
   suite: {
     notReplayed: 'no se pudo repetir',
     passed: (count, all) => `escenarios guardados que ya no fallan: ${count} de ${all}`,
-    failed: (count) => spanishPlural(count, 'falla', 'fallan'),
+    failed: (count) => pluralEs(count, 'falla', 'fallan'),
     realFailure: (path) => `se omitió ${path}: falló con procesos reales, y eso no se puede repetir`,
     notARun: (path) => `se omitió ${path}: no es la carpeta de una ejecución`,
     passes: (count) => `ejecuciones omitidas porque no fallaron: ${count}`,

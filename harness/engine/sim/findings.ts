@@ -117,10 +117,12 @@ export async function storeRun(
   const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
   const results = resultsIn(folder);
   const diagnosis = diagnosisOf(run, folder, results, storage.describeIn);
-  const lines = keyLinesOf(run, results);
+  const lines = keyLinesOf(run, results, storage.describeIn);
   const stored: ShrunkFailure = {
     ...sizeOf(run),
-    ...(run.scenario.rounds && { roundSteps: roundSentences(run.history, run.failure?.timeNs) }),
+    ...(run.scenario.rounds && {
+      roundSteps: roundSentences(run.history, run.failure?.timeNs, storage.describeIn),
+    }),
     explanation: run.trial.explanation,
     ...(diagnosis && { diagnosis }),
     ...(lines.length > 0 && { lines }),

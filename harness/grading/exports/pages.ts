@@ -7,11 +7,13 @@ import { join } from 'node:path';
 import { renderClass } from '../../../reports/grade/class.tsx';
 import type { Evidence } from '../../../reports/grade/evidence.tsx';
 import { renderSubmission } from '../../../reports/grade/submission.tsx';
-import type { Gradebook, SubmissionGrade } from '../../contract/grading.ts';
+import { withRepro } from '../../../reports/panels/verdict.tsx';
+import type { Gradebook, GradedTrial, SubmissionGrade } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Results } from '../../contract/results.ts';
 import { readHistory } from '../../engine/check/library.ts';
 import { readConfig, runPaths, writeAtomically } from '../../store/runFolder.ts';
+import { commandIn } from '../../text/commandIn.ts';
 
 export function writePages(out: string, book: Gradebook, language: string): void {
   for (const grade of book.submissions) {
@@ -21,8 +23,18 @@ export function writePages(out: string, book: Gradebook, language: string): void
       join(folder, 'report.html'),
       renderSubmission({ grade, book, language, evidence: evidenceOf(out, grade) }),
     );
+    for (const trial of grade.items.flatMap(({ trials }) => trials)) addressToStudent(out, trial, language);
   }
   writeAtomically(join(out, 'index.html'), renderClass(book, language));
+}
+
+/** The report of a trial's run shows the student's command. Its results.json keeps the grader's. */
+function addressToStudent(out: string, { evidence, repeat }: GradedTrial, language: string): void {
+  if (evidence === undefined) return;
+  const { report } = runPaths(join(out, evidence));
+  const stored = orElse(() => readFileSync(report, 'utf8'), '');
+  const addressed = withRepro(stored, commandIn(repeat, language));
+  if (addressed !== stored) writeAtomically(report, addressed);
 }
 
 function evidenceOf(out: string, { items }: SubmissionGrade): ReadonlyMap<string, Evidence> {
