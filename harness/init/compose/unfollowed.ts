@@ -9,22 +9,22 @@ import { filesOf } from './services.ts';
 /** `true`: with all that it contains. `*` stands for any name, and a list has the keys of its items. */
 type Keys = true | { readonly [name: string]: Keys };
 
-const only = (...names: readonly string[]): Record<string, Keys> =>
+const whole = (...names: readonly string[]): Record<string, Keys> =>
   Object.fromEntries(names.map((name) => [name, true]));
 
 const service: Keys = {
-  ...only('image', 'command', 'entrypoint', 'environment', 'working_dir', 'expose', 'profiles', 'scale'),
-  ...only('hostname', 'container_name', 'extends'),
-  build: only('context', 'dockerfile', 'dockerfile_inline', 'args', 'target'),
+  ...whole('image', 'command', 'entrypoint', 'environment', 'working_dir', 'expose', 'profiles', 'scale'),
+  ...whole('hostname', 'container_name', 'extends'),
+  build: whole('context', 'dockerfile', 'dockerfile_inline', 'args', 'target'),
   depends_on: { '*': {} },
-  deploy: only('replicas'),
-  env_file: only('path', 'required'),
-  networks: { '*': only('aliases', 'ipv4_address') },
-  ports: only('target', 'published', 'protocol'),
-  volumes: only('type', 'source', 'target'),
+  deploy: whole('replicas'),
+  env_file: whole('path', 'required'),
+  networks: { '*': whole('aliases', 'ipv4_address') },
+  ports: whole('target', 'published', 'protocol'),
+  volumes: whole('type', 'source', 'target'),
 };
 const topLevel: Keys = {
-  ...only('version', 'name'),
+  ...whole('version', 'name'),
   services: { '*': service },
   networks: { '*': {} },
   volumes: { '*': {} },

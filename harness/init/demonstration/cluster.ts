@@ -138,10 +138,14 @@ function startOrderOf(nodes: readonly Member[], proxies: readonly Member[]): rea
   return order;
 }
 
-function absentPorts(members: readonly Member[]): readonly string[] {
-  const open = members.flatMap(({ listeners }) => listeners.map(({ port }) => String(port)));
-  const named = members.flatMap(
-    (member) => settingsOf(member).match(/(?<=(localhost|127\.0\.0\.1):)\d+/g) ?? [],
+/** The ports of local addresses, and numbers right beside a node's port, on which no server listens. */
+function absentPorts(members: readonly Member[]): readonly number[] {
+  const open = members.flatMap(({ listeners }) => listeners.map(({ port }) => port));
+  const settings = members.map(settingsOf).join('\n');
+  const numbersIn = (pattern: RegExp): number[] => (settings.match(pattern) ?? []).map(Number);
+  const dialled = numbersIn(/(?<=(localhost|127\.0\.0\.1):)\d+/g);
+  const adjacent = numbersIn(/\b\d{4,5}\b/g).filter(
+    (each) => open.includes(each - 1) || open.includes(each + 1),
   );
-  return [...new Set(named)].filter((port) => !open.includes(port));
+  return [...new Set([...dialled, ...adjacent])].filter((port) => !open.includes(port));
 }

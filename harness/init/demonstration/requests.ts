@@ -139,6 +139,9 @@ function readingsOfPair(write: Exchange, read: Exchange): readonly Reading[] {
 function wordsIn(request: Request): readonly string[] {
   const words = new Set<string>();
   replaceWords(request, (word) => void words.add(word));
+  // A field is likelier to be the value than the body around it.
+  const body = JSON.stringify(request.body);
+  if (words.delete(body)) words.add(body);
   return [...words].filter((word) => word.trim() !== '').slice(0, wordsMax);
 }
 

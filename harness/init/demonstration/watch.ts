@@ -88,7 +88,8 @@ async function startCluster(
     idleMs > (census.pending.length === 0 ? quietMs.alone : quietMs.withLauncher);
   for (const command of start) {
     const before = census.listening.length;
-    shells.push(new Shell(command, 'pipe', request));
+    // In the background, its failure would go unseen.
+    shells.push(new Shell(command.replace(/(?<![&\\])&\s*$/, '').trimEnd(), 'pipe', request));
     await waitUntil((idleMs) => census.listening.length > before || isQuiet(idleMs));
     if (hasFailed()) break;
   }

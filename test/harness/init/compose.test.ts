@@ -52,6 +52,27 @@ services:
     });
   });
 
+  it('and names each key, tag, variable and file that it does not follow', () => {
+    const { notes } = draft({
+      '.env': 'COMPOSE_FILE=other.yaml',
+      'compose.yaml': `include: [more.yaml]\n${two}  c: { build: { context: ., ssh: [a] }, restart: always, x-mine: 1 }`,
+      'compose.override.yaml': 'services:\n  a: { ports: !reset [], network_mode: none }',
+      'compose.override.yml': '',
+    });
+    assert.deepEqual(notes.slice(1), [
+      'compose.yaml: not followed: include (more.yaml), build.ssh, restart',
+      'compose.override.yaml: not followed: network_mode, !reset',
+      '.env: not followed: COMPOSE_FILE',
+      'not read: compose.override.yml',
+    ]);
+    assert.throws(() => draft({ 'compose.yaml': 'include: [more.yaml]' }), /include \(more\.yaml\)/);
+  });
+
+  it('with the arguments of a parent stage', () => {
+    const Dockerfile = `FROM python AS base\nARG W=2\n${python.replace('python:3.12', 'base')}\nENV QUORUM=$W`;
+    assert.deepEqual(draft({ Dockerfile, 'compose.yaml': two }).manifest.env, { QUORUM: '2' });
+  });
+
   it('with each form of CMD and ENTRYPOINT', () => {
     const runOf = (lines: string, service = ''): string =>
       draft({

@@ -73,6 +73,18 @@ describe('the command of a Python program', function () {
     });
   });
 
+  it('starts in the folder that env -C names', async function () {
+    needs(this, missingPython());
+    const program = {
+      'src/node.py': 'import part\nprint(open("../name").read())',
+      'lib/part.py': '',
+      name: 'top',
+    };
+    const command = ['env', '-C', 'src', 'PYTHONPATH=../lib', pythonWith() ?? '', '-m', 'node'];
+    const [outcome] = await withFiles(program, (folder) => simulated({ folder, command }));
+    assert.equal(outcome?.stdout, 'top\n', outcome?.stderr);
+  });
+
   const fetching = `
 import os, threading, urllib.request
 def fetch():
@@ -84,6 +96,7 @@ threading.Timer(1, fetch).start()`;
   for (const [words, source, packages] of [
     ['node.py', `${flask}\napp.run(port=9000, debug=True)`, ['flask']],
     ['-m flask --app node run --port 9000', flask, ['flask']],
+    ['-m uvicorn node:app --port 9000 --reload', fastapi, ['fastapi', 'uvicorn']],
     ['-m uvicorn node:app --port 9000', fastapi, ['fastapi', 'uvicorn']],
   ] as const)
     it(`serves with python3 ${words}`, async function () {
