@@ -260,7 +260,7 @@ const mayImport: Record<string, readonly string[]> = {
     'reports/',
     'preact',
   ],
-  'harness/playground/page.ts': [...modules('build', 'playground'), 'reports/', 'node:fs'],
+  'harness/playground/page.ts': [...modules('contract', 'build', 'playground'), 'reports/', 'node:fs'],
   'harness/cli': ['nodes/', 'harness/', 'workloads/', 'reports/', 'node:', 'commander'],
 };
 

@@ -11,11 +11,12 @@ const preactNotice = '/*! Includes Preact: MIT licence, copyright (c) 2015-prese
  * the DOM, of a built-in object or of the embedded data, or be looked up by a string.
  */
 const ownMembers = `
-  arrange axis blamed box centreOn clipped draw drawPanes drawToolbar elements extent faultNames fromNs hasKeys
-  isDrawn isTimed isToScale isolated labelOf lane laneHeight laneLabel laneOf lanesInView lengthOf measure
-  merged minimap model order overview ownLanes panTo pointOf points pointsOf positionOf positions proves
-  revealProof rowAt rowLabels rowsBetween scene selected selection spanNs stage stateTop steps tagOf timesNs
-  tops unit visible xOf zoom`;
+  above arrange axis bar below blamed box canvas centreOn client clipped decimal draw drawn drawPanes drawToolbar
+  elements extent faultNames fit frame fromNs hasKeys isDrawn isTimed isToScale isolated labelOf lane laneHeight
+  laneLabel laneOf lanesInView latencyNs lengthOf linearization markOf measure merged minimap model node order
+  overview ownLanes panTo pointOf points pointsOf positionOf positions proves revealProof rowAt rowLabels
+  rowsBetween scale scene selected selection showTip spanNs stage startNs state stateTop step steps tagOf
+  thousands timeAt timesNs tip tops unit visible xOf zoom`;
 
 /** @param {Compiler} compiler */
 export function bundleRunScript(compiler) {

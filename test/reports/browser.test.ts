@@ -34,7 +34,7 @@ describe('a page in a browser', () => {
 
     it('plots every operation, zooms by dragging, and opens the operation under the pointer', async () => {
       const run = syntheticRun({ seed: 7, operations: 2_500, seconds: 20, faults: true, staleRead: true });
-      const { page, consoleMessages } = await open(renderReport(run));
+      const { page, consoleMessages } = await open(renderReport(run), { link: '#overview' });
       assert.equal(await drawnIn(page), 2_500);
       await page.locator('#stack canvas').scrollIntoViewIfNeeded();
       const { x, y, width } = await boxOf(page, '#stack canvas');
@@ -78,7 +78,7 @@ describe('a page in a browser', () => {
     });
 
     it('shows faults above the clients, and times to scale on request', async () => {
-      const { page, consoleMessages } = await open(renderReport(small));
+      const { page, consoleMessages } = await open(renderReport(small), { link: '#history' });
       await page.check('#to-scale');
       await page.keyboard.press('0');
       const faults = small.history.filter(({ f }) => f.startsWith('start-'));
@@ -90,6 +90,7 @@ describe('a page in a browser', () => {
 
     it('fits the page, the checks, the counterexample and the explorer on a phone', async () => {
       const { page } = await open(renderReport(small), { width: 400 });
+      for (const panel of ['#checks', '#history']) await page.click(`${panel} h2`);
       const beyond = `['html', '#checks .scroll', '.scroll.narrow', '#explorer']
         .map((part) => document.querySelector(part))
         .map((one) => one.clientWidth > 0 && one.scrollWidth - one.clientWidth)`;
@@ -181,7 +182,7 @@ describe('a page in a browser', () => {
     };
 
     it('opens at the violation, with the longest partial linearization and its states', async () => {
-      const { page, consoleMessages } = await open(html);
+      const { page, consoleMessages } = await open(html, { link: '#history' });
       assert.deepEqual(await bars(page), ['write 1', 'write 9 ✕', 'write 2', 'read → 1']);
       assert.equal(await page.textContent('#clients .blamed title'), 'read → 1');
       assert.equal(await page.textContent('#steps h3'), 'Longest partial linearization of x: 2 steps');
@@ -199,7 +200,7 @@ describe('a page in a browser', () => {
       const { page } = await open(html, { link: '#op=7&key=y' });
       assert.equal(await page.textContent('#selected h3'), 'read → 4');
       assert.deepEqual((await steps(page)).slice(0, 2), ['1\twrite 3\t0\t3', '2\twrite 4\t1\t4']);
-      await page.click('#violations a[href^="#op="]');
+      await page.click('#counterexample a[href^="#op="]');
       await page.waitForSelector('#selected h3:text("read → 1")');
       assert.equal(await page.inputValue('#filter-key'), 'x');
       await page.evaluate('location.hash = "#op=99"');
@@ -207,7 +208,7 @@ describe('a page in a browser', () => {
     });
 
     it('filters by key, process, outcome and text', async () => {
-      const { page, consoleMessages } = await open(html);
+      const { page, consoleMessages } = await open(html, { link: '#history' });
       await page.selectOption('#filter-key', '');
       assert.equal((await bars(page)).length, 9);
       // The client that crashed keeps its lane.

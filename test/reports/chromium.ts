@@ -18,7 +18,7 @@ export interface OpenedPage {
 
 type Open = (
   html: string,
-  options?: { readonly width?: number; readonly link?: string },
+  options?: { readonly width?: number; readonly height?: number; readonly link?: string },
 ) => Promise<OpenedPage>;
 
 /** Call it inside `describe`. The suite shares one tab, and is skipped if Chromium is missing. */
@@ -44,11 +44,11 @@ export function pageOpener(): Open {
     await browser?.close();
     if (folder !== '') rmSync(folder, { recursive: true, force: true });
   });
-  return async (html, { width = 1400, link = '' } = {}) => {
+  return async (html, { width = 1400, height = 1200, link = '' } = {}) => {
     const file = join(folder, `${opened++}.html`);
     writeFileSync(file, html);
     consoleMessages = [];
-    await page.setViewportSize({ width, height: 1200 });
+    await page.setViewportSize({ width, height });
     await page.goto(pathToFileURL(file).href + link);
     if (html.includes('id="packed"')) await page.waitForSelector('html.scripted');
     return { page, consoleMessages };

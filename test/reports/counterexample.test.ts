@@ -68,22 +68,24 @@ describe('a counterexample in a browser', () => {
 
   it('labels the transactions of a write skew, joins them with arrows, and blames neither', async () => {
     const html = reportOf([skewed(0, 'x', 'y'), skewed(1, 'y', 'x')], 'list-append');
-    const { page, consoleMessages } = await open(html, { width: 390 });
+    const { page, consoleMessages } = await open(html, { width: 390, link: '#history' });
     assert.deepEqual(
       (await textsOf(page, '#clients .op text')).map((text) => text.slice(0, 7)),
       ['T1: r x', 'T2: r y'],
     );
     assert.deepEqual(await textsOf(page, '#clients .dependency text'), ['rw x', 'rw y']);
-    assert.deepEqual((await textsOf(page, '#violation-1 .dependency text')).slice(0, 2), ['rw x', 'rw y']);
+    assert.deepEqual((await textsOf(page, '#counterexample .dependency text')).slice(0, 2), ['rw x', 'rw y']);
     assert.equal(await page.locator('.blamed.op, .bar.culprit').count(), 0);
-    assert.doesNotMatch((await page.textContent('#violation-1')) ?? '', /incorrect/);
+    assert.doesNotMatch((await page.textContent('#counterexample')) ?? '', /incorrect/);
     assert.equal(await barsInView(page), 2);
     assert.deepEqual(consoleMessages, []);
   });
 
   it('marks the label of a link as cut off, and only if it is', async () => {
     for (const key of ['y', 'y'.repeat(30)]) {
-      const { page } = await open(reportOf([skewed(0, 'x', key), skewed(1, key, 'x')], 'list-append'));
+      const { page } = await open(reportOf([skewed(0, 'x', key), skewed(1, key, 'x')], 'list-append'), {
+        link: '#history',
+      });
       const link = await page
         .locator('#explorer a', { hasText: /^T\d: / })
         .first()
@@ -102,7 +104,7 @@ describe('a counterexample in a browser', () => {
       [0 :ok :txn [[:send :a [0 1]] [:poll {:b [[0 2]]}]]]`;
     const report = join(folder(), 'kafka.html');
     reportWriter(report, '')(checkFile(fileIn(folder(), 'kafka.edn', history)));
-    const { page } = await open(readFileSync(report, 'utf8'));
+    const { page } = await open(readFileSync(report, 'utf8'), { link: '#history' });
     assert.deepEqual((await textsOf(page, '#clients .op text')).map((text) => text.slice(0, 11)).sort(), [
       'T1: a: send',
       'T1: b: poll',
@@ -123,7 +125,10 @@ describe('a counterexample in a browser', () => {
 
   it('shows a scattered counterexample alone, until the filter is cleared', async () => {
     const html = reportOf(distant, 'register');
-    for (const options of [{ width: 390 }, { width: 1280, link: '#op=604' }]) {
+    for (const options of [
+      { width: 390, link: '#history' },
+      { width: 1280, link: '#op=604' },
+    ]) {
       const { page } = await open(html, options);
       assert.ok((await barsInView(page)) >= 3);
       assert.deepEqual(await textsOf(page, '#clients .blamed title'), ['read → 1']);
@@ -139,7 +144,7 @@ describe('a counterexample in a browser', () => {
       { process: 3, f: 'release', outcome: 'fail', call: 2, return: 3 },
       { process: 0, f: 'acquire', call: 4, return: 5 },
     ];
-    const { page } = await open(reportOf(history, 'lock'), { width: 390 });
+    const { page } = await open(reportOf(history, 'lock'), { width: 390, link: '#history' });
     assert.deepEqual(await textsOf(page, '#clients .state title'), ['free', 'held by process 3']);
     assert.deepEqual(await textsOf(page, '#clients .op title'), ['acquire', 'release ✕', 'acquire']);
     assert.equal(await barsInView(page), 3);

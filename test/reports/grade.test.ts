@@ -92,7 +92,7 @@ describe('the page of a submission', () => {
     const lost = submissionGrade('ana', items);
     const page = renderSubmission({ grade: lost, book, language: 'en', evidence: new Map([['run-1', run]]) });
     assert.equal(page.split('<article').length, 2);
-    assert.match(page, /<article id="reads">.*probably have the same cause.*<details id="durable">/s);
+    assert.match(page, /<article id="reads">.*probably have the same cause.*<details>.*<div id="durable">/s);
   });
 
   it('folds blocked items under the item that shows their cause, even a later one', () => {

@@ -122,7 +122,7 @@ describe('the report of a shrunk failure', () => {
 
   async function opened(shown: RecordedRun): ReturnType<typeof open> {
     const folder = await writeRunFolder(campaign, options, shown, { out, spell: (command) => command });
-    return open(readFileSync(join(folder, 'report.html'), 'utf8'));
+    return open(readFileSync(join(folder, 'report.html'), 'utf8'), { link: '#story' });
   }
 
   it('steps through the messages with the keyboard, and shows their bodies and the state of each node', async () => {
@@ -144,6 +144,7 @@ describe('the report of a shrunk failure', () => {
   it('fits every node on a phone, and has no plots of statistics', async () => {
     const { page } = await opened(run);
     await page.setViewportSize({ width: 390, height: 800 });
+    await page.click('#nodes h2');
     const heads = await page.locator('#story .heads b').all();
     assert.equal(heads.length, 1 + run.config.nodes);
     for (const part of [...heads, ...(await page.locator('nav a:visible, #nodes .tracks').all())]) {

@@ -5,6 +5,7 @@ import { models } from '../../../nodes/index.ts';
 import { capitalised } from '../../../reports/data/format.ts';
 import type { OptionSpec } from '../../contract/system.ts';
 import { sessionLimits } from '../../engine/sim/session/session.ts';
+import { modelTexts } from '../modelTexts.ts';
 import {
   choicesFor,
   defaultSetup,
@@ -23,6 +24,7 @@ export function SetupPanel({ player }: PlayerProps): JSX.Element {
   const { words } = player;
   const { setup, run } = player.playground;
   const { main, bugs, guarantees } = choicesFor(setup);
+  const texts = modelTexts(run.plan.model, player.language);
   const bug = bugs.find(({ name }) => name === setup.bug);
   return (
     <section class="setup" aria-label={words.setup}>
@@ -60,9 +62,7 @@ export function SetupPanel({ player }: PlayerProps): JSX.Element {
           {words.more}
         </button>
       </div>
-      <p class={bug ? 'note planted' : 'note'} lang="en">
-        {capitalised(bug ? `${bug.mistake}; ${bug.revealedBy}` : run.plan.model.summary)}.
-      </p>
+      <p class={bug ? 'note planted' : 'note'}>{capitalised(bug ? texts.bug(bug) : texts.summary)}.</p>
       {isExpanded && <FurtherOptions player={player} />}
     </section>
   );
@@ -92,9 +92,7 @@ function FurtherOptions({ player }: PlayerProps): JSX.Element {
       {further.map((option) => (
         <div key={option.name}>
           <ModelOption player={player} option={option} />
-          <p class="note" lang="en">
-            {option.meaning}
-          </p>
+          <p class="note">{modelTexts(run.plan.model, player.language).option(option)}</p>
         </div>
       ))}
     </div>
@@ -103,7 +101,8 @@ function FurtherOptions({ player }: PlayerProps): JSX.Element {
 
 function ModelOption({ player, option }: PlayerProps & { readonly option: OptionSpec }): JSX.Element {
   const { setup, run } = player.playground;
-  const { name: label, meaning } = option;
+  const { name: label } = option;
+  const meaning = modelTexts(run.plan.model, player.language).option(option);
   const value = run.plan.config.options[label] ?? option.default;
   const onChange = (chosen: string | number): void =>
     player.configure(withOptions(setup, { [label]: chosen }));
