@@ -2,7 +2,6 @@
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { ByLanguage, Language } from '../harness/contract/language.ts';
-import { localized } from '../harness/contract/messages/index.ts';
 import type { Validity } from '../harness/contract/verdict.ts';
 import { plural } from './data/format.ts';
 import { truncated, visible } from './data/text.ts';
@@ -122,7 +121,7 @@ export function renderRunIndex(runs: readonly RunSummary[], language: Language =
             </thead>
             <tbody>
               {runs.map((run) => (
-                <Row key={run.name} run={localized(run, language)} language={language} />
+                <Row key={run.name} run={run} language={language} />
               ))}
             </tbody>
           </table>
@@ -154,7 +153,7 @@ function Row({ run, language }: { readonly run: RunSummary; readonly language: L
       <td>{visible(run.faults.join(', ') || words.none, 60)}</td>
       <td data-value={run.seed}>{run.seed}</td>
       <td title={visible(reason, 400)}>
-        {truncated(reason.replaceAll(/ \((?:process|proceso) [^)]*\)/g, ''), 90)}
+        {truncated(reason.replaceAll(/ \((?:process|proceso|cliente) [^)]*\)/g, ''), 90)}
       </td>
     </tr>
   );

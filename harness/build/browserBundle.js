@@ -7,15 +7,15 @@ import { projectRoot } from './cache.js';
 const preactNotice = '/*! Includes Preact: MIT licence, copyright (c) 2015-present Jason Miller */';
 
 /**
- * Members of the script's own objects, which are shortened to keep every page small. None may also be a property of
- * the DOM, of a built-in object or of the embedded data, or be looked up by a string.
+ * Members of the script's own objects, which are shortened to keep every page small. The script must not use any of these
+ * names on the DOM, a built-in object or the embedded data, or look one up by a string.
  */
 const ownMembers = `
   above arrange axis bar below blamed box canvas centreOn client clipped decimal draw drawn drawPanes drawToolbar
-  elements extent faultNames fit frame fromNs hasKeys isDrawn isTimed isToScale isolated labelOf lane laneHeight
+  elements end error extent faultNames fit frame fromNs hasKeys isDrawn isTimed isToScale isolated labelOf lane laneHeight
   laneLabel laneOf lanesInView latencyNs lengthOf linearization markOf measure merged minimap model node order
-  overview ownLanes panTo pointOf points pointsOf positionOf positions proves revealProof rowAt rowLabels
-  rowsBetween scale scene selected selection showTip spanNs stage startNs state stateTop step steps tagOf
+  overview ownLanes panTo plot pointOf points pointsOf positionOf positions proves revealProof rowAt rowLabels
+  rowsBetween scale scene select selected selection showTip spanNs stage startNs state stateTop step steps tagOf
   thousands timeAt timesNs tip tops unit visible xOf zoom`;
 
 /** @param {Compiler} compiler */

@@ -7,6 +7,7 @@ import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import { orElse } from '../base/orElse.ts';
 import type { Language } from '../contract/language.ts';
+import { localized } from '../contract/messages/index.ts';
 import { describeTarget } from '../contract/target.ts';
 import { changedOptions } from '../results/repro.ts';
 import { readConfig, readResults, runPaths, startTimeOf, writeAtomically } from '../store/runFolder.ts';
@@ -55,6 +56,19 @@ export function writeRunIndex(out: string, runs: readonly RunSummary[], language
     throw new UsageError(
       `${file} is not an index of runs and would be overwritten: move it, or move the runs to another folder`,
     );
-  writeAtomically(file, renderRunIndex(runs, language));
+  writeAtomically(
+    file,
+    renderRunIndex(
+      runs.map((run) => withReasonIn(language, out, run)),
+      language,
+    ),
+  );
   return file;
+}
+
+/** A summary is also printed as JSON, so it has only the English of its reason. */
+function withReasonIn(language: Language, out: string, run: RunSummary): RunSummary {
+  if (language === 'en' || run.reason === null) return run;
+  const results = readResults(join(out, run.name));
+  return { ...run, reason: localized(results, language)?.reasons[0] ?? run.reason };
 }

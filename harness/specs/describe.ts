@@ -1,5 +1,6 @@
 /** Formats operations and values for explanations, tables and tests. */
 import { fieldsOf, isObject, type Json } from '../base/json.ts';
+import type { ByLanguage, Language } from '../contract/language.ts';
 import { exactText } from '../text/exactJson.ts';
 import type { Input, Output } from './spec.ts';
 
@@ -33,21 +34,27 @@ function isName(text: string): boolean {
   return /^[\w.:-]+$/.test(text) && !/^(-?\d|true$|false$|null$)/.test(text);
 }
 
+const prepositions: ByLanguage<Readonly<Record<'of' | 'in' | 'from' | 'to', string>>> = {
+  en: { of: 'of', in: 'in', from: 'from', to: 'to' },
+  es: { of: 'de', in: 'en', from: 'de', to: 'a' },
+};
+
 /** Formats an operation's input in full: `5`, `3 of p0 in EU-WEST`, `5 from a0 to a1`, `append x 1, r y`. */
-export function describeInput({ f, value }: Input): string {
+export function describeInput({ f, value }: Input, language: Language = 'en'): string {
   if (f === 'txn') return describeMicros(value, false) ?? formatValue(value);
-  return describeSale(value) ?? describeTransfer(value) ?? formatValue(value);
+  return describeSale(value, language) ?? describeTransfer(value, language) ?? formatValue(value);
 }
 
 /** Formats a product with its optional quantity and region. Returns undefined for any other value. */
-function describeSale(value: Json): string | undefined {
+function describeSale(value: Json, language: Language = 'en'): string | undefined {
+  const words = prepositions[language];
   if (!isObject(value)) return undefined;
   const { producto_id: product, cantidad: units, region, ...others } = value;
   if (product === undefined || Object.keys(others).length > 0) return undefined;
   return [
-    ...(units === undefined ? [] : [`${formatValue(units)} of`]),
+    ...(units === undefined ? [] : [`${formatValue(units)} ${words.of}`]),
     formatValue(product),
-    ...(region === undefined ? [] : [`in ${formatValue(region)}`]),
+    ...(region === undefined ? [] : [`${words.in} ${formatValue(region)}`]),
   ].join(' ');
 }
 
@@ -65,10 +72,11 @@ export function describeOutput(value: Json): string {
 }
 
 /** Formats a bank transfer. Returns undefined for any other value. */
-function describeTransfer(value: Json): string | undefined {
+function describeTransfer(value: Json, language: Language): string | undefined {
+  const words = prepositions[language];
   const [amount, from, to] = valuesOf(value, ['amount', 'from', 'to']) ?? [];
   if (amount === undefined || from === undefined || to === undefined) return undefined;
-  return `${formatValue(amount)} from ${formatValue(from)} to ${formatValue(to)}`;
+  return `${formatValue(amount)} ${words.from} ${formatValue(from)} ${words.to} ${formatValue(to)}`;
 }
 
 /** The values of these fields, or undefined unless the object has exactly these fields. */

@@ -9,6 +9,15 @@ export function byId<E extends Element = HTMLElement>(id: string): E {
   return document.querySelector(`#${id}`) as E;
 }
 
+/** For a part that not every page has. */
+export function findId(id: string): HTMLElement | null {
+  return document.getElementById(id);
+}
+
+export function allOf<E extends Element = HTMLElement>(selector: string): E[] {
+  return [...document.querySelectorAll<E>(selector)];
+}
+
 export function boundsOf(element: Element): DOMRect {
   return element.getBoundingClientRect();
 }

@@ -1,8 +1,9 @@
 /** Unfolds the parts of the page that a link leads to, and all of them for printing. */
+import { allOf, findId } from './dom.ts';
 
 /** Returns a function that folds them again. */
 export function unfoldAll(): () => void {
-  const folded = document.querySelectorAll<HTMLDetailsElement>('details:not([open])');
+  const folded = allOf<HTMLDetailsElement>('details:not([open])');
   for (const fold of folded) fold.open = true;
   return () => {
     for (const fold of folded) fold.open = false;
@@ -11,7 +12,7 @@ export function unfoldAll(): () => void {
 
 export function reveal(part: Element | null): void {
   if (part === null) return;
-  for (const fold of document.querySelectorAll('details'))
+  for (const fold of allOf<HTMLDetailsElement>('details'))
     if (fold.contains(part) || (fold.parentNode === part && part.matches('.panel'))) fold.open = true;
   part.scrollIntoView();
 }
@@ -27,6 +28,6 @@ export function onLink(follow: (link: string) => void): void {
 }
 
 export function startFolds(): void {
-  onLink((link) => reveal(document.getElementById(link.slice(1))));
+  onLink((link) => reveal(findId(link.slice(1))));
   addEventListener('beforeprint', () => addEventListener('afterprint', unfoldAll(), { once: true }));
 }

@@ -4,7 +4,7 @@
 import { unpack } from '../explorer/model.ts';
 import type { PackedHistory } from '../explorer/packed.ts';
 import { startExplorer } from './controls.ts';
-import { boundsOf, byId } from './dom.ts';
+import { allOf, boundsOf, byId, findId } from './dom.ts';
 import { onLink, startFolds, unfoldAll } from './folds.ts';
 import { startSteps } from './steps.ts';
 import { startTimeline } from './timeline.ts';
@@ -29,11 +29,12 @@ function startDiagram(names: Element): void {
     else names.removeAttribute('transform');
   };
   const box = boundsOf(frame);
-  const bar = frame.querySelector('.culprit')?.getBoundingClientRect();
+  const [bar, first] = ['.culprit', '.offending'].map((kind) =>
+    frame.querySelector(kind)?.getBoundingClientRect(),
+  );
   if (bar && bar.right > box.right) frame.scrollLeft = (bar.left + bar.right - box.width) / 2 - box.left;
   // A cycle has no culprit, and is read from its first transaction.
-  const first = bar ? undefined : frame.querySelector('.offending')?.getBoundingClientRect();
-  if (first && first.right > box.right) frame.scrollLeft = first.left - boundsOf(names).right - 8;
+  if (!bar && first && first.right > box.right) frame.scrollLeft = first.left - boundsOf(names).right - 8;
 }
 
 async function embeddedHistory(): Promise<PackedHistory> {
@@ -44,15 +45,15 @@ async function embeddedHistory(): Promise<PackedHistory> {
 }
 
 async function start(): Promise<void> {
-  const copy = document.getElementById('copy');
+  const copy = findId('copy');
   if (copy && 'clipboard' in navigator) startCopyButton(copy);
-  if (document.getElementById('story')) startSteps(byId('story'));
-  const model = document.getElementById('explorer') && unpack(await embeddedHistory());
+  if (findId('story')) startSteps(byId('story'));
+  const model = findId('explorer') && unpack(await embeddedHistory());
   // What is folded cannot be measured.
   const foldAgain = unfoldAll();
-  document.querySelectorAll('.lane-names').forEach(startDiagram);
+  allOf('.lane-names').forEach(startDiagram);
   const open = model && startExplorer(model);
-  if (open && document.getElementById('scatter')) startTimeline(model, open);
+  if (open && findId('scatter')) startTimeline(model, open);
   foldAgain();
   startFolds();
   if (open) onLink(open);

@@ -1,9 +1,9 @@
 /** Steps through the sequence diagram. Each part of the pane names the first and last step for which it is shown. */
-import { byId, clamp } from './dom.ts';
+import { allOf, byId, clamp } from './dom.ts';
 
 export function startSteps(story: HTMLElement): void {
-  const rows = [...story.querySelectorAll<HTMLElement>('.message')];
-  const parts = story.querySelectorAll<HTMLElement>('[data-from]');
+  const rows = allOf('#story .message');
+  const parts = allOf('#story [data-from]');
   let current = -1;
 
   const show = (step: number): void => {
@@ -20,7 +20,7 @@ export function startSteps(story: HTMLElement): void {
   for (const [at, row] of rows.entries()) row.onclick = () => show(at);
   byId('step-back').onclick = () => move(-1);
   byId('step-on').onclick = () => move(1);
-  document.addEventListener('keydown', (event) => {
+  addEventListener('keydown', (event) => {
     const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     // Other panels use the same keys when they have focus.
     const isOurs = event.target === document.body || story.contains(event.target as Node);

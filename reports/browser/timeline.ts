@@ -1,6 +1,6 @@
 /** Zooms the plots of the Timeline section together, by dragging or with the keyboard. */
 import type { Model } from '../explorer/model.ts';
-import { byId, clamp, html, secondTicks, svg } from './dom.ts';
+import { allOf, byId, clamp, html, secondTicks, svg } from './dom.ts';
 import { Scatter } from './scatter.ts';
 
 /** Minimum drag distance, in plot units. Anything shorter is a click. */
@@ -48,7 +48,7 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
   };
   stack.onpointerleave = () => scatter.showTip(undefined);
   stack.ondblclick = showAll;
-  document.addEventListener('keydown', ({ key }) => {
+  addEventListener('keydown', ({ key }) => {
     const { fromNs, spanNs } = scatter;
     if (key === 'Escape') showAll();
     if (!stack.parentElement?.contains(document.activeElement)) return;
@@ -69,8 +69,7 @@ export function startTimeline(model: Model, open: (link: string) => void): void 
 /** Stretches the data by changing its viewBox. Text is repositioned instead, so that it is not distorted. */
 function stretchPlots(scatter: Scatter): void {
   const { plot, fromNs, spanNs } = scatter;
-  const all = (selector: string): NodeListOf<SVGSVGElement> =>
-    document.querySelectorAll(`#stack ${selector}`);
+  const all = (selector: string): SVGSVGElement[] => allOf(`#stack ${selector}`);
   const xOf = (microseconds = ''): number => scatter.xOf(Number(microseconds) * 1e3);
   for (const { viewBox } of all('.zoomed')) {
     viewBox.baseVal.x = (fromNs / plot.endNs) * plot.width;

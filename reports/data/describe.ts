@@ -93,7 +93,7 @@ export function describeOperation(
     const [from = null, to = null] = invocation.value as readonly Json[];
     return `cas ${show(from)} → ${show(to)}${failed}`;
   }
-  const formatInput = (value: Json): string => describeInput({ f: invocation.f, value });
+  const formatInput = (value: Json): string => describeInput({ f: invocation.f, value }, language);
   const request =
     invocation.value === null ? f : `${f} ${visible(formatSafely(invocation.value, formatInput), lengthMax)}`;
   if (outcome !== 'ok' || completion === undefined) return `${request}${failed}`;

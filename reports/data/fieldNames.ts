@@ -1,6 +1,8 @@
 /** Labels for the fields of a run's JSON files. A field without a translation is shown as it is spelt there. */
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { words } from './format.ts';
+import { verbOf } from './describe.ts';
+import { outcomeNames, type ShownOutcome } from './outcomes.ts';
 
 /** Statistics whose names in the literature say nothing by themselves. */
 const english = new Map([
@@ -34,6 +36,15 @@ const spanish = new Map(
     stocks: 'inventarios',
     expected: 'esperadas',
 
+    'keys decided by search': 'claves decididas por búsqueda',
+    'keys decided by registers with unique writes': 'claves decididas como registros de escrituras únicas',
+    'keys decided by list of unique elements': 'claves decididas como listas de elementos únicos',
+    'keys decided by FIFO queue of unique elements': 'claves decididas como colas de elementos únicos',
+    'keys decided by LIFO stack of unique elements': 'claves decididas como pilas de elementos únicos',
+    'keys decided by grow-only set of unique elements': 'claves decididas como conjuntos que solo crecen',
+    'keys decided by distinct ids': 'claves decididas como identificadores distintos',
+    'keys decided by counter with unit increments': 'claves decididas como contadores de uno en uno',
+
     system: 'sistema',
     cores: 'núcleos',
     processor: 'procesador',
@@ -62,9 +73,15 @@ const spanish = new Map(
   }),
 );
 
+/** The field that counts one outcome of one kind of operation, such as `read ok`. */
+function outcomeField(field: string, language: Language): string | undefined {
+  const [, f, outcome] = /^(.+) (ok|fail|info)$/.exec(field) ?? [];
+  return f && `${verbOf(f, language)}: ${outcomeNames[language][outcome as ShownOutcome]}`;
+}
+
 const labels: ByLanguage<(field: string) => string> = {
   en: (field) => english.get(field) ?? words(field),
-  es: (field) => spanish.get(field) ?? field,
+  es: (field) => spanish.get(field) ?? outcomeField(field, 'es') ?? field,
 };
 
 export function fieldName(field: string, language: Language): string {

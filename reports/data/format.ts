@@ -37,10 +37,10 @@ export function atSeconds(timeNs: number, language: Language = 'en'): string {
 export function duration(ns: number, language: Language = 'en'): string {
   if (!Number.isFinite(ns)) return '–';
   const us = ns / 1e3;
-  if (us < 999.5) return `${decimal(digits(us), language)} µs`;
-  if (us < 999_500) return `${decimal(digits(us / 1e3), language)} ms`;
+  if (us < 999.5) return `${digits(us, language)} µs`;
+  if (us < 999_500) return `${digits(us / 1e3, language)} ms`;
   const seconds = us / 1e6;
-  if (seconds < 60) return `${decimal(digits(seconds), language)} s`;
+  if (seconds < 60) return `${digits(seconds, language)} s`;
   const rounded = Math.round(seconds);
   return `${Math.floor(rounded / 60)} min ${rounded % 60} s`;
 }
@@ -101,9 +101,9 @@ export function aligned(
   return rows.map((row) => row.map(pad).join(gap).trimEnd());
 }
 
-function digits(value: number): string {
+function digits(value: number, language: Language): string {
   if (value >= 100) return value.toFixed(0);
-  return value >= 10 ? String(Number(value.toFixed(1))) : String(Number(value.toFixed(2)));
+  return decimal(String(Number(value.toFixed(value >= 10 ? 1 : 2))), language);
 }
 
 export function capitalised(text: string): string {

@@ -103,7 +103,9 @@ describe('the page of a submission', () => {
       itemGrade('repair', 0, { status: 'blocked', blockedBy: 'reads' }),
     ]);
     const page = renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() });
-    const order = [...page.matchAll(/<(article|details) id="(\w+)"/g)].map(([, tag, id]) => `${tag} ${id}`);
+    const order = [
+      ...page.matchAll(/<(article|details)(?:><summary>(?:(?!<\/summary>).)*<\/summary><div)? id="(\w+)"/g),
+    ].map(([, tag, id]) => `${tag} ${id}`);
     assert.deepEqual(order, ['article other', 'article available', 'details reads', 'details repair']);
   });
 

@@ -77,10 +77,20 @@ describe('the roles of the nodes', () => {
 describe('the state of a node', () => {
   const drawn = (now: Pick<NodeState, 'state' | 'raft'>): string => renderToString(h(NodeStateView, { now }));
 
+  it('colours the boxes by term, and shows the values of the last entries', () => {
+    const html = drawn({ state: {}, raft: { log: [1, 1, 2], values: ['x=1', '<b>'] } });
+    assert.deepEqual(
+      [...html.matchAll(/<i class="(term-\d)" title="[^"]*">([^<]*)/g)].map(
+        ([, color, text]) => `${color} ${text}`,
+      ),
+      ['term-1 t1', 'term-1 x=1', 'term-2 &lt;b>'],
+    );
+  });
+
   it('has a box for each log entry, filled up to the commit index', () => {
     const html = drawn({ state: {}, raft: { log: [1, 1, 3], logFrom: 5, commit: 6 } });
     assert.deepEqual(
-      [...html.matchAll(/<i( class="committed")? title="index (\d+)">(\d+)/g)].map(
+      [...html.matchAll(/<i class="term-\d( committed)?" title="index (\d+), term \d+">t(\d+)/g)].map(
         ([, filled, index, term]) => [index, term, filled !== undefined],
       ),
       [

@@ -42,8 +42,8 @@ async function assertAccessible(page: Page): Promise<void> {
   assert.deepEqual(await seriousViolations(page), []);
 }
 
-/** All that a person or a screen reader gets, apart from commands and the fields of messages and states. */
-const allTexts = `[...document.querySelectorAll(':not(script, style, code, .fields *)')].flatMap((element) => [
+/** All that a person or a screen reader gets, apart from commands, the nodes' output, and the fields of messages and states. */
+const allTexts = `[...document.querySelectorAll(':not(script, style, code, :not(.problem) > pre, .fields *)')].flatMap((element) => [
   ...[...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.data),
   ...['title', 'aria-label', 'placeholder'].map((name) => element.getAttribute(name) ?? ''),
   ...Object.values(JSON.parse(element.dataset.words ?? '{}')),

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { faults } from '../../harness/faults/index.ts';
 import { left } from '../../reports/plots/frame.tsx';
+import type { Op } from '../../harness/contract/event.ts';
 import { renderReport } from '../../reports/report.tsx';
 import { decoded, outlineOf, scriptsOf } from './outline.ts';
 import { syntheticRun } from './syntheticRun.ts';
@@ -158,10 +159,29 @@ describe('the report of a run', () => {
     assert.match(html, /<a href="#op=\d+&amp;key=k1">Show op \d+ in the history/);
   });
 
+  it('counts a cas that found another value apart from the failures', () => {
+    const isFailedCas = ({ type, f }: Op): boolean => type === 'fail' && f === 'cas';
+    const rejected = valid.history.filter(isFailedCas).length;
+    const withError = (error: string): string =>
+      renderReport({
+        ...valid,
+        history: valid.history.map((op) => (isFailedCas(op) ? { ...op, error } : op)),
+      });
+    const { fail } = valid.results.operations;
+    assert.ok(rejected > 0);
+    for (const error of ['409 expected 1, found 2', 'cas returned false']) {
+      const html = withError(error);
+      assert.ok(html.includes(`<b>${rejected}</b> cas found another value`));
+      assert.ok(html.includes(`<b>${fail - rejected}</b> failed`));
+      assert.match(html, /class="mark mismatch" d="M.*class="bars mismatch" d="M/);
+    }
+    assert.ok(withError('421 n1 does not lead').includes(`<b>${fail}</b> failed`));
+  });
+
   it('draws only the minimal counterexample, if there is one', () => {
     const html = renderReport(invalid);
     const [, minimal = ''] =
-      /<h4>Minimal counterexample: 2 operations<\/h4>([^]*?)<\/article>/.exec(html) ?? [];
+      /<h2>Minimal counterexample: 2 operations<\/h2>([^]*?)<\/header>/.exec(html) ?? [];
     assert.equal(minimal.match(/class="bar-body"/g)?.length, 2 * 2);
     assert.match(minimal, /Minimal counterexample for violation 1/);
     const { checkers } = invalid.results;

@@ -1,4 +1,5 @@
 /** One of each kind of page, in either language. The verdicts come from the simulator and the checkers. */
+import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,19 +21,20 @@ export type SamplePages = Readonly<Record<(typeof pageNames)[number], string>>;
 
 export async function samplePages(language: Language): Promise<SamplePages> {
   const out = mkdtempSync(join(tmpdir(), 'ordeal-pages-'));
-  const simulated = async (bug: string, seed: number, attempts: number): Promise<string> => {
-    const options = { model: 'raft', bug, set: [], timeLimit: 8 };
+  const simulated = async (bug: string, seed: number, attempts: number, timeLimit = 8): Promise<string> => {
+    const options = { model: 'raft', bug, set: [], timeLimit };
     const campaign = timedCampaignOf(options);
     const subject = { campaign, options, simulate: simulatePlan };
     const run = await record(subject, await shrinkSeed(subject, seed, { attempts, steps: Infinity }));
+    assert.notEqual(run.trial.kind, null, `seed ${seed} no longer reveals ${bug}`);
     const folder = await writeRunFolder(campaign, options, run, { out, language });
     return readFileSync(join(folder, 'report.html'), 'utf8');
   };
   try {
     return {
-      run: await simulated('ack-before-commit', 2, 0),
+      run: await simulated('ack-before-commit', 2, 0, 2),
       shrunk: await simulated('ack-before-commit', 2, 200),
-      invariant: await simulated('majority-off-by-one', 2, 50),
+      invariant: await simulated('votes-twice', 2, 50),
       index: readFileSync(writeRunIndex(out, listRuns(out), language), 'utf8'),
       check: checkPage(language),
       ...gradePages(language),

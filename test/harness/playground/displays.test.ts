@@ -138,6 +138,7 @@ describe("the playground's displays", () => {
       term: 1,
       commit: 2,
       log: [1, 1, 1],
+      values: ['epoch-begins', 'x=1', 'x=2'],
       logFrom: 1,
     });
     wait(playground, 2000);

@@ -86,3 +86,15 @@ describe("a field of Raft's state", () => {
     );
   });
 });
+
+describe("the values in a program's log", () => {
+  it('are what each entry holds besides its position', () => {
+    const log: Json = [
+      { term: 1, index: 1, command: null },
+      { term: 1, command: { op: 'put', key: 'x', value: 2 } },
+      { term: 2, command: ['del', 'y'] },
+    ];
+    assert.deepEqual(readRaft({ log }).raft.values, ['', 'x=2', 'del y']);
+    assert.equal(readRaft({ log: [1, { term: 2 }] }).raft.values, undefined);
+  });
+});
