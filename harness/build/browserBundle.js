@@ -11,12 +11,12 @@ const preactNotice = '/*! Includes Preact: MIT licence, copyright (c) 2015-prese
  * names on the DOM, a built-in object or the embedded data, or look one up by a string.
  */
 const ownMembers = `
-  above arrange axis bar below blamed box canvas centreOn client clipped decimal draw drawn drawPanes drawToolbar
-  elements end error extent faultNames fit frame fromNs hasKeys isDrawn isTimed isToScale isolated labelOf lane laneHeight
-  laneLabel laneOf lanesInView latencyNs lengthOf linearization markOf measure merged minimap model node order
-  overview ownLanes panTo plot pointOf points pointsOf positionOf positions proves revealProof rowAt rowLabels
-  rowsBetween scale scene select selected selection showTip spanNs stage startNs state stateTop step steps tagOf
-  thousands timeAt timesNs tip tops unit visible xOf zoom`;
+  above arrange axis bar below blamed box canvas centreOn client clipped decimal draw drawn drawPanes
+  drawToolbar elements end error extent faultNames fit frame fromNs hasKeys head id isDrawn isTimed isToScale
+  isolated labelOf lane laneHeight laneLabel laneOf lanesInView latencyNs lengthOf line linearization markOf
+  measure merged minimap model node order overview ownLanes panTo plot pointOf points pointsOf positionOf
+  positions proves revealProof rowAt rowLabels rowsBetween scale scene select selected selection showTip spanNs
+  stage startNs state stateTop step steps tagOf text thousands timeAt timesNs tip tops unit visible xOf zoom`;
 
 /** @param {Compiler} compiler */
 export function bundleRunScript(compiler) {

@@ -21,8 +21,8 @@ export type SamplePages = Readonly<Record<(typeof pageNames)[number], string>>;
 
 export async function samplePages(language: Language): Promise<SamplePages> {
   const out = mkdtempSync(join(tmpdir(), 'ordeal-pages-'));
-  const simulated = async (bug: string, seed: number, attempts: number, timeLimit = 8): Promise<string> => {
-    const options = { model: 'raft', bug, set: [], timeLimit };
+  const simulated = async (bug: string, seed: number, attempts: number): Promise<string> => {
+    const options = { model: 'raft', bug, set: [], timeLimit: 2 };
     const campaign = timedCampaignOf(options);
     const subject = { campaign, options, simulate: simulatePlan };
     const run = await record(subject, await shrinkSeed(subject, seed, { attempts, steps: Infinity }));
@@ -32,9 +32,9 @@ export async function samplePages(language: Language): Promise<SamplePages> {
   };
   try {
     return {
-      run: await simulated('ack-before-commit', 2, 0, 2),
-      shrunk: await simulated('ack-before-commit', 2, 200),
-      invariant: await simulated('votes-twice', 2, 50),
+      run: await simulated('ack-before-commit', 7, 0),
+      shrunk: await simulated('ack-before-commit', 7, 200),
+      invariant: await simulated('majority-off-by-one', 6, 50),
       index: readFileSync(writeRunIndex(out, listRuns(out), language), 'utf8'),
       check: checkPage(language),
       ...gradePages(language),
